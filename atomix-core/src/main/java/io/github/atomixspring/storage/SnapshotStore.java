@@ -68,7 +68,7 @@ public class SnapshotStore {
 
 	private static final long PAUSE = TimeUnit.SECONDS.toNanos(5);
 
-	private final ReloadableStorage storage = new ReloadableStorage();
+	private final CachingStorage storage = new CachingStorage();
 
 	private final ExecutorService executor;
 
@@ -137,7 +137,7 @@ public class SnapshotStore {
 	 */
 	public void installed() throws IOException {
 		DurableFiles.forceDirectoryOf(Objects.requireNonNull(this.directory).getStateMachineDir().toPath());
-		this.storage.reload();
+		this.storage.loadLatestSnapshot();
 		this.installations++;
 	}
 
@@ -341,22 +341,25 @@ public class SnapshotStore {
 	}
 
 	/**
-	 * Forgets the latest snapshot when another has been installed: the one it remembers
-	 * is deleted then, and reading it would close the division.
+	 * Answers from a field. Ratis asks several times for each append, and would list the
+	 * directory each time until there is a snapshot. Needed up to Ratis 3.3.0.
 	 */
-	private static final class ReloadableStorage extends SimpleStateMachineStorage {
+	private static final class CachingStorage extends SimpleStateMachineStorage {
 
-		private volatile @Nullable SingleFileSnapshotInfo installed;
+		private volatile @Nullable SingleFileSnapshotInfo latest;
 
-		void reload() {
-			this.installed = null;
-			this.installed = loadLatestSnapshot();
+		@Override
+		public synchronized @Nullable SingleFileSnapshotInfo updateLatestSnapshot(
+				@Nullable SingleFileSnapshotInfo info) {
+			if (info != null) {
+				this.latest = super.updateLatestSnapshot(info);
+			}
+			return this.latest;
 		}
 
 		@Override
 		public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
-			SingleFileSnapshotInfo latest = super.getLatestSnapshot();
-			return (latest != null && Files.exists(latest.getFile().getPath())) ? latest : this.installed;
+			return this.latest;
 		}
 
 	}

@@ -29,7 +29,12 @@ public interface SpaceProbe {
 	/**
 	 * Asks the file system.
 	 */
-	SpaceProbe FILE_STORE = (directory) -> Files.getFileStore(directory).getUsableSpace();
+	SpaceProbe FILE_STORE = (directory) -> {
+		// Finding the store reads the table of all mounts, but only it tells a failure
+		// from a full disk.
+		long free = directory.toFile().getUsableSpace();
+		return (free > 0) ? free : Files.getFileStore(directory).getUsableSpace();
+	};
 
 	/**
 	 * Returns how much this user can still write where a directory is.

@@ -91,6 +91,15 @@ class SnapshotStoreTests {
 	}
 
 	@Test
+	void latestSnapshotIsKnownWithoutALookAtTheDisk() throws IOException {
+		this.store.load(FeatureLevel.LATEST);
+		Files.createFile(this.directory.resolve("snapshot.1_7"));
+		assertThat(this.store.storage().getLatestSnapshot()).isNull();
+		this.store.installed();
+		assertThat(this.store.storage().getLatestSnapshot().getIndex()).isEqualTo(7);
+	}
+
+	@Test
 	void writtenSnapshotIsLoaded() throws IOException {
 		ReplicatedState state = SnapshotFileTests.state(100);
 		assertThat(this.store.take(TermIndex.valueOf(2, 101), FeatureLevel.BASE, state::capture)).isEqualTo(-1);
