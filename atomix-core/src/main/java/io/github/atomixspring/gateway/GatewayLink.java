@@ -278,7 +278,7 @@ class GatewayLink implements Link {
 			answer(ask.id(), 0, ex.code().failure(String.valueOf(ex.getMessage())));
 			return;
 		}
-		this.gateway.read(new PendingRead(this, ask, query), this.submitted <= this.answered);
+		this.gateway.read(new PendingRead(this, ask, query), ask.independent() || this.submitted <= this.answered);
 	}
 
 	void answer(long id, long index, Result result) {

@@ -60,7 +60,7 @@ final class CounterMapProxy<K> extends AbstractPrimitive implements DistributedC
 				new Encoding<>(options.keyCodec(), "a key of the map '" + name + "'", session),
 				new Encoding<>(CountCodec.INSTANCE, "a value of the map '" + name + "'", session), null,
 				MapOptions.of(options.keyCodec(), CountCodec.INSTANCE).withReadConsistency(options.readConsistency()));
-		this.calls = new CounterMapCalls<>(this.map, lane());
+		this.calls = new CounterMapCalls<>(this.map, lane().blocking());
 		this.async = new CounterMapCalls<>(this.map, lane().forUsers());
 	}
 

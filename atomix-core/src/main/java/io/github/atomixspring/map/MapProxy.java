@@ -86,7 +86,7 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 		this.keys = new Encoding<>(options.keyCodec(), "a key of the map '" + name + "'", session);
 		this.values = new Encoding<>(options.valueCodec(), "a value of the map '" + name + "'", session);
 		this.caching = (options.nearCacheEntries() > 0) ? newCaching(options) : null;
-		this.calls = new MapCalls<>(lane(), this.feed, this.keys, this.values, this.caching, options);
+		this.calls = new MapCalls<>(lane().blocking(), this.feed, this.keys, this.values, this.caching, options);
 		this.async = new MapCalls<>(this.calls, lane().forUsers());
 		this.views = new MapViews<>(this, this.calls);
 	}

@@ -106,9 +106,10 @@ public sealed interface ClientFrame {
 	 * @param minIndex the log index that must be applied before
 	 * @param query the encoded {@link Query}; empty for a sign of life, which comes at
 	 * once
+	 * @param independent whether it need not show any command that is still unanswered
 	 */
 	@JsonTypeName("5")
-	record Ask(long id, boolean linearizable, long minIndex, byte[] query) implements ClientFrame {
+	record Ask(long id, boolean linearizable, long minIndex, byte[] query, boolean independent) implements ClientFrame {
 		public Ask {
 			Presence.check(query);
 		}

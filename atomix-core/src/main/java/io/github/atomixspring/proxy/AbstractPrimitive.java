@@ -96,7 +96,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 		this.id = PrimitiveId.of(type, name);
 		this.onClose = onClose;
 		this.gate = (configuration != null) ? new CreationGate(session, this.id, configuration) : null;
-		this.lane = new Lane(this, this.gate, false);
+		this.lane = new Lane(this, this.gate);
 	}
 
 	/**

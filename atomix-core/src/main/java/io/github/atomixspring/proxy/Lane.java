@@ -44,18 +44,21 @@ public final class Lane implements Waits.Gate {
 
 	private final @Nullable CreationGate gate;
 
-	private final boolean forUsers;
+	private final Caller caller;
 
 	/**
 	 * Creates a lane.
 	 * @param primitive the primitive
 	 * @param gate creates the primitive, or null if it need not be created
-	 * @param forUsers whether users get the futures
 	 */
-	Lane(AbstractPrimitive primitive, @Nullable CreationGate gate, boolean forUsers) {
+	Lane(AbstractPrimitive primitive, @Nullable CreationGate gate) {
+		this(primitive, gate, Caller.PROXY);
+	}
+
+	private Lane(AbstractPrimitive primitive, @Nullable CreationGate gate, Caller caller) {
 		this.primitive = primitive;
 		this.gate = gate;
-		this.forUsers = forUsers;
+		this.caller = caller;
 	}
 
 	/**
@@ -63,7 +66,16 @@ public final class Lane implements Waits.Gate {
 	 * @return the lane
 	 */
 	public Lane forUsers() {
-		return new Lane(this.primitive, this.gate, true);
+		return new Lane(this.primitive, this.gate, Caller.ASYNC);
+	}
+
+	/**
+	 * Returns the lane of callers that block, also if they are interrupted, until each of
+	 * their commands is answered. Reads of other threads do not wait for those.
+	 * @return the lane
+	 */
+	public Lane blocking() {
+		return new Lane(this.primitive, this.gate, Caller.BLOCKING);
 	}
 
 	/**
@@ -91,7 +103,7 @@ public final class Lane implements Waits.Gate {
 	 * @return the future for the caller
 	 */
 	public <T> CompletableFuture<T> expose(CompletableFuture<T> future) {
-		return this.forUsers ? session().expose(future) : future;
+		return (this.caller == Caller.ASYNC) ? session().expose(future) : future;
 	}
 
 	/**
@@ -150,7 +162,12 @@ public final class Lane implements Waits.Gate {
 	 * @return the result
 	 */
 	public <R extends Result> CompletableFuture<R> submit(Wording wording, Class<R> result) {
-		return pass(() -> session().submit(wording.command(), wording.renewed()).thenApply(result::cast));
+		return pass(() -> send(wording).thenApply(result::cast));
+	}
+
+	private CompletableFuture<Result> send(Wording wording) {
+		return (this.caller == Caller.BLOCKING) ? session().submitAwaited(wording.command(), wording.renewed())
+				: session().submit(wording.command(), wording.renewed());
 	}
 
 	/**
@@ -233,6 +250,12 @@ public final class Lane implements Waits.Gate {
 	@Override
 	public String toString() {
 		return this.primitive.toString();
+	}
+
+	private enum Caller {
+
+		PROXY, BLOCKING, ASYNC
+
 	}
 
 }

@@ -62,6 +62,8 @@ final class CommandLane {
 	 */
 	private final Deque<Long> batches = new ArrayDeque<>();
 
+	private @Nullable PendingCommand lastUnawaited;
+
 	private long lastSequence;
 
 	private long acknowledged;
@@ -75,8 +77,12 @@ final class CommandLane {
 	/**
 	 * Adds a command.
 	 * @param command the command
+	 * @param awaited whether its caller blocks until it is settled
 	 */
-	void add(PendingCommand command) {
+	void add(PendingCommand command, boolean awaited) {
+		if (!awaited) {
+			this.lastUnawaited = command;
+		}
 		this.queued.add(command);
 		this.bytes += size(command);
 	}
@@ -248,11 +254,24 @@ final class CommandLane {
 	}
 
 	/**
-	 * Returns the command submitted last, if its effect cannot be seen yet.
+	 * Returns the last unsettled command that a new query must show. One whose caller
+	 * still blocks was not submitted before anything that another thread does.
 	 * @return the command, or null
 	 */
-	@Nullable PendingCommand last() {
-		return (!this.queued.isEmpty()) ? this.queued.peekLast() : this.sent.peekLast();
+	@Nullable PendingCommand lastUnawaited() {
+		if (this.lastUnawaited != null && this.lastUnawaited.settled) {
+			this.lastUnawaited = null;
+		}
+		return this.lastUnawaited;
+	}
+
+	/**
+	 * Returns whether a command has timed out and may still take effect. Its caller may
+	 * be reading to find out.
+	 * @return whether there is one
+	 */
+	boolean hasUnknownOutcome() {
+		return !this.sent.isEmpty() && this.sent.element().settled;
 	}
 
 	/**

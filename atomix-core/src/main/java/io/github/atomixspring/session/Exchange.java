@@ -118,8 +118,9 @@ final class Exchange {
 	 * @param command the command
 	 * @param renewed what takes its place from {@link FeatureLevel#RENEWAL} on, or null
 	 * @param future takes the result
+	 * @param awaited whether its caller blocks until it is settled
 	 */
-	void submit(Command command, @Nullable Command renewed, CompletableFuture<Result> future) {
+	void submit(Command command, @Nullable Command renewed, CompletableFuture<Result> future, boolean awaited) {
 		Command current = (renewed != null && this.renewal != 0) ? renewed : command;
 		byte[] bytes = Wire.COMMAND.encode(current);
 		byte[] spare = (renewed != null && renewed != current) ? spare(renewed, bytes.length) : null;
@@ -128,7 +129,7 @@ final class Exchange {
 				requireAcceptable(bytes);
 				this.pause.check(command, this.section.now());
 				PendingCommand pending = new PendingCommand(bytes, spare, deadline(), future);
-				this.commands.add(pending);
+				this.commands.add(pending, awaited);
 				awaitDeadline(pending.deadline);
 				pump();
 				return pending;
@@ -187,8 +188,8 @@ final class Exchange {
 
 	private PendingQuery add(byte[] bytes, boolean linearizable, boolean local, CompletableFuture<Result> future) {
 		requireAcceptable(bytes);
-		PendingQuery pending = this.queries.add(bytes, linearizable, (linearizable) ? this.commands.last() : null,
-				deadline(), future);
+		PendingQuery pending = this.queries.add(bytes, linearizable,
+				(linearizable) ? this.commands.lastUnawaited() : null, deadline(), future);
 		awaitDeadline(pending.deadline);
 		if (local) {
 			pending.local = true;
@@ -284,8 +285,8 @@ final class Exchange {
 		}
 		PendingQuery query;
 		while ((query = this.queries.next()) != null) {
-			this.uplink
-				.send(new ClientFrame.Ask(query.id, query.linearizable, this.localReads.seenIndex(), query.bytes));
+			this.uplink.send(new ClientFrame.Ask(query.id, query.linearizable, this.localReads.seenIndex(), query.bytes,
+					query.after == null && !this.commands.hasUnknownOutcome()));
 		}
 	}
 

@@ -58,6 +58,17 @@ public interface PrimitiveSession extends Session {
 	CompletableFuture<Result> submit(Command command, @Nullable Command renewed);
 
 	/**
+	 * Submits a command whose caller blocks, also if it is interrupted, until the future
+	 * completes. Queries of other threads do not wait for it.
+	 * @param command the command
+	 * @param renewed as for {@link #submit(Command, Command)}
+	 * @return the result
+	 */
+	default CompletableFuture<Result> submitAwaited(Command command, @Nullable Command renewed) {
+		return submit(command, renewed);
+	}
+
+	/**
 	 * Returns since when the cluster takes keys and values as the present codecs write
 	 * them. This node may hear of it a moment later.
 	 * @return the first version that was given at

@@ -327,7 +327,13 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 	@Override
 	public CompletableFuture<Result> submit(Command command, @Nullable Command renewed) {
 		return carryOut(OperationKind.COMMAND, subject(command),
-				(future) -> this.exchange.submit(command, renewed, future));
+				(future) -> this.exchange.submit(command, renewed, future, false));
+	}
+
+	@Override
+	public CompletableFuture<Result> submitAwaited(Command command, @Nullable Command renewed) {
+		return carryOut(OperationKind.COMMAND, subject(command),
+				(future) -> this.exchange.submit(command, renewed, future, true));
 	}
 
 	@Override

@@ -45,7 +45,7 @@ final class Uplink implements SessionLink.Owner {
 	 * An empty query: every member answers it at once, one of an earlier release with a
 	 * failure.
 	 */
-	private static final ClientFrame SIGN_OF_LIFE = new ClientFrame.Ask(0, false, 0, new byte[0]);
+	private static final ClientFrame SIGN_OF_LIFE = new ClientFrame.Ask(0, false, 0, new byte[0], false);
 
 	private final CriticalSection section;
 

@@ -136,7 +136,7 @@ class GatewayTests {
 		TestLink link = TestLink.open(this.gateway, "t");
 		this.member.hold();
 		link.submit(1, INCREMENT);
-		link.send(new ClientFrame.Ask(0, false, 0, new byte[0]));
+		link.send(new ClientFrame.Ask(0, false, 0, new byte[0], false));
 		assertThat(link.next(ServerFrame.Answer.class).result()).isEqualTo(new Result.Done());
 	}
 
@@ -402,10 +402,20 @@ class GatewayTests {
 	}
 
 	@Test
+	void independentQueryIsAnsweredWhileTheLogStandsStill() {
+		this.member.lead();
+		TestLink link = TestLink.open(this.gateway, "t");
+		this.member.hold();
+		link.submit(1, INCREMENT);
+		link.send(new ClientFrame.Ask(9, true, 0, Wire.QUERY.encode(GET), true));
+		assertThat(link.next(ServerFrame.Answer.class).result()).isEqualTo(new Result.Number(0));
+	}
+
+	@Test
 	void malformedQueryIsAnsweredByFailure() {
 		this.member.lead();
 		TestLink link = TestLink.open(this.gateway, "t");
-		link.send(new ClientFrame.Ask(4, true, 0, new byte[] { (byte) 0xff }));
+		link.send(new ClientFrame.Ask(4, true, 0, new byte[] { (byte) 0xff }, false));
 		ServerFrame.Answer answer = link.next(ServerFrame.Answer.class);
 		assertThat(answer.id()).isEqualTo(4);
 		assertThat(answer.result()).isInstanceOf(Result.Failure.class);

@@ -33,7 +33,7 @@ class ReadRoundsTests {
 
 	@Test
 	void endlessStreamOfQueriesDoesNotExhaustTheStack() {
-		PendingRead read = new PendingRead(mock(GatewayLink.class), new ClientFrame.Ask(1, true, 0, new byte[0]),
+		PendingRead read = new PendingRead(mock(GatewayLink.class), new ClientFrame.Ask(1, true, 0, new byte[0], false),
 				new Query.ListSessions());
 		AtomicInteger asked = new AtomicInteger();
 		AtomicInteger answered = new AtomicInteger();

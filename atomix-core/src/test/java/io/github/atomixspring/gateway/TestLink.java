@@ -89,7 +89,7 @@ class TestLink implements LinkHandler {
 	}
 
 	void ask(long id, Query query) {
-		send(new ClientFrame.Ask(id, true, 0, Wire.QUERY.encode(query)));
+		send(new ClientFrame.Ask(id, true, 0, Wire.QUERY.encode(query), false));
 	}
 
 	Result result(long sequence) {

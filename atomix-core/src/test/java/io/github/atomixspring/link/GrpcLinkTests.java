@@ -118,7 +118,7 @@ class GrpcLinkTests {
 	void largestFrameFits() throws Exception {
 		Recorder recorder = new Recorder();
 		Link link = connector(member()).connect(recorder);
-		link.send(new ClientFrame.Ask(1, true, 0, new byte[4 << 20]));
+		link.send(new ClientFrame.Ask(1, true, 0, new byte[4 << 20], false));
 		link.send(new ClientFrame.Resume(4 << 20, 0));
 		assertThat(recorder.next()).isInstanceOf(ServerFrame.Answer.class);
 		assertThat(recorder.next()).isInstanceOf(ServerFrame.Applied.class);

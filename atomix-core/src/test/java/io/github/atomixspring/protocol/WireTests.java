@@ -59,7 +59,7 @@ class WireTests {
 				List.of(new NumberedResult(4, new Result.Flag(true)), new NumberedResult(5, new Result.Done())));
 		assertThat(Wire.SERVER_FRAME.decode(Wire.SERVER_FRAME.encode(frame))).usingRecursiveComparison()
 			.isEqualTo(frame);
-		ClientFrame ask = new ClientFrame.Ask(1, true, 2, Wire.QUERY.encode(new Query.ListSessions()));
+		ClientFrame ask = new ClientFrame.Ask(1, true, 2, Wire.QUERY.encode(new Query.ListSessions()), false);
 		assertThat(Wire.CLIENT_FRAME.decode(Wire.CLIENT_FRAME.encode(ask))).usingRecursiveComparison().isEqualTo(ask);
 	}
 

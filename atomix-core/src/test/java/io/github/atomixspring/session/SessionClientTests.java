@@ -736,6 +736,37 @@ class SessionClientTests {
 	}
 
 	@Test
+	void queryOnlyWaitsForCommandsWhoseCallersHaveGoneOn() {
+		connect();
+		this.gateway.setApplyCommands(false);
+		CompletableFuture<Result> blocking = this.session.submitAwaited(new LongMessages.Add(X, 1), null);
+		CompletableFuture<Result> beside = this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);
+		add(1);
+		this.session.submitAwaited(new LongMessages.Add(X, 1), null);
+		CompletableFuture<Result> behind = this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);
+		this.gateway.settle();
+		assertThat(blocking).isNotDone();
+		assertThat(beside).isCompletedWithValue(new Result.Number(0));
+		assertThat(behind).isNotDone();
+		assertThat(this.gateway.received(ClientFrame.Ask.class)).extracting(ClientFrame.Ask::independent)
+			.containsExactly(true, false);
+	}
+
+	@Test
+	void queryFollowsACommandOfUnknownOutcome() {
+		connect();
+		this.gateway.setApplyCommands(false);
+		CompletableFuture<Result> blocking = this.session.submitAwaited(new LongMessages.Add(X, 1), null);
+		pass(Duration.ofSeconds(16));
+		assertThat(failure(blocking)).isInstanceOf(UnknownOutcomeException.class);
+		this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);
+		this.gateway.settle();
+		assertThat(this.gateway.received(ClientFrame.Ask.class)).filteredOn(ClientFrame.Ask::linearizable)
+			.extracting(ClientFrame.Ask::independent)
+			.containsExactly(false);
+	}
+
+	@Test
 	void queryAnsweredTooEarlyIsAskedAgain() {
 		connect();
 		this.gateway.setApplyCommands(false);
