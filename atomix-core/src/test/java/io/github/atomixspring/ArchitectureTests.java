@@ -87,13 +87,13 @@ class ArchitectureTests {
 			.layer("basics")
 			.definedBy(BASE + ".primitive", BASE + ".cluster", BASE + ".metrics", BASE + ".registry")
 			.layer("messages")
-			.definedBy(BASE + ".codec", BASE + ".protocol")
+			.definedBy(BASE + ".codec", BASE + ".protocol", BASE + ".wire")
 			.layer("engine")
 			.definedBy(BASE + ".statemachine", BASE + ".link")
 			.layer("peers")
 			.definedBy(BASE + ".peer")
 			.layer("parts")
-			.definedBy(BASE + ".gateway", BASE + ".port", BASE + ".storage")
+			.definedBy(BASE + ".gateway", BASE + ".port", BASE + ".replication", BASE + ".storage")
 			.layer("consensus")
 			.definedBy(BASE + ".raft")
 			.layer("nodes")
@@ -135,7 +135,7 @@ class ArchitectureTests {
 
 	@Test
 	void onlyMembersUseWhatTheyAreMadeOf() {
-		String[] parts = Stream.of(".peer", ".gateway", ".port", ".storage", ".raft")
+		String[] parts = Stream.of(".peer", ".gateway", ".port", ".replication", ".storage", ".raft")
 			.map(BASE::concat)
 			.toArray(String[]::new);
 		noClasses().that()

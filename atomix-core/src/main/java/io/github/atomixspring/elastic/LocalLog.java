@@ -29,7 +29,6 @@ import io.github.atomixspring.peer.NodeClient;
 import io.github.atomixspring.peer.NodeMetadata;
 import io.github.atomixspring.peer.PeerInfo;
 import io.github.atomixspring.raft.GroupDirectory;
-import io.github.atomixspring.raft.QuorumCheck;
 import io.github.atomixspring.raft.RaftNode;
 import io.github.atomixspring.raft.ReplicaEngine;
 import io.github.atomixspring.storage.StorageDirectory;
@@ -110,7 +109,8 @@ final class LocalLog {
 		this.division = opened;
 		if (opened != null) {
 			this.storage.update(this.storage.metadata().withStarted());
-			this.engine.serve(opened, Objects.requireNonNull(epoch()).group(), new QuorumCheck(opened, this.client));
+			this.engine.serve(opened, Objects.requireNonNull(epoch()).group(),
+					node.leadershipCheck(opened, this.client));
 		}
 	}
 

@@ -22,9 +22,9 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.link.Connector;
-import io.github.atomixspring.link.GrpcLinks;
 import io.github.atomixspring.link.Link;
 import io.github.atomixspring.link.LinkHandler;
+import io.github.atomixspring.link.Links;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistrySetupException;
@@ -46,7 +46,7 @@ public final class RegistryConnector implements Connector {
 
 	private final String node;
 
-	private final GrpcLinks links;
+	private final Links links;
 
 	private volatile @Nullable Source source;
 
@@ -62,7 +62,7 @@ public final class RegistryConnector implements Connector {
 		this.registry = registry;
 		this.cluster = cluster.strip();
 		this.node = node;
-		this.links = new GrpcLinks(node, 0, tls);
+		this.links = new Links(node, 0, tls);
 	}
 
 	/**

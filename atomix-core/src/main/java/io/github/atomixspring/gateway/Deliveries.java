@@ -21,26 +21,24 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.protocol.NumberedEvent;
+import io.github.atomixspring.protocol.NumberedResult;
 import io.github.atomixspring.protocol.ServerFrame;
 import io.github.atomixspring.statemachine.Applied;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Hands frames to the links, in the order of the log, on a thread of its own: applying
- * must not wait for encoding or for sockets. Only this thread knows which link serves
- * which session.
+ * Hands frames to the links, in the order of the log and never under the lock of the
+ * state. Only the tasks of its queue know which link serves which session.
  */
 class Deliveries {
 
-	private static final Logger logger = LoggerFactory.getLogger(Deliveries.class);
-
-	private final LinkedBlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+	/**
+	 * What it costs to send a frame, in bytes that cost as much.
+	 */
+	private static final long FRAME_COST = 2048;
 
 	private final Map<Long, GatewayLink> sessions = new HashMap<>();
 
@@ -48,50 +46,14 @@ class Deliveries {
 
 	private final Set<GatewayLink> links = new HashSet<>();
 
-	private final Thread thread;
-
-	private volatile boolean closed;
+	private final DeliveryQueue queue;
 
 	Deliveries(String node) {
-		this.thread = new Thread(this::run, "atomix-deliveries-" + node);
-		this.thread.setDaemon(true);
-		this.thread.start();
-	}
-
-	private void run() {
-		try {
-			while (!this.closed) {
-				perform(this.tasks.take());
-			}
-			drain();
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-	}
-
-	private static void perform(Runnable task) {
-		try {
-			task.run();
-		}
-		catch (RuntimeException | Error ex) {
-			// Without this thread the member would lead and answer nobody.
-			logger.error("A delivery failed", ex);
-		}
+		this.queue = new DeliveryQueue("atomix-deliveries-" + node);
 	}
 
 	private void add(Runnable task) {
-		this.tasks.add(task);
-		if (this.closed) {
-			// The thread has ended or will not look again: a late link is still told.
-			drain();
-		}
-	}
-
-	private synchronized void drain() {
-		for (Runnable task = this.tasks.poll(); task != null; task = this.tasks.poll()) {
-			perform(task);
-		}
+		this.queue.add(FRAME_COST, task);
 	}
 
 	/**
@@ -100,7 +62,8 @@ class Deliveries {
 	 * @param frame the frame
 	 */
 	void send(GatewayLink link, ServerFrame frame) {
-		add(() -> link.deliver(frame));
+		this.queue.add(FRAME_COST + ((frame instanceof ServerFrame.Answer answer) ? answer.result().weight() : 0),
+				() -> link.deliver(frame));
 	}
 
 	/**
@@ -145,7 +108,7 @@ class Deliveries {
 	 * ended
 	 */
 	void resume(long session, GatewayLink link, long index, @Nullable List<NumberedEvent> events) {
-		add(() -> {
+		this.queue.add(Long.MAX_VALUE, () -> {
 			if (events == null) {
 				link.deliver(new ServerFrame.Expired(session));
 				return;
@@ -168,7 +131,7 @@ class Deliveries {
 				&& applied.stopped().isEmpty()) {
 			return;
 		}
-		add(() -> {
+		this.queue.add(cost(applied), () -> {
 			applied.opened().forEach(this::opened);
 			applied.deliveries().forEach((session, delivery) -> {
 				GatewayLink link = this.sessions.get(session);
@@ -190,6 +153,20 @@ class Deliveries {
 				}
 			}
 		});
+	}
+
+	private static long cost(Applied applied) {
+		long cost = 0;
+		for (Applied.Delivery delivery : applied.deliveries().values()) {
+			cost += FRAME_COST;
+			for (NumberedEvent event : delivery.events()) {
+				cost += event.event().weight();
+			}
+			for (NumberedResult result : delivery.results()) {
+				cost += result.result().weight();
+			}
+		}
+		return cost;
 	}
 
 	private void opened(String token, long session) {
@@ -235,7 +212,7 @@ class Deliveries {
 	}
 
 	void close() {
-		add(() -> this.closed = true);
+		this.queue.close();
 	}
 
 }

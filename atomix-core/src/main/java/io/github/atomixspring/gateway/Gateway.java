@@ -36,6 +36,7 @@ import io.github.atomixspring.protocol.LogEntry;
 import io.github.atomixspring.protocol.Wire;
 import io.github.atomixspring.statemachine.Applied;
 import io.github.atomixspring.statemachine.ReplicatedState;
+import io.github.atomixspring.wire.Epilogue;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,6 +73,11 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	 */
 	private static final long REVIVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
+	/**
+	 * The thread is not woken only to sleep this much less.
+	 */
+	private static final long SLACK_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
 	private final ReentrantLock lock = new ReentrantLock();
 
 	private final Condition work = this.lock.newCondition();
@@ -88,7 +94,19 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 
 	private final GatewayInfo info;
 
+	private final Runnable appendDue = this::appendDue;
+
 	private boolean closed;
+
+	/**
+	 * Whether a thread is appending. One at a time keeps the order of each session.
+	 */
+	private boolean appending;
+
+	/**
+	 * When the thread of the gateway will look again by itself; guarded by the lock.
+	 */
+	private long wakesAt;
 
 	/**
 	 * When to try to revive; guarded by the lock.
@@ -149,7 +167,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	boolean submit(Submission submission) {
 		this.lock.lock();
 		try {
-			boolean first = this.queue.isEmpty();
+
 			if (this.reign == null) {
 				return false;
 			}
@@ -157,8 +175,8 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 				this.counts.refused();
 				return false;
 			}
-			if (first || this.queue.isEager()) {
-				this.work.signal();
+			if (!Epilogue.offerBlocking(this.appendDue)) {
+				signalIfNeeded();
 			}
 			return true;
 		}
@@ -262,64 +280,112 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	}
 
 	private void run() {
-		while (true) {
-			Reign current = null;
-			LongFunction<LogEntry.Item> first = null;
-			List<Submission> batch = List.of();
-			this.lock.lock();
-			try {
-				if (!this.closed && !isDue()) {
-					this.work.awaitNanos(waitNanos());
-				}
-				if (this.closed) {
-					return;
-				}
-				current = this.reign;
-				if ((current != null) ? !isDue() : !mustRevive()) {
-					continue;
-				}
-				if (current != null) {
-					first = this.beginning;
-					batch = (first != null) ? List.of() : this.queue.take();
-					current.begin();
-				}
+		try {
+			while (awaitWork()) {
+				appendDue();
+				reviveIfDue();
 			}
-			catch (InterruptedException ex) {
-				return;
-			}
-			finally {
-				this.lock.unlock();
-			}
-			go(current, first, batch);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
 		}
 	}
 
-	private void go(@Nullable Reign current, @Nullable LongFunction<LogEntry.Item> first, List<Submission> batch) {
+	private boolean awaitWork() throws InterruptedException {
+		this.lock.lock();
 		try {
-			if (current != null && !this.info.mandate().isValid()) {
-				// The replicated time stands still, too, so that sessions outlive the
-				// pause.
-				batch.forEach(Submission::abandon);
-				end(current);
+			if (!this.closed && !isDue()) {
+				long nanos = waitNanos();
+				this.wakesAt = this.nanoClock.getAsLong() + nanos;
+				this.work.awaitNanos(nanos);
 			}
-			else if (current != null) {
+			return !this.closed;
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private void signalIfNeeded() {
+		if (isDue() || this.wakesAt - this.nanoClock.getAsLong() > waitNanos() + SLACK_NANOS) {
+			this.work.signal();
+		}
+	}
+
+	/**
+	 * Appends an entry if one is due: on the thread of the link that has brought its
+	 * commands, or on that of the gateway.
+	 */
+	private void appendDue() {
+		Reign current;
+		LongFunction<LogEntry.Item> first;
+		List<Submission> batch;
+		this.lock.lock();
+		try {
+			current = this.reign;
+			if (current == null || !isDue()) {
+				signalIfNeeded();
+				return;
+			}
+			first = this.beginning;
+			batch = (first != null) ? List.of() : this.queue.take();
+			current.begin();
+			this.appending = true;
+		}
+		finally {
+			this.lock.unlock();
+		}
+		try {
+			appendOrEnd(current, first, batch);
+		}
+		finally {
+			update(() -> this.appending = false);
+		}
+	}
+
+	private void update(Runnable change) {
+		this.lock.lock();
+		try {
+			change.run();
+			signalIfNeeded();
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private void appendOrEnd(Reign current, @Nullable LongFunction<LogEntry.Item> first, List<Submission> batch) {
+		try {
+			// Without a mandate the replicated time stands still, too, so that sessions
+			// outlive the pause.
+			if (this.info.mandate().isValid()) {
 				append(current, first, batch);
+				return;
 			}
-			else {
+		}
+		catch (RuntimeException | Error ex) {
+			logger.error("The gateway failed", ex);
+		}
+		batch.forEach(Submission::abandon);
+		end(current);
+	}
+
+	private void reviveIfDue() {
+		try {
+			if (this.reign == null && mustRevive()) {
 				this.info.revive();
 			}
 		}
 		catch (RuntimeException | Error ex) {
 			// Without this thread the member would lead and serve nobody.
 			logger.error("The gateway failed", ex);
-			if (current != null) {
-				batch.forEach(Submission::abandon);
-				end(current);
-			}
 		}
 	}
 
 	private boolean isDue() {
+		if (this.appending) {
+			return false;
+		}
 		Reign current = this.reign;
 		if (current == null || current.isStalled() || !this.info.mandate().isValid()) {
 			return current != null;
@@ -334,12 +400,18 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	}
 
 	private boolean mustRevive() {
-		long now = this.nanoClock.getAsLong();
-		if (now - this.revivalNanos < 0) {
-			return false;
+		this.lock.lock();
+		try {
+			long now = this.nanoClock.getAsLong();
+			if (now - this.revivalNanos < 0) {
+				return false;
+			}
+			this.revivalNanos = now + IDLE_NANOS;
+			return true;
 		}
-		this.revivalNanos = now + IDLE_NANOS;
-		return true;
+		finally {
+			this.lock.unlock();
+		}
 	}
 
 	private boolean mustTick(Reign current) {
@@ -352,7 +424,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		if (current == null) {
 			return this.revivalNanos - this.nanoClock.getAsLong();
 		}
-		if (this.beginning != null || current.inFlight() >= MAX_ENTRIES_IN_FLIGHT) {
+		if (this.appending || this.beginning != null || current.inFlight() >= MAX_ENTRIES_IN_FLIGHT) {
 			return IDLE_NANOS;
 		}
 		long deadline = this.nextDeadline;
@@ -399,14 +471,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 				entry.abandoned();
 			}
 		}
-		this.lock.lock();
-		try {
-			current.end();
-			this.work.signal();
-		}
-		finally {
-			this.lock.unlock();
-		}
+		update(current::end);
 	}
 
 	@Override

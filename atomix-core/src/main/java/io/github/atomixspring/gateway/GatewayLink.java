@@ -81,7 +81,7 @@ class GatewayLink implements Link {
 	private volatile List<String> members = List.of();
 
 	/**
-	 * The session of this link, 0 until it has one. Written by the delivery thread.
+	 * The session of this link, 0 until it has one. Written by deliveries.
 	 */
 	private volatile long session;
 
@@ -358,7 +358,7 @@ class GatewayLink implements Link {
 	}
 
 	/**
-	 * Closes the link from this side. Called by the delivery thread.
+	 * Closes the link from this side. Called by deliveries.
 	 * @param last a last frame, or null
 	 */
 	void disconnect(@Nullable ServerFrame last) {

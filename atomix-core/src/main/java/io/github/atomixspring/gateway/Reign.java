@@ -79,10 +79,9 @@ final class Reign {
 	private long patience = PATIENCE;
 
 	/**
-	 * The deadline for which an entry was last appended. Used by the thread of the
-	 * gateway only.
+	 * The deadline for which an entry was last appended.
 	 */
-	private long ticked;
+	private volatile long ticked;
 
 	Reign(RaftLogAccess log, long baseTime, LongSupplier nanoClock, ReadRounds reads) {
 		this.log = log;

@@ -42,7 +42,7 @@ public final class ClientConnector implements Connector {
 
 	private List<String> others;
 
-	private final GrpcLinks links;
+	private final Links links;
 
 	/**
 	 * How many were tried in this round.
@@ -82,7 +82,7 @@ public final class ClientConnector implements Connector {
 		this.configured = members.stream().map(Member::address).toList();
 		this.preferred = preferred.stream().map(Member::address).toList();
 		this.others = others(this.configured);
-		this.links = new GrpcLinks(node, partition, tls);
+		this.links = new Links(node, partition, tls);
 		this.last = ThreadLocalRandom.current().nextInt(members.size());
 	}
 

@@ -19,14 +19,13 @@ package io.github.atomixspring.link;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.github.atomixspring.cluster.TlsConfig;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Opens links over gRPC, all on one daemon thread.
  */
-public final class GrpcLinks implements AutoCloseable {
+final class GrpcLinks implements AutoCloseable {
 
 	private final Set<GrpcLink> links = ConcurrentHashMap.newKeySet();
 
@@ -38,16 +37,10 @@ public final class GrpcLinks implements AutoCloseable {
 
 	private @Nullable CallThreads threads;
 
-	/**
-	 * Creates the opener of the links of a node.
-	 * @param node the name of the node
-	 * @param partition the number of the partition to which they lead
-	 * @param tls protects the links, or null for plain text
-	 */
-	public GrpcLinks(String node, int partition, @Nullable TlsConfig tls) {
-		this.name = "atomix-link-" + node + ((partition > 0) ? "-" + partition : "");
+	GrpcLinks(String name, int partition, @Nullable SslContext ssl) {
+		this.name = name;
 		this.partition = partition;
-		this.ssl = GrpcTls.client(tls);
+		this.ssl = ssl;
 	}
 
 	/**
@@ -56,7 +49,7 @@ public final class GrpcLinks implements AutoCloseable {
 	 * @param handler receives the frames
 	 * @return the link
 	 */
-	public Link connect(String address, LinkHandler handler) {
+	Link connect(String address, LinkHandler handler) {
 		CallThreads current = threads();
 		GrpcLink link = GrpcLink.open(address, this.partition, this.ssl, current, handler, this.links::remove);
 		this.links.add(link);

@@ -16,14 +16,21 @@
 
 package io.github.atomixspring.link;
 
+import java.util.function.Supplier;
+
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLParameters;
+
 import io.github.atomixspring.cluster.ClusterConfigurationException;
+import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS of connections over gRPC.
+ * TLS of the connections between nodes.
  */
 public final class GrpcTls {
 
@@ -50,6 +57,25 @@ public final class GrpcTls {
 	 */
 	public static @Nullable SslContext client(@Nullable TlsConfig tls) {
 		return (tls != null) ? new FreshSslContext(tls, true) : null;
+	}
+
+	/**
+	 * Returns what makes the engines of connections over the wire, which check the same.
+	 * @param context the context of the end that opens them, or null
+	 * @param member where they lead
+	 * @return the supplier, or null without TLS
+	 */
+	public static @Nullable Supplier<SSLEngine> engines(@Nullable SslContext context, Member member) {
+		if (context == null) {
+			return null;
+		}
+		return () -> {
+			SSLEngine engine = context.newEngine(ByteBufAllocator.DEFAULT, member.host(), member.port());
+			SSLParameters parameters = engine.getSSLParameters();
+			parameters.setEndpointIdentificationAlgorithm("HTTPS");
+			engine.setSSLParameters(parameters);
+			return engine;
+		};
 	}
 
 	/**

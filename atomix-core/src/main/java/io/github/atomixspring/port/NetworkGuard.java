@@ -27,6 +27,7 @@ import io.github.atomixspring.peer.NodeClient;
 import io.github.atomixspring.protocol.ClientFrame;
 import io.github.atomixspring.protocol.ProtocolException;
 import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.wire.WireService;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -49,7 +50,7 @@ import org.slf4j.LoggerFactory;
  * pass. Calls tell who sends them by a header, by their first frame, or by each request
  * of the consensus.
  */
-public final class NetworkGuard implements ServerInterceptor {
+final class NetworkGuard implements ServerInterceptor {
 
 	private static final Logger logger = LoggerFactory.getLogger(NetworkGuard.class);
 
@@ -69,7 +70,7 @@ public final class NetworkGuard implements ServerInterceptor {
 	 * @param member the id of the member behind it
 	 * @param filter decides what passes
 	 */
-	public NetworkGuard(String member, NetworkFilter filter) {
+	NetworkGuard(String member, NetworkFilter filter) {
 		this.member = member;
 		this.filter = filter;
 	}
@@ -81,6 +82,18 @@ public final class NetworkGuard implements ServerInterceptor {
 		ServerCall.Listener<Q> listener = next.startCall(guarded, headers);
 		guarded.listener = listener;
 		return new GuardedListener<>(guarded, listener);
+	}
+
+	/**
+	 * Returns a service of the wire behind the same filter.
+	 * @param service the service
+	 * @return the service whose frames may vanish
+	 */
+	WireService guard(WireService service) {
+		return (greeting, sink) -> {
+			FilteredConnection filtered = new FilteredConnection(sink, () -> !isBlocked(greeting.node()));
+			return filtered.filter(service.accept(greeting, filtered));
+		};
 	}
 
 	private boolean isBlocked(@Nullable String sender) {

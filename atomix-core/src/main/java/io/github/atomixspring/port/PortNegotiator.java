@@ -56,6 +56,8 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 
 	private final boolean tls;
 
+	private final WirePort wire;
+
 	private final InternalProtocolNegotiator.ProtocolNegotiator negotiator;
 
 	private final Warnings warnings = new Warnings(TimeUnit.MINUTES.toNanos(1));
@@ -66,8 +68,10 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 	 * Creates a negotiator.
 	 * @param node the id of the node that accepts
 	 * @param context the context of the connections, or null for plain text
+	 * @param wire takes the connections of the wire
 	 */
-	PortNegotiator(String node, @Nullable SslContext context) {
+	PortNegotiator(String node, @Nullable SslContext context, WirePort wire) {
+		this.wire = wire;
 		this.node = node;
 		this.tls = context != null;
 		this.negotiator = (context != null) ? InternalProtocolNegotiators.serverTls(context)
@@ -83,7 +87,8 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 	@Override
 	public ChannelHandler newHandler(GrpcHttp2ConnectionHandler handler) {
 		ChannelHandler next = this.negotiator.newHandler(handler);
-		return (this.tls) ? new FailureWatch(next) : new PrefaceCheck(next);
+		return new ProtocolSwitch((this.tls) ? new FailureWatch(next) : new PrefaceCheck(next), this.wire,
+				this.newcomers);
 	}
 
 	@Override

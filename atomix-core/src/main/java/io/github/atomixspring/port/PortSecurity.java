@@ -17,6 +17,7 @@
 package io.github.atomixspring.port;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -26,6 +27,7 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.link.CurrentTrust;
 import io.github.atomixspring.link.GrpcTls;
 import io.github.atomixspring.peer.MemberConfig;
+import io.github.atomixspring.wire.WireService;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcTlsConfig;
@@ -38,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Protects the server of a member and its connections to the other ones, if TLS is
  * configured.
  */
-public final class PortSecurity {
+final class PortSecurity {
 
 	/**
 	 * A node has one call for its session and some short ones, a member two for each
@@ -69,7 +71,7 @@ public final class PortSecurity {
 	 * @param joined tells the hosts of the members that the cluster has now
 	 * @throws ClusterConfigurationException if its TLS cannot be used
 	 */
-	public PortSecurity(MemberConfig config, Supplier<List<String>> joined) {
+	PortSecurity(MemberConfig config, Supplier<List<String>> joined) {
 		this.joined = joined;
 		this.node = config.self().id();
 		this.members = config.members();
@@ -81,7 +83,7 @@ public final class PortSecurity {
 	 * Protects the connections that Ratis opens.
 	 * @param parameters the parameters of its server
 	 */
-	public void apply(Parameters parameters) {
+	void apply(Parameters parameters) {
 		TlsConfig current = this.tls;
 		if (current != null) {
 			GrpcConfigKeys.TLS.setConf(parameters,
@@ -96,15 +98,21 @@ public final class PortSecurity {
 		}
 	}
 
+	WirePort newWirePort(Map<Byte, WireService> services) {
+		return new WirePort(this.node, services, this.context,
+				(this.tls != null) ? new PeerRoles(this.tls, this.members, this.joined) : null);
+	}
+
 	/**
 	 * Protects a server. What it installs sees calls before what was installed until now.
 	 * @param builder its builder
+	 * @param wire takes the connections of the wire
 	 */
-	public void apply(NettyServerBuilder builder) {
+	void apply(NettyServerBuilder builder, WirePort wire) {
 		builder.handshakeTimeout(Newcomers.PATIENCE_SECONDS, TimeUnit.SECONDS)
 			.maxConcurrentCallsPerConnection(MAX_CALLS)
 			.maxRstFramesPerWindow(MAX_RESETS, RESET_SECONDS)
-			.protocolNegotiator(new PortNegotiator(this.node, this.context));
+			.protocolNegotiator(new PortNegotiator(this.node, this.context, wire));
 		if (this.tls != null) {
 			AccessGuard guard = new AccessGuard(this.node, new PeerRoles(this.tls, this.members, this.joined));
 			builder.addTransportFilter(guard).intercept(guard);

@@ -67,6 +67,12 @@ public final class FeatureLevel {
 	public static final int HISTORIES = 3;
 
 	/**
+	 * All members take the log over the wire, so that a leader that has to use gRPC says
+	 * so and tries again.
+	 */
+	public static final int WIRE = 3;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
 	public static final int LATEST = COLLECTING;

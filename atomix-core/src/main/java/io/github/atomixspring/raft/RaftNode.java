@@ -33,18 +33,19 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.link.LinkExecutor;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.peer.GroupIds;
 import io.github.atomixspring.peer.MemberConfig;
 import io.github.atomixspring.peer.PeerInfo;
-import io.github.atomixspring.port.PortSecurity;
+import io.github.atomixspring.peer.TermClient;
+import io.github.atomixspring.port.Port;
+import io.github.atomixspring.port.PortServices;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.replication.FollowerService;
+import io.github.atomixspring.replication.Replication;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.GroupManagementRequest;
@@ -62,9 +63,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachine;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
@@ -75,19 +73,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftNode {
 
-	private static final long KEEP_ALIVE_SECONDS = 10;
-
 	private static final long READY_PAUSE_MILLIS = 50;
 
 	private static final long RESIGN_MILLIS = 3000;
 
-	private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 5;
-
-	private static final long PERMITTED_KEEP_ALIVE_SECONDS = 2;
-
 	private final RaftServer server;
 
 	private final RaftThreads threads;
+
+	private final Port port;
+
+	private final Replication replication;
 
 	private final ClientId clientId = ClientId.randomId();
 
@@ -96,7 +92,9 @@ public final class RaftNode {
 	 */
 	private volatile List<RaftGroupId> groups = List.of();
 
-	private RaftNode(RaftServer server, RaftThreads threads) {
+	private RaftNode(RaftServer server, RaftThreads threads, Port port, Replication replication) {
+		this.port = port;
+		this.replication = replication;
 		this.server = server;
 		this.threads = threads;
 	}
@@ -108,24 +106,22 @@ public final class RaftNode {
 	 * @param peer the id of the peer
 	 * @param groups the groups by partition; none if they are to be added later
 	 * @param divisions makes the state machines of the divisions
-	 * @param services the services to host beside those of Ratis
-	 * @param interceptors see all calls to the port
+	 * @param services what the port offers beside Ratis
 	 * @param metrics takes the metrics of the server
 	 * @return the server
 	 * @throws IOException if the server cannot start
 	 */
 	public static RaftNode start(MemberConfig config, String peer, List<RaftGroup> groups, Divisions divisions,
-			List<ServerServiceDefinition> services, List<ServerInterceptor> interceptors, RaftMetrics metrics)
-			throws IOException {
+			PortServices services, RaftMetrics metrics) throws IOException {
 		disableExit();
 		Parameters parameters = new Parameters();
 		AtomicReference<@Nullable RaftNode> running = new AtomicReference<>();
-		PortSecurity security = new PortSecurity(config, () -> hosts(running.get()));
-		security.apply(parameters);
-		// Also for the ports of their own that properties may give to clients and
-		// administrators.
-		GrpcConfigKeys.Server.setServicesCustomizer(parameters, (builder, types) -> customize(builder, peer,
-				(types.contains(GrpcServices.Type.SERVER)) ? services : List.of(), interceptors, security));
+		CompletableFuture<RaftServer> built = new CompletableFuture<>();
+		Replication replication = new Replication(config);
+		replication.apply(parameters);
+		Port port = new Port(config, () -> hosts(running.get()),
+				services.behind(new AppendRenewal()).behind(new RaftFence(peer)), new FollowerService(built::join));
+		port.apply(parameters);
 		RaftThreads threads = new RaftThreads(peer);
 		MemberMetricRegistries.open(peer, metrics, divisions::partition);
 		RaftProperties properties = RaftSettings.of(config);
@@ -137,11 +133,13 @@ public final class RaftNode {
 			.setStateMachineRegistry(divisions)
 			.setProperties(properties)
 			.setParameters(parameters);
-		RaftServer server = build(builder, properties, groups);
+
 		boolean started = false;
 		try {
+			RaftServer server = build(builder, properties, groups);
+			built.complete(server);
 			server.start();
-			RaftNode node = new RaftNode(server, threads);
+			RaftNode node = new RaftNode(server, threads, port, replication);
 			if (groups.size() > 1) {
 				node.addGroups(groups);
 			}
@@ -154,7 +152,7 @@ public final class RaftNode {
 		}
 		finally {
 			if (!started) {
-				server.close();
+				port.close(built.getNow(null));
 				endEviction(peer);
 				threads.endAll();
 				MemberMetricRegistries.close(peer);
@@ -217,22 +215,6 @@ public final class RaftNode {
 		UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
 		ExitUtils.disableSystemExit();
 		Thread.setDefaultUncaughtExceptionHandler(handler);
-	}
-
-	private static NettyServerBuilder customize(NettyServerBuilder builder, String peer,
-			List<ServerServiceDefinition> services, List<ServerInterceptor> interceptors, PortSecurity security) {
-		builder.keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-			.keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-			.permitKeepAliveTime(PERMITTED_KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-			.permitKeepAliveWithoutCalls(true)
-			.callExecutor(new LinkExecutor());
-		services.forEach(builder::addService);
-		interceptors.forEach(builder::intercept);
-		builder.intercept(new AppendRenewal());
-		// The one added last sees the calls first.
-		builder.intercept(new RaftFence(peer));
-		security.apply(builder);
-		return builder;
 	}
 
 	/**
@@ -323,6 +305,16 @@ public final class RaftNode {
 			}
 		}
 		return divisions;
+	}
+
+	/**
+	 * Returns what confirms the leadership of a division.
+	 * @param division the division
+	 * @param client asks members that the leader has no wire to
+	 * @return the check
+	 */
+	public LeadershipCheck leadershipCheck(RaftServer.Division division, TermClient client) {
+		return new QuorumCheck(division, this.replication.terms(client));
 	}
 
 	/**
@@ -536,7 +528,7 @@ public final class RaftNode {
 	public void close() {
 		this.threads.endEvictions();
 		try {
-			this.server.close();
+			this.port.close(this.server);
 		}
 		catch (IOException ex) {
 			throw new CompletionException(ex);

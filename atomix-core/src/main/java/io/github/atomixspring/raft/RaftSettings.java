@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.github.atomixspring.peer.MemberConfig;
+import io.github.atomixspring.replication.ReplicationRpcType;
 import io.github.atomixspring.storage.StorageDirectory;
 import org.apache.ratis.conf.RaftProperties;
 
@@ -64,7 +65,7 @@ final class RaftSettings {
 	}
 
 	private static void setRpc(RaftProperties properties, MemberConfig config) {
-		properties.set("raft.rpc.type", "GRPC");
+		properties.set("raft.rpc.type", ReplicationRpcType.class.getName());
 		properties.set("raft.datastream.type", "DISABLED");
 		properties.set("raft.grpc.server.host", config.bindHost());
 		properties.set("raft.grpc.server.port", Integer.toString(config.self().port()));

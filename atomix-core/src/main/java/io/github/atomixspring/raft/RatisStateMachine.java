@@ -33,9 +33,11 @@ import io.github.atomixspring.link.LocalReader;
 import io.github.atomixspring.peer.StartFailures;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.protocol.Query;
+import io.github.atomixspring.replication.Replica;
 import io.github.atomixspring.statemachine.Applied;
 import io.github.atomixspring.statemachine.ReplicatedState;
 import io.github.atomixspring.storage.SnapshotStore;
+import io.github.atomixspring.wire.Epilogue;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
@@ -64,7 +66,7 @@ import org.slf4j.LoggerFactory;
  * again after each restart, which is what a member is for that the others have outgrown.
  * What is thrown for want of memory closes that of this member, which is rebuilt.
  */
-class RatisStateMachine extends BaseStateMachine implements LocalReader {
+class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica {
 
 	private static final Logger logger = LoggerFactory.getLogger(RatisStateMachine.class);
 
@@ -204,6 +206,13 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader {
 
 	@Override
 	public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+		try (Epilogue deliveries = Epilogue.open()) {
+			apply(transaction);
+		}
+		return CompletableFuture.completedFuture(Message.EMPTY);
+	}
+
+	private void apply(TransactionContext transaction) {
 		LogEntryProto entry = transaction.getLogEntry();
 		TermIndex termIndex = TermIndex.valueOf(entry);
 		byte[] bytes = entry.getStateMachineLogEntry().getLogData().toByteArray();
@@ -233,15 +242,16 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader {
 		finally {
 			this.lock.unlock();
 		}
-		return CompletableFuture.completedFuture(Message.EMPTY);
 	}
 
-	/**
-	 * Returns the feature level of the cluster as far as this member has applied the log.
-	 * @return the level
-	 */
-	int level() {
+	@Override
+	public int level() {
 		return this.level;
+	}
+
+	@Override
+	public int installations() {
+		return this.snapshots.installations();
 	}
 
 	/**

@@ -43,7 +43,6 @@ import io.github.atomixspring.raft.CommitMark;
 import io.github.atomixspring.raft.GroupDirectory;
 import io.github.atomixspring.raft.KnownLeader;
 import io.github.atomixspring.raft.PeerWatch;
-import io.github.atomixspring.raft.QuorumCheck;
 import io.github.atomixspring.raft.RaftNode;
 import io.github.atomixspring.raft.ReplicaEngine;
 import io.github.atomixspring.raft.ServerRenewal;
@@ -206,7 +205,7 @@ final class FixedMembership implements Membership {
 				this.commitMarks.put(partition, mark);
 				this.engines.get(partition)
 					.serve(division, Objects.requireNonNull(metadata.clusterId()),
-							new QuorumCheck(division, this.client));
+							node.leadershipCheck(division, this.client));
 			}
 		}
 	}

@@ -38,11 +38,9 @@ import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.elastic.ElasticConfig;
 import io.github.atomixspring.elastic.ElasticNode;
 import io.github.atomixspring.link.Connector;
-import io.github.atomixspring.link.GrpcLinkService;
 import io.github.atomixspring.link.LocalReader;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.metrics.ReplicaStatistics;
-import io.github.atomixspring.port.NetworkGuard;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.raft.Engine;
@@ -53,8 +51,6 @@ import io.github.atomixspring.storage.HeapProbe;
 import io.github.atomixspring.storage.LongLivedHeap;
 import io.github.atomixspring.storage.SpaceProbe;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,9 +67,7 @@ public final class RaftMember implements AutoCloseable {
 	 */
 	private final List<ReplicaEngine> engines;
 
-	private final List<ServerServiceDefinition> services;
-
-	private final List<ServerInterceptor> interceptors;
+	private final @Nullable NetworkFilter filter;
 
 	private final SpaceProbe space;
 
@@ -91,26 +85,11 @@ public final class RaftMember implements AutoCloseable {
 	 * @param filter decides which messages reach it, or null if all do
 	 */
 	public RaftMember(ServerConfig config, @Nullable NetworkFilter filter) {
-		this(config, Engine.of(config),
-				(filter != null) ? List.of(new NetworkGuard(config.self().id(), filter)) : List.of());
+		this(config, Engine.of(config), filter);
 	}
 
-	RaftMember(ServerConfig config, List<ReplicaEngine> engines, List<ServerInterceptor> interceptors) {
-		this(config, engines,
-				List.of(new GrpcLinkService(engines.stream().map(ReplicaEngine::acceptor).toList()).definition()),
-				interceptors);
-	}
-
-	/**
-	 * Creates a member with engines.
-	 * @param config the configuration
-	 * @param engines the state machine and the gateway of each partition
-	 * @param services the services to host beside those of Ratis
-	 * @param interceptors see all calls to the port
-	 */
-	RaftMember(ServerConfig config, List<ReplicaEngine> engines, List<ServerServiceDefinition> services,
-			List<ServerInterceptor> interceptors) {
-		this(config, engines, services, interceptors, SpaceProbe.FILE_STORE, new LongLivedHeap());
+	RaftMember(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter) {
+		this(config, engines, filter, SpaceProbe.FILE_STORE, new LongLivedHeap());
 	}
 
 	/**
@@ -118,17 +97,15 @@ public final class RaftMember implements AutoCloseable {
 	 * others.
 	 * @param config the configuration
 	 * @param engines the state machine and the gateway of each partition
-	 * @param services the services to host beside those of Ratis
-	 * @param interceptors see all calls to the port
+	 * @param filter decides which messages reach it, or null if all do
 	 * @param space tells the free space of its disk
 	 * @param heap tells the use of its heap
 	 */
-	RaftMember(ServerConfig config, List<ReplicaEngine> engines, List<ServerServiceDefinition> services,
-			List<ServerInterceptor> interceptors, SpaceProbe space, HeapProbe heap) {
+	RaftMember(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter, SpaceProbe space,
+			HeapProbe heap) {
 		this.config = config;
 		this.engines = List.copyOf(engines);
-		this.services = List.copyOf(services);
-		this.interceptors = List.copyOf(interceptors);
+		this.filter = filter;
 		this.space = space;
 		this.heap = heap;
 	}
@@ -142,8 +119,8 @@ public final class RaftMember implements AutoCloseable {
 		this.lock.lock();
 		try {
 			if (this.supervisor == null) {
-				this.supervisor = Supervisor.start(this.config, this.engines, this.services, this.interceptors,
-						this.metrics, new Headroom(this.config, this.space, this.heap));
+				this.supervisor = Supervisor.start(this.config, this.engines, this.filter, this.metrics,
+						new Headroom(this.config, this.space, this.heap));
 			}
 		}
 		finally {

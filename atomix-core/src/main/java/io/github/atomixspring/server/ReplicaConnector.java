@@ -23,9 +23,9 @@ import java.util.function.Supplier;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.elastic.LeaderFinder;
 import io.github.atomixspring.link.Connector;
-import io.github.atomixspring.link.GrpcLinks;
 import io.github.atomixspring.link.Link;
 import io.github.atomixspring.link.LinkHandler;
+import io.github.atomixspring.link.Links;
 import io.github.atomixspring.raft.ReplicaEngine;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +39,7 @@ class ReplicaConnector implements Connector {
 
 	private final Supplier<Optional<LeaderFinder>> finder;
 
-	private final GrpcLinks links;
+	private final Links links;
 
 	private volatile @Nullable String hint;
 
@@ -47,7 +47,7 @@ class ReplicaConnector implements Connector {
 			@Nullable TlsConfig tls) {
 		this.engine = engine;
 		this.finder = finder;
-		this.links = new GrpcLinks(node, partition, tls);
+		this.links = new Links(node, partition, tls);
 	}
 
 	@Override

@@ -18,7 +18,6 @@ package io.github.atomixspring.server;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
@@ -26,6 +25,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.elastic.ElasticConfig;
 import io.github.atomixspring.elastic.ElasticNode;
@@ -37,6 +37,7 @@ import io.github.atomixspring.peer.NodeMetadata;
 import io.github.atomixspring.peer.NodeService;
 import io.github.atomixspring.peer.StartFailures;
 import io.github.atomixspring.port.OwnCertificate;
+import io.github.atomixspring.port.PortServices;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.raft.RaftNode;
 import io.github.atomixspring.raft.ReplicaEngine;
@@ -46,8 +47,6 @@ import io.github.atomixspring.storage.StorageDirectory;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.statemachine.StateMachine;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,8 +67,6 @@ final class Supervisor {
 	private final ServerConfig config;
 
 	private final List<ReplicaEngine> engines;
-
-	private final List<ServerInterceptor> interceptors;
 
 	private final StorageDirectory storage;
 
@@ -95,7 +92,7 @@ final class Supervisor {
 
 	private final ServerClosing closing;
 
-	private final List<ServerServiceDefinition> services;
+	private final PortServices services;
 
 	private final RaftMetrics metrics;
 
@@ -109,12 +106,11 @@ final class Supervisor {
 
 	private volatile boolean stopping;
 
-	private Supervisor(ServerConfig config, List<ReplicaEngine> engines, List<ServerServiceDefinition> services,
-			List<ServerInterceptor> interceptors, StorageDirectory storage, RaftMetrics metrics, Headroom headroom) {
+	private Supervisor(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter,
+			StorageDirectory storage, RaftMetrics metrics, Headroom headroom) {
 		this.config = config;
 		this.engines = List.copyOf(engines);
-		this.interceptors = new ArrayList<>(interceptors);
-		this.interceptors.add(new VoteGuard(storage::groupDirectory));
+
 		this.storage = storage;
 		this.metrics = metrics;
 		this.client = new NodeClient(config.self().id(), config.tls());
@@ -139,9 +135,9 @@ final class Supervisor {
 		this.backups = new Backups(config, engines, calls);
 		this.stallWatch = new StallWatch(config, this.view, this::stalled);
 		this.closing = new ServerClosing(config.self().id());
-		this.services = new ArrayList<>(services);
-		this.services.add(NodeService
-			.define(new MemberAnswers(context, this.changes, this.levels, calls, claims, this.elasticNode)));
+		MemberAnswers answers = new MemberAnswers(context, this.changes, this.levels, calls, claims, this.elasticNode);
+		this.services = new PortServices(engines.stream().map(ReplicaEngine::acceptor).toList(),
+				List.of(NodeService.define(answers)), List.of(new VoteGuard(storage::groupDirectory)), filter);
 		this.executor = Executors.newSingleThreadScheduledExecutor((task) -> {
 			Thread thread = new Thread(task, "atomix-" + config.self().id() + "-supervisor");
 			thread.setDaemon(true);
@@ -153,20 +149,19 @@ final class Supervisor {
 	 * Starts a member.
 	 * @param config its configuration
 	 * @param engines the state machine and the gateway of each partition
-	 * @param services the services to host beside those of Ratis
-	 * @param interceptors see all calls to the port
+	 * @param filter decides which messages reach it, or null if all do
 	 * @param metrics takes the metrics of its servers
 	 * @param headroom knows the room on its disk and in its heap
 	 * @return the supervisor of the running member, which may still have to be formed
 	 * @throws AtomixException if it cannot start; everything is closed then
 	 */
-	static Supervisor start(ServerConfig config, List<ReplicaEngine> engines, List<ServerServiceDefinition> services,
-			List<ServerInterceptor> interceptors, RaftMetrics metrics, Headroom headroom) {
+	static Supervisor start(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter,
+			RaftMetrics metrics, Headroom headroom) {
 		config.checkBindHost();
 		OwnCertificate.check(config);
 		StorageDirectory storage = StorageDirectory.open(config.directory(), config.cluster(), config.self().id(),
 				config.partitions());
-		Supervisor supervisor = new Supervisor(config, engines, services, interceptors, storage, metrics, headroom);
+		Supervisor supervisor = new Supervisor(config, engines, filter, storage, metrics, headroom);
 		boolean started = false;
 		try {
 			config.checkPort();
@@ -241,7 +236,7 @@ final class Supervisor {
 		RaftNode node;
 		try {
 			node = RaftNode.start(this.config, this.storage.metadata().peer(), groups, new PartitionDivisions(current),
-					this.services, this.interceptors, this.metrics);
+					this.services, this.metrics);
 		}
 		catch (IOException | RuntimeException ex) {
 			Failure reported = this.failure.getAndSet(null);

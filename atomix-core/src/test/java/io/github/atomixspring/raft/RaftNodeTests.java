@@ -29,6 +29,7 @@ import io.github.atomixspring.metrics.RaftMetric;
 import io.github.atomixspring.metrics.RaftMetricListener;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.peer.PeerInfo;
+import io.github.atomixspring.port.PortServices;
 import io.github.atomixspring.server.Leftovers;
 import io.github.atomixspring.server.ServerConfig;
 import io.github.atomixspring.testing.FreePorts;
@@ -101,7 +102,7 @@ class RaftNodeTests {
 		ServerConfig config = ServerConfig.of("test", self.id(), List.of(self), this.directory);
 		PeerInfo peer = new PeerInfo(id + "@1", "127.0.0.1:" + port);
 		return RaftNode.start(config, peer.id(), RaftNode.groups(UUID.randomUUID().toString(), 1, List.of(peer)),
-				(group) -> new BaseStateMachine(), List.of(), List.of(), metrics);
+				(group) -> new BaseStateMachine(), new PortServices(List.of(), List.of(), List.of(), null), metrics);
 	}
 
 }

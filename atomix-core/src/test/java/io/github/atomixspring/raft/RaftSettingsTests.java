@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.replication.ReplicationRpcType;
 import io.github.atomixspring.server.RaftMetricRegistries;
 import io.github.atomixspring.server.ServerConfig;
 import org.apache.ratis.RaftConfigKeys;
@@ -65,7 +66,7 @@ class RaftSettingsTests {
 		assertThat(GrpcConfigKeys.Client.port(this.properties)).isEqualTo(5001);
 		assertThat(GrpcConfigKeys.Admin.port(this.properties)).isEqualTo(5001);
 		assertThat(RaftConfigKeys.Rpc.type(this.properties, (text) -> {
-		}).name()).isEqualTo("GRPC");
+		}).name()).isEqualTo(ReplicationRpcType.class.getName());
 	}
 
 	@Test

@@ -113,7 +113,9 @@ final class CountingEngine implements ReplicaEngine {
 
 	@Override
 	public LinkAcceptor acceptor() {
-		throw new UnsupportedOperationException();
+		return (handler) -> {
+			throw new UnsupportedOperationException();
+		};
 	}
 
 	@Override

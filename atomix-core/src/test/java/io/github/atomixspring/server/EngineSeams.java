@@ -59,9 +59,9 @@ public final class EngineSeams {
 	 * @return the factory
 	 */
 	public static TestCluster.Factory withLinks(UnaryOperator<LinkAcceptor> links) {
-		return (config, interceptor) -> new RaftMember(config,
+		return (config, filter) -> new RaftMember(config,
 				List.of(new DecoratedEngine(TestEngines.create(config.cluster(), config.self().id()), links, null)),
-				List.of(interceptor));
+				filter);
 	}
 
 	/**
@@ -71,9 +71,9 @@ public final class EngineSeams {
 	 * @return the factory
 	 */
 	public static TestCluster.Factory withPermits(Semaphore permits) {
-		return (config, interceptor) -> new RaftMember(config,
+		return (config, filter) -> new RaftMember(config,
 				List.of(TestEngines.withStart(config.cluster(), config.self().id(), permits::acquireUninterruptibly)),
-				List.of(interceptor));
+				filter);
 	}
 
 	/**
@@ -83,8 +83,8 @@ public final class EngineSeams {
 	 * @return the factory
 	 */
 	public static TestCluster.Factory withForce(Consumer<String> beforeForce) {
-		return (config, interceptor) -> new RaftMember(config, List.of(TestEngines.withForce(config.cluster(),
-				config.self().id(), () -> beforeForce.accept(config.self().id()))), List.of(interceptor));
+		return (config, filter) -> new RaftMember(config, List.of(TestEngines.withForce(config.cluster(),
+				config.self().id(), () -> beforeForce.accept(config.self().id()))), filter);
 	}
 
 	/**
@@ -94,10 +94,10 @@ public final class EngineSeams {
 	 */
 	public static TestCluster.Factory withLeadershipCheck(
 			Function<RaftServer.Division, CompletableFuture<Void>> check) {
-		return (config, interceptor) -> new RaftMember(config,
+		return (config, filter) -> new RaftMember(config,
 				List.of(new DecoratedEngine(TestEngines.create(config.cluster(), config.self().id()),
 						UnaryOperator.identity(), check)),
-				List.of(interceptor));
+				filter);
 	}
 
 	/**

@@ -235,7 +235,7 @@ class LevelsIntegrationTests {
 		ServerConfig config = ServerConfig.of("aging", id, listed, this.directory.resolve(id))
 			// No pause of a busy machine makes a leader fall.
 			.withTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(5));
-		RaftMember member = new RaftMember(config, List.of(TestEngines.create("aging", id, known)), List.of());
+		RaftMember member = new RaftMember(config, List.of(TestEngines.create("aging", id, known)), null);
 		this.nodes.put(id, member);
 		TestMembers.start(member);
 	}

@@ -102,7 +102,7 @@ class LoneMemberIntegrationTests {
 	}
 
 	private static RaftMember member(ServerConfig config) {
-		return new RaftMember(config, List.of(new CountingEngine()), List.of(), List.of());
+		return new RaftMember(config, List.of(new CountingEngine()), null);
 	}
 
 	private static ServerConfig alone(TestCluster cluster, String id) {

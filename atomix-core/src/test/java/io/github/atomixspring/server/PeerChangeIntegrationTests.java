@@ -76,7 +76,7 @@ class PeerChangeIntegrationTests {
 		members.add(this.added);
 		this.newcomer = TestMembers.createCounting(
 				withShortStaging(ServerConfig.of("test", "n4", members, this.directory.resolve("n4"))),
-				TestMembers.guard("n4", this.cluster.firewall()));
+				this.cluster.firewall());
 		this.cluster.awaitLeader();
 		this.newcomer.start();
 		CodeInjectionForTesting.put(ENTRIES, (receiver, sender, arguments) -> {

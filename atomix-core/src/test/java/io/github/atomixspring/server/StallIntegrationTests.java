@@ -29,11 +29,7 @@ import io.github.atomixspring.peer.PeerInfo;
 import io.github.atomixspring.testing.LogWatch;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -153,12 +149,10 @@ class StallIntegrationTests {
 
 	@Test
 	void leaderWhoseEntriesDoNotArriveIsReplaced() throws Exception {
-		EntryLoss loss = new EntryLoss();
-		try (TestCluster cluster = cluster(3)
-			.factory((config, interceptor) -> new RaftMember(config, List.of(new CountingEngine()), List.of(),
-					List.of(interceptor, loss)))
-			.build()
-			.start(); LogWatch log = new LogWatch()) {
+
+		try (TestCluster cluster = cluster(3).build().start();
+				LogWatch log = new LogWatch();
+				EntryLoss loss = new EntryLoss()) {
 			String leader = cluster.awaitLeader();
 			FormationIntegrationTests.submit(cluster, leader, "a");
 			loss.sender = leader;
@@ -220,23 +214,24 @@ class StallIntegrationTests {
 	 * Loses requests with entries, but none without, as a network does that drops large
 	 * packets.
 	 */
-	private static final class EntryLoss implements ServerInterceptor {
+	private static final class EntryLoss implements AutoCloseable {
+
+		private static final String APPEND = "RaftServerImpl.appendEntries";
 
 		private volatile String sender = "";
 
-		@Override
-		public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
-				ServerCallHandler<Q, A> next) {
-			return new SimpleForwardingServerCallListener<>(next.startCall(call, headers)) {
-
-				@Override
-				public void onMessage(Q message) {
-					if (!isLost(message)) {
-						super.onMessage(message);
-					}
+		EntryLoss() {
+			CodeInjectionForTesting.put(APPEND, (receiver, leader, arguments) -> {
+				if (isLost(arguments[1])) {
+					throw new IllegalStateException("lost");
 				}
+				return false;
+			});
+		}
 
-			};
+		@Override
+		public void close() {
+			CodeInjectionForTesting.remove(APPEND);
 		}
 
 		private boolean isLost(Object message) {

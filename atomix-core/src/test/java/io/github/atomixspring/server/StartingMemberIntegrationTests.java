@@ -77,7 +77,7 @@ class StartingMemberIntegrationTests {
 	private static RaftMember member(Path directory, String id, List<Member> members, ReplicaEngine engine) {
 		ServerConfig config = ServerConfig.of("late", id, members, directory.resolve(id))
 			.withTimeouts(Duration.ofSeconds(4), Duration.ofSeconds(1));
-		return new RaftMember(config, List.of(engine), List.of());
+		return new RaftMember(config, List.of(engine), null);
 	}
 
 	private static void await(RaftMember member, NodeState state) {

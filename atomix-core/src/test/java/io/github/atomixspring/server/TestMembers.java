@@ -23,8 +23,6 @@ import java.util.function.ToLongFunction;
 
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.StorageLockedException;
-import io.github.atomixspring.link.GrpcLinkService;
-import io.github.atomixspring.port.NetworkGuard;
 import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.raft.Engine;
 import io.github.atomixspring.raft.ReplicaEngine;
@@ -35,7 +33,6 @@ import io.github.atomixspring.storage.LongLivedHeap;
 import io.github.atomixspring.storage.SpaceProbe;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +47,11 @@ public final class TestMembers {
 	/**
 	 * Creates a member whose state is a list of texts.
 	 * @param config the configuration
-	 * @param interceptor sees all calls to the port
+	 * @param filter decides which messages reach it
 	 * @return the member
 	 */
-	static RaftMember createCounting(ServerConfig config, ServerInterceptor interceptor) {
-		return new RaftMember(config, List.of(new CountingEngine()), List.of(), List.of(interceptor));
+	static RaftMember createCounting(ServerConfig config, NetworkFilter filter) {
+		return new RaftMember(config, List.of(new CountingEngine()), filter);
 	}
 
 	/**
@@ -69,11 +66,11 @@ public final class TestMembers {
 	/**
 	 * Creates a member with the real state machine and gateway.
 	 * @param config the configuration
-	 * @param interceptor sees all calls to the port
+	 * @param filter decides which messages reach it
 	 * @return the member
 	 */
-	public static RaftMember withEngine(ServerConfig config, ServerInterceptor interceptor) {
-		return new RaftMember(config, Engine.of(config), List.of(interceptor));
+	public static RaftMember withEngine(ServerConfig config, NetworkFilter filter) {
+		return new RaftMember(config, Engine.of(config), filter);
 	}
 
 	/**
@@ -83,7 +80,7 @@ public final class TestMembers {
 	 * @return the factory
 	 */
 	public static TestCluster.Factory withSpace(ToLongFunction<String> free) {
-		return (config, interceptor) -> create(config, interceptor, (directory) -> free.applyAsLong(config.self().id()),
+		return (config, filter) -> create(config, filter, (directory) -> free.applyAsLong(config.self().id()),
 				new LongLivedHeap());
 	}
 
@@ -94,7 +91,7 @@ public final class TestMembers {
 	 * @return the factory
 	 */
 	public static TestCluster.Factory withHeap(ToLongFunction<String> use) {
-		return (config, interceptor) -> create(config, interceptor, SpaceProbe.FILE_STORE, new HeapProbe() {
+		return (config, filter) -> create(config, filter, SpaceProbe.FILE_STORE, new HeapProbe() {
 
 			@Override
 			public HeapUse use() {
@@ -109,22 +106,9 @@ public final class TestMembers {
 		});
 	}
 
-	private static RaftMember create(ServerConfig config, ServerInterceptor interceptor, SpaceProbe space,
-			HeapProbe heap) {
+	private static RaftMember create(ServerConfig config, NetworkFilter filter, SpaceProbe space, HeapProbe heap) {
 		ReplicaEngine engine = TestEngines.create(config.cluster(), config.self().id());
-		return new RaftMember(config, List.of(engine),
-				List.of(new GrpcLinkService(List.of(engine.acceptor())).definition()), List.of(interceptor), space,
-				heap);
-	}
-
-	/**
-	 * Returns what a member must install to be behind a network that loses messages.
-	 * @param member the id of the member
-	 * @param filter decides which messages pass
-	 * @return the interceptor
-	 */
-	public static ServerInterceptor guard(String member, NetworkFilter filter) {
-		return new NetworkGuard(member, filter);
+		return new RaftMember(config, List.of(engine), filter, space, heap);
 	}
 
 	/**

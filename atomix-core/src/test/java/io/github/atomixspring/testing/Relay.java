@@ -35,6 +35,8 @@ public final class Relay implements AutoCloseable {
 
 	private final int target;
 
+	private volatile boolean onlyHttp;
+
 	private final List<Connection> connections = new CopyOnWriteArrayList<>();
 
 	/**
@@ -70,7 +72,13 @@ public final class Relay implements AutoCloseable {
 		while (true) {
 			Socket near = this.server.accept();
 			start(() -> {
+				int first = near.getInputStream().read();
+				if (first < 0 || (this.onlyHttp && first != 'P')) {
+					near.close();
+					return;
+				}
 				Connection connection = new Connection(near, connect(near));
+				connection.far.getOutputStream().write(first);
 				this.connections.add(connection);
 				start(() -> connection.pass(connection.far, connection.near, true));
 				connection.pass(connection.near, connection.far, false);
@@ -86,6 +94,15 @@ public final class Relay implements AutoCloseable {
 			near.close();
 			throw ex;
 		}
+	}
+
+	/**
+	 * Hangs up on new connections that do not begin with HTTP/2, as members of the first
+	 * release do.
+	 * @param only whether to do so
+	 */
+	public void passOnlyHttp(boolean only) {
+		this.onlyHttp = only;
 	}
 
 	/**
@@ -152,9 +169,11 @@ public final class Relay implements AutoCloseable {
 
 		private volatile boolean answers = true;
 
-		Connection(Socket near, Socket far) {
+		Connection(Socket near, Socket far) throws IOException {
 			this.near = near;
 			this.far = far;
+			near.setTcpNoDelay(true);
+			far.setTcpNoDelay(true);
 		}
 
 		void pass(Socket from, Socket to, boolean back) throws IOException {

@@ -32,13 +32,13 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.server.RaftMember;
 import io.github.atomixspring.server.ServerConfig;
 import io.github.atomixspring.server.TestMembers;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +115,7 @@ public final class TestCluster implements AutoCloseable {
 	}
 
 	private RaftMember create(String id) {
-		return this.factory.create(config(id), TestMembers.guard(id, this.firewall));
+		return this.factory.create(config(id), this.firewall);
 	}
 
 	/**
@@ -362,10 +362,10 @@ public final class TestCluster implements AutoCloseable {
 		/**
 		 * Makes a member.
 		 * @param config its configuration
-		 * @param interceptor sees all calls to its port
+		 * @param filter decides which messages reach it
 		 * @return the member, not started
 		 */
-		RaftMember create(ServerConfig config, ServerInterceptor interceptor);
+		RaftMember create(ServerConfig config, NetworkFilter filter);
 
 	}
 

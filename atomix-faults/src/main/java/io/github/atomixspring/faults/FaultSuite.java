@@ -35,6 +35,7 @@ import io.github.atomixspring.faults.host.MountedDisk;
 import io.github.atomixspring.faults.host.NamespaceNetwork;
 import io.github.atomixspring.faults.host.Network;
 import io.github.atomixspring.faults.host.Shell;
+import io.github.atomixspring.faults.node.SharedCertificate;
 import io.github.atomixspring.faults.workload.Workload;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -125,6 +126,9 @@ public final class FaultSuite implements Callable<Integer> {
 	@Option(names = "--loopback",
 			description = "Uses the loopback interface also where network namespaces can be made.")
 	private boolean loopback;
+
+	@Option(names = "--tls", description = "Has all nodes speak mutual TLS.")
+	private boolean tls;
 
 	@Option(names = "--keep", description = "Keeps histories and logs also if all cells passed.")
 	private boolean keep;
@@ -256,14 +260,23 @@ public final class FaultSuite implements Callable<Integer> {
 	 * @param work its directory
 	 * @return the result
 	 */
-	private static RoundResult result(Row round, Network network, Path work) {
+	private RoundResult result(Row round, Network network, Path work) {
 		try {
-			return round.play(network, Files.createDirectories(work));
+			return round.play(network, Files.createDirectories(work), javaOptions(work));
 		}
 		catch (IOException ex) {
 			ex.printStackTrace();
 			return RoundResult.brokenOff(round, ex);
 		}
+	}
+
+	private List<String> javaOptions(Path work) throws IOException {
+		if (!this.tls) {
+			return List.of();
+		}
+		Path store = work.resolve("node.p12");
+		Shell.run(SharedCertificate.command(store));
+		return List.of(SharedCertificate.option(store));
 	}
 
 	private static void print(RoundResult result) {

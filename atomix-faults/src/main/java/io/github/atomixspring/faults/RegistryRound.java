@@ -81,10 +81,11 @@ record RegistryRound(Scenario scenario, List<Workload> workloads, int repeats, l
 	}
 
 	@Override
-	public RoundResult play(Network network, Path directory) {
+	public RoundResult play(Network network, Path directory, List<String> options) {
 		Figures figures = new Figures(this.slack);
 		try (Postgres database = new Postgres(network, directory);
-				Cluster cluster = new Cluster(network, directory, javaOptions(directory),
+				Cluster cluster = new Cluster(network, directory,
+						Stream.concat(options.stream(), javaOptions(directory).stream()).toList(),
 						(node) -> config(network.member(node), database, directory));
 				Play play = new Play(this, cluster, this.slack)) {
 			database.create();

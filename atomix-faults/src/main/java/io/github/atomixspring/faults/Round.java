@@ -69,8 +69,8 @@ record Round(String name, List<Workload> workloads, List<Fault> faults, int memb
 	}
 
 	@Override
-	public RoundResult play(Network network, Path directory) throws IOException {
-		try (Cluster cluster = new Cluster(network, directory, List.of(), (node) -> config(node, network, directory))) {
+	public RoundResult play(Network network, Path directory, List<String> options) throws IOException {
+		try (Cluster cluster = new Cluster(network, directory, options, (node) -> config(node, network, directory))) {
 			for (String node : Cluster.memberNames(this.members)) {
 				cluster.add(cluster.host(node, disk(directory.resolve(node))));
 			}

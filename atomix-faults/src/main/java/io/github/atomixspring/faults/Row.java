@@ -55,10 +55,11 @@ interface Row {
 	 * Plays it.
 	 * @param network the network
 	 * @param directory an empty directory
+	 * @param options further options for the Java of its nodes
 	 * @return what was seen
 	 * @throws IOException if the cluster cannot be started, or a fault cannot be begun or
 	 * ended
 	 */
-	RoundResult play(Network network, Path directory) throws IOException;
+	RoundResult play(Network network, Path directory, List<String> options) throws IOException;
 
 }

@@ -267,6 +267,7 @@ class ArchitectureTests {
 		noClasses().should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("io.github.atomixspring.gateway..", "io.github.atomixspring.link..",
+					"io.github.atomixspring.wire..", "io.github.atomixspring.replication..",
 					"io.github.atomixspring.peer..", "io.github.atomixspring.port..",
 					"io.github.atomixspring.protocol..", "io.github.atomixspring.proxy..",
 					"io.github.atomixspring.raft..", "io.github.atomixspring.server..",

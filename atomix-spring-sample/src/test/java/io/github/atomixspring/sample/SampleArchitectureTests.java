@@ -43,9 +43,10 @@ class SampleArchitectureTests {
 	@Test
 	void usesPublicPackagesOnly() {
 		noClasses().should()
-			.dependOnClassesThat(resideInAnyPackage(BASE + ".gateway..", BASE + ".link..", BASE + ".peer..",
-					BASE + ".port..", BASE + ".protocol..", BASE + ".proxy..", BASE + ".raft..", BASE + ".server..",
-					BASE + ".session..", BASE + ".statemachine..", BASE + ".elastic..", BASE + ".storage..")
+			.dependOnClassesThat(resideInAnyPackage(BASE + ".gateway..", BASE + ".link..", BASE + ".wire..",
+					BASE + ".replication..", BASE + ".peer..", BASE + ".port..", BASE + ".protocol..",
+					BASE + ".proxy..", BASE + ".raft..", BASE + ".server..", BASE + ".session..",
+					BASE + ".statemachine..", BASE + ".elastic..", BASE + ".storage..")
 				.and(not(belongToAnyOf(Session.class, SessionListener.class, SessionState.class))))
 			.check(this.classes);
 	}

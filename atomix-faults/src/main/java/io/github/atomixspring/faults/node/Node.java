@@ -108,6 +108,7 @@ final class Node implements AutoCloseable {
 			.nodeId(id)
 			.sessionTimeout(sessionTimeout)
 			.operationTimeout(OPERATION);
+		SharedCertificate.tls().ifPresent(builder::tls);
 		return ((this.registry != null) ? builder.registry(this.registry) : builder.members(config.members())).build();
 	}
 
@@ -117,8 +118,8 @@ final class Node implements AutoCloseable {
 			.nodeId(config.id())
 			.storageDirectory(Path.of(data))
 			.sessionTimeout(session(config))
-			.operationTimeout(OPERATION)
-			.insecure(true);
+			.operationTimeout(OPERATION);
+		SharedCertificate.tls().ifPresentOrElse(builder::tls, () -> builder.insecure(true));
 		RegistryConfig found = config.registry();
 		if (found == null) {
 			return fixedMember(builder.members(config.members()), config);
@@ -145,8 +146,7 @@ final class Node implements AutoCloseable {
 	}
 
 	private RaftMember member(ServerConfig server, @Nullable String bug) {
-		return (bug != null) ? Bug.of(bug).members().create(server, TestMembers.guard(server.self().id(), this.filter))
-				: new RaftMember(server, this.filter);
+		return (bug != null) ? Bug.of(bug).members().create(server, this.filter) : new RaftMember(server, this.filter);
 	}
 
 	Atomix atomix() {

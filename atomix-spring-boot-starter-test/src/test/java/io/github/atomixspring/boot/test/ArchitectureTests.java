@@ -50,10 +50,10 @@ class ArchitectureTests {
 	@Test
 	void usesPublicPackagesOnly() {
 		noClasses().should()
-			.dependOnClassesThat(resideInAnyPackage(BASE + ".gateway..", BASE + ".link..", BASE + ".peer..",
-					BASE + ".port..", BASE + ".protocol..", BASE + ".proxy..", BASE + ".raft..", BASE + ".server..",
-					BASE + ".session..", BASE + ".statemachine..", BASE + ".elastic..", BASE + ".storage..",
-					"org.apache.ratis..")
+			.dependOnClassesThat(resideInAnyPackage(BASE + ".gateway..", BASE + ".link..", BASE + ".wire..",
+					BASE + ".replication..", BASE + ".peer..", BASE + ".port..", BASE + ".protocol..",
+					BASE + ".proxy..", BASE + ".raft..", BASE + ".server..", BASE + ".session..",
+					BASE + ".statemachine..", BASE + ".elastic..", BASE + ".storage..", "org.apache.ratis..")
 				.and(not(belongToAnyOf(Session.class, SessionListener.class, SessionState.class))))
 			.check(CLASSES);
 	}
