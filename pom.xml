@@ -67,7 +67,7 @@
 		<errorprone.version>2.42.0</errorprone.version>
 		<nullaway.version>0.14.3</nullaway.version>
 		<nullaway.severity>ERROR</nullaway.severity>
-		<!-- Its checks of generics need Java 22 and refuse sound code: whoever wants them sets it to true. -->
+		<!-- Its checks of generics need Java 22 and refuse sound code: if you want them, set it to true. -->
 		<nullaway.jspecify-mode>false</nullaway.jspecify-mode>
 		<!-- JaCoCo puts its agent here. -->
 		<argLine />
@@ -204,7 +204,7 @@
 				<directory>src/main/resources</directory>
 			</resource>
 			<resource>
-				<directory>${project.build.directory}/licence</directory>
+				<directory>${project.build.directory}/license</directory>
 			</resource>
 		</resources>
 		<pluginManagement>
@@ -442,13 +442,13 @@
 				<artifactId>maven-resources-plugin</artifactId>
 				<executions>
 					<execution>
-						<id>licence</id>
+						<id>license</id>
 						<phase>generate-resources</phase>
 						<goals>
 							<goal>copy-resources</goal>
 						</goals>
 						<configuration>
-							<outputDirectory>${project.build.directory}/licence/META-INF</outputDirectory>
+							<outputDirectory>${project.build.directory}/license/META-INF</outputDirectory>
 							<resources>
 								<resource>
 									<directory>${maven.multiModuleProjectDirectory}</directory>
@@ -590,7 +590,7 @@
 						<artifactId>maven-resources-plugin</artifactId>
 						<executions>
 							<execution>
-								<id>javadoc-licence</id>
+								<id>javadoc-license</id>
 								<phase>prepare-package</phase>
 								<goals>
 									<goal>copy-resources</goal>
@@ -600,7 +600,7 @@
 									<outputDirectory>${project.build.directory}/reports/apidocs</outputDirectory>
 									<resources>
 										<resource>
-											<directory>${project.build.directory}/licence</directory>
+											<directory>${project.build.directory}/license</directory>
 										</resource>
 									</resources>
 								</configuration>

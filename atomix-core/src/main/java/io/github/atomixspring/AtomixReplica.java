@@ -257,7 +257,7 @@ public final class AtomixReplica extends AbstractNode {
 	 * asked of any replica.
 	 * <p>
 	 * It must run and have all but the latest entries of the log. It starts its server
-	 * anew and comes back with the vote, which takes some seconds; its session goes on.
+	 * again and comes back with the vote, which takes some seconds; its session goes on.
 	 * No configuration should call the member a listener from the next start on; until
 	 * then the cluster knows better.
 	 * @param node the id of its node
@@ -276,7 +276,7 @@ public final class AtomixReplica extends AbstractNode {
 	 * replica.
 	 * <p>
 	 * It must run, and is refused if most of the voters that would be left do not. It
-	 * starts its server anew and comes back without the vote, which takes some seconds;
+	 * starts its server again and comes back without the vote, which takes some seconds;
 	 * its session goes on. All configurations should call it a listener from the next
 	 * start on.
 	 * @param node the id of its node

@@ -52,7 +52,7 @@ public record MultimapEvent<K, V>(String name, Type type, @Nullable K key, @Null
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: whoever keeps a copy must read it again.
+		 * Events may have been missed: if you keep a copy, read it again.
 		 */
 		RESYNC
 

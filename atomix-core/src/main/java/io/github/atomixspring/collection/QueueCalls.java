@@ -51,7 +51,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	private final EventFeed<QueueListener<E>> feed;
 
-	private final QueueWaits waits;
+	private final QueueWaitLists waits;
 
 	private final Encoding<E> encoding;
 
@@ -65,7 +65,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	 * @param encoding the encoding of the elements
 	 * @param options the options
 	 */
-	QueueCalls(Lane lane, EventFeed<QueueListener<E>> feed, QueueWaits waits, Encoding<E> encoding,
+	QueueCalls(Lane lane, EventFeed<QueueListener<E>> feed, QueueWaitLists waits, Encoding<E> encoding,
 			QueueOptions<E> options) {
 		this.lane = lane;
 		this.feed = feed;

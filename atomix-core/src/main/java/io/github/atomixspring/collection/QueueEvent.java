@@ -51,7 +51,7 @@ public record QueueEvent<E>(String name, Type type, @Nullable E element) {
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: whoever keeps a copy must read it again.
+		 * Events may have been missed: if you keep a copy, read it again.
 		 */
 		RESYNC
 

@@ -53,7 +53,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 
 	private final Encoding<E> encoding;
 
-	private final QueueWaits waits;
+	private final QueueWaitLists waits;
 
 	private final QueueCalls<E> calls;
 
@@ -69,7 +69,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	QueueProxy(PrimitiveSession session, String name, QueueOptions<E> options, Runnable onClose) {
 		super(session, PrimitiveType.QUEUE, name, Configurations.queue(options), onClose);
 		this.encoding = new Encoding<>(options.codec(), "an element of the queue '" + name + "'", session);
-		this.waits = new QueueWaits(session, id(), mailbox(), lane(), Configurations.queue(options));
+		this.waits = new QueueWaitLists(session, id(), mailbox(), lane(), Configurations.queue(options));
 		this.calls = new QueueCalls<>(lane(), this.feed, this.waits, this.encoding, options);
 		this.async = new QueueCalls<>(lane().forUsers(), this.feed, this.waits, this.encoding, options);
 	}

@@ -145,7 +145,7 @@ public final class ElasticNode implements AutoCloseable {
 			this.store.refresh(maxAge(record, self, leader));
 		}
 		catch (RuntimeException | Error ex) {
-			// Also for want of memory: without this task the lease would end.
+			// Also for lack of memory: without this task the lease would end.
 			if (this.warnings.isDue("round")) {
 				logger.error("Node '{}' could not look at its cluster, and tries again", this.parts.node(), ex);
 			}
@@ -163,9 +163,9 @@ public final class ElasticNode implements AutoCloseable {
 		if (this.neighbors.answers().stream().anyMatch((node) -> node.revision() > record.revision())) {
 			return this.parts.units(1) / 5;
 		}
-		boolean doubtful = leader == null || !leader.connected()
+		boolean uncertain = leader == null || !leader.connected()
 				|| (this.involvedAt != null && !record.names(self.peer().id()));
-		return (doubtful) ? this.parts.units(1) : this.parts.config().options().lease().toNanos() / READS_PER_LEASE;
+		return (uncertain) ? this.parts.units(1) : this.parts.config().options().lease().toNanos() / READS_PER_LEASE;
 	}
 
 	private Gossip describe(@Nullable ClusterRecord record) {

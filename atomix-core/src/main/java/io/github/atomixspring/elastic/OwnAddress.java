@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class OwnAddress {
 
 	// Below the ports of outgoing connections, which could take it while the server is
-	// started anew.
+	// started again.
 	private static final int MIN_PORT = 20_000;
 
 	private static final int MAX_PORT = 30_000;

@@ -57,7 +57,7 @@ final class Succession {
 		boolean over = expired && record.endsWithLease();
 		Decision awaitEnd = (record.endsWithLease()) ? Decision.AWAIT_LEASE : Decision.AWAIT_PERSON;
 		if (left.isEmpty()) {
-			return (over) ? Decision.BEGIN_ANEW : awaitEnd;
+			return (over) ? Decision.START_OVER : awaitEnd;
 		}
 		if (!hasHalf(record, left) && !over) {
 			return awaitEnd;
@@ -82,7 +82,7 @@ final class Succession {
 		if (sealed.size() < left.size()) {
 			return Decision.AWAIT_OTHERS;
 		}
-		return (over) ? Decision.BEGIN_ANEW : awaitEnd;
+		return (over) ? Decision.START_OVER : awaitEnd;
 	}
 
 	private static boolean hasHalf(ClusterRecord record, List<Gossip> nodes) {
@@ -130,7 +130,7 @@ final class Succession {
 		/**
 		 * Begin a new history, with the sealed log if there is one.
 		 */
-		BEGIN_ANEW
+		START_OVER
 
 	}
 

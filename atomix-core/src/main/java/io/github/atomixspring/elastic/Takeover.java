@@ -85,7 +85,7 @@ final class Takeover {
 	Succession.@Nullable Decision advance(RaftNode node, Reading reading, Gossip self) throws IOException {
 		ClusterRecord record = reading.record();
 		Succession.Decision decision = (record != null) ? decide(reading, record, self)
-				: Succession.Decision.BEGIN_ANEW;
+				: Succession.Decision.START_OVER;
 		if (decision != this.announced) {
 			// The status is to say so first: on a slow machine what follows takes long.
 			this.announced = decision;
@@ -103,7 +103,7 @@ final class Takeover {
 		else if (decision == Succession.Decision.TAKE_OVER) {
 			claim(reading, self, Objects.requireNonNull(record).epoch().history());
 		}
-		else if (decision == Succession.Decision.BEGIN_ANEW) {
+		else if (decision == Succession.Decision.START_OVER) {
 			claim(reading, self, this.parts.lease().nextHistory(reading));
 		}
 		return decision;

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A {@link DistributedLeaderElection} over the session of its node.
  * <p>
- * What is known of the leadership follows the events. After a gap it is read anew, until
+ * What is known of the leadership follows the events. After a gap it is read again, until
  * no event came between question and answer: only then it is certain that the answer is
  * not older than an event.
  */
@@ -240,10 +240,10 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 			this.candidacies.destroyed();
 			ElectionMessages.Leadership old = this.last;
 			know(new ElectionMessages.Leadership(null, null, 0, (old != null) ? old.term() : 0, List.of()));
-			this.feed.listenAnew();
+			this.feed.resubscribe();
 		}
 		else if (event instanceof Event.Resync) {
-			this.feed.listenAnew();
+			this.feed.resubscribe();
 			resync();
 		}
 	}

@@ -207,7 +207,7 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 	@Override
 	protected CompletableFuture<Result.Flag> destroyAsync() {
 		CompletableFuture<Result.Flag> destroyed = super.destroyAsync();
-		createAnew();
+		recreate();
 		return destroyed;
 	}
 
@@ -226,12 +226,12 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 			this.sender.completed(completed);
 		}
 		else if (event instanceof Event.Destroyed) {
-			createAnew();
+			recreate();
 			this.members.destroyed();
 			this.watch.destroyed();
 		}
 		else if (event instanceof Event.Resync) {
-			createAnew();
+			recreate();
 			this.watch.resync();
 			this.members.resync();
 			this.sender.waits().resync();
@@ -241,8 +241,8 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 	@Override
 	protected void handle(long id, SessionState state) {
 		if (state == SessionState.EXPIRED || state == SessionState.CLOSED) {
-			// The group may be destroyed and made anew by others before this node hears.
-			createAnew();
+			// The group may be destroyed and recreated by others before this node hears.
+			recreate();
 		}
 		this.members.onState(state);
 		this.sender.waits().onState(state);

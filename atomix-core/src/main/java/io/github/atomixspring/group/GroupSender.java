@@ -31,13 +31,13 @@ import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.proxy.Mailbox;
 import io.github.atomixspring.proxy.Wait;
-import io.github.atomixspring.proxy.Waits;
+import io.github.atomixspring.proxy.WaitList;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**
  * Sends messages of a group and waits for their outcomes.
  */
-final class GroupSender implements Waits.Protocol<Sent> {
+final class GroupSender implements WaitList.Protocol<Sent> {
 
 	private final PrimitiveSession session;
 
@@ -45,7 +45,7 @@ final class GroupSender implements Waits.Protocol<Sent> {
 
 	private final Mailbox mailbox;
 
-	private final Waits<Sent> waits;
+	private final WaitList<Sent> waits;
 
 	/**
 	 * Creates a sender.
@@ -57,10 +57,10 @@ final class GroupSender implements Waits.Protocol<Sent> {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
-		this.waits = new Waits<>(session, id, mailbox, this);
+		this.waits = new WaitList<>(session, id, mailbox, this);
 	}
 
-	Waits<Sent> waits() {
+	WaitList<Sent> waits() {
 		return this.waits;
 	}
 
@@ -144,9 +144,9 @@ final class GroupSender implements Waits.Protocol<Sent> {
 	}
 
 	@Override
-	public Waits.Answer<Sent> answer(Result result) {
+	public WaitList.Answer<Sent> answer(Result result) {
 		Sent sent = (Sent) result;
-		return (sent.status() == Sent.QUEUED) ? Waits.Answer.queued() : Waits.Answer.granted(sent);
+		return (sent.status() == Sent.QUEUED) ? WaitList.Answer.queued() : WaitList.Answer.granted(sent);
 	}
 
 	@Override

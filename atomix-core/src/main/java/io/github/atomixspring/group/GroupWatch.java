@@ -361,7 +361,7 @@ final class GroupWatch {
 	 * Called in the mailbox when events were dropped.
 	 */
 	void resync() {
-		this.feed.listenAnew();
+		this.feed.resubscribe();
 		if (isLoaded() || this.reading) {
 			reload();
 		}
@@ -373,7 +373,7 @@ final class GroupWatch {
 	void destroyed() {
 		// Of the group that is no more, and newer than the empty view that may be read.
 		this.early.clear();
-		this.feed.listenAnew();
+		this.feed.resubscribe();
 	}
 
 	/**

@@ -39,7 +39,7 @@ import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.proxy.Cleanup;
 import io.github.atomixspring.proxy.Mailbox;
-import io.github.atomixspring.proxy.Waits;
+import io.github.atomixspring.proxy.WaitList;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 import org.slf4j.Logger;
@@ -64,7 +64,7 @@ final class LocalMembers {
 
 	private final Mailbox mailbox;
 
-	private final Waits.Gate gate;
+	private final WaitList.Gate gate;
 
 	private final GroupWatch watch;
 
@@ -85,7 +85,7 @@ final class LocalMembers {
 	 * @param watch what this node knows of the group
 	 * @param onEntered called in the mailbox when a member has entered
 	 */
-	LocalMembers(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, Waits.Gate gate, GroupWatch watch,
+	LocalMembers(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, WaitList.Gate gate, GroupWatch watch,
 			Runnable onEntered) {
 		this.session = session;
 		this.id = id;

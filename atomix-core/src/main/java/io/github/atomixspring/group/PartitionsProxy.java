@@ -27,7 +27,7 @@ import io.github.atomixspring.proxy.ListenerSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions of a group, made anew for each view.
+ * The partitions of a group, recreated for each view.
  */
 final class PartitionsProxy implements GroupPartitions {
 

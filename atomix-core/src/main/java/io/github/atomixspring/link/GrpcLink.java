@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The session's end of a link over gRPC. Each link has a connection of its own, so that
- * names are looked up anew and no back-off of an old connection delays a new one.
+ * names are looked up again and no back-off of an old connection delays a new one.
  */
 final class GrpcLink extends ClientCall.Listener<byte[]> implements Link {
 

@@ -27,7 +27,7 @@ import java.util.function.LongSupplier;
  * <p>
  * It is the monotonic clock, put forward by what the wall clock has gained on it. A wall
  * clock that is set forward looks like a suspended machine: what was held is uncertain
- * until the cluster has confirmed it anew. One that is set back changes nothing.
+ * until the cluster has confirmed it again. One that is set back changes nothing.
  */
 public final class LeaseClock {
 

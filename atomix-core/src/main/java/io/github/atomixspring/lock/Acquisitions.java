@@ -33,7 +33,7 @@ import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.proxy.Cleanup;
 import io.github.atomixspring.proxy.Mailbox;
 import io.github.atomixspring.proxy.Wait;
-import io.github.atomixspring.proxy.Waits;
+import io.github.atomixspring.proxy.WaitList;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * from time to time: each answer that it still waits moves the moment to when that
  * question was submitted.
  */
-final class Acquisitions implements Waits.Protocol<Grant> {
+final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	private static final int LEASE_MARGIN = 20;
 
@@ -64,7 +64,7 @@ final class Acquisitions implements Waits.Protocol<Grant> {
 
 	private final Cleanup cleanup;
 
-	private final Waits<Grant> waits;
+	private final WaitList<Grant> waits;
 
 	private final LongSupplier clock;
 
@@ -97,7 +97,7 @@ final class Acquisitions implements Waits.Protocol<Grant> {
 		this.id = id;
 		this.mailbox = mailbox;
 		this.cleanup = new Cleanup(session, mailbox);
-		this.waits = new Waits<>(session, id, mailbox, this);
+		this.waits = new WaitList<>(session, id, mailbox, this);
 		this.clock = clock;
 		this.lossHandler = lossHandler;
 	}
@@ -112,7 +112,7 @@ final class Acquisitions implements Waits.Protocol<Grant> {
 		}
 	}
 
-	Waits<Grant> waits() {
+	WaitList<Grant> waits() {
 		return this.waits;
 	}
 
@@ -208,12 +208,12 @@ final class Acquisitions implements Waits.Protocol<Grant> {
 	}
 
 	@Override
-	public Waits.Answer<Grant> answer(Result result) {
+	public WaitList.Answer<Grant> answer(Result result) {
 		LockMessages.Reply reply = (LockMessages.Reply) result;
 		return switch (reply.status()) {
-			case LockMessages.Reply.GRANTED -> Waits.Answer.granted(new Grant(reply.token()));
-			case LockMessages.Reply.QUEUED -> Waits.Answer.queued();
-			default -> Waits.Answer.refused();
+			case LockMessages.Reply.GRANTED -> WaitList.Answer.granted(new Grant(reply.token()));
+			case LockMessages.Reply.QUEUED -> WaitList.Answer.queued();
+			default -> WaitList.Answer.refused();
 		};
 	}
 

@@ -53,7 +53,7 @@ public record CounterMapEvent<K>(String name, Type type, @Nullable K key, long o
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: whoever keeps a copy must read it again.
+		 * Events may have been missed: if you keep a copy, read it again.
 		 */
 		RESYNC
 

@@ -60,7 +60,7 @@ public record MapEvent<K, V>(String name, Type type, @Nullable K key, @Nullable 
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: whoever keeps a copy must read it again.
+		 * Events may have been missed: if you keep a copy, read it again.
 		 */
 		RESYNC
 

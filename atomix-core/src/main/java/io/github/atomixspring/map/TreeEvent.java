@@ -59,7 +59,7 @@ public record TreeEvent<V>(String name, Type type, @Nullable String path, @Nulla
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: whoever keeps a copy must read it again.
+		 * Events may have been missed: if you keep a copy, read it again.
 		 */
 		RESYNC
 

@@ -28,7 +28,7 @@ import io.github.atomixspring.session.PrimitiveSession;
  *
  * @param <T> the type of the tasks
  */
-final class HandedTask<T> extends Handed<T> {
+final class HandedTask<T> extends AbstractHandedTask<T> {
 
 	private static final long FIRST_PAUSE = 10;
 

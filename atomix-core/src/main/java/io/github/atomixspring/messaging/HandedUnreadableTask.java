@@ -29,7 +29,7 @@ import io.github.atomixspring.session.PrimitiveSession;
  *
  * @param <T> the type of the tasks
  */
-final class HandedUnreadableTask<T> extends Handed<T> implements UnreadableTask<T> {
+final class HandedUnreadableTask<T> extends AbstractHandedTask<T> implements UnreadableTask<T> {
 
 	/**
 	 * From the first delivery on: what cannot be read here is no better a moment later,

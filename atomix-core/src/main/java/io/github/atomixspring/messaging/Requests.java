@@ -33,7 +33,7 @@ import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.proxy.Durations;
 import io.github.atomixspring.proxy.Mailbox;
 import io.github.atomixspring.proxy.Wait;
-import io.github.atomixspring.proxy.Waits;
+import io.github.atomixspring.proxy.WaitList;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ final class Requests<E> {
 
 	private final Function<Command, CompletableFuture<Result>> lane;
 
-	private final Waits<E> waits;
+	private final WaitList<E> waits;
 
 	/**
 	 * Creates an empty instance.
@@ -67,13 +67,13 @@ final class Requests<E> {
 		this.session = session;
 		this.id = id;
 		this.lane = lane;
-		this.waits = new Waits<>(session, id, mailbox, new Waits.Protocol<>() {
+		this.waits = new WaitList<>(session, id, mailbox, new WaitList.Protocol<>() {
 
 			@Override
-			public Waits.Answer<E> answer(Result result) {
+			public WaitList.Answer<E> answer(Result result) {
 				Receipt receipt = (Receipt) result;
-				return (receipt.status() == Receipt.AWAITED) ? Waits.Answer.queued()
-						: Waits.Answer.granted(end.apply(receipt));
+				return (receipt.status() == Receipt.AWAITED) ? WaitList.Answer.queued()
+						: WaitList.Answer.granted(end.apply(receipt));
 			}
 
 			@Override

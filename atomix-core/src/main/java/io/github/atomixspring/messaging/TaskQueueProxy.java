@@ -223,7 +223,7 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	@Override
 	protected CompletableFuture<Result.Flag> destroyAsync() {
 		CompletableFuture<Result.Flag> destroyed = super.destroyAsync();
-		createAnew();
+		recreate();
 		return destroyed;
 	}
 
@@ -236,11 +236,11 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 			this.requests.ended(ended.request(), ended.status());
 		}
 		else if (event instanceof Event.Destroyed) {
-			createAnew();
+			recreate();
 			this.intakes.restart();
 		}
 		else if (event instanceof Event.Resync) {
-			createAnew();
+			recreate();
 			this.intakes.resync();
 			this.requests.resync();
 		}

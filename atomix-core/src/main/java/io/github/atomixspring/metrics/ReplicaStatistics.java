@@ -51,8 +51,8 @@ public record ReplicaStatistics(GatewayStatistics gateway, SnapshotStatistics sn
 	 * keep-alives and the like
 	 * @param bytes how many bytes the entries had
 	 * @param refusals how many submissions were not taken because too much was queued
-	 * @param expiredSessions how many sessions ended for want of a sign of life
-	 * @param refusedCommands how many commands were not taken for want of room on the
+	 * @param expiredSessions how many sessions ended for lack of a keep-alive
+	 * @param refusedCommands how many commands were not taken for lack of room on the
 	 * disks of the members
 	 */
 	public record GatewayStatistics(int serving, long reigns, int queued, long queuedBytes, int entriesInFlight,

@@ -166,8 +166,8 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	private void receive(Event event) {
 		if (this.feed != null && (event instanceof Event.Destroyed || event instanceof Event.Resync)) {
-			createAnew();
-			this.feed.listenAnew();
+			recreate();
+			this.feed.resubscribe();
 		}
 		handle(event);
 	}
@@ -279,7 +279,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 		CompletableFuture<Result.Flag> destroyed = isClosed() ? CompletableFuture.failedFuture(closedException())
 				: this.session.submit(new Command.Destroy(this.id)).thenApply(Result.Flag.class::cast);
 		if (this.feed != null) {
-			createAnew();
+			recreate();
 		}
 		return destroyed;
 	}
@@ -288,7 +288,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	 * Has the primitive created before the next operation: it was destroyed, or may have
 	 * been.
 	 */
-	protected final void createAnew() {
+	protected final void recreate() {
 		if (this.gate != null) {
 			this.gate.reset();
 		}

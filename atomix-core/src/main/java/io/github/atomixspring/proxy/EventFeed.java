@@ -222,7 +222,7 @@ public final class EventFeed<L> {
 	 * does so when the primitive is destroyed, of which events that were dropped can have
 	 * told.
 	 */
-	public void listenAnew() {
+	public void resubscribe() {
 		this.listening = null;
 		this.missed |= isWanted();
 		listenAgain();

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A primitive has two lanes, one for each API. They differ in {@link #expose} only.
  */
-public final class Lane implements Waits.Gate {
+public final class Lane implements WaitList.Gate {
 
 	private final AbstractPrimitive primitive;
 

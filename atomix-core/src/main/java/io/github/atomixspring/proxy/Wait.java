@@ -23,7 +23,7 @@ import java.util.function.LongFunction;
 import io.github.atomixspring.protocol.Result;
 
 /**
- * The wish of one owner to be granted something, see {@link Waits}. It is put to the
+ * The wish of one owner to be granted something, see {@link WaitList}. It is put to the
  * cluster under a number, and under a new one where it is put again. All but the outcome
  * is touched in the mailbox only.
  *
@@ -43,7 +43,7 @@ public final class Wait<T> {
 
 	private boolean collecting;
 
-	private boolean ceasing;
+	private boolean withdrawing;
 
 	/**
 	 * How many commands with the present number are not answered.
@@ -111,12 +111,12 @@ public final class Wait<T> {
 		this.asked = 0;
 	}
 
-	boolean isCeasing() {
-		return this.ceasing;
+	boolean isWithdrawing() {
+		return this.withdrawing;
 	}
 
-	void cease() {
-		this.ceasing = true;
+	void markWithdrawing() {
+		this.withdrawing = true;
 	}
 
 	boolean isQueued() {

@@ -50,7 +50,7 @@ public interface ClusterRegistry {
 
 	/**
 	 * Writes the entry of a cluster, unless it has changed. It gets a new version and its
-	 * age begins anew, even if the text stays the same.
+	 * age starts over, even if the text stays the same.
 	 * @param cluster the name of the cluster
 	 * @param expectedVersion the version that the entry must have, or null if there must
 	 * be no entry

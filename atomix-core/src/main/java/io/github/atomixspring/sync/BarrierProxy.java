@@ -37,7 +37,7 @@ import io.github.atomixspring.proxy.AbstractPrimitive;
 import io.github.atomixspring.proxy.Cleanup;
 import io.github.atomixspring.proxy.Durations;
 import io.github.atomixspring.proxy.Wait;
-import io.github.atomixspring.proxy.Waits;
+import io.github.atomixspring.proxy.WaitList;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
@@ -49,13 +49,13 @@ import org.jspecify.annotations.Nullable;
  * others pass. So the wait goes on until the cluster has answered, and the event of a
  * trip comes before that answer.
  */
-final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicBarrier, Waits.Protocol<Passage> {
+final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicBarrier, WaitList.Protocol<Passage> {
 
 	private final int parties;
 
 	private final Cleanup cleanup;
 
-	private final Waits<Passage> waits;
+	private final WaitList<Passage> waits;
 
 	private final BarrierCalls calls;
 
@@ -73,7 +73,7 @@ final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicB
 				List.of(new Setting(Setting.PARTIES, Integer.toString(parties))), onClose);
 		this.parties = parties;
 		this.cleanup = new Cleanup(session, mailbox());
-		this.waits = new Waits<>(session, id(), mailbox(), this);
+		this.waits = new WaitList<>(session, id(), mailbox(), this);
 		this.calls = new BarrierCalls(lane(), this);
 		this.async = new BarrierCalls(lane().forUsers(), this);
 	}
@@ -187,14 +187,14 @@ final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicB
 	}
 
 	@Override
-	public Waits.Answer<Passage> answer(Result result) {
+	public WaitList.Answer<Passage> answer(Result result) {
 		if (result instanceof BarrierMessages.State state) {
-			return state.known() ? Waits.Answer.queued() : Waits.Answer.granted(Passage.UNKNOWN);
+			return state.known() ? WaitList.Answer.queued() : WaitList.Answer.granted(Passage.UNKNOWN);
 		}
 		return switch (((BarrierMessages.Reply) result).status()) {
-			case BarrierMessages.Reply.WAITING -> Waits.Answer.queued();
-			case BarrierMessages.Reply.TRIPPED -> Waits.Answer.granted(Passage.LAST);
-			default -> Waits.Answer.granted(Passage.BROKEN);
+			case BarrierMessages.Reply.WAITING -> WaitList.Answer.queued();
+			case BarrierMessages.Reply.TRIPPED -> WaitList.Answer.granted(Passage.LAST);
+			default -> WaitList.Answer.granted(Passage.BROKEN);
 		};
 	}
 

@@ -28,7 +28,7 @@ import io.github.atomixspring.primitive.DistributedPrimitive;
  * A count belongs to nobody: it stays when the node that counted down is gone. Waits go
  * on when the session of the node is suspended, and in the next session when it expires.
  * <p>
- * {@link #destroy()} begins anew: the latch is created with its full count by whoever
+ * {@link #destroy()} starts over: the latch is created with its full count by whoever
  * uses it next, and those who wait wait for that one.
  *
  * @since 0.1.0

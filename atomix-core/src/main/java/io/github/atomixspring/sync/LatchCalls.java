@@ -27,7 +27,7 @@ import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.proxy.Durations;
 import io.github.atomixspring.proxy.Lane;
 import io.github.atomixspring.proxy.Wait;
-import io.github.atomixspring.proxy.Waits;
+import io.github.atomixspring.proxy.WaitList;
 
 /**
  * The operations of a latch: its async API, and what the blocking one waits for.
@@ -36,14 +36,14 @@ final class LatchCalls implements AsyncDistributedCountDownLatch {
 
 	private final Lane lane;
 
-	private final Waits<Boolean> waits;
+	private final WaitList<Boolean> waits;
 
 	/**
 	 * Creates the operations.
 	 * @param lane the way to the cluster
 	 * @param waits who waits for the latch to open
 	 */
-	LatchCalls(Lane lane, Waits<Boolean> waits) {
+	LatchCalls(Lane lane, WaitList<Boolean> waits) {
 		this.lane = lane;
 		this.waits = waits;
 	}

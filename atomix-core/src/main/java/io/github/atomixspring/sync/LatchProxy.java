@@ -28,7 +28,7 @@ import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Setting;
 import io.github.atomixspring.proxy.AbstractPrimitive;
 import io.github.atomixspring.proxy.Wait;
-import io.github.atomixspring.proxy.Waits;
+import io.github.atomixspring.proxy.WaitList;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +36,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A {@link DistributedCountDownLatch} over the session of its node.
  */
-final class LatchProxy extends AbstractPrimitive implements DistributedCountDownLatch, Waits.Protocol<Boolean> {
+final class LatchProxy extends AbstractPrimitive implements DistributedCountDownLatch, WaitList.Protocol<Boolean> {
 
-	private final Waits<Boolean> waits;
+	private final WaitList<Boolean> waits;
 
 	private final LatchCalls calls;
 
@@ -54,7 +54,7 @@ final class LatchProxy extends AbstractPrimitive implements DistributedCountDown
 	LatchProxy(PrimitiveSession session, String name, long count, Runnable onClose) {
 		super(session, PrimitiveType.COUNT_DOWN_LATCH, name, List.of(new Setting(Setting.COUNT, Long.toString(count))),
 				onClose);
-		this.waits = new Waits<>(session, id(), mailbox(), this);
+		this.waits = new WaitList<>(session, id(), mailbox(), this);
 		this.calls = new LatchCalls(lane(), this.waits);
 		this.async = new LatchCalls(lane().forUsers(), this.waits);
 	}
@@ -98,8 +98,8 @@ final class LatchProxy extends AbstractPrimitive implements DistributedCountDown
 	}
 
 	@Override
-	public Waits.Answer<Boolean> answer(Result result) {
-		return ((Result.Flag) result).value() ? Waits.Answer.granted(true) : Waits.Answer.queued();
+	public WaitList.Answer<Boolean> answer(Result result) {
+		return ((Result.Flag) result).value() ? WaitList.Answer.granted(true) : WaitList.Answer.queued();
 	}
 
 	@Override

@@ -39,7 +39,7 @@ import io.github.atomixspring.proxy.CreationGate;
 import io.github.atomixspring.proxy.Durations;
 import io.github.atomixspring.proxy.Mailbox;
 import io.github.atomixspring.proxy.Wait;
-import io.github.atomixspring.proxy.Waits;
+import io.github.atomixspring.proxy.WaitList;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The acquisitions of one node at one semaphore and what they hold, in a mailbox.
  */
-final class Permits implements Waits.Protocol<Holding> {
+final class Permits implements WaitList.Protocol<Holding> {
 
 	/**
 	 * So many fit into a command.
@@ -60,11 +60,11 @@ final class Permits implements Waits.Protocol<Holding> {
 
 	private final Mailbox mailbox;
 
-	private final Waits.Gate gate;
+	private final WaitList.Gate gate;
 
 	private final Cleanup cleanup;
 
-	private final Waits<Holding> waits;
+	private final WaitList<Holding> waits;
 
 	private final IntConsumer lossHandler;
 
@@ -86,13 +86,13 @@ final class Permits implements Waits.Protocol<Holding> {
 	 * @param gate what a request has to pass before it is submitted
 	 * @param lossHandler is told of lost permits
 	 */
-	Permits(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, Waits.Gate gate, IntConsumer lossHandler) {
+	Permits(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, WaitList.Gate gate, IntConsumer lossHandler) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
 		this.gate = gate;
 		this.cleanup = new Cleanup(session, mailbox);
-		this.waits = new Waits<>(session, id, mailbox, this);
+		this.waits = new WaitList<>(session, id, mailbox, this);
 		this.lossHandler = lossHandler;
 	}
 
@@ -106,7 +106,7 @@ final class Permits implements Waits.Protocol<Holding> {
 		}
 	}
 
-	Waits<Holding> waits() {
+	WaitList<Holding> waits() {
 		return this.waits;
 	}
 
@@ -228,12 +228,13 @@ final class Permits implements Waits.Protocol<Holding> {
 	}
 
 	@Override
-	public Waits.Answer<Holding> answer(Result result) {
+	public WaitList.Answer<Holding> answer(Result result) {
 		SemaphoreMessages.Reply reply = (SemaphoreMessages.Reply) result;
 		return switch (reply.status()) {
-			case SemaphoreMessages.Reply.GRANTED -> Waits.Answer.granted(new Holding(reply.permits(), reply.token()));
-			case SemaphoreMessages.Reply.QUEUED -> Waits.Answer.queued();
-			default -> Waits.Answer.refused();
+			case SemaphoreMessages.Reply.GRANTED ->
+				WaitList.Answer.granted(new Holding(reply.permits(), reply.token()));
+			case SemaphoreMessages.Reply.QUEUED -> WaitList.Answer.queued();
+			default -> WaitList.Answer.refused();
 		};
 	}
 
@@ -289,15 +290,15 @@ final class Permits implements Waits.Protocol<Holding> {
 	}
 
 	private void verify() {
-		List<Holding> doubtful = List.copyOf(this.held.values());
-		if (doubtful.isEmpty()) {
+		List<Holding> uncertain = List.copyOf(this.held.values());
+		if (uncertain.isEmpty()) {
 			return;
 		}
 		this.session.query(new SemaphoreMessages.Info(this.id, this.sessionId), ReadConsistency.LINEARIZABLE)
 			.whenComplete((result, ex) -> this.mailbox.execute(() -> {
 				Set<Long> confirmed = (result instanceof SemaphoreMessages.State state) ? new HashSet<>(state.held())
 						: Set.of();
-				for (Holding holding : doubtful) {
+				for (Holding holding : uncertain) {
 					if (this.held.containsKey(holding.number()) && !confirmed.contains(holding.number())) {
 						lose(holding, "events were missed and the cluster did not confirm them", true);
 					}

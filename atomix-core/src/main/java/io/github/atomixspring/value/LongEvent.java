@@ -44,8 +44,8 @@ public record LongEvent(String name, Type type, long oldValue, long newValue, lo
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: whoever keeps a copy must read it again. The
-		 * numbers are zero.
+		 * Events may have been missed: if you keep a copy, read it again. The numbers are
+		 * zero.
 		 */
 		RESYNC
 

@@ -154,7 +154,7 @@ class CodecsTests {
 
 	@Test
 	void unknownPropertiesAreIgnoredAndMissingOnesAreEmpty() {
-		byte[] bytes = "{\"name\":\"x\",\"colour\":\"red\"}".getBytes(StandardCharsets.UTF_8);
+		byte[] bytes = "{\"name\":\"x\",\"color\":\"red\"}".getBytes(StandardCharsets.UTF_8);
 		Price price = Codecs.json(Price.class).decode(bytes);
 		assertThat(price.name()).isEqualTo("x");
 		assertThat(price.cents()).isZero();

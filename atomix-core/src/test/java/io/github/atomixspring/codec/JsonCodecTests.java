@@ -228,8 +228,8 @@ class JsonCodecTests {
 		assertThat(json(Annotated.class, annotated)).isEqualTo(former(Annotated.class, annotated))
 			.contains("\"length\":1", "\"title\":\"x\"");
 		assertThat(readBack(Built.class, new Built("x")).getName()).isEqualTo("x");
-		assertThat(readBack(Colour.class, Colour.RED)).isSameAs(Colour.RED);
-		assertThat(json(Colour.class, Colour.RED)).isEqualTo(former(Colour.class, Colour.RED)).isEqualTo("\"#f00\"");
+		assertThat(readBack(Color.class, Color.RED)).isSameAs(Color.RED);
+		assertThat(json(Color.class, Color.RED)).isEqualTo(former(Color.class, Color.RED)).isEqualTo("\"#f00\"");
 		Pets pets = new Pets(List.of(new Cat(9)));
 		assertThat(readBack(Pets.class, pets)).isEqualTo(pets);
 		assertThat(json(Pets.class, pets)).isEqualTo(former(Pets.class, pets));
@@ -348,13 +348,13 @@ class JsonCodecTests {
 
 	}
 
-	enum Colour {
+	enum Color {
 
 		RED("#f00"), BLUE("#00f");
 
 		private final String code;
 
-		Colour(String code) {
+		Color(String code) {
 			this.code = code;
 		}
 

@@ -290,7 +290,7 @@ class ValuePropertyTests {
 				() -> this.random.nextBoolean() ? OptionalInt.of(this.random.nextInt()) : OptionalInt.empty());
 		types.put(OptionalLong.class, () -> OptionalLong.of(this.random.nextLong()));
 		types.put(OptionalDouble.class, () -> OptionalDouble.of(this.random.nextDouble()));
-		types.put(Labelled.class, () -> pick(List.of(Labelled.values())));
+		types.put(Labeled.class, () -> pick(List.of(Labeled.values())));
 		types.put(Operation.class, () -> pick(List.of(Operation.values())));
 		types.put(Derived.class, () -> new Derived(text(), this.random.nextLong()));
 		types.put(Word.class, () -> new Word(text()));
@@ -335,13 +335,13 @@ class ValuePropertyTests {
 
 	}
 
-	enum Labelled {
+	enum Labeled {
 
 		OPEN("active"), REOPENED("active"), CLOSED("1"), LOST("");
 
 		private final String label;
 
-		Labelled(String label) {
+		Labeled(String label) {
 			this.label = label;
 		}
 

@@ -69,7 +69,7 @@ class QueueRaceTests {
 	/**
 	 * Elements of cancelled puts, which nobody knows the outcome of.
 	 */
-	private final Set<Integer> doubtful = ConcurrentHashMap.newKeySet();
+	private final Set<Integer> uncertain = ConcurrentHashMap.newKeySet();
 
 	private final Collection<Integer> taken = new ConcurrentLinkedQueue<>();
 
@@ -93,7 +93,7 @@ class QueueRaceTests {
 		assertThat(new HashSet<>(this.taken)).hasSameSizeAs(this.taken);
 		List<Integer> unexpected = new ArrayList<>(this.taken);
 		unexpected.removeAll(this.put);
-		unexpected.removeAll(this.doubtful);
+		unexpected.removeAll(this.uncertain);
 		assertThat(unexpected).isEmpty();
 		assertThat(this.put).hasSizeGreaterThan(ROUNDS / 20);
 		assertThat(this.sessions.stream()
@@ -118,7 +118,7 @@ class QueueRaceTests {
 			case 3 -> {
 				Boolean added = outcome(this.races.cancelLater(queue.async().offer(element, time), random));
 				if (added == null) {
-					this.doubtful.add(element);
+					this.uncertain.add(element);
 				}
 				else if (added) {
 					this.put.add(element);

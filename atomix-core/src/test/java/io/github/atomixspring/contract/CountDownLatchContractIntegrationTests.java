@@ -112,7 +112,7 @@ class CountDownLatchContractIntegrationTests extends AbstractContractTests {
 	}
 
 	@Test
-	void destroyBeginsAnew() throws Exception {
+	void destroyStartsOver() throws Exception {
 		latch(1).countDown();
 		otherLatch(1).destroy();
 		assertThat(latch(1).getCount()).isEqualTo(1);

@@ -40,12 +40,12 @@ class SuccessionTests {
 			a b c     | a           | stuck             | AWAIT_LEASE
 			a b c     | a x         |                   | AWAIT_LEASE
 			a b c     | a           | expired           | SEAL
-			a b c     | a:1:7       | expired           | BEGIN_ANEW
+			a b c     | a:1:7       | expired           | START_OVER
 			a b c     | a:1:7 b     | expired           | AWAIT_OTHERS
 			a b c     | b a:1:7     |                   | SEAL
 			a b c!    | a           | expired           | AWAIT_PERSON
 			a b c!    | a           | abandoned         | AWAIT_LEASE
-			a b c!    | a:1:7       | abandoned expired | BEGIN_ANEW
+			a b c!    | a:1:7       | abandoned expired | START_OVER
 			a b       | a           |                   | SEAL
 			a b!      | a:1:7       |                   | TAKE_OVER
 			a b       | a:1:7       | expired           | TAKE_OVER
@@ -58,14 +58,14 @@ class SuccessionTests {
 			a b c d   | a:1:7 b:2:6 |                   | AWAIT_OTHERS
 			a b c d   | a:1:7 b:1:7 |                   | AWAIT_OTHERS
 			a b c d   | b:1:7 a:1:7 |                   | TAKE_OVER
-			a b c d e | a:1:7 b:1:6 | expired           | BEGIN_ANEW
+			a b c d e | a:1:7 b:1:6 | expired           | START_OVER
 			a b c d e | a:1:7 b:1:8 | expired           | AWAIT_OTHERS
 			a b c     | x           |                   | AWAIT_LEASE
-			a b c     | x           | expired           | BEGIN_ANEW
+			a b c     | x           | expired           | START_OVER
 			a b c     | x a         | expired           | AWAIT_OTHERS
 			a b c!    | x           | expired           | AWAIT_PERSON
 			''        | x           |                   | AWAIT_LEASE
-			''        | x           | expired           | BEGIN_ANEW
+			''        | x           | expired           | START_OVER
 			""")
 	void decides(String record, String answering, @Nullable String conditions, Succession.Decision expected) {
 		List<Gossip> nodes = Sketches.words(answering).stream().map(SuccessionTests::node).toList();

@@ -24,14 +24,14 @@ import io.github.atomixspring.session.SessionClient;
 /**
  * Adds to counters and reads them.
  */
-final class CounterLoad extends RecordedLoad<Input, Long> {
+public final class CounterLoad extends RecordedLoad<Input, Long> {
 
-	CounterLoad(Nodes nodes, String name) {
+	public CounterLoad(Nodes nodes, String name) {
 		super(nodes, name, new CounterModel(), new HistoryFormat<>(Input.class, Long.class));
 	}
 
 	@Override
-	void call(Caller caller, SessionClient session) throws Exception {
+	public void call(Caller caller, SessionClient session) throws Exception {
 		String counter = key("c", 300);
 		if (caller.random().nextInt(4) == 0) {
 			perform(caller, Input.get(counter), () -> Operations.get(session, counter));

@@ -237,7 +237,7 @@ class DamagedStorageIntegrationTests {
 	}
 
 	@Test
-	void aLogThatASnapshotHasOvertakenBeginsAnew() throws Exception {
+	void aLogThatASnapshotHasOvertakenStartsOver() throws Exception {
 		long index = overtake();
 		run((session) -> {
 			long count = Operations.get(session, "counter").get(20, TimeUnit.SECONDS);

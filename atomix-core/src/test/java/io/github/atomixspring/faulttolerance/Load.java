@@ -34,18 +34,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Callers on all nodes that make one call after the other and record them.
  */
-abstract class Load {
+public abstract class Load {
 
 	/**
 	 * The longest time that a call may take to end in some way, longer than the operation
 	 * timeout of the sessions.
 	 */
-	static final long CALL_SECONDS = 20;
+	public static final long CALL_SECONDS = 20;
 
 	/**
 	 * The time between two calls, so that the histories stay short.
 	 */
-	static final long PACE = TimeUnit.MILLISECONDS.toNanos(6);
+	public static final long PACE = TimeUnit.MILLISECONDS.toNanos(6);
 
 	private final Nodes nodes;
 
@@ -59,7 +59,7 @@ abstract class Load {
 
 	private volatile boolean stopped;
 
-	Load(Nodes nodes, String name) {
+	public Load(Nodes nodes, String name) {
 		this.nodes = nodes;
 		this.name = name;
 	}
@@ -70,15 +70,15 @@ abstract class Load {
 	 * @param session the present session of its node, perhaps closed
 	 * @throws Exception if something happens that must not
 	 */
-	abstract void call(Caller caller, SessionClient session) throws Exception;
+	public abstract void call(Caller caller, SessionClient session) throws Exception;
 
 	/**
 	 * Judges what was recorded.
 	 * @return the verdict
 	 */
-	abstract Verdict judge();
+	public abstract Verdict judge();
 
-	Load start(long seed) {
+	public Load start(long seed) {
 		for (String node : this.nodes.all()) {
 			Caller caller = new Caller(this.name + "-" + node, node, new Random(seed + this.threads.size()));
 			Thread thread = new Thread(() -> run(caller), caller.process());
@@ -100,15 +100,15 @@ abstract class Load {
 		}
 	}
 
-	boolean isStopped() {
+	public boolean isStopped() {
 		return this.stopped;
 	}
 
-	Nodes nodes() {
+	public Nodes nodes() {
 		return this.nodes;
 	}
 
-	Progress progress() {
+	public Progress progress() {
 		return this.progress;
 	}
 
@@ -116,7 +116,7 @@ abstract class Load {
 	 * Waits until more calls have succeeded.
 	 * @param count how many more
 	 */
-	void awaitSuccesses(int count) {
+	public void awaitSuccesses(int count) {
 		int wanted = this.progress.successes() + count;
 		Awaitility.await()
 			.alias(this + " goes on")
@@ -126,7 +126,7 @@ abstract class Load {
 		assertThat(this.problems).isEmpty();
 	}
 
-	void stop() throws InterruptedException {
+	public void stop() throws InterruptedException {
 		this.progress.pass();
 		this.stopped = true;
 		for (Thread thread : this.threads) {
@@ -148,7 +148,7 @@ abstract class Load {
 	 * @param node the node on which it runs
 	 * @param random decides what it does
 	 */
-	record Caller(String process, String node, Random random) {
+	public record Caller(String process, String node, Random random) {
 
 	}
 

@@ -45,11 +45,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Three members with the real engine and one client, each with its session. A member that
  * is killed loses its session, too.
  */
-final class Nodes implements AutoCloseable {
+public final class Nodes implements AutoCloseable {
 
-	static final String CLIENT = "client";
+	public static final String CLIENT = "client";
 
-	static final Duration SESSION_TIMEOUT = Duration.ofSeconds(2);
+	public static final Duration SESSION_TIMEOUT = Duration.ofSeconds(2);
 
 	private static final Duration OPERATION_TIMEOUT = Duration.ofSeconds(8);
 
@@ -77,7 +77,7 @@ final class Nodes implements AutoCloseable {
 	 * Starts nodes as they are.
 	 * @return the nodes, with a leader and sessions
 	 */
-	static Nodes start() {
+	public static Nodes start() {
 		return start(TestMembers::withEngine, UnaryOperator.identity());
 	}
 
@@ -86,7 +86,7 @@ final class Nodes implements AutoCloseable {
 	 * @param config the configuration
 	 * @return the changed configuration
 	 */
-	static ServerConfig withCalmLeader(ServerConfig config) {
+	public static ServerConfig withCalmLeader(ServerConfig config) {
 		return config.withRaftProperties(
 				Map.of("raft.server.rpc.timeout.min", "4000ms", "raft.server.rpc.timeout.max", "6000ms"));
 	}
@@ -97,7 +97,7 @@ final class Nodes implements AutoCloseable {
 	 * @param factory makes the members
 	 * @return the nodes, with a leader and sessions
 	 */
-	static Nodes startPatient(TestCluster.Factory factory) {
+	public static Nodes startPatient(TestCluster.Factory factory) {
 		return start(factory, Nodes::withCalmLeader, PATIENT_SESSION_TIMEOUT, PATIENT_OPERATION_TIMEOUT);
 	}
 
@@ -107,7 +107,7 @@ final class Nodes implements AutoCloseable {
 	 * @param config changes their configuration
 	 * @return the nodes, with a leader and sessions
 	 */
-	static Nodes start(TestCluster.Factory factory, UnaryOperator<ServerConfig> config) {
+	public static Nodes start(TestCluster.Factory factory, UnaryOperator<ServerConfig> config) {
 		return start(factory, config, SESSION_TIMEOUT, OPERATION_TIMEOUT);
 	}
 
@@ -133,7 +133,7 @@ final class Nodes implements AutoCloseable {
 		return nodes;
 	}
 
-	TestCluster cluster() {
+	public TestCluster cluster() {
 		return this.cluster;
 	}
 
@@ -141,17 +141,17 @@ final class Nodes implements AutoCloseable {
 	 * Returns the names of all nodes, the client last.
 	 * @return the names
 	 */
-	List<String> all() {
+	public List<String> all() {
 		List<String> all = new ArrayList<>(this.cluster.ids());
 		all.add(CLIENT);
 		return all;
 	}
 
-	List<String> others(String id) {
+	public List<String> others(String id) {
 		return this.cluster.ids().stream().filter((other) -> !other.equals(id)).toList();
 	}
 
-	SessionClient session(String node) {
+	public SessionClient session(String node) {
 		return Objects.requireNonNull(this.sessions.get(node), node);
 	}
 
@@ -160,7 +160,7 @@ final class Nodes implements AutoCloseable {
 	 * @param node the name of the node
 	 * @return the session, started
 	 */
-	SessionClient newSession(String node) {
+	public SessionClient newSession(String node) {
 		return newSession(node, this.sessionTimeout);
 	}
 
@@ -170,7 +170,7 @@ final class Nodes implements AutoCloseable {
 	 * @param timeout the timeout of the session
 	 * @return the session, started
 	 */
-	SessionClient newSession(String node, Duration timeout) {
+	public SessionClient newSession(String node, Duration timeout) {
 		return newSession(node, timeout, this.operationTimeout);
 	}
 
@@ -181,7 +181,7 @@ final class Nodes implements AutoCloseable {
 	 * @param operationTimeout how long an operation waits for its answer
 	 * @return the session, started
 	 */
-	SessionClient newSession(String node, Duration timeout, Duration operationTimeout) {
+	public SessionClient newSession(String node, Duration timeout, Duration operationTimeout) {
 		SessionConfig config = SessionConfig.of("test", sessionName(node))
 			.withTimeout(timeout)
 			.withOperationTimeout(operationTimeout)
@@ -202,7 +202,7 @@ final class Nodes implements AutoCloseable {
 		this.sessions.put(node, newSession(node));
 	}
 
-	void awaitSessions() {
+	public void awaitSessions() {
 		Awaitility.await()
 			.atMost(TestCluster.PATIENCE)
 			.pollInterval(Duration.ofMillis(20))
@@ -215,14 +215,14 @@ final class Nodes implements AutoCloseable {
 	 * Kills a member and the session of its process, which cannot say good-bye.
 	 * @param id the id of the member
 	 */
-	void kill(String id) {
+	public void kill(String id) {
 		others(id).forEach((other) -> this.cluster.firewall().block(sessionName(id), other));
 		this.cluster.member(id).terminate();
 		session(id).close();
 		heal(id);
 	}
 
-	void restart(String id) {
+	public void restart(String id) {
 		this.cluster.start(id);
 		openSession(id);
 	}
@@ -231,7 +231,7 @@ final class Nodes implements AutoCloseable {
 	 * Cuts a member and its session off from all other members, but not from the client.
 	 * @param id the id of the member
 	 */
-	void isolate(String id) {
+	public void isolate(String id) {
 		this.cluster.isolate(id);
 		for (String other : others(id)) {
 			this.cluster.firewall().block(sessionName(id), other);
@@ -239,7 +239,7 @@ final class Nodes implements AutoCloseable {
 		}
 	}
 
-	void heal(String id) {
+	public void heal(String id) {
 		this.cluster.heal(id);
 		for (String other : others(id)) {
 			this.cluster.firewall().unblock(sessionName(id), other);
@@ -252,13 +252,13 @@ final class Nodes implements AutoCloseable {
 	 * it applies and answers nothing.
 	 * @param id the id of the member
 	 */
-	void pause(String id) {
+	public void pause(String id) {
 		isolate(id);
 		this.cluster.firewall().block(sessionName(CLIENT), id);
 		this.pauses.put(id, EngineSeams.hold(this.cluster.member(id)));
 	}
 
-	void resume(String id) {
+	public void resume(String id) {
 		Registration pause = this.pauses.remove(id);
 		if (pause != null) {
 			pause.close();
@@ -273,7 +273,7 @@ final class Nodes implements AutoCloseable {
 	 * @param node the name of the node
 	 * @return the name
 	 */
-	static String sessionName(String node) {
+	public static String sessionName(String node) {
 		return node + "-session";
 	}
 
@@ -283,7 +283,7 @@ final class Nodes implements AutoCloseable {
 	 * @return the digest
 	 * @throws Exception if they have not
 	 */
-	StateDigest awaitEqualDigests() throws Exception {
+	public StateDigest awaitEqualDigests() throws Exception {
 		long index = Awaitility.await()
 			.alias("a leader that serves")
 			.atMost(TestCluster.PATIENCE)

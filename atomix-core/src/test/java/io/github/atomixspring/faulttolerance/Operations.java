@@ -36,47 +36,48 @@ import org.jspecify.annotations.Nullable;
 /**
  * The operations of the models, as commands and queries of a session.
  */
-final class Operations {
+public final class Operations {
 
 	private Operations() {
 	}
 
-	static CompletableFuture<ValueResult> read(PrimitiveSession session, String register) {
+	public static CompletableFuture<ValueResult> read(PrimitiveSession session, String register) {
 		return session.query(new ValueMessages.Get(value(register)), ReadConsistency.LINEARIZABLE)
 			.thenApply(Operations::single);
 	}
 
-	static CompletableFuture<ValueResult> write(PrimitiveSession session, String register, @Nullable String value) {
+	public static CompletableFuture<ValueResult> write(PrimitiveSession session, String register,
+			@Nullable String value) {
 		return session.submit(new ValueMessages.Update(value(register), bytes(value), 0, Condition.always()))
 			.thenApply((result) -> ValueResult.of((String) null));
 	}
 
-	static CompletableFuture<ValueResult> compareAndSet(PrimitiveSession session, String register,
+	public static CompletableFuture<ValueResult> compareAndSet(PrimitiveSession session, String register,
 			@Nullable String expected, String value) {
 		return session
 			.submit(new ValueMessages.Update(value(register), bytes(value), 0, Condition.value(bytes(expected))))
 			.thenApply((result) -> ValueResult.of(((Result.Updated) result).updated()));
 	}
 
-	static CompletableFuture<Long> addAndGet(PrimitiveSession session, String counter, long delta) {
+	public static CompletableFuture<Long> addAndGet(PrimitiveSession session, String counter, long delta) {
 		return session.submit(new LongMessages.Add(PrimitiveId.of(PrimitiveType.LONG, counter), delta))
 			.thenApply((result) -> ((LongMessages.Updated) result).value());
 	}
 
-	static CompletableFuture<Long> get(PrimitiveSession session, String counter) {
+	public static CompletableFuture<Long> get(PrimitiveSession session, String counter) {
 		return session
 			.query(new LongMessages.Get(PrimitiveId.of(PrimitiveType.LONG, counter)), ReadConsistency.LINEARIZABLE)
 			.thenApply((result) -> ((Result.Number) result).value());
 	}
 
-	static CompletableFuture<ValueResult> mapGet(PrimitiveSession session, String key) {
+	public static CompletableFuture<ValueResult> mapGet(PrimitiveSession session, String key) {
 		return session
 			.query(new MapMessages.Get(map(), List.of(key.getBytes(StandardCharsets.UTF_8))),
 					ReadConsistency.LINEARIZABLE)
 			.thenApply(Operations::single);
 	}
 
-	static CompletableFuture<ValueResult> mapUpdate(PrimitiveSession session, String key, @Nullable String value,
+	public static CompletableFuture<ValueResult> mapUpdate(PrimitiveSession session, String key, @Nullable String value,
 			Condition condition) {
 		return session
 			.submit(new MapMessages.Update(map(), key.getBytes(StandardCharsets.UTF_8), bytes(value), 0, condition,
@@ -88,7 +89,7 @@ final class Operations {
 			});
 	}
 
-	static byte @Nullable [] bytes(@Nullable String text) {
+	public static byte @Nullable [] bytes(@Nullable String text) {
 		return (text != null) ? text.getBytes(StandardCharsets.UTF_8) : null;
 	}
 

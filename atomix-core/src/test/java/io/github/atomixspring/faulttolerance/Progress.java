@@ -21,7 +21,7 @@ import java.time.Duration;
 /**
  * Counts the outcomes of operations and the longest time without a success.
  */
-final class Progress {
+public final class Progress {
 
 	private int ok;
 
@@ -33,26 +33,26 @@ final class Progress {
 
 	private long longest;
 
-	synchronized void ok() {
+	public synchronized void ok() {
 		this.ok++;
 		pass();
 	}
 
-	synchronized void failed() {
+	public synchronized void failed() {
 		this.failed++;
 	}
 
-	synchronized void unknown() {
+	public synchronized void unknown() {
 		this.unknown++;
 	}
 
-	synchronized void pass() {
+	public synchronized void pass() {
 		long now = System.nanoTime();
 		this.longest = Math.max(this.longest, now - this.last);
 		this.last = now;
 	}
 
-	synchronized int successes() {
+	public synchronized int successes() {
 		return this.ok;
 	}
 
@@ -60,11 +60,11 @@ final class Progress {
 	 * Returns the share of the operations with an unknown outcome.
 	 * @return from 0 to 1
 	 */
-	synchronized double unknownShare() {
+	public synchronized double unknownShare() {
 		return (double) this.unknown / Math.max(1, this.ok + this.failed + this.unknown);
 	}
 
-	synchronized Duration longestPause() {
+	public synchronized Duration longestPause() {
 		return Duration.ofNanos(this.longest);
 	}
 

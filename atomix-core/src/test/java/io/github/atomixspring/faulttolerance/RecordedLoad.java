@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param <I> the type of inputs
  * @param <O> the type of outputs
  */
-abstract class RecordedLoad<I, O> extends Load {
+public abstract class RecordedLoad<I, O> extends Load {
 
 	private final History<I, O> history = new History<>();
 
@@ -50,7 +50,7 @@ abstract class RecordedLoad<I, O> extends Load {
 
 	private final AtomicInteger calls = new AtomicInteger();
 
-	RecordedLoad(Nodes nodes, String name, Model<?, I, O> model, HistoryFormat<I, O> format) {
+	public RecordedLoad(Nodes nodes, String name, Model<?, I, O> model, HistoryFormat<I, O> format) {
 		super(nodes, name);
 		this.name = name;
 		this.model = model;
@@ -63,7 +63,7 @@ abstract class RecordedLoad<I, O> extends Load {
 	 * @param times how often it is used
 	 * @return the name
 	 */
-	String key(String prefix, int times) {
+	public String key(String prefix, int times) {
 		return prefix + (this.calls.getAndIncrement() / times);
 	}
 
@@ -75,7 +75,7 @@ abstract class RecordedLoad<I, O> extends Load {
 	 * @return the answer, or null if there is none
 	 * @throws Exception if it ends as it must not
 	 */
-	@Nullable O perform(Caller caller, I input, Supplier<CompletableFuture<O>> call) throws Exception {
+	protected @Nullable O perform(Caller caller, I input, Supplier<CompletableFuture<O>> call) throws Exception {
 		History<I, O>.Invocation invocation = this.history.invoke(caller.process(), input);
 		try {
 			O output = call.get().get(CALL_SECONDS, TimeUnit.SECONDS);
@@ -100,7 +100,7 @@ abstract class RecordedLoad<I, O> extends Load {
 	}
 
 	@Override
-	Verdict judge() {
+	public Verdict judge() {
 		this.format.write(this.history, Path.of("target", "histories", this.name + ".jsonl"));
 		return new LinearizabilityChecker<>(this.model).check(this.history);
 	}

@@ -214,7 +214,7 @@ public final class SmallDisk implements AutoCloseable {
 	/**
 	 * Puts another disk in the place of one whose power was cut, with what was forced to
 	 * that. Files of the old one may be open: as long as they are it cannot be mounted
-	 * anew.
+	 * again.
 	 * @return whether what was written before and not forced is lost
 	 * @throws IOException if it cannot be made
 	 */

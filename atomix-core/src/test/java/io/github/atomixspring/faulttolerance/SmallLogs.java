@@ -33,12 +33,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Clusters that take snapshots often and keep nothing of the log behind them.
  */
-final class SmallLogs {
+public final class SmallLogs {
 
 	private SmallLogs() {
 	}
 
-	static ServerConfig configure(ServerConfig config) {
+	public static ServerConfig configure(ServerConfig config) {
 		return Nodes.withCalmLeader(config)
 			.withSnapshotThreshold(100)
 			.withRaftProperties(Map.of("raft.server.log.purge.gap", "1", "raft.server.log.purge.preservation.log.num",
@@ -50,7 +50,7 @@ final class SmallLogs {
 	 * @param nodes the nodes
 	 * @param wanted the member that is to lead
 	 */
-	static void lead(Nodes nodes, String wanted) {
+	public static void lead(Nodes nodes, String wanted) {
 		RaftMember successor = nodes.cluster().member(wanted);
 		Awaitility.await().atMost(TestCluster.PATIENCE).pollInterval(Duration.ofMillis(100)).until(() -> {
 			String leader = nodes.cluster().awaitLeader();
@@ -69,7 +69,7 @@ final class SmallLogs {
 	 * @param nodes the nodes
 	 * @param load returns when the log has grown
 	 */
-	static void installSnapshot(Nodes nodes, Runnable load) {
+	public static void installSnapshot(Nodes nodes, Runnable load) {
 		TestCluster cluster = nodes.cluster();
 		String leader = cluster.awaitLeader();
 		String follower = nodes.others(leader).get(0);

@@ -107,7 +107,7 @@ class GroupGapTests {
 		if (random.nextInt(3) == 0) {
 			this.operator.destroy();
 			if (random.nextBoolean()) {
-				// Made anew before the others hear.
+				// Recreated before the others hear.
 				this.operator.join("operator");
 			}
 		}

@@ -320,7 +320,7 @@ class GroupProxyTests {
 	}
 
 	@Test
-	void viewIsReadAnewInTheNextSession() {
+	void viewIsReadAgainInTheNextSession() {
 		this.group.addListener(this.events::add);
 		this.session.expire();
 		this.other.join("p");
@@ -460,7 +460,7 @@ class GroupProxyTests {
 	}
 
 	@Test
-	void memberThatJoinsWhileTheGroupIsMadeAnewIsNotLeftBehind() {
+	void memberThatJoinsWhileTheGroupIsRecreatedIsNotLeftBehind() {
 		this.group.join("p");
 		ShakyNode node = new ShakyNode(this.session);
 		node.hold();

@@ -23,7 +23,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Point that a search has reached: what has been linearised, and the state.
+ * Point that a search has reached: what has been linearized, and the state.
  * <p>
  * Operations are numbered by their invocation, those with an unknown outcome apart. As
  * real time allows only few of them to overtake others, the known ones are kept as a
@@ -120,7 +120,7 @@ final class Configuration<S, I, O> implements Comparable<Configuration<S, I, O>>
 	}
 
 	/**
-	 * Known operations that have been linearised, and the state.
+	 * Known operations that have been linearized, and the state.
 	 */
 	record Key<S>(int prefix, BitSet beyond, S state) {
 	}

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Readable account of how far a search got and what it could not place next.
  *
  * @param partition the part of the history
- * @param furthest the configuration with the longest linearised prefix
+ * @param furthest the configuration with the longest linearized prefix
  * @param operations how many operations with a known outcome there are
  * @param stuck the operations of which one had to come next
  * @param unknown operations with an unknown outcome that could have come before it

@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * these instants, are legal by the sequential model.
  * <p>
  * The search is that of J. Wing and C. Gong, "Testing and Verifying Concurrent Objects",
- * J. of Parallel and Distributed Computing 17 (1993), with the memoised configurations
- * (what has been linearised, and the state) of G. Lowe, "Testing for Linearizability",
+ * J. of Parallel and Distributed Computing 17 (1993), with the memoized configurations
+ * (what has been linearized, and the state) of G. Lowe, "Testing for Linearizability",
  * Concurrency and Computation 29 (2017); independent keys are judged one by one, see A.
  * Horn and D. Kroening, "Faster Linearizability Checking via P-Compositionality", FORTE
  * 2015. It differs from Lowe's just-in-time tree search in that it keeps its open

@@ -39,7 +39,7 @@ import java.util.Queue;
  * <li>of unknown operations with the same input the one invoked first is used first;</li>
  * <li>a configuration is given up if an operation that can come next can never become
  * legal again;</li>
- * <li>a read-only operation that is legal now is linearised now, without an alternative,
+ * <li>a read-only operation that is legal now is linearized now, without an alternative,
  * and one with an unknown outcome never.</li>
  * </ul>
  */

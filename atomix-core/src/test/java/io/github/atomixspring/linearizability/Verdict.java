@@ -17,9 +17,9 @@
 package io.github.atomixspring.linearizability;
 
 /**
- * Judgement about a history.
+ * Judgment about a history.
  *
- * @param status the judgement
+ * @param status the judgment
  * @param operations how many operations were judged; a history without any is valid
  * @param configurations how many configurations were looked at
  * @param evidence why a history is not valid, for a reader
@@ -48,7 +48,7 @@ public record Verdict(Status status, int operations, long configurations, String
 	}
 
 	/**
-	 * The judgements, from good to bad.
+	 * The judgments, from good to bad.
 	 */
 	public enum Status {
 

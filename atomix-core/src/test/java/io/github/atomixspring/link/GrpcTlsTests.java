@@ -77,7 +77,7 @@ class GrpcTlsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "TLSv1.2", "TLSv1.3" })
-	void eachConnectionIsCheckedAnewByThePresentCredentials(String protocol) throws Exception {
+	void eachConnectionIsCheckedAgainByThePresentCredentials(String protocol) throws Exception {
 		X509ExtendedTrustManager trust = trust();
 		TlsConfig tls = TlsConfig
 			.of(TlsCredentials.of(new KeyManager[] { this.client.keyManager() }, new TrustManager[] { trust }));

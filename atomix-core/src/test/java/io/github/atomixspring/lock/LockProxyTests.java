@@ -302,7 +302,7 @@ class LockProxyTests {
 	}
 
 	@Test
-	void lockAfterLossAcquiresAnew() {
+	void lockAfterLossAcquiresAgain() {
 		this.lock.lock();
 		long token = this.lock.fencingToken();
 		this.session.expire();

@@ -104,7 +104,7 @@ class MapGapTests {
 		if (random.nextInt(3) == 0) {
 			this.operator.destroy();
 			if (random.nextBoolean()) {
-				// Made anew before the other hears.
+				// Recreated before the other hears.
 				this.operator.put("a", 100);
 			}
 		}

@@ -52,7 +52,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests of a {@link RatisStateMachine} that cannot apply an entry to its end, for
- * instance for want of memory: nobody sees or keeps the state that is left.
+ * instance for lack of memory: nobody sees or keeps the state that is left.
  */
 class RatisStateMachineTests {
 

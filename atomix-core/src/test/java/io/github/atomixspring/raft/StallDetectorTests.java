@@ -81,7 +81,7 @@ class StallDetectorTests {
 	}
 
 	@Test
-	void logThatIsNotWrittenAnyMoreIsOpenedAnew() {
+	void logThatIsNotWrittenAnyMoreIsOpenedAgain() {
 		Stall stall = lookFor(11, follower(20, 10));
 		assertThat(stall).isNotNull();
 		assertThat(stall.remedy()).isEqualTo(Remedy.REOPEN_LOG);

@@ -26,7 +26,7 @@ import java.nio.file.Path;
 public final class TestTerms {
 
 	/**
-	 * By how much a term that was written anew exceeds all that the member may have had.
+	 * By how much a term that was written again exceeds all that the member may have had.
 	 */
 	public static final long DISTANCE = TermRecovery.ELECTIONS;
 

@@ -151,7 +151,7 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 	}
 
 	@Test
-	void ageBeginsAnewWithAWriteAndIsNeverNegative() throws SQLException {
+	void ageStartsOverWithAWriteAndIsNeverNegative() throws SQLException {
 		String version = write(null, "text");
 		update("WRITTEN_AT = WRITTEN_AT - 3600001");
 		assertThat(read().age()).isBetween(Duration.ofMinutes(60), Duration.ofMinutes(61));

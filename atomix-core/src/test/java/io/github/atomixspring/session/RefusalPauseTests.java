@@ -69,7 +69,7 @@ class RefusalPauseTests {
 	}
 
 	@Test
-	void eachRefusalBeginsTheMomentAnew() {
+	void eachRefusalRestartsTheMoment() {
 		answered(ErrorCode.STORAGE.failure("full"), 0);
 		answered(ErrorCode.STORAGE.failure("fuller"), SECOND / 2);
 		assertThatExceptionOfType(InsufficientStorageException.class).isThrownBy(() -> this.pause.check(ADD, SECOND))

@@ -250,7 +250,7 @@ class SnapshotStoreTests {
 	}
 
 	@Test
-	void digestThatWasNotFinishedIsMadeAnew() throws IOException {
+	void digestThatWasNotFinishedIsRecreated() throws IOException {
 		this.store.take(TermIndex.valueOf(1, 4), FeatureLevel.BASE, SnapshotFileTests.state(3)::capture);
 		awaitDurable(4);
 		Files.move(this.directory.resolve("snapshot.1_4.md5"), this.directory.resolve("snapshot.1_4.md5.tmp"));

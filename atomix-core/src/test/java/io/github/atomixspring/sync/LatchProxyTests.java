@@ -169,7 +169,7 @@ class LatchProxyTests {
 	}
 
 	@Test
-	void destroyBeginsAnewForThoseWhoWait() {
+	void destroyStartsOverForThoseWhoWait() {
 		CompletableFuture<Void> wait = this.latch.async().await();
 		this.latch.countDown();
 		this.other.destroy();

@@ -47,7 +47,7 @@ import javax.security.auth.x500.X500Principal;
 import io.github.atomixspring.cluster.TlsCredentials;
 
 /**
- * An authority that issues certificates for tests. Its keys are made anew in each run and
+ * An authority that issues certificates for tests. Its keys are generated in each run and
  * are kept in memory only.
  */
 public final class TestAuthority {

@@ -33,7 +33,7 @@ record Calm(long time, long answered) {
 
 	/**
 	 * Looks for a time in which a cluster answered no write, could have, and no member
-	 * said that anything was wrong. Without a majority, the time begins anew when there
+	 * said that anything was wrong. Without a majority, the time starts over when there
 	 * is one again.
 	 * @param moments the moments
 	 * @param bands the faults

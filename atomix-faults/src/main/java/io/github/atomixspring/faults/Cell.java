@@ -19,7 +19,7 @@ package io.github.atomixspring.faults;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.atomixspring.faults.workload.Judgement;
+import io.github.atomixspring.faults.workload.Judgment;
 import io.github.atomixspring.faults.workload.Outcome;
 import io.github.atomixspring.faults.workload.Workload;
 
@@ -27,11 +27,11 @@ import io.github.atomixspring.faults.workload.Workload;
  * A workload under the faults of a round.
  *
  * @param workload the workload
- * @param judgement what its histories say
+ * @param judgment what its histories say
  * @param liveness how long it stood still
  * @param failures why the cell has not passed; none if it has
  */
-record Cell(Workload workload, Judgement judgement, Liveness liveness, List<String> failures) {
+record Cell(Workload workload, Judgment judgment, Liveness liveness, List<String> failures) {
 
 	private static final long MAX_GAP = 15_000;
 
@@ -46,19 +46,19 @@ record Cell(Workload workload, Judgement judgement, Liveness liveness, List<Stri
 	/**
 	 * Decides.
 	 * @param workload the workload
-	 * @param judgement what its histories say
+	 * @param judgment what its histories say
 	 * @param liveness how long it stood still
 	 * @param common what is wrong with all cells of the round
 	 * @param slack how many times as long as promised it may stand still
 	 * @return the cell
 	 */
-	static Cell of(Workload workload, Judgement judgement, Liveness liveness, List<String> common, int slack) {
+	static Cell of(Workload workload, Judgment judgment, Liveness liveness, List<String> common, int slack) {
 		List<String> failures = new ArrayList<>(common);
-		if (!judgement.verdict().isValid()) {
-			failures.add(judgement.verdict().toString());
+		if (!judgment.verdict().isValid()) {
+			failures.add(judgment.verdict().toString());
 		}
-		if (judgement.count(Outcome.OK) < MIN_SUCCESSES) {
-			failures.add("only %d calls succeeded".formatted(judgement.count(Outcome.OK)));
+		if (judgment.count(Outcome.OK) < MIN_SUCCESSES) {
+			failures.add("only %d calls succeeded".formatted(judgment.count(Outcome.OK)));
 		}
 		if (liveness.longestGapMillis() > slack * MAX_GAP) {
 			failures.add("nothing succeeded for %d ms although a majority was up and connected"
@@ -69,7 +69,7 @@ record Cell(Workload workload, Judgement judgement, Liveness liveness, List<Stri
 			failures.add((recovery == Liveness.NEVER) ? "nothing succeeded after the loss of a leader"
 					: "the first success came %d ms after the loss of a leader".formatted(recovery));
 		}
-		return new Cell(workload, judgement, liveness, failures);
+		return new Cell(workload, judgment, liveness, failures);
 	}
 
 	boolean passed() {
@@ -80,9 +80,8 @@ record Cell(Workload workload, Judgement judgement, Liveness liveness, List<Stri
 	public String toString() {
 		Long recovery = this.liveness.slowestRecoveryMillis();
 		return "%-10s %s %6d ok %5d failed %5d unknown, longest gap %5d ms%s".formatted(this.workload.id(),
-				(passed()) ? "passed" : "FAILED", this.judgement.count(Outcome.OK),
-				this.judgement.count(Outcome.FAILED), this.judgement.count(Outcome.UNKNOWN),
-				this.liveness.longestGapMillis(),
+				(passed()) ? "passed" : "FAILED", this.judgment.count(Outcome.OK), this.judgment.count(Outcome.FAILED),
+				this.judgment.count(Outcome.UNKNOWN), this.liveness.longestGapMillis(),
 				(recovery != null) ? ", first success %d ms after the loss of a leader".formatted(recovery) : "");
 	}
 

@@ -164,7 +164,7 @@ enum Fault {
 	},
 
 	/**
-	 * Each of five members or more reaches its two neighbours only.
+	 * Each of five members or more reaches its two neighbors only.
 	 */
 	RING(8_000, Need.FIVE_MEMBERS) {
 

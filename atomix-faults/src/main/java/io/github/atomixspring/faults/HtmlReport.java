@@ -136,9 +136,9 @@ final class HtmlReport {
 		for (Cell cell : result.cells()) {
 			Long recovery = cell.liveness().slowestRecoveryMillis();
 			add("<tr><td>%s</td><td class=\"%s\">%s</td><td>%d</td><td>%d</td><td>%d</td><td>%s</td><td>%s</td></tr>\n",
-					cell.workload().id(), (cell.passed()) ? "passed" : "failed", cell.judgement().verdict().status(),
-					cell.judgement().count(Outcome.OK), cell.judgement().count(Outcome.FAILED),
-					cell.judgement().count(Outcome.UNKNOWN), millis(cell.liveness().longestGapMillis()),
+					cell.workload().id(), (cell.passed()) ? "passed" : "failed", cell.judgment().verdict().status(),
+					cell.judgment().count(Outcome.OK), cell.judgment().count(Outcome.FAILED),
+					cell.judgment().count(Outcome.UNKNOWN), millis(cell.liveness().longestGapMillis()),
 					millis(recovery));
 		}
 		add("</table>\n");

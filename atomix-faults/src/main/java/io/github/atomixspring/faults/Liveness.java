@@ -58,7 +58,7 @@ record Liveness(long longestGapMillis, @Nullable Long slowestRecoveryMillis) {
 	}
 
 	/**
-	 * Without a majority, the time begins anew when there is one again.
+	 * Without a majority, the time starts over when there is one again.
 	 */
 	private static long longestGap(List<Completion> successes, List<Band> bands, long begin, long end) {
 		List<Long> marks = new ArrayList<>();

@@ -29,7 +29,7 @@ import java.util.stream.Collectors;
 import io.github.atomixspring.faults.host.Host;
 import io.github.atomixspring.faults.node.RunOrder;
 import io.github.atomixspring.faults.workload.Journals;
-import io.github.atomixspring.faults.workload.Judgement;
+import io.github.atomixspring.faults.workload.Judgment;
 import io.github.atomixspring.faults.workload.Tenure;
 import io.github.atomixspring.faults.workload.Workload;
 import io.github.atomixspring.faults.workload.Writes;
@@ -116,9 +116,9 @@ final class Play implements AutoCloseable {
 		common.addAll(failures(journals, digests));
 		List<Cell> cells = new ArrayList<>();
 		for (Workload workload : this.row.workloads()) {
-			Judgement judgement = workload.judge(journals);
-			cells.add(Cell.of(workload, judgement,
-					Liveness.measure(judgement.completions(), this.bands, this.begin, end), common, this.slack));
+			Judgment judgment = workload.judge(journals);
+			cells.add(Cell.of(workload, judgment, Liveness.measure(judgment.completions(), this.bands, this.begin, end),
+					common, this.slack));
 		}
 		return new RoundResult(this.row.name(), this.row.members(), this.begin, end, this.bands, this.watch.changes(),
 				digests, cells, "", List.of());

@@ -67,9 +67,7 @@ final class RedGate {
 	 * @return whether no workload passed for valid
 	 */
 	static boolean caught(RoundResult result) {
-		return result.cells()
-			.stream()
-			.allMatch((cell) -> cell.judgement().verdict().status() == Verdict.Status.INVALID);
+		return result.cells().stream().allMatch((cell) -> cell.judgment().verdict().status() == Verdict.Status.INVALID);
 	}
 
 }

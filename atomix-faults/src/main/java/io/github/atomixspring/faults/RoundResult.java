@@ -20,7 +20,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.faults.workload.Judgement;
+import io.github.atomixspring.faults.workload.Judgment;
 import io.github.atomixspring.faults.workload.Outcome;
 import io.github.atomixspring.linearizability.Verdict;
 
@@ -55,7 +55,7 @@ record RoundResult(String name, int members, long begin, long end, List<Band> ba
 	 */
 	static RoundResult brokenOff(Row round, IOException cause) {
 		String reason = "The round was broken off: " + cause.getMessage();
-		Judgement none = new Judgement(new Verdict(Verdict.Status.UNDECIDED, 0, 0, ""), List.of());
+		Judgment none = new Judgment(new Verdict(Verdict.Status.UNDECIDED, 0, 0, ""), List.of());
 		List<Cell> cells = round.workloads()
 			.stream()
 			.map((workload) -> new Cell(workload, none, new Liveness(Liveness.NEVER, null), List.of(reason)))
@@ -82,7 +82,7 @@ record RoundResult(String name, int members, long begin, long end, List<Band> ba
 	 */
 	RoundResult with(Figures measured) {
 		List<Cell> judged = this.cells.stream()
-			.map((cell) -> new Cell(cell.workload(), cell.judgement(), cell.liveness(),
+			.map((cell) -> new Cell(cell.workload(), cell.judgment(), cell.liveness(),
 					Stream.concat(cell.failures().stream(), measured.failures().stream()).toList()))
 			.toList();
 		return new RoundResult(this.name, this.members, this.begin, this.end, this.bands, this.leaders, this.digests,
@@ -90,7 +90,7 @@ record RoundResult(String name, int members, long begin, long end, List<Band> ba
 	}
 
 	long count(Outcome outcome) {
-		return this.cells.stream().mapToLong((cell) -> cell.judgement().count(outcome)).sum();
+		return this.cells.stream().mapToLong((cell) -> cell.judgment().count(outcome)).sum();
 	}
 
 	boolean played() {

@@ -347,12 +347,12 @@ final class Strike {
 	}
 
 	/**
-	 * Waits until calls were refused for want of room.
+	 * Waits until calls were refused for lack of room.
 	 * @throws IOException if the thread is interrupted
 	 */
 	void awaitRefusals() throws IOException {
 		boolean truth = Clock.await(NOTICE, () -> refusals() > 0);
-		prove(truth, refusals() + " calls refused for want of room");
+		prove(truth, refusals() + " calls refused for lack of room");
 	}
 
 	private long refusals() {

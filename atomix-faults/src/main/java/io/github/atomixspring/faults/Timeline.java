@@ -79,8 +79,8 @@ final class Timeline {
 
 	private void draw(Cell cell, int top) {
 		int buckets = (int) ((this.result.end() - this.result.begin()) / BUCKET) + 1;
-		int[] successes = count(cell.judgement().completions(), Outcome.OK, buckets);
-		int[] unknown = count(cell.judgement().completions(), Outcome.UNKNOWN, buckets);
+		int[] successes = count(cell.judgment().completions(), Outcome.OK, buckets);
+		int[] unknown = count(cell.judgment().completions(), Outcome.UNKNOWN, buckets);
 		int most = 1;
 		for (int count : successes) {
 			most = Math.max(most, count);

@@ -20,7 +20,7 @@ import java.util.Collections;
 import java.util.List;
 
 import io.github.atomixspring.faults.workload.Completion;
-import io.github.atomixspring.faults.workload.Judgement;
+import io.github.atomixspring.faults.workload.Judgment;
 import io.github.atomixspring.faults.workload.Outcome;
 import io.github.atomixspring.faults.workload.Workload;
 import io.github.atomixspring.linearizability.Verdict;
@@ -63,21 +63,21 @@ class CellTests {
 	}
 
 	private static Cell withSlack(Liveness liveness) {
-		return Cell.of(Workload.SET, judgement(Verdict.Status.VALID, 50), liveness, List.of(), 2);
+		return Cell.of(Workload.SET, judgment(Verdict.Status.VALID, 50), liveness, List.of(), 2);
 	}
 
 	@Test
 	void failsWithItsRound() {
-		Cell cell = Cell.of(Workload.SET, judgement(Verdict.Status.VALID, 50), LIVELY, List.of("not hit"), 1);
+		Cell cell = Cell.of(Workload.SET, judgment(Verdict.Status.VALID, 50), LIVELY, List.of("not hit"), 1);
 		assertThat(cell.failures()).containsExactly("not hit");
 	}
 
 	private static Cell cell(Verdict.Status status, int successes, Liveness liveness) {
-		return Cell.of(Workload.SET, judgement(status, successes), liveness, List.of(), 1);
+		return Cell.of(Workload.SET, judgment(status, successes), liveness, List.of(), 1);
 	}
 
-	private static Judgement judgement(Verdict.Status status, int successes) {
-		return new Judgement(new Verdict(status, successes, 0, ""),
+	private static Judgment judgment(Verdict.Status status, int successes) {
+		return new Judgment(new Verdict(status, successes, 0, ""),
 				Collections.nCopies(successes, new Completion(0, 1, Outcome.OK)));
 	}
 

@@ -19,7 +19,7 @@ package io.github.atomixspring.faults;
 import java.time.Duration;
 import java.util.List;
 
-import io.github.atomixspring.faults.workload.Judgement;
+import io.github.atomixspring.faults.workload.Judgment;
 import io.github.atomixspring.faults.workload.Workload;
 import io.github.atomixspring.linearizability.Verdict;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class FiguresTests {
 
 	@Test
 	void aFigureBeyondItsLimitFailsTheRowAndIsReported() {
-		Judgement valid = new Judgement(new Verdict(Verdict.Status.VALID, 0, 0, ""), List.of());
+		Judgment valid = new Judgment(new Verdict(Verdict.Status.VALID, 0, 0, ""), List.of());
 		RoundResult result = new RoundResult("row", 3, 0, 1, List.of(), List.of(), new Digests(true, 0, ""),
 				List.of(new Cell(Workload.SET, valid, new Liveness(0, null), List.of())), "", List.of());
 		this.figures.none("failed", 0);

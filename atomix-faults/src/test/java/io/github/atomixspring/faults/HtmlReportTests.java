@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
 import javax.xml.parsers.DocumentBuilderFactory;
 
 import io.github.atomixspring.faults.workload.Completion;
-import io.github.atomixspring.faults.workload.Judgement;
+import io.github.atomixspring.faults.workload.Judgment;
 import io.github.atomixspring.faults.workload.Outcome;
 import io.github.atomixspring.faults.workload.Workload;
 import io.github.atomixspring.linearizability.Verdict;
@@ -96,11 +96,11 @@ class HtmlReportTests {
 		Band band = new Band(Fault.KILL_LEADER.id(), seconds(3), seconds(3), seconds(5), List.of("n1"), true, true,
 				true, "gone & dead", List.of());
 		List<Band> bands = List.of(band);
-		Judgement judgement = new Judgement(new Verdict(status, 60, 100, "no <order> is legal"), completions);
+		Judgment judgment = new Judgment(new Verdict(status, 60, 100, "no <order> is legal"), completions);
 		Liveness liveness = Liveness.measure(completions, bands, 0, seconds(10));
 		return new RoundResult("kill-leader", 3, 0, seconds(10), bands, List.of(new LeaderChange(seconds(4), "n2", 2)),
 				new Digests(true, 1200, "[12ab] at 7"),
-				List.of(Cell.of(Workload.REGISTER, judgement, liveness, List.of(), 1)), "", List.of());
+				List.of(Cell.of(Workload.REGISTER, judgment, liveness, List.of(), 1)), "", List.of());
 	}
 
 	private static long seconds(long seconds) {

@@ -58,7 +58,7 @@ record Block(Path page, int line, String language, String marker, String text) {
 				continue;
 			}
 			blocks.add(new Block(page, begin + 1, language, (begin > 0) ? lines.get(begin - 1) : "",
-					normalise(lines.subList(begin + 1, i))));
+					normalize(lines.subList(begin + 1, i))));
 			begin = null;
 		}
 		if (begin != null) {
@@ -90,7 +90,7 @@ record Block(Path page, int line, String language, String marker, String text) {
 	 * @param lines the lines
 	 * @return the text
 	 */
-	static String normalise(List<String> lines) {
+	static String normalize(List<String> lines) {
 		String common = lines.stream()
 			.filter((line) -> !line.isBlank())
 			.map((line) -> line.substring(0, line.length() - line.stripLeading().length()))

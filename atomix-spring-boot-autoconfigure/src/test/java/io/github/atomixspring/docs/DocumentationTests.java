@@ -295,7 +295,7 @@ class DocumentationTests {
 		int end = index(lines, "// end::" + name + "[]");
 		assertThat(begin).as("tag %s in %s", name, source).isNotNegative();
 		assertThat(end).as("end of tag %s in %s", name, source).isGreaterThan(begin);
-		return Block.normalise(lines.subList(begin + 1, end));
+		return Block.normalize(lines.subList(begin + 1, end));
 	}
 
 	private static Stream<Path> sources(String module, String name) {

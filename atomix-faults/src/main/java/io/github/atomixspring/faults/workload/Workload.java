@@ -55,7 +55,7 @@ public enum Workload {
 		}
 
 		@Override
-		public Judgement judge(Journals journals) {
+		public Judgment judge(Journals journals) {
 			return judged(journals, RegisterLoad.KIND, RegisterLoad.FORMAT, new RegisterModel());
 		}
 
@@ -72,7 +72,7 @@ public enum Workload {
 		}
 
 		@Override
-		public Judgement judge(Journals journals) {
+		public Judgment judge(Journals journals) {
 			return judged(journals, CounterLoad.KIND, CounterLoad.FORMAT, new CounterModel());
 		}
 
@@ -90,8 +90,8 @@ public enum Workload {
 		}
 
 		@Override
-		public Judgement judge(Journals journals) {
-			Judgement entries = judged(journals, MapLoad.KIND, MapLoad.FORMAT, new MapModel());
+		public Judgment judge(Journals journals) {
+			Judgment entries = judged(journals, MapLoad.KIND, MapLoad.FORMAT, new MapModel());
 			History<MapModel.Input, ValueResult> living = journals.read(TimeToLiveLoad.KIND, TimeToLiveLoad.FORMAT);
 			List<Completion> all = Stream.of(entries.completions(), Completions.of(living))
 				.flatMap(List::stream)
@@ -101,8 +101,8 @@ public enum Workload {
 				.map(Completion::ended)
 				.toList();
 			List<String> mistakes = TimeToLiveLoad.mistakes(journals.perHistory(living, new MapModel()), successes);
-			return (mistakes.isEmpty()) ? new Judgement(entries.verdict(), all)
-					: new Judgement(verdict(living.operations().size(), mistakes), all);
+			return (mistakes.isEmpty()) ? new Judgment(entries.verdict(), all)
+					: new Judgment(verdict(living.operations().size(), mistakes), all);
 		}
 
 	},
@@ -118,7 +118,7 @@ public enum Workload {
 		}
 
 		@Override
-		public Judgement judge(Journals journals) {
+		public Judgment judge(Journals journals) {
 			return judged(journals, id(), new LockModel());
 		}
 
@@ -136,7 +136,7 @@ public enum Workload {
 		}
 
 		@Override
-		public Judgement judge(Journals journals) {
+		public Judgment judge(Journals journals) {
 			return judged(journals, id(), new SemaphoreModel(PERMITS));
 		}
 
@@ -153,7 +153,7 @@ public enum Workload {
 		}
 
 		@Override
-		public Judgement judge(Journals journals) {
+		public Judgment judge(Journals journals) {
 			return judged(journals, QueueLoad.KIND, QueueLoad.FORMAT, new QueueModel());
 		}
 
@@ -170,7 +170,7 @@ public enum Workload {
 		}
 
 		@Override
-		public Judgement judge(Journals journals) {
+		public Judgment judge(Journals journals) {
 			return judged(journals, SetLoad.KIND, SetLoad.FORMAT, new SetModel());
 		}
 
@@ -187,12 +187,12 @@ public enum Workload {
 		}
 
 		@Override
-		public Judgement judge(Journals journals) {
+		public Judgment judge(Journals journals) {
 			History<EventLoad.Publication, Boolean> history = journals.read(EventLoad.KIND, EventLoad.FORMAT);
 			Map<String, List<String[]>> heard = new LinkedHashMap<>();
 			journals.files(EventLoad.HEARD)
 				.forEach((file) -> heard.put(String.valueOf(file.getFileName()), Notes.read(file)));
-			return new Judgement(verdict(history.operations().size(), EventLoad.mistakes(history.operations(), heard)),
+			return new Judgment(verdict(history.operations().size(), EventLoad.mistakes(history.operations(), heard)),
 					Completions.of(history));
 		}
 
@@ -212,23 +212,23 @@ public enum Workload {
 	/**
 	 * Judges what all processes did.
 	 * @param journals what they wrote
-	 * @return the judgement
+	 * @return the judgment
 	 */
-	public abstract Judgement judge(Journals journals);
+	public abstract Judgment judge(Journals journals);
 
-	private static <I, O> Judgement judged(Journals journals, String kind, HistoryFormat<I, O> format,
+	private static <I, O> Judgment judged(Journals journals, String kind, HistoryFormat<I, O> format,
 			Model<?, I, O> model) {
 		History<I, O> history = journals.read(kind, format);
-		return new Judgement(new LinearizabilityChecker<>(model).check(journals.perHistory(history, model)),
+		return new Judgment(new LinearizabilityChecker<>(model).check(journals.perHistory(history, model)),
 				Completions.of(history));
 	}
 
-	private static Judgement judged(Journals journals, String kind, Model<?, LockModel.Input, LockModel.Output> model) {
+	private static Judgment judged(Journals journals, String kind, Model<?, LockModel.Input, LockModel.Output> model) {
 		List<Operation<LockModel.Input, LockModel.Output>> operations = ClaimLoad.operations(journals, kind);
 		List<String> mistakes = ClaimLoad.mistakes(journals, kind);
 		Verdict verdict = (mistakes.isEmpty()) ? new LinearizabilityChecker<>(model).check(operations)
 				: verdict(operations.size(), mistakes);
-		return new Judgement(verdict, ClaimLoad.completions(journals.read(kind, ClaimLoad.FORMAT)));
+		return new Judgment(verdict, ClaimLoad.completions(journals.read(kind, ClaimLoad.FORMAT)));
 	}
 
 	private static Verdict verdict(int operations, List<String> mistakes) {

@@ -55,8 +55,8 @@ import org.springframework.core.env.ConfigurableEnvironment;
 public final class AtomixAutoConfiguration {
 
 	@Bean
-	static MisspeltProperties atomixMisspeltProperties(ConfigurableEnvironment environment) {
-		return new MisspeltProperties(environment);
+	static MisspelledProperties atomixMisspelledProperties(ConfigurableEnvironment environment) {
+		return new MisspelledProperties(environment);
 	}
 
 	@Bean

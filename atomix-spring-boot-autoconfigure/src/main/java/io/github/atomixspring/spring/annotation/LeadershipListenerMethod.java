@@ -35,7 +35,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A method that is called when this application begins or ceases to lead.
+ * A method that is called when this application starts or stops leading.
  */
 abstract class LeadershipListenerMethod implements LeadershipListener, Ordered {
 

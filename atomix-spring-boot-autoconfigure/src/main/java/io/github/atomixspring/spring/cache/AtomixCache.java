@@ -83,7 +83,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	private final CacheCounters counters = new CacheCounters();
 
-	private final Silence silence;
+	private final OutageDetector outageDetector;
 
 	/**
 	 * Creates a cache.
@@ -91,16 +91,17 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	 * @param atomix the node
 	 * @param mapName the name of the map
 	 * @param options the options
-	 * @param silence notices that the cluster does not answer the caches of this node, or
-	 * null to fail at once while the node is not connected
+	 * @param outageDetector notices that the cluster does not answer the caches of this
+	 * node, or null to fail at once while the node is not connected
 	 */
-	AtomixCache(String name, Atomix atomix, String mapName, AtomixCacheOptions options, @Nullable Silence silence) {
+	AtomixCache(String name, Atomix atomix, String mapName, AtomixCacheOptions options,
+			@Nullable OutageDetector outageDetector) {
 		super(options.allowNullValues());
 		this.name = name;
 		this.atomix = atomix;
 		this.map = atomix.map(mapName, options.mapOptions());
-		this.failFast = silence == null;
-		this.silence = (silence != null) ? silence : new Silence();
+		this.failFast = outageDetector == null;
+		this.outageDetector = (outageDetector != null) ? outageDetector : new OutageDetector();
 		this.timeToLive = options.timeToLive();
 		this.keys = new CacheKeys(name, options.keyCodec());
 		this.values = new CacheValues(name, options.valueCodec());
@@ -191,7 +192,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 		catch (UnavailableException ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
-		this.silence.asked();
+		this.outageDetector.asked();
 		return this.map.async().get(key).whenComplete((value, ex) -> answered(ex));
 	}
 
@@ -313,7 +314,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	 * @return whether it is silent
 	 */
 	boolean isSilent() {
-		return !this.failFast && this.silence.isSilent();
+		return !this.failFast && this.outageDetector.isSilent();
 	}
 
 	/**
@@ -324,7 +325,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	private void requireAnswers(byte[] key) {
 		requireConnected();
 		if (isSilent()) {
-			this.silence.probe(() -> this.map.async().get(key));
+			this.outageDetector.probe(() -> this.map.async().get(key));
 			throw unavailable("the cluster does not answer");
 		}
 	}
@@ -353,7 +354,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	}
 
 	private <T extends @Nullable Object> T ask(Supplier<T> operation) {
-		this.silence.asked();
+		this.outageDetector.asked();
 		try {
 			T answer = operation.get();
 			answered(null);
@@ -367,7 +368,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	private void answered(@Nullable Throwable failure) {
 		if (failure == null || !isUnanswered(AtomixException.unwrap(failure))) {
-			this.silence.answered();
+			this.outageDetector.answered();
 		}
 	}
 

@@ -62,7 +62,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 	private final boolean dynamic;
 
 	/** Shared by all caches, or null to fail at once. */
-	private final @Nullable Silence silence;
+	private final @Nullable OutageDetector outageDetector;
 
 	private final Function<String, @Nullable Type> valueTypes;
 
@@ -76,7 +76,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		this.known = new LinkedHashMap<>(builder.caches);
 		builder.names.forEach((name) -> this.known.putIfAbsent(name, builder.defaults));
 		this.dynamic = builder.dynamic;
-		this.silence = (builder.failFast) ? null : Silence.of(builder.atomix.session());
+		this.outageDetector = (builder.failFast) ? null : OutageDetector.of(builder.atomix.session());
 		this.valueTypes = builder.valueTypes;
 		setTransactionAware(builder.transactionAware);
 	}
@@ -101,8 +101,8 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 	}
 
 	private AtomixCache create(String name, AtomixCacheOptions options) {
-		return this.caches.computeIfAbsent(name,
-				(key) -> new AtomixCache(key, this.atomix, this.prefix + key, complete(key, options), this.silence));
+		return this.caches.computeIfAbsent(name, (key) -> new AtomixCache(key, this.atomix, this.prefix + key,
+				complete(key, options), this.outageDetector));
 	}
 
 	private AtomixCacheOptions complete(String name, AtomixCacheOptions options) {

@@ -62,7 +62,7 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 
 	private final AtomixServiceCatalog catalog;
 
-	private final Map<String, Enrolment> enrolments = new ConcurrentHashMap<>();
+	private final Map<String, Enrollment> enrollments = new ConcurrentHashMap<>();
 
 	/**
 	 * Creates a registry.
@@ -91,9 +91,9 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 		Assert.isTrue(registration.getPort() > 0, () -> registration + " has no port");
 		RegisteredInstance instance = new RegisteredInstance(registration.toInstance(),
 				registration.getInitialStatus());
-		this.enrolments.compute(registration.getInstanceId(), (id, present) -> {
+		this.enrollments.compute(registration.getInstanceId(), (id, present) -> {
 			if (present == null) {
-				return new Enrolment(this.atomix.group(this.group), instance);
+				return new Enrollment(this.atomix.group(this.group), instance);
 			}
 			present.tell(instance);
 			return present;
@@ -109,9 +109,9 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	@Override
 	public void deregister(@Nullable AtomixRegistration registration) {
 		Assert.notNull(registration, "'registration' must not be null");
-		Enrolment enrolment = this.enrolments.remove(registration.getInstanceId());
-		if (enrolment != null) {
-			await(enrolment.close());
+		Enrollment enrollment = this.enrollments.remove(registration.getInstanceId());
+		if (enrollment != null) {
+			await(enrollment.close());
 		}
 	}
 
@@ -120,13 +120,13 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	 */
 	@Override
 	public void close() {
-		List<String> ids = List.copyOf(this.enrolments.keySet());
+		List<String> ids = List.copyOf(this.enrollments.keySet());
 		await(CompletableFuture.allOf(ids.stream().map(this::remove).toArray(CompletableFuture<?>[]::new)));
 	}
 
 	private CompletableFuture<Void> remove(String id) {
-		Enrolment enrolment = this.enrolments.remove(id);
-		return (enrolment != null) ? enrolment.close() : CompletableFuture.completedFuture(null);
+		Enrollment enrollment = this.enrollments.remove(id);
+		return (enrollment != null) ? enrollment.close() : CompletableFuture.completedFuture(null);
 	}
 
 	private void await(CompletableFuture<Void> departure) {
@@ -158,9 +158,9 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 		Assert.notNull(registration, "'registration' must not be null");
 		Assert.hasText(status, "'status' must not be blank");
 		InstanceStatus parsed = parse(status);
-		Enrolment enrolment = this.enrolments.get(registration.getInstanceId());
-		Assert.state(enrolment != null, () -> registration + " is not registered by this application");
-		enrolment.status(parsed);
+		Enrollment enrollment = this.enrollments.get(registration.getInstanceId());
+		Assert.state(enrollment != null, () -> registration + " is not registered by this application");
+		enrollment.status(parsed);
 	}
 
 	private static InstanceStatus parse(String status) {
@@ -182,8 +182,8 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	@SuppressWarnings("unchecked")
 	public <T> T getStatus(AtomixRegistration registration) {
 		Assert.notNull(registration, "'registration' must not be null");
-		Enrolment enrolment = this.enrolments.get(registration.getInstanceId());
-		InstanceStatus status = (enrolment != null) ? enrolment.status()
+		Enrollment enrollment = this.enrollments.get(registration.getInstanceId());
+		InstanceStatus status = (enrollment != null) ? enrollment.status()
 				: this.catalog.status(registration.getInstanceId());
 		return (T) ((status != null) ? status.name() : UNKNOWN_STATUS);
 	}

@@ -309,7 +309,7 @@ public class LeaderElections implements SmartLifecycle {
 		if (!this.campaign) {
 			return null;
 		}
-		// A name used once: a restarted node is told of its election anew.
+		// A name used once: a restarted node is told of its election again.
 		String candidate = this.atomix.session().node() + "-" + UUID.randomUUID().toString().substring(0, 8);
 		Candidacy candidacy = new Candidacy(this.atomix.election(election), candidate, events);
 		candidacy.start(this.threadFactory);

@@ -17,7 +17,7 @@
 package io.github.atomixspring.spring.election;
 
 /**
- * Is told when this application begins and ceases to lead an election.
+ * Is told when this application starts and stops leading an election.
  * <p>
  * The calls for all elections of an application come in order, on one thread of their
  * own, after the state has changed. A call that blocks delays the next ones, never the

@@ -21,7 +21,7 @@ import org.springframework.context.ApplicationEvent;
 /**
  * Events of other nodes may be missing between those before and those after: this node
  * was cut off for longer than its session lasts, too many events waited for it, or it was
- * stopped and started again. Whatever was made of such events must be made anew.
+ * stopped and started again. Whatever was made of such events must be recreated.
  *
  * @since 0.1.0
  */

@@ -116,7 +116,7 @@ public class AtomixLockRegistry
 	}
 
 	/**
-	 * Begins the time to live of a lock anew, that with which it was acquired or renewed
+	 * Restarts the time to live of a lock, that with which it was acquired or renewed
 	 * last. Does not ask the cluster.
 	 * @param lockKey the key
 	 * @throws IllegalMonitorStateException if the calling thread does not hold the lock

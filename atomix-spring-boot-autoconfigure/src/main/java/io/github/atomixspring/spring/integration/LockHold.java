@@ -150,7 +150,7 @@ final class LockHold {
 	}
 
 	/**
-	 * Begins the time to live anew.
+	 * Restarts the time to live.
 	 * @param newTimeToLive the new one, or null for that which it has
 	 * @return whether it is held; if not, nothing was done
 	 */

@@ -146,7 +146,7 @@ final class RegistryLock implements AtomixLock {
 	}
 
 	/**
-	 * Begins the time to live of what the calling thread holds anew.
+	 * Restarts the time to live of what the calling thread holds.
 	 * @param timeToLive the new time to live, or null for the present one
 	 */
 	void renew(@Nullable Duration timeToLive) {

@@ -92,7 +92,7 @@ class ReplicaMeters implements MeterBinder {
 				StorageStatus::required)
 			.baseUnit(BaseUnits.BYTES)
 			.register(registry);
-		storage("atomix.storage.short", "Whether this member takes no writes for want of space",
+		storage("atomix.storage.short", "Whether this member takes no writes for lack of space",
 				(storage) -> flag(!storage.hasRoom()))
 			.register(registry);
 	}
@@ -105,7 +105,7 @@ class ReplicaMeters implements MeterBinder {
 		memory("atomix.memory.limit", "Use of the heap above which this member takes no writes", MemoryStatus::limit)
 			.baseUnit(BaseUnits.BYTES)
 			.register(registry);
-		memory("atomix.memory.short", "Whether this member takes no writes for want of memory",
+		memory("atomix.memory.short", "Whether this member takes no writes for lack of memory",
 				(memory) -> flag(!memory.hasRoom()))
 			.register(registry);
 	}
@@ -172,8 +172,8 @@ class ReplicaMeters implements MeterBinder {
 		count(registry, "atomix.gateway.refusals", "Submissions that were not taken because too much was queued",
 				(gateway) -> gateway.refusals());
 		count(registry, "atomix.gateway.commands.refused",
-				"Commands that were not taken for want of space on the disks", (gateway) -> gateway.refusedCommands());
-		count(registry, "atomix.sessions.expired", "Sessions that ended for want of a sign of life",
+				"Commands that were not taken for lack of space on the disks", (gateway) -> gateway.refusedCommands());
+		count(registry, "atomix.sessions.expired", "Sessions that ended for lack of a keep-alive",
 				(gateway) -> gateway.expiredSessions());
 	}
 

@@ -62,7 +62,7 @@ import static org.awaitility.Awaitility.await;
  */
 class AllPrimitivesTests {
 
-	private static final Class<?>[] COMPONENTS = { Synchronisers.class, Values.class, Maps.class, Collections.class,
+	private static final Class<?>[] COMPONENTS = { Synchronizers.class, Values.class, Maps.class, Collections.class,
 			Messaging.class };
 
 	@TempDir
@@ -86,7 +86,7 @@ class AllPrimitivesTests {
 					"atomix.queues.waiting-room.capacity=1")
 			.withUserConfiguration(COMPONENTS)
 			.run((context) -> {
-				context.getBean(Synchronisers.class).use();
+				context.getBean(Synchronizers.class).use();
 				context.getBean(Values.class).use();
 				context.getBean(Maps.class).use();
 				context.getBean(Collections.class).use();
@@ -94,7 +94,7 @@ class AllPrimitivesTests {
 			});
 	}
 
-	record Synchronisers(@Primitive DistributedLock lock, @Primitive DistributedLeaderElection election,
+	record Synchronizers(@Primitive DistributedLock lock, @Primitive DistributedLeaderElection election,
 			@Primitive DistributedSemaphore semaphore, @Primitive DistributedCountDownLatch latch,
 			@Primitive DistributedCyclicBarrier barrier) {
 

@@ -91,7 +91,7 @@ class DevtoolsRestartTests {
 	}
 
 	/**
-	 * The application, which each run loads anew.
+	 * The application, which each run loads again.
 	 */
 	public static class Application implements BiConsumer<String, String[]> {
 

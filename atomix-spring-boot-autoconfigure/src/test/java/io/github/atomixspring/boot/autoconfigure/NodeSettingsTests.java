@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link NodeSettings} and {@link MemberParser}: the catalogue of wrong input.
+ * Tests for {@link NodeSettings} and {@link MemberParser}: the catalog of wrong input.
  */
 class NodeSettingsTests {
 

@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that an application starts without each of the optional dependencies, and without
  * all of them. They are not only hidden from conditions, but gone for all classes: each
- * application is loaded anew, without their jars and those that need them.
+ * application is loaded again, without their jars and those that need them.
  */
 class RemovedIntegrationsTests {
 

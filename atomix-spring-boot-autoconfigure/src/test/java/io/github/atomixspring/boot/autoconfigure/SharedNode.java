@@ -31,12 +31,12 @@ import static org.mockito.BDDMockito.willDoNothing;
  * Contexts that share the running node of {@link SingleMember}, for tests that need a
  * real cluster and none of its own.
  */
-final class SharedNode {
+public final class SharedNode {
 
 	private SharedNode() {
 	}
 
-	static Atomix atomix() {
+	public static Atomix atomix() {
 		return SingleMember.atomix();
 	}
 
@@ -44,7 +44,7 @@ final class SharedNode {
 	 * Returns a runner of contexts with the auto-configuration and this node.
 	 * @return the runner
 	 */
-	static ApplicationContextRunner contextRunner() {
+	public static ApplicationContextRunner contextRunner() {
 		Atomix running = mock(Atomix.class, AdditionalAnswers.delegatesTo(atomix()));
 		willDoNothing().given(running).start();
 		willDoNothing().given(running).stop();

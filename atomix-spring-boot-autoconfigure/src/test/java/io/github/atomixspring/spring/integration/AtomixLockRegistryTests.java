@@ -416,7 +416,7 @@ class AtomixLockRegistryTests {
 	}
 
 	@Test
-	void renewalBeginsTheTimeToLiveAnew() throws Exception {
+	void renewalRestartsTheTimeToLive() throws Exception {
 		assertThatExceptionOfType(IllegalMonitorStateException.class)
 			.isThrownBy(() -> this.registry.renewLock(this.key));
 		this.lock.lock(MORTAL);

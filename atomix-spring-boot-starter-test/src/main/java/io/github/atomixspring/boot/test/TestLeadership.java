@@ -106,10 +106,10 @@ public final class TestLeadership implements AutoCloseable {
 	 */
 	public Leadership grant(String election) {
 		Assert.hasText(election, "'election' must not be blank");
-		return this.elections.leadership(election).orElseGet(() -> grantAnew(election));
+		return this.elections.leadership(election).orElseGet(() -> grantAgain(election));
 	}
 
-	private Leadership grantAnew(String election) {
+	private Leadership grantAgain(String election) {
 		Assert.state(this.elections.isRunning(), () -> "Leadership of '" + election
 				+ "' cannot be granted: the application context is not started yet, or is stopped");
 		this.elections.enter(election);

@@ -62,7 +62,7 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	/**
 	 * Uses the database of the application, if possible without its pool. Threads that
 	 * wait for a lock in a transaction may hold all connections of that, and would wait
-	 * for good if the cluster paused for want of one.
+	 * for good if the cluster paused for lack of one.
 	 * @param dataSource the connections of the application
 	 * @return the database
 	 */

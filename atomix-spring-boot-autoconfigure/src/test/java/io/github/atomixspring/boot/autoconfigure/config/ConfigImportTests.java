@@ -175,7 +175,7 @@ class ConfigImportTests {
 			await().atMost(PATIENCE).until(() -> shop.getName().equals("none"));
 			assertThat(node.isRunning()).isTrue();
 			assertThat(node.session().id()).isEqualTo(session);
-			// Spring Cloud binds one bean after the other anew, each from its defaults
+			// Spring Cloud binds one bean after the other again, each from its defaults
 			// on.
 			await().atMost(PATIENCE)
 				.until(() -> context.getBean(AtomixProperties.class).getMode() == AtomixProperties.Mode.CLIENT);
