@@ -45,7 +45,7 @@ public class AtomixEndpointWebExtension {
 	/**
 	 * Carries out an operation.
 	 * @param operation the operation
-	 * @param name the name of a lock or of a backup, or null
+	 * @param name the name of a lock, an election or a backup, or null
 	 * @param token the fencing token of the holder of the lock, or null
 	 * @param member the node id of a member, or {@code id=host:port} of one to add, or
 	 * null

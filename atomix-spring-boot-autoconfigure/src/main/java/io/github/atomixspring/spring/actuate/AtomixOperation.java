@@ -81,6 +81,11 @@ public enum AtomixOperation {
 	/**
 	 * Confirms that the lost voters of a cluster with a registry are gone.
 	 */
-	FORCE_TAKEOVER
+	FORCE_TAKEOVER,
+
+	/**
+	 * Makes the candidate of a node the leader of an election.
+	 */
+	ANOINT
 
 }

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
@@ -37,6 +38,7 @@ import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.StateDigest;
+import io.github.atomixspring.election.AsyncDistributedLeaderElection;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.LockHolder;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -79,6 +81,7 @@ class AtomixOperations {
 				case BACKUP -> backup(arguments.name());
 				case RESTORE -> restore(arguments.name(), arguments.force());
 				case FORCE_TAKEOVER -> forceTakeover();
+				case ANOINT -> anoint(arguments.name(), arguments.member());
 			};
 		}
 		catch (ExecutionException ex) {
@@ -115,6 +118,28 @@ class AtomixOperations {
 				"Lock '" + name + "' is held by node '" + holder.get().node() + "' with the token "
 						+ holder.get().fencingToken() + ((token != null) ? ", not with " + token : "")
 						+ ": give this 'token' to take it from this holder");
+	}
+
+	private AtomixOperationDescriptor anoint(@Nullable String name, @Nullable String member)
+			throws ExecutionException, TimeoutException, InterruptedException {
+		if (!StringUtils.hasText(name) || !StringUtils.hasText(member)) {
+			return AtomixOperationDescriptor.of(AtomixOperation.ANOINT, Outcome.INVALID,
+					"Say who is to lead what: 'name' is the election, 'member' a node or a candidate");
+		}
+		AsyncDistributedLeaderElection election = this.atomix.election(name).async();
+		List<String> candidates = await(election.leadership()).candidates();
+		// The candidates of @LeaderOnly have a suffix that changes with each start.
+		List<String> meant = candidates.contains(member) ? List.of(member)
+				: candidates.stream()
+					.filter(Pattern.compile(Pattern.quote(member) + "-[0-9a-f]{8}").asMatchPredicate())
+					.toList();
+		if (meant.size() != 1 || !await(election.anoint(meant.get(0)))) {
+			return AtomixOperationDescriptor.of(AtomixOperation.ANOINT, Outcome.REFUSED,
+					"Election '" + name + "' has " + ((meant.size() > 1) ? "several candidates" : "no candidate")
+							+ " of '" + member + "': give one of " + candidates + " as 'member'");
+		}
+		return AtomixOperationDescriptor.of(AtomixOperation.ANOINT, Outcome.DONE,
+				"Candidate '" + meant.get(0) + "' leads '" + name + "'; work of the leader before was not waited for");
 	}
 
 	private AtomixOperationDescriptor transferLeadership(@Nullable String member, @Nullable Integer partition)

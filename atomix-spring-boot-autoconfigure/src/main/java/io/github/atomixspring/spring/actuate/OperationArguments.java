@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an {@link AtomixOperation} needs to know.
  *
- * @param name the name of a lock or of a backup, or null
+ * @param name the name of a lock, an election or a backup, or null
  * @param token the fencing token of the holder of the lock, or null
  * @param member the node id of a member, or {@code id=host:port} of one to add, or null
  * @param force whether to remove a member although there may be no majority without it,

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -88,6 +89,24 @@ class AtomixOperationsTests {
 		AtomixOperationDescriptor again = release("stuck", token);
 		assertThat(again.outcome()).isEqualTo(Outcome.REFUSED);
 		assertThat(again.message()).isEqualTo("Lock 'stuck' is not held");
+	}
+
+	@Test
+	void leaderIsAnointedByItsNodeOrItsCandidate() {
+		DistributedLeaderElection election = this.replica.election("jobs");
+		List.of("a-00000000", "b-1-5e8a93c5", "b-5e8a93c5", "c-11111111", "c-22222222").forEach(election::campaign);
+		assertThat(anoint("b").outcome()).isEqualTo(Outcome.DONE);
+		assertThat(anoint("c").message()).contains("several candidates of 'c'", "c-22222222");
+		assertThat(anoint("d").outcome()).isEqualTo(Outcome.REFUSED);
+		assertThat(anoint(" ").outcome()).isEqualTo(Outcome.INVALID);
+		assertThat(election.leadership().leader()).isEqualTo("b-5e8a93c5");
+		assertThat(anoint("b").outcome()).isEqualTo(Outcome.DONE);
+		assertThat(anoint("c-22222222").outcome()).isEqualTo(Outcome.DONE);
+		assertThat(election.leadership().leader()).isEqualTo("c-22222222");
+	}
+
+	private AtomixOperationDescriptor anoint(String node) {
+		return this.operations.perform(AtomixOperation.ANOINT, new OperationArguments("jobs", null, node, false, null));
 	}
 
 	@Test
@@ -216,7 +235,7 @@ class AtomixOperationsTests {
 		given(session.node()).willReturn("c1");
 		AtomixOperations ofClient = new AtomixOperations(client, this.backups, Duration.ofSeconds(1));
 		for (AtomixOperation operation : AtomixOperation.values()) {
-			if (operation != AtomixOperation.RELEASE_LOCK) {
+			if (operation != AtomixOperation.RELEASE_LOCK && operation != AtomixOperation.ANOINT) {
 				AtomixOperationDescriptor result = ofClient.perform(operation, OperationArguments.NONE);
 				assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
 				assertThat(result.message()).isEqualTo("Node 'c1' is a client: ask a member");
