@@ -165,9 +165,9 @@ final class Reign {
 
 	/**
 	 * Returns whether entries are in flight for so long that another one has to follow
-	 * them, whatever is in it. When a connection breaks, Ratis loses the answers that
-	 * were under way on it, does not ask for them again, and learns only with the answer
-	 * to a later entry that a follower has them all. Needed up to Ratis 3.3.0.
+	 * them, whatever is in it. When a connection to a follower of the first release
+	 * breaks, the answers under way are lost, and only the answer to a later entry shows
+	 * that the follower has them all.
 	 * @return whether it is so
 	 */
 	boolean isStalled() {

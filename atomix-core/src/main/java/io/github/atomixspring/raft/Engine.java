@@ -43,7 +43,6 @@ import io.github.atomixspring.statemachine.Beginning;
 import io.github.atomixspring.statemachine.ReplicatedState;
 import io.github.atomixspring.storage.Headroom;
 import io.github.atomixspring.storage.SnapshotCounts;
-import io.github.atomixspring.storage.SnapshotStore;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;

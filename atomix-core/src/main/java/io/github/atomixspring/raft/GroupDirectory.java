@@ -34,7 +34,6 @@ import io.github.atomixspring.peer.PeerInfo;
 import io.github.atomixspring.peer.StartFailures;
 import io.github.atomixspring.storage.DurableFiles;
 import io.github.atomixspring.storage.SnapshotFile;
-import io.github.atomixspring.storage.SnapshotLeftovers;
 import io.github.atomixspring.storage.StorageDirectory;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;

@@ -232,6 +232,17 @@ public final class RaftNode {
 	}
 
 	/**
+	 * Returns the peers with which a listener waits to be added. With none at all, Ratis
+	 * takes it for a voter until it starts again. Needed up to Ratis 3.3.0.
+	 * @param peer its id
+	 * @param address its address
+	 * @return the peers
+	 */
+	public static List<PeerInfo> peersOfNewListener(String peer, String address) {
+		return List.of(new PeerInfo(peer, address, true));
+	}
+
+	/**
 	 * Adds the divisions of all partitions.
 	 * @param added their groups by partition
 	 * @throws IOException if one cannot be added

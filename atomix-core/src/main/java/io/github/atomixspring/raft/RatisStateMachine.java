@@ -36,7 +36,6 @@ import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.replication.Replica;
 import io.github.atomixspring.statemachine.Applied;
 import io.github.atomixspring.statemachine.ReplicatedState;
-import io.github.atomixspring.storage.SnapshotStore;
 import io.github.atomixspring.wire.Epilogue;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;

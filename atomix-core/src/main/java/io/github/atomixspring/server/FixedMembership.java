@@ -240,9 +240,7 @@ final class FixedMembership implements Membership {
 		List<PeerInfo> peers = metadata.peers().stream().map(this.roster::current).toList();
 		if (metadata.phase() == NodeMetadata.Phase.JOINING && this.config.self().listener()
 				&& metadata.role() != JoinRequest.VOTER) {
-			// With no peers at all Ratis takes it for a voter until it starts again.
-			// Needed up to Ratis 3.3.0.
-			peers = List.of(new PeerInfo(metadata.peer(), this.config.self().address(), true));
+			peers = RaftNode.peersOfNewListener(metadata.peer(), this.config.self().address());
 		}
 		return RaftNode.groups(Objects.requireNonNull(metadata.clusterId()), metadata.partitions(), peers);
 	}

@@ -33,17 +33,17 @@ public final class SnapshotCounts {
 
 	private volatile long bytes;
 
-	void written(long elapsedNanos, long size) {
+	public void written(long elapsedNanos, long size) {
 		this.written.increment();
 		this.nanos.add(elapsedNanos);
 		this.bytes = size;
 	}
 
-	void failed() {
+	public void failed() {
 		this.failed.increment();
 	}
 
-	void loaded(long size) {
+	public void loaded(long size) {
 		this.bytes = size;
 	}
 
@@ -51,7 +51,7 @@ public final class SnapshotCounts {
 	 * Returns the size of the last snapshot.
 	 * @return the bytes, 0 if there is none
 	 */
-	long bytes() {
+	public long bytes() {
 		return this.bytes;
 	}
 

@@ -77,7 +77,7 @@ public final class SnapshotFile {
 	 * @throws IOException if it cannot be written
 	 */
 	static void write(Path target, int level, Iterator<SnapshotPart> parts) throws IOException {
-		write(target, level, parts, SnapshotStore.Room.ENOUGH);
+		write(target, level, parts, Room.ENOUGH);
 	}
 
 	/**
@@ -88,8 +88,7 @@ public final class SnapshotFile {
 	 * @param room asked now and then whether there is room to go on
 	 * @throws IOException if it cannot be written
 	 */
-	static void write(Path target, int level, Iterator<SnapshotPart> parts, SnapshotStore.Room room)
-			throws IOException {
+	public static void write(Path target, int level, Iterator<SnapshotPart> parts, Room room) throws IOException {
 		replace(target, (stream) -> write(stream, level, parts, room));
 	}
 
@@ -134,8 +133,7 @@ public final class SnapshotFile {
 	 * @param room asked now and then whether there is room to go on
 	 * @throws IOException if it cannot be written
 	 */
-	static void write(OutputStream stream, int level, Iterator<SnapshotPart> parts, SnapshotStore.Room room)
-			throws IOException {
+	static void write(OutputStream stream, int level, Iterator<SnapshotPart> parts, Room room) throws IOException {
 		DigestOutputStream digesting = new DigestOutputStream(stream, sha256());
 		DataOutputStream output = new DataOutputStream(digesting);
 		output.writeInt(MAGIC);
@@ -165,7 +163,7 @@ public final class SnapshotFile {
 	 * @return the state
 	 * @throws IOException if it is damaged or of a newer format
 	 */
-	static ReplicatedState read(Path source, int known) throws IOException {
+	public static ReplicatedState read(Path source, int known) throws IOException {
 		try {
 			return load(source, known);
 		}
@@ -182,7 +180,7 @@ public final class SnapshotFile {
 	 * @throws IOException if it is damaged or of a newer format; the message does not
 	 * name the file
 	 */
-	static ReplicatedState load(Path source, int known) throws IOException {
+	public static ReplicatedState load(Path source, int known) throws IOException {
 		try (InputStream stream = new BufferedInputStream(Files.newInputStream(source), 1 << 16)) {
 			return read(stream, known);
 		}
@@ -195,7 +193,7 @@ public final class SnapshotFile {
 	 * @return the state
 	 * @throws IOException if it is damaged or of a newer format
 	 */
-	static ReplicatedState read(InputStream stream, int known) throws IOException {
+	public static ReplicatedState read(InputStream stream, int known) throws IOException {
 		try {
 			DigestInputStream digesting = new DigestInputStream(stream, sha256());
 			DataInputStream input = new DataInputStream(digesting);
@@ -237,7 +235,7 @@ public final class SnapshotFile {
 	 * @param parts its parts
 	 * @return the digest in hexadecimal digits
 	 */
-	static String digest(Iterator<SnapshotPart> parts) {
+	public static String digest(Iterator<SnapshotPart> parts) {
 		MessageDigest digest = sha256();
 		try (DataOutputStream output = new DataOutputStream(
 				new DigestOutputStream(OutputStream.nullOutputStream(), digest))) {

@@ -35,8 +35,8 @@ import io.github.atomixspring.protocol.Wire;
 import io.github.atomixspring.statemachine.Applied;
 import io.github.atomixspring.statemachine.ReplicatedState;
 import io.github.atomixspring.statemachine.SnapshotPart;
+import io.github.atomixspring.storage.Room;
 import io.github.atomixspring.storage.SnapshotCounts;
-import io.github.atomixspring.storage.SnapshotStore;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
@@ -67,7 +67,7 @@ class RatisStateMachineTests {
 	private final FullListener listener = new FullListener();
 
 	private final RatisStateMachine stateMachine = new RatisStateMachine(
-			new SnapshotStore("n1", SnapshotStore.Room.ENOUGH, new SnapshotCounts()) {
+			new SnapshotStore("n1", Room.ENOUGH, new SnapshotCounts()) {
 
 				@Override
 				public long take(TermIndex termIndex, int level, Supplier<Iterator<SnapshotPart>> capture) {

@@ -22,7 +22,6 @@ import io.github.atomixspring.gateway.DivisionListener;
 import io.github.atomixspring.gateway.StateTask;
 import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.storage.Headroom;
-import io.github.atomixspring.storage.SnapshotStore;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
 

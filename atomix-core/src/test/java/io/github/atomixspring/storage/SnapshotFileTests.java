@@ -17,22 +17,13 @@
 package io.github.atomixspring.storage;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Random;
 
-import io.github.atomixspring.primitive.PrimitiveType;
-import io.github.atomixspring.protocol.Condition;
 import io.github.atomixspring.protocol.FeatureLevel;
-import io.github.atomixspring.protocol.LogEntry;
-import io.github.atomixspring.protocol.MapMessages;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.Sequenced;
-import io.github.atomixspring.protocol.Wire;
 import io.github.atomixspring.statemachine.ReplicatedState;
 import io.github.atomixspring.statemachine.SnapshotPart;
 import org.junit.jupiter.api.Test;
@@ -46,23 +37,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class SnapshotFileTests {
 
-	private static final PrimitiveId MAP = PrimitiveId.of(PrimitiveType.MAP, "prices");
-
 	@TempDir
 	private Path directory;
-
-	static ReplicatedState state(int entries) {
-		ReplicatedState state = new ReplicatedState();
-		state.apply(Wire.LOG_ENTRY.encode(new LogEntry(1, 0, List.of(new LogEntry.Open("t", "n1", 10_000)))));
-		for (int i = 1; i <= entries; i++) {
-			byte[] key = Integer.toString(i).getBytes(StandardCharsets.US_ASCII);
-			byte[] command = Wire.COMMAND
-				.encode(new MapMessages.Update(MAP, key, new byte[20], i % 3, Condition.always(), false));
-			state.apply(Wire.LOG_ENTRY.encode(
-					new LogEntry(1, 0, List.of(new LogEntry.Batch(1, i - 1, 0, List.of(new Sequenced(i, command)))))));
-		}
-		return state;
-	}
 
 	private Path write(ReplicatedState state) throws IOException {
 		Path file = this.directory.resolve("snapshot.1_2");
@@ -82,7 +58,7 @@ class SnapshotFileTests {
 
 	@Test
 	void stateSurvivesTheRoundTrip() throws IOException {
-		ReplicatedState state = state(2_500);
+		ReplicatedState state = TestStates.state(2_500);
 		ReplicatedState read = SnapshotFile.read(write(state), FeatureLevel.LATEST);
 		assertThat(SnapshotFile.digest(read.capture())).isEqualTo(SnapshotFile.digest(state.capture()));
 		assertThat(read.nextDeadline()).isEqualTo(state.nextDeadline());
@@ -97,7 +73,7 @@ class SnapshotFileTests {
 
 	@Test
 	void damagedByteAnywhereIsRefused() throws IOException {
-		Path file = write(state(30));
+		Path file = write(TestStates.state(30));
 		byte[] bytes = Files.readAllBytes(file);
 		Random random = new Random(59);
 		for (int i = 0; i < bytes.length; i++) {
@@ -110,7 +86,7 @@ class SnapshotFileTests {
 
 	@Test
 	void truncatedFileIsRefused() throws IOException {
-		Path file = write(state(30));
+		Path file = write(TestStates.state(30));
 		byte[] bytes = Files.readAllBytes(file);
 		for (int length = 0; length < bytes.length; length++) {
 			Files.write(file, Arrays.copyOf(bytes, length));
@@ -120,7 +96,7 @@ class SnapshotFileTests {
 
 	@Test
 	void newerVersionIsRefusedWithBothVersions() throws IOException {
-		Path file = write(state(1));
+		Path file = write(TestStates.state(1));
 		byte[] bytes = Files.readAllBytes(file);
 		bytes[7] = 9;
 		Files.write(file, bytes);
@@ -129,7 +105,7 @@ class SnapshotFileTests {
 
 	@Test
 	void failedWriteLeavesTheOldFile() throws IOException {
-		Path file = write(state(5));
+		Path file = write(TestStates.state(5));
 		byte[] before = Files.readAllBytes(file);
 		Iterator<SnapshotPart> failing = new Iterator<>() {
 
@@ -151,7 +127,7 @@ class SnapshotFileTests {
 
 	@Test
 	void captureOfLargeStateIsCheap() throws IOException {
-		ReplicatedState state = state(200_000);
+		ReplicatedState state = TestStates.state(200_000);
 		long captured = Long.MAX_VALUE;
 		for (int i = 0; i < 5; i++) {
 			long start = System.nanoTime();

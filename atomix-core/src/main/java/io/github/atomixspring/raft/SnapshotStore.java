@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.storage;
+package io.github.atomixspring.raft;
 
 import java.io.File;
 import java.io.IOException;
@@ -32,6 +32,10 @@ import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.statemachine.ReplicatedState;
 import io.github.atomixspring.statemachine.SnapshotPart;
+import io.github.atomixspring.storage.DurableFiles;
+import io.github.atomixspring.storage.Room;
+import io.github.atomixspring.storage.SnapshotCounts;
+import io.github.atomixspring.storage.SnapshotFile;
 import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -53,7 +57,7 @@ import org.slf4j.LoggerFactory;
  * purges the log behind it, once it is durable: the file and its digest are written under
  * temporary names, forced to disk and renamed, and the directory is forced too.
  */
-public class SnapshotStore {
+class SnapshotStore {
 
 	private static final Logger logger = LoggerFactory.getLogger(SnapshotStore.class);
 
@@ -99,7 +103,7 @@ public class SnapshotStore {
 	 */
 	private volatile CompletableFuture<Long> lastWrite = CompletableFuture.completedFuture(durableIndex());
 
-	public SnapshotStore(String node, Room room, SnapshotCounts counts) {
+	SnapshotStore(String node, Room room, SnapshotCounts counts) {
 		this.room = room;
 		this.counts = counts;
 		this.executor = Executors.newSingleThreadExecutor((task) -> {
@@ -109,13 +113,13 @@ public class SnapshotStore {
 		});
 	}
 
-	public void open(RaftStorage raftStorage) throws IOException {
+	void open(RaftStorage raftStorage) throws IOException {
 		SnapshotLeftovers.clear(raftStorage.getStorageDir().getStateMachineDir().toPath());
 		this.storage.init(raftStorage);
 		this.directory = raftStorage.getStorageDir();
 	}
 
-	public SimpleStateMachineStorage storage() {
+	SimpleStateMachineStorage storage() {
 		return this.storage;
 	}
 
@@ -124,7 +128,7 @@ public class SnapshotStore {
 	 * then deletes the log behind it. Needed up to Ratis 3.3.0.
 	 * @throws IOException if that fails
 	 */
-	public void received() throws IOException {
+	void received() throws IOException {
 		RaftStorageDirectory current = this.directory;
 		if (current != null) {
 			DurableFiles.forceAll(current.getTmpDir().toPath());
@@ -135,7 +139,7 @@ public class SnapshotStore {
 	 * Takes note that a snapshot of the leader has replaced the directory.
 	 * @throws IOException if that cannot be made durable
 	 */
-	public void installed() throws IOException {
+	void installed() throws IOException {
 		DurableFiles.forceDirectoryOf(Objects.requireNonNull(this.directory).getStateMachineDir().toPath());
 		this.storage.loadLatestSnapshot();
 		this.installations++;
@@ -145,7 +149,7 @@ public class SnapshotStore {
 	 * Returns how many snapshots of leaders have replaced the directory.
 	 * @return the number
 	 */
-	public int installations() {
+	int installations() {
 		return this.installations;
 	}
 
@@ -155,7 +159,7 @@ public class SnapshotStore {
 	 * @return the state and its index, or null if there is none
 	 * @throws IOException if it cannot be read; the message names the file
 	 */
-	public @Nullable Loaded load(int known) throws IOException {
+	@Nullable Loaded load(int known) throws IOException {
 		SingleFileSnapshotInfo info = this.storage.loadLatestSnapshot();
 		if (info == null) {
 			return null;
@@ -174,7 +178,7 @@ public class SnapshotStore {
 	 * @param capture copies the references of the state
 	 * @return the index of the last durable snapshot, or -1
 	 */
-	public long take(TermIndex termIndex, int level, Supplier<Iterator<SnapshotPart>> capture) {
+	long take(TermIndex termIndex, int level, Supplier<Iterator<SnapshotPart>> capture) {
 		return (this.problem != null && System.nanoTime() - this.pauseEnd < 0) ? this.durableIndex
 				: takeNow(termIndex, level, capture);
 	}
@@ -186,7 +190,7 @@ public class SnapshotStore {
 	 * @param capture copies the references of the state
 	 * @return the index of the last durable snapshot, or -1
 	 */
-	public long takeNow(TermIndex termIndex, int level, Supplier<Iterator<SnapshotPart>> capture) {
+	long takeNow(TermIndex termIndex, int level, Supplier<Iterator<SnapshotPart>> capture) {
 		long durable = this.durableIndex;
 		if (!this.writing && termIndex.getIndex() > durable) {
 			this.writing = true;
@@ -263,7 +267,7 @@ public class SnapshotStore {
 	 * Returns whether a snapshot is being written.
 	 * @return whether one is
 	 */
-	public boolean isWriting() {
+	boolean isWriting() {
 		return this.writing;
 	}
 
@@ -271,14 +275,14 @@ public class SnapshotStore {
 	 * Returns the last snapshot that was begun.
 	 * @return its index, once it is durable; fails if it cannot be written
 	 */
-	public CompletableFuture<Long> lastWrite() {
+	CompletableFuture<Long> lastWrite() {
 		return this.lastWrite;
 	}
 
 	/**
 	 * Deletes all snapshots but the last two. Ratis does so only for those it asked for.
 	 */
-	public void deleteOld() {
+	void deleteOld() {
 		try {
 			this.storage.cleanupOldSnapshots(RETENTION);
 		}
@@ -292,51 +296,30 @@ public class SnapshotStore {
 	 * @param index the index of the state
 	 * @param parts the parts
 	 */
-	public void computeDigest(long index, Iterator<SnapshotPart> parts) {
+	void computeDigest(long index, Iterator<SnapshotPart> parts) {
 		this.executor.execute(() -> this.digest = new StateDigest(index, SnapshotFile.digest(parts)));
 	}
 
-	public @Nullable StateDigest digest() {
+	@Nullable StateDigest digest() {
 		return this.digest;
 	}
 
-	public @Nullable String problem() {
+	@Nullable String problem() {
 		return this.problem;
 	}
 
-	public long durableIndex() {
+	long durableIndex() {
 		return this.durableIndex;
 	}
 
-	public void close() {
+	void close() {
 		this.executor.shutdown();
-	}
-
-	/**
-	 * Knows whether there is room for a snapshot.
-	 */
-	@FunctionalInterface
-	public interface Room {
-
-		/**
-		 * As much as there may be needed.
-		 */
-		Room ENOUGH = (bytes) -> {
-		};
-
-		/**
-		 * Checks that there is room.
-		 * @param bytes about how many bytes are still to be written
-		 * @throws IOException if there is too little room
-		 */
-		void require(long bytes) throws IOException;
-
 	}
 
 	/**
 	 * A loaded snapshot.
 	 */
-	public record Loaded(ReplicatedState state, TermIndex termIndex) {
+	record Loaded(ReplicatedState state, TermIndex termIndex) {
 
 	}
 

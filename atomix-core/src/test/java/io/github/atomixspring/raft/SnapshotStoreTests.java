@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.storage;
+package io.github.atomixspring.raft;
 
 import java.io.File;
 import java.io.IOException;
@@ -31,6 +31,10 @@ import java.util.stream.Stream;
 import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.statemachine.ReplicatedState;
 import io.github.atomixspring.statemachine.SnapshotPart;
+import io.github.atomixspring.storage.Room;
+import io.github.atomixspring.storage.SnapshotCounts;
+import io.github.atomixspring.storage.SnapshotFile;
+import io.github.atomixspring.storage.TestStates;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -55,7 +59,7 @@ class SnapshotStoreTests {
 	@TempDir
 	private Path directory;
 
-	private volatile SnapshotStore.Room room = SnapshotStore.Room.ENOUGH;
+	private volatile Room room = Room.ENOUGH;
 
 	private SnapshotStore store;
 
@@ -101,7 +105,7 @@ class SnapshotStoreTests {
 
 	@Test
 	void writtenSnapshotIsLoaded() throws IOException {
-		ReplicatedState state = SnapshotFileTests.state(100);
+		ReplicatedState state = TestStates.state(100);
 		assertThat(this.store.take(TermIndex.valueOf(2, 101), FeatureLevel.BASE, state::capture)).isEqualTo(-1);
 		awaitDurable(101);
 		assertThat(this.store.take(TermIndex.valueOf(2, 101), FeatureLevel.BASE, () -> {
@@ -118,7 +122,7 @@ class SnapshotStoreTests {
 
 	@Test
 	void takingDoesNotWaitForWritingAndReportsDurableIndicesOnly() throws InterruptedException {
-		ReplicatedState state = SnapshotFileTests.state(3);
+		ReplicatedState state = TestStates.state(3);
 		CountDownLatch writing = new CountDownLatch(1);
 		CountDownLatch go = new CountDownLatch(1);
 		AtomicInteger captures = new AtomicInteger();
@@ -142,11 +146,11 @@ class SnapshotStoreTests {
 	@Test
 	void snapshotThatEndsAfterAnInstalledOneDoesNotTakeTheIndexBack() throws Exception {
 		CountDownLatch go = new CountDownLatch(1);
-		ReplicatedState state = SnapshotFileTests.state(3);
+		ReplicatedState state = TestStates.state(3);
 		this.store.take(TermIndex.valueOf(1, 100), FeatureLevel.BASE,
 				() -> new BlockedParts(state.capture(), new CountDownLatch(1), go));
 		Path installed = this.directory.resolve("snapshot.1_5000");
-		SnapshotFile.write(installed, FeatureLevel.BASE, SnapshotFileTests.state(9).capture());
+		SnapshotFile.write(installed, FeatureLevel.BASE, TestStates.state(9).capture(), Room.ENOUGH);
 		MD5FileUtil.computeAndSaveMd5ForFile(installed.toFile());
 		this.store.installed();
 		assertThat(this.store.load(FeatureLevel.LATEST).termIndex().getIndex()).isEqualTo(5000);
@@ -173,7 +177,7 @@ class SnapshotStoreTests {
 		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> this.store.problem() != null);
 		assertThat(this.store.problem()).contains("disk full");
 		assertThat(this.store.durableIndex()).isEqualTo(-1);
-		ReplicatedState state = SnapshotFileTests.state(3);
+		ReplicatedState state = TestStates.state(3);
 		Awaitility.await()
 			.atMost(TestCluster.PATIENCE)
 			.until(() -> this.store.take(TermIndex.valueOf(1, 5), FeatureLevel.BASE, state::capture) == 5);
@@ -182,7 +186,7 @@ class SnapshotStoreTests {
 
 	@Test
 	void snapshotWithoutRoomIsSkippedAndTheOldOneKept() throws Exception {
-		ReplicatedState state = SnapshotFileTests.state(3);
+		ReplicatedState state = TestStates.state(3);
 		this.store.take(TermIndex.valueOf(1, 4), FeatureLevel.BASE, state::capture);
 		awaitDurable(4);
 		long size = Files.size(this.directory.resolve("snapshot.1_4"));
@@ -196,7 +200,7 @@ class SnapshotStoreTests {
 		assertThat(asked).hasValue(size);
 		assertThat(this.store.problem()).contains("only 3 bytes are free");
 		assertThat(files()).containsExactly("snapshot.1_4", "snapshot.1_4.md5");
-		this.room = SnapshotStore.Room.ENOUGH;
+		this.room = Room.ENOUGH;
 		assertThat(this.store.takeNow(TermIndex.valueOf(1, 6), FeatureLevel.BASE, state::capture)).isEqualTo(4);
 		awaitDurable(6);
 		assertThat(this.store.problem()).isNull();
@@ -204,7 +208,7 @@ class SnapshotStoreTests {
 
 	@Test
 	void snapshotThatRunsOutOfRoomLeavesNothing() throws Exception {
-		ReplicatedState state = SnapshotFileTests.state(60_000);
+		ReplicatedState state = TestStates.state(60_000);
 		AtomicInteger calls = new AtomicInteger();
 		this.room = (bytes) -> {
 			if (calls.incrementAndGet() > 1) {
@@ -227,7 +231,7 @@ class SnapshotStoreTests {
 		for (int i = 0; i < 1000; i++) {
 			this.store.take(TermIndex.valueOf(1, 4 + i), FeatureLevel.BASE, () -> {
 				captures.incrementAndGet();
-				return SnapshotFileTests.state(1).capture();
+				return TestStates.state(1).capture();
 			});
 			this.store.lastWrite().handle((index, ex) -> index).join();
 		}
@@ -251,7 +255,7 @@ class SnapshotStoreTests {
 
 	@Test
 	void digestThatWasNotFinishedIsRecreated() throws IOException {
-		this.store.take(TermIndex.valueOf(1, 4), FeatureLevel.BASE, SnapshotFileTests.state(3)::capture);
+		this.store.take(TermIndex.valueOf(1, 4), FeatureLevel.BASE, TestStates.state(3)::capture);
 		awaitDurable(4);
 		Files.move(this.directory.resolve("snapshot.1_4.md5"), this.directory.resolve("snapshot.1_4.md5.tmp"));
 		SnapshotLeftovers.clear(this.directory);
@@ -260,7 +264,7 @@ class SnapshotStoreTests {
 
 	@Test
 	void damagedSnapshotIsRefused() throws IOException {
-		this.store.take(TermIndex.valueOf(1, 4), FeatureLevel.BASE, SnapshotFileTests.state(3)::capture);
+		this.store.take(TermIndex.valueOf(1, 4), FeatureLevel.BASE, TestStates.state(3)::capture);
 		awaitDurable(4);
 		Path file = this.directory.resolve("snapshot.1_4");
 		byte[] bytes = Files.readAllBytes(file);
@@ -272,7 +276,7 @@ class SnapshotStoreTests {
 
 	@Test
 	void digestIsComputedInTheBackground() {
-		ReplicatedState state = SnapshotFileTests.state(3);
+		ReplicatedState state = TestStates.state(3);
 		this.store.computeDigest(7, state.capture());
 		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> this.store.digest() != null);
 		assertThat(this.store.digest().index()).isEqualTo(7);

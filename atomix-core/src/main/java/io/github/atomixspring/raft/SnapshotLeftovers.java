@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.storage;
+package io.github.atomixspring.raft;
 
 import java.io.File;
 import java.io.IOException;
@@ -27,6 +27,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.protocol.FeatureLevel;
+import io.github.atomixspring.storage.DurableFiles;
+import io.github.atomixspring.storage.SnapshotFile;
 import org.apache.ratis.util.FileUtils;
 import org.apache.ratis.util.MD5FileUtil;
 import org.slf4j.Logger;
@@ -40,17 +42,17 @@ import org.slf4j.LoggerFactory;
  * the first. Where it is missing or damaged, the first has a digest of its own and tells
  * whether it is whole. Ratis clears nothing of that away. Needed up to Ratis 3.3.0.
  */
-public final class SnapshotLeftovers {
+final class SnapshotLeftovers {
 
 	/**
 	 * The name of a snapshot, with its index.
 	 */
-	public static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.\\d+_(\\d{1,18})");
+	static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.\\d+_(\\d{1,18})");
 
 	/**
 	 * The directory of the snapshots in that of the group.
 	 */
-	public static final String DIRECTORY = "sm";
+	static final String DIRECTORY = "sm";
 
 	private static final Logger logger = LoggerFactory.getLogger(SnapshotLeftovers.class);
 
@@ -66,7 +68,7 @@ public final class SnapshotLeftovers {
 	 * @param directory the directory, which need not exist
 	 * @throws IOException if that fails
 	 */
-	public static void clear(Path directory) throws IOException {
+	static void clear(Path directory) throws IOException {
 		for (Path file : list(directory)) {
 			String name = file.getFileName().toString();
 			if (UNFINISHED.matcher(name).matches()) {
@@ -86,7 +88,7 @@ public final class SnapshotLeftovers {
 	 * @param group the directory of the group
 	 * @throws IOException if that fails
 	 */
-	public static void putBack(Path group) throws IOException {
+	static void putBack(Path group) throws IOException {
 		Path current = group.resolve(DIRECTORY);
 		if (latest(current) >= 0) {
 			return;
@@ -110,7 +112,7 @@ public final class SnapshotLeftovers {
 	 * @param group the directory of the group
 	 * @throws IOException if that fails
 	 */
-	public static void clearInstallations(Path group) throws IOException {
+	static void clearInstallations(Path group) throws IOException {
 		for (Path replaced : replaced(group)) {
 			FileUtils.deleteFully(replaced.toFile());
 		}
@@ -126,7 +128,7 @@ public final class SnapshotLeftovers {
 	 * @return whether it is there and whole
 	 * @throws IOException if the directory cannot be read
 	 */
-	public static boolean isWhole(Path directory, long index) throws IOException {
+	static boolean isWhole(Path directory, long index) throws IOException {
 		for (Path file : list(directory)) {
 			Matcher name = SNAPSHOT.matcher(file.getFileName().toString());
 			if (name.matches() && Long.parseLong(name.group(1)) == index) {
