@@ -98,7 +98,8 @@ final class CommandLane {
 		while (!this.resend.isEmpty() && this.resend.element().sequence <= this.acknowledged) {
 			this.resend.remove();
 		}
-		if (this.resend.isEmpty() && this.queued.isEmpty()) {
+		// An entry costs the same whatever is in it: no batch follows a larger one.
+		if (this.resend.isEmpty() && this.queued.size() < Math.max(1, this.sent.size())) {
 			return null;
 		}
 		List<Sequenced> batch = new ArrayList<>();

@@ -54,6 +54,11 @@ final class Exchange {
 	 */
 	private static final long OUTAGE_PATIENCE = TimeUnit.SECONDS.toNanos(1);
 
+	/**
+	 * More answers than this take so long to hand out that the log would be idle.
+	 */
+	private static final int MAX_GATHERED = 64;
+
 	private final CriticalSection section;
 
 	private final SessionConfig config;
@@ -96,6 +101,11 @@ final class Exchange {
 	 * The session in which commands leave, or zero while none may leave.
 	 */
 	private long session;
+
+	/**
+	 * How many frames are being handed out for whose callers the commands wait.
+	 */
+	private int gathering;
 
 	Exchange(CriticalSection section, SessionConfig config, Lifecycle lifecycle, Uplink uplink, LocalReads localReads,
 			EventDispatcher dispatcher) {
@@ -276,7 +286,7 @@ final class Exchange {
 		if (!this.uplink.isReady()) {
 			return;
 		}
-		if (this.session != 0) {
+		if (this.session != 0 && this.gathering == 0) {
 			List<Sequenced> batch;
 			while ((batch = this.commands.nextBatch()) != null) {
 				this.uplink.send(
@@ -327,8 +337,23 @@ final class Exchange {
 			EventProgress progress = this.localReads.progress();
 			this.section.deliver(() -> deliver(progress, fresh, answered));
 		}
+		if (answered.size() > 1 && answered.size() <= MAX_GATHERED) {
+			gather();
+		}
 		pump();
 		return true;
+	}
+
+	/**
+	 * Holds commands back until the answers are handed out. Callers come back one by one,
+	 * and the next command of the first would leave alone.
+	 */
+	private void gather() {
+		this.gathering++;
+		this.section.deliver(() -> this.section.run(() -> {
+			this.gathering--;
+			pump();
+		}));
 	}
 
 	private void deliver(EventProgress progress, List<NumberedEvent> fresh, List<PendingCommand> answered) {

@@ -767,6 +767,19 @@ class SessionClientTests {
 	}
 
 	@Test
+	void callersThatWereAnsweredTogetherGoOnTogether() {
+		connect();
+		add(1);
+		add(1);
+		for (int i = 0; i < 6; i++) {
+			add(1).thenRun(() -> add(1));
+		}
+		this.gateway.settle();
+		assertThat(this.gateway.received(ClientFrame.Submit.class)).extracting((submit) -> submit.commands().size())
+			.containsExactly(1, 1, 6, 6);
+	}
+
+	@Test
 	void queryAnsweredTooEarlyIsAskedAgain() {
 		connect();
 		this.gateway.setApplyCommands(false);
