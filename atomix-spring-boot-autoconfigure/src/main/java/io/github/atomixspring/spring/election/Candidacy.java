@@ -109,6 +109,22 @@ class Candidacy {
 	}
 
 	/**
+	 * Returns whether nobody else can lead, which lasts while the work of a term that was
+	 * given up comes to its end.
+	 * @param term the term
+	 * @return whether nobody can
+	 */
+	boolean excludesOthers(long term) {
+		try {
+			return this.state.term() <= term && this.election.isLeader(this.candidate);
+		}
+		catch (PrimitiveClosedException ex) {
+			// Whoever closed the instance ended the candidacy.
+			return false;
+		}
+	}
+
+	/**
 	 * Begins work under a term.
 	 * @param term the term
 	 * @return ends the work, or null if the term has ended

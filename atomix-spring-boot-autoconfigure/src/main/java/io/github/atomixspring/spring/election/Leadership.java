@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.election;
 import java.util.Optional;
 
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.fencing.Fence;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -137,13 +138,18 @@ public final class Leadership {
 
 	/**
 	 * Makes this the {@linkplain #current() current} leadership of the calling thread,
-	 * for instance in a thread to which the work was handed on.
+	 * for instance in a thread to which the work was handed on. It is the {@link Fence}
+	 * of the transactions that the thread then begins.
 	 * @return closes to restore what was current before; to be closed by the same thread
 	 */
 	public Registration bind() {
 		Leadership previous = current.get();
 		current.set(this);
+		Registration fence = new Fence("election", election(), this.term,
+				() -> this.candidacy.excludesOthers(this.term))
+			.bind();
 		return () -> {
+			fence.close();
 			if (previous != null) {
 				current.set(previous);
 			}

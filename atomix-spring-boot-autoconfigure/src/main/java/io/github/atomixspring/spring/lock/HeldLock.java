@@ -24,6 +24,7 @@ import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.lock.Locks;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.fencing.Fence;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,13 +126,15 @@ public final class HeldLock {
 	/**
 	 * Makes this the {@linkplain #current() current} lock of the calling thread, for
 	 * instance in a thread to which the work was handed on. This does not prolong the
-	 * hold.
+	 * hold. It is the {@link Fence} of the transactions that the thread then begins.
 	 * @return closes to restore what was current before; to be closed by the same thread
 	 */
 	public Registration bind() {
 		HeldLock previous = current.get();
 		current.set(this);
+		Registration fence = new Fence(Fence.LOCK, this.name, this.fencingToken, this.hold).bind();
 		return () -> {
+			fence.close();
 			if (previous != null) {
 				current.set(previous);
 			}
