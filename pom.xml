@@ -55,7 +55,10 @@
 		<ratis.version>3.3.0</ratis.version>
 		<spring-boot.version>4.1.2</spring-boot.version>
 		<archunit.version>1.5.0</archunit.version>
+		<bucket4j.version>8.19.0</bucket4j.version>
 		<guava-testlib.version>33.5.0-jre</guava-testlib.version>
+		<!-- Of the compiler: the one that Spring Boot manages. -->
+		<kotlin.version>2.3.21</kotlin.version>
 		<kubernetes-model.version>7.4.0</kubernetes-model.version>
 		<shedlock.version>7.10.1</shedlock.version>
 		<!-- The last one that is published. -->
@@ -130,6 +133,17 @@
 				<groupId>org.apache.ratis</groupId>
 				<artifactId>ratis-grpc</artifactId>
 				<version>${ratis.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>com.bucket4j</groupId>
+				<artifactId>bucket4j_jdk17-core</artifactId>
+				<version>${bucket4j.version}</version>
+			</dependency>
+			<!-- Kotlin and its coroutines ask for different ones. -->
+			<dependency>
+				<groupId>org.jetbrains</groupId>
+				<artifactId>annotations</artifactId>
+				<version>23.0.0</version>
 			</dependency>
 			<dependency>
 				<groupId>com.tngtech.archunit</groupId>
