@@ -29,9 +29,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
+import io.github.atomixspring.boot.autoconfigure.bucket4j.AtomixBucket4jProperties;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixCacheProperties;
 import io.github.atomixspring.boot.autoconfigure.config.AtomixConfigProperties;
 import io.github.atomixspring.boot.autoconfigure.discovery.AtomixDiscoveryProperties;
+import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingProperties;
 import io.github.atomixspring.boot.autoconfigure.shedlock.AtomixShedLockProperties;
 import io.github.atomixspring.spring.actuate.AtomixDescriptor;
 import org.junit.jupiter.api.Test;
@@ -152,7 +154,8 @@ class DocumentationTests {
 		for (Block block : Block.of(page, "yaml")) {
 			Binder binder = new Binder(ConfigurationPropertySources.from(sources(block)), placeholders);
 			Map.of("atomix", new AtomixProperties(), "atomix.cache", new AtomixCacheProperties(), "atomix.shedlock",
-					new AtomixShedLockProperties(), "atomix.discovery", new AtomixDiscoveryProperties(),
+					new AtomixShedLockProperties(), "atomix.fencing", new AtomixFencingProperties(), "atomix.bucket4j",
+					new AtomixBucket4jProperties(), "atomix.discovery", new AtomixDiscoveryProperties(),
 					"atomix.config", new AtomixConfigProperties())
 				.forEach((prefix, properties) -> binder.bind(prefix, Bindable.ofInstance(properties),
 						new NoUnboundElementsBindHandler(BindHandler.DEFAULT)));
@@ -273,7 +276,11 @@ class DocumentationTests {
 	 * Returns the blocks of a page that are for a build with Maven or Gradle.
 	 */
 	private static List<Block> builds(Path page) {
-		return Stream.of("xml", "groovy", "kotlin").flatMap((language) -> Block.of(page, language).stream()).toList();
+		return Stream.of("xml", "groovy", "kotlin")
+			.flatMap((language) -> Block.of(page, language).stream())
+			// Kotlin that is no build script is compared by its own test.
+			.filter((block) -> !block.text().contains(" fun "))
+			.toList();
 	}
 
 	private static String text(String xml, String element) {

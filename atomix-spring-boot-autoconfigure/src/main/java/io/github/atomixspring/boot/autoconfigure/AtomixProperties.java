@@ -180,6 +180,20 @@ public class AtomixProperties extends PrimitivesProperties {
 	 * Takes notice of a group that has a class of its own, so that it counts as known.
 	 * @param properties the properties of the group
 	 */
+	void setFencing(Map<String, Object> properties) {
+	}
+
+	/**
+	 * Takes notice of a group that has a class of its own, so that it counts as known.
+	 * @param properties the properties of the group
+	 */
+	void setBucket4j(Map<String, Object> properties) {
+	}
+
+	/**
+	 * Takes notice of a group that has a class of its own, so that it counts as known.
+	 * @param properties the properties of the group
+	 */
 	void setDiscovery(Map<String, Object> properties) {
 	}
 

@@ -44,6 +44,7 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 	private static final Log logger = LogFactory.getLog(ForeignVariablesBindHandler.class);
 
 	private static final Set<ConfigurationPropertyName> GROUPS = Set.of(ConfigurationPropertyName.of("atomix.cache"),
+			ConfigurationPropertyName.of("atomix.fencing"), ConfigurationPropertyName.of("atomix.bucket4j"),
 			ConfigurationPropertyName.of("atomix.shedlock"), ConfigurationPropertyName.of("atomix.discovery"),
 			ConfigurationPropertyName.of("atomix.config"), ConfigurationPropertyName.of("atomix.registry"));
 

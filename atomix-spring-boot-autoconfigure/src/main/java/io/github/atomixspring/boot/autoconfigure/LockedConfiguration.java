@@ -16,8 +16,13 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import java.util.List;
+
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimitBeanPostProcessor;
 import io.github.atomixspring.spring.annotation.LockedBeanPostProcessor;
+import io.github.atomixspring.spring.annotation.RateLimitedBeanPostProcessor;
+import io.github.atomixspring.spring.limit.LimitObserver;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -27,9 +32,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Configures the advice of methods that run only under a lock.
+ * Configures the advice of methods that run only under a lock or with a permit.
  */
 @Configuration(proxyBeanMethods = false)
 class LockedConfiguration {
@@ -43,6 +49,36 @@ class LockedConfiguration {
 				() -> properties.getObject().getSession().getOperationTimeout());
 		postProcessor.setProxyTargetClass(ProxyKind.isTargetClass(environment));
 		return postProcessor;
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static RateLimitedBeanPostProcessor atomixRateLimitedBeanPostProcessor(Environment environment,
+			ObjectProvider<Atomix> atomix, ObjectProvider<LimitObserver> observers) {
+		RateLimitedBeanPostProcessor postProcessor = new RateLimitedBeanPostProcessor(
+				SingletonSupplier.of(atomix::getObject), all(observers));
+		postProcessor.setProxyTargetClass(ProxyKind.isTargetClass(environment));
+		return postProcessor;
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+	static ClusterConcurrencyLimitBeanPostProcessor atomixClusterConcurrencyLimitBeanPostProcessor(
+			Environment environment, ObjectProvider<Atomix> atomix, ObjectProvider<LimitObserver> observers,
+			ObjectProvider<AtomixProperties> properties) {
+		ClusterConcurrencyLimitBeanPostProcessor postProcessor = new ClusterConcurrencyLimitBeanPostProcessor(
+				SingletonSupplier.of(atomix::getObject), all(observers),
+				() -> properties.getObject().getSession().getOperationTimeout());
+		postProcessor.setProxyTargetClass(ProxyKind.isTargetClass(environment));
+		return postProcessor;
+	}
+
+	private static LimitObserver all(ObjectProvider<LimitObserver> beans) {
+		SingletonSupplier<List<LimitObserver>> observers = SingletonSupplier.of(() -> beans.orderedStream().toList());
+		return (type, name, permitted) -> observers.obtain()
+			.forEach((observer) -> observer.onCall(type, name, permitted));
 	}
 
 }

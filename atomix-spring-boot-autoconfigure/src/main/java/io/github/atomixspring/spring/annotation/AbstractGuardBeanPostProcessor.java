@@ -20,10 +20,14 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.atomixspring.spring.fencing.Fence;
+import io.github.atomixspring.spring.guard.GuardedChain;
+import io.github.atomixspring.spring.guard.ResultKind;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -35,10 +39,14 @@ import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvis
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.core.MethodClassKey;
+import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Applies an annotation that lets calls of methods through, or not.
@@ -54,6 +62,9 @@ import org.springframework.util.ClassUtils;
 abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 		extends AbstractBeanFactoryAwareAdvisingPostProcessor implements SmartInitializingSingleton {
 
+	static final boolean TRANSACTIONS = ClassUtils.isPresent(LockedTransaction.REQUIRED_CLASS,
+			AbstractGuardBeanPostProcessor.class.getClassLoader());
+
 	private final GuardedMethods<A> methods;
 
 	private final Map<MethodClassKey, Optional<P>> prepared = new ConcurrentHashMap<>();
@@ -61,6 +72,8 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 	private final Advisor guard = new DefaultPointcutAdvisor(new GuardPointcut(), (MethodInterceptor) this::intercept);
 
 	private volatile boolean initialized;
+
+	private @Nullable ConfigurableBeanFactory beanFactory;
 
 	/**
 	 * Creates a post-processor.
@@ -149,6 +162,85 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 	 */
 	Advisor guard() {
 		return this.guard;
+	}
+
+	/**
+	 * Fences the transactions of the caller, if the method takes part in them.
+	 * @param invocation the call
+	 */
+	void joinTransactions(MethodInvocation invocation) {
+		if (TRANSACTIONS && !LockedTransaction.isSeparate(invocation, this.guard)) {
+			Fence.joinTransactions();
+		}
+	}
+
+	@Override
+	public void setBeanFactory(BeanFactory beanFactory) {
+		super.setBeanFactory(beanFactory);
+		Assert.isInstanceOf(ConfigurableBeanFactory.class, beanFactory);
+		this.beanFactory = (ConfigurableBeanFactory) beanFactory;
+	}
+
+	ConfigurableBeanFactory beanFactory() {
+		Assert.state(this.beanFactory != null, "'beanFactory' must not be null");
+		return this.beanFactory;
+	}
+
+	static void requireKnownEnd(GuardedMethod<?> method) {
+		Class<?> type = method.method().getReturnType();
+		if (!ResultKind.isKnown(type)) {
+			throw new InvalidAnnotationException(
+					method.describe() + " cannot know when its work has ended: it returns the type '"
+							+ type.getTypeName() + "'",
+					"Return a CompletableFuture or CompletionStage, a reactive type of Reactor, or the result itself");
+		}
+	}
+
+	int limit(GuardedMethod<?> method, int limit, String limitString) {
+		String text = (limitString.isEmpty()) ? Integer.toString(limit)
+				: resolve(method, "limitString", limitString).strip();
+		if (!text.matches("[1-9]\\d{0,8}")) {
+			throw new InvalidAnnotationException("The limit of " + method.describe() + " is '" + text + "'",
+					"Set 'limit' or 'limitString' to a number from 1 to 999999999");
+		}
+		return Integer.parseInt(text);
+	}
+
+	@Nullable Duration duration(GuardedMethod<?> method, String attribute, String written) {
+		String text = resolve(method, attribute, written);
+		if (!StringUtils.hasText(text)) {
+			return null;
+		}
+		Duration duration;
+		try {
+			duration = DurationFormatterUtils.detectAndParse(text.trim());
+		}
+		catch (IllegalArgumentException ex) {
+			throw invalid(method, attribute, text, "it is no duration");
+		}
+		if (duration.isNegative()) {
+			throw invalid(method, attribute, text, "it must not be negative");
+		}
+		return duration;
+	}
+
+	String resolve(GuardedMethod<?> method, String attribute, String written) {
+		try {
+			String resolved = beanFactory().resolveEmbeddedValue(written);
+			return (resolved != null) ? resolved : "";
+		}
+		catch (IllegalArgumentException ex) {
+			throw new InvalidAnnotationException(
+					"The attribute '" + attribute + "' with the value '" + written + "' of " + method.describe()
+							+ " cannot be resolved: " + ex.getMessage(),
+					"Correct the placeholder, or set the property", ex);
+		}
+	}
+
+	static InvalidAnnotationException invalid(GuardedMethod<?> method, String attribute, String value, String reason) {
+		return new InvalidAnnotationException(
+				"The attribute '" + attribute + "' of " + method.describe() + " is '" + value + "': " + reason,
+				"Write a number and a unit, as in 500ms, 5s or 10m");
 	}
 
 	private @Nullable Object intercept(MethodInvocation invocation) throws Throwable {

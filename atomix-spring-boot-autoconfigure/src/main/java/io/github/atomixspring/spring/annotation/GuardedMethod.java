@@ -22,9 +22,12 @@ import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.spring.guard.ResultKind;
+import io.github.atomixspring.spring.guard.SkippedResult;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -41,7 +44,8 @@ record GuardedMethod<A extends Annotation>(Method method, A annotation, Otherwis
 		ResultKind resultKind) {
 
 	GuardedMethod(Method method, A annotation, Otherwise otherwise, Class<?> claimType) {
-		this(method, annotation, otherwise, claimType, ResultKind.of(method.getReturnType()));
+		this(method, annotation, otherwise, claimType, (KotlinDetector.isSuspendingFunction(method))
+				? ResultKind.REACTIVE : ResultKind.of(method.getReturnType()));
 	}
 
 	/**

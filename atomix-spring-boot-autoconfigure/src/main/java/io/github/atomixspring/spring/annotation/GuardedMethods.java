@@ -29,13 +29,14 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.spring.guard.PresentAnnotations;
+import io.github.atomixspring.spring.guard.ResultKind;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -68,7 +69,7 @@ final class GuardedMethods<A extends Annotation> {
 	 * @throws InvalidAnnotationException if one of them cannot work
 	 */
 	Set<GuardedMethod<A>> findAll(Class<?> type) {
-		if (!AnnotationUtils.isCandidateClass(type, this.annotationType)) {
+		if (!PresentAnnotations.contains(type, this.annotationType)) {
 			return Set.of();
 		}
 		return this.types.computeIfAbsent(ClassUtils.getUserClass(type), this::select);

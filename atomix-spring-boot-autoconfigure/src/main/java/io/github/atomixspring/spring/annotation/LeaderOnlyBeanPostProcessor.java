@@ -20,6 +20,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.election.Leadership;
+import io.github.atomixspring.spring.guard.ResultKind;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +76,7 @@ public class LeaderOnlyBeanPostProcessor extends AbstractGuardBeanPostProcessor<
 		String election = this.names.resolve(method.annotation().election(), method.describe());
 		LeaderElections elections = this.elections.get();
 		elections.enter(election);
-		return new LeaderOnlyMethod(method, elections, election);
+		return new LeaderOnlyMethod(method, elections, election, this::joinTransactions);
 	}
 
 	@Override

@@ -18,12 +18,16 @@ package io.github.atomixspring.spring.annotation;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.election.Leadership;
 import io.github.atomixspring.spring.election.LeadershipLostException;
 import io.github.atomixspring.spring.election.NotLeaderException;
+import io.github.atomixspring.spring.guard.FutureResults;
+import io.github.atomixspring.spring.guard.ResultKind;
+import io.github.atomixspring.spring.guard.RevocationInterrupt;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +37,10 @@ import org.jspecify.annotations.Nullable;
  * @param guarded the method
  * @param elections the elections of this application
  * @param election the name of the election
+ * @param joinTransactions fences the transactions of the caller
  */
-record LeaderOnlyMethod(GuardedMethod<LeaderOnly> guarded, LeaderElections elections, String election) {
+record LeaderOnlyMethod(GuardedMethod<LeaderOnly> guarded, LeaderElections elections, String election,
+		Consumer<MethodInvocation> joinTransactions) {
 
 	@Nullable Leadership leadership() {
 		return this.elections.leadership(this.election).orElse(null);
@@ -93,6 +99,7 @@ record LeaderOnlyMethod(GuardedMethod<LeaderOnly> guarded, LeaderElections elect
 
 	private @Nullable Object proceed(MethodInvocation invocation, Leadership leadership) throws Throwable {
 		try (Registration binding = leadership.bind()) {
+			this.joinTransactions.accept(invocation);
 			return (isInterrupted()) ? proceedUntilRevoked(invocation, leadership) : invocation.proceed();
 		}
 	}

@@ -48,7 +48,8 @@ import org.springframework.expression.spel.support.StandardTypeLocator;
 import org.springframework.util.StringUtils;
 
 /**
- * The name of the lock of a method, which may depend on the arguments of the call.
+ * The name of the lock or the limit of a method, which may depend on the arguments of the
+ * call.
  */
 final class LockName {
 
@@ -56,14 +57,18 @@ final class LockName {
 
 	private static final Set<String> PREDEFINED = Set.of("#root", "#this");
 
-	private final GuardedMethod<Locked> method;
+	private final GuardedMethod<?> method;
+
+	private final String noun;
 
 	private final List<Expression> parts;
 
 	private final BeanExpressionContext root;
 
-	private LockName(GuardedMethod<Locked> method, List<Expression> parts, ConfigurableBeanFactory beanFactory) {
+	private LockName(GuardedMethod<?> method, String noun, List<Expression> parts,
+			ConfigurableBeanFactory beanFactory) {
 		this.method = method;
+		this.noun = noun;
 		this.parts = parts;
 		this.root = new BeanExpressionContext(beanFactory, null);
 	}
@@ -71,15 +76,16 @@ final class LockName {
 	/**
 	 * Parses the name of the lock of a method.
 	 * @param method the method
+	 * @param noun what is named, for messages
 	 * @param name the name, without placeholders
 	 * @param beanFactory the bean factory to which expressions may refer
 	 * @return the name
 	 * @throws InvalidAnnotationException if it cannot work
 	 */
-	static LockName parse(GuardedMethod<Locked> method, String name, ConfigurableBeanFactory beanFactory) {
+	static LockName parse(GuardedMethod<?> method, String noun, String name, ConfigurableBeanFactory beanFactory) {
 		if (!StringUtils.hasText(name)) {
 			throw new InvalidAnnotationException(method.describe() + " has no name, or a blank one",
-					"Name the lock, as in @Locked(\"orders\") or @Locked(\"order-#{#id}\")");
+					"Name the " + noun + ", as in \"orders\" or \"order-#{#id}\"");
 		}
 		Expression expression;
 		try {
@@ -87,10 +93,10 @@ final class LockName {
 		}
 		catch (ParseException ex) {
 			throw new InvalidAnnotationException(
-					"The lock '" + name + "' of " + method.describe() + " cannot be parsed: " + ex.getMessage(),
+					"The " + noun + " '" + name + "' of " + method.describe() + " cannot be parsed: " + ex.getMessage(),
 					"Correct the expression, or write a name without #{...}", ex);
 		}
-		LockName parsed = new LockName(method, (expression instanceof CompositeStringExpression composite)
+		LockName parsed = new LockName(method, noun, (expression instanceof CompositeStringExpression composite)
 				? List.of(composite.getExpressions()) : List.of(expression), beanFactory);
 		parsed.check(name);
 		return parsed;
@@ -98,8 +104,8 @@ final class LockName {
 
 	private void check(String name) {
 		if (isConstant() && name.length() > ElectionNames.MAX_LENGTH) {
-			throw new InvalidAnnotationException(
-					"The lock '" + name + "' of " + this.method.describe() + " has " + name.length() + " characters",
+			throw new InvalidAnnotationException("The " + this.noun + " '" + name + "' of " + this.method.describe()
+					+ " has " + name.length() + " characters",
 					"Choose a name of at most " + ElectionNames.MAX_LENGTH + " characters");
 		}
 		Set<String> variables = new LinkedHashSet<>();
@@ -116,7 +122,7 @@ final class LockName {
 		if (variables.isEmpty()) {
 			return;
 		}
-		String place = "The lock '" + name + "' of " + this.method.describe() + " refers to ";
+		String place = "The " + this.noun + " '" + name + "' of " + this.method.describe() + " refers to ";
 		if (names == null) {
 			throw new InvalidAnnotationException(
 					place + String.join(", ", variables) + ", and the names of the parameters are not known",
@@ -164,7 +170,7 @@ final class LockName {
 			// An empty text for null would be the same lock for all that have none.
 			if (!StringUtils.hasText(text) && !(part instanceof LiteralExpression)) {
 				throw new IllegalArgumentException("The expression '" + part.getExpressionString()
-						+ "' in the name of the lock of " + this.method.describe() + " has become "
+						+ "' in the name of the " + this.noun + " of " + this.method.describe() + " has become "
 						+ ((text != null) ? "blank" : "null") + " in this call");
 			}
 			name.append(text);

@@ -31,8 +31,9 @@ import org.springframework.core.annotation.AliasFor;
  * <p>
  * The lock is acquired before the method is called and released when it has returned.
  * Where it returns a {@code CompletableFuture}, {@code CompletionStage} or a reactive
- * type, the lock is held until that has ended. A lock that is not acquired in time makes
- * the call fail, or it is {@linkplain #otherwise() skipped}.
+ * type, the lock is held until that has ended. A suspending function of Kotlin holds it
+ * until its coroutine has ended. A lock that is not acquired in time makes the call fail,
+ * or it is {@linkplain #otherwise() skipped}.
  * <p>
  * A method that takes part in a transaction of its caller keeps the lock until that
  * transaction has ended, since nobody else sees before that what was written under the

@@ -21,18 +21,12 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.spring.guard.ResultKind;
 import io.github.atomixspring.spring.lock.HeldLock;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.config.ConfigurableBeanFactory;
-import org.springframework.core.KotlinDetector;
 import org.springframework.core.Ordered;
-import org.springframework.format.datetime.standard.DurationFormatterUtils;
-import org.springframework.util.Assert;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.StringUtils;
 
 /**
  * Applies {@link Locked @Locked}.
@@ -48,14 +42,9 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 
 	private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 2;
 
-	private static final boolean TRANSACTIONS = ClassUtils.isPresent(LockedTransaction.REQUIRED_CLASS,
-			LockedBeanPostProcessor.class.getClassLoader());
-
 	private final Supplier<Duration> defaultMaxWait;
 
 	private final LockInstances instances;
-
-	private @Nullable ConfigurableBeanFactory beanFactory;
 
 	/**
 	 * Creates a post-processor.
@@ -70,33 +59,22 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 	}
 
 	@Override
-	public void setBeanFactory(BeanFactory beanFactory) {
-		super.setBeanFactory(beanFactory);
-		Assert.isInstanceOf(ConfigurableBeanFactory.class, beanFactory);
-		this.beanFactory = (ConfigurableBeanFactory) beanFactory;
-	}
-
-	@Override
 	LockedMethod prepare(GuardedMethod<Locked> method) {
-		Class<?> type = method.method().getReturnType();
-		if (!ResultKind.isKnown(type) || KotlinDetector.isSuspendingFunction(method.method())) {
-			throw new InvalidAnnotationException(
-					method.describe() + " cannot know when its work has ended: it returns the type '"
-							+ type.getTypeName() + "'",
-					"Return a CompletableFuture or CompletionStage, a reactive type of Reactor, or the result itself");
-		}
+		requireKnownEnd(method);
 		if (method.hasParameter(LockHandle.class)) {
 			throw new InvalidAnnotationException(method.describe() + " does not fill in its parameter of the type '"
 					+ LockHandle.class.getName() + "'", "Declare it as '" + HeldLock.class.getName() + "'");
 		}
-		Assert.state(this.beanFactory != null, "'beanFactory' must not be null");
-		LockName name = LockName.parse(method, resolve(method, "lock", method.annotation().lock()), this.beanFactory);
+
+		LockName name = LockName.parse(method, "lock", resolve(method, "lock", method.annotation().lock()),
+				beanFactory());
 		Duration maxWait = duration(method, "maxWait", method.annotation().maxWait());
 		Duration lease = duration(method, "lease", method.annotation().lease());
 		if (lease != null && lease.isZero()) {
 			throw invalid(method, "lease", method.annotation().lease(), "it must be longer than zero");
 		}
-		return new LockedMethod(method, name, (maxWait != null) ? maxWait : this.defaultMaxWait.get(), lease);
+		return new LockedMethod(method, name, (maxWait != null) ? maxWait : this.defaultMaxWait.get(), lease,
+				this::joinTransactions);
 	}
 
 	@Override
@@ -116,45 +94,6 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 		return (guarded.resultKind() == ResultKind.FUTURE)
 				? new LockedFuture(invocation, method, name, this.instances).invoke()
 				: this.instances.use(name, method, (lock) -> method.invoke(invocation, lock));
-	}
-
-	private @Nullable Duration duration(GuardedMethod<Locked> method, String attribute, String written) {
-		String text = resolve(method, attribute, written);
-		if (!StringUtils.hasText(text)) {
-			return null;
-		}
-		Duration duration;
-		try {
-			duration = DurationFormatterUtils.detectAndParse(text.trim());
-		}
-		catch (IllegalArgumentException ex) {
-			throw invalid(method, attribute, text, "it is no duration");
-		}
-		if (duration.isNegative()) {
-			throw invalid(method, attribute, text, "it must not be negative");
-		}
-		return duration;
-	}
-
-	private String resolve(GuardedMethod<Locked> method, String attribute, String written) {
-		Assert.state(this.beanFactory != null, "'beanFactory' must not be null");
-		try {
-			String resolved = this.beanFactory.resolveEmbeddedValue(written);
-			return (resolved != null) ? resolved : "";
-		}
-		catch (IllegalArgumentException ex) {
-			throw new InvalidAnnotationException(
-					"The attribute '" + attribute + "' with the value '" + written + "' of " + method.describe()
-							+ " cannot be resolved: " + ex.getMessage(),
-					"Correct the placeholder, or set the property", ex);
-		}
-	}
-
-	private static InvalidAnnotationException invalid(GuardedMethod<Locked> method, String attribute, String value,
-			String reason) {
-		return new InvalidAnnotationException(
-				"The attribute '" + attribute + "' of " + method.describe() + " is '" + value + "': " + reason,
-				"Write a number and a unit, as in 500ms, 5s or 10m");
 	}
 
 }

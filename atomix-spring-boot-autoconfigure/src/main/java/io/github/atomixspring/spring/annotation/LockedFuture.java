@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.spring.guard.FutureResults;
 import io.github.atomixspring.spring.lock.HeldLock;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;

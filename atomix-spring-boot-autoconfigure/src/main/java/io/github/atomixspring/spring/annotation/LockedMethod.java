@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.DistributedLock;
@@ -45,8 +46,10 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  * @param name the name of the lock
  * @param maxWait the longest wait
  * @param lease the longest time it is held, or null
+ * @param joinTransactions fences the transactions of the caller
  */
-record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWait, @Nullable Duration lease) {
+record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWait, @Nullable Duration lease,
+		Consumer<MethodInvocation> joinTransactions) {
 
 	private static final Log logger = LogFactory.getLog(LockedMethod.class);
 
@@ -83,6 +86,7 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	@Nullable Object proceed(MethodInvocation invocation, HeldLock held) throws Throwable {
 		this.guarded.fill(invocation, held);
 		try (Registration binding = held.bind()) {
+			this.joinTransactions.accept(invocation);
 			return invocation.proceed();
 		}
 	}

@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
+import io.github.atomixspring.spring.guard.ResultKind;
 import io.github.atomixspring.spring.lock.HeldLock;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;

@@ -16,7 +16,13 @@
 
 package io.github.atomixspring.spring.annotation;
 
+import java.lang.reflect.Method;
+import java.util.function.Supplier;
+
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.guard.CoroutineBinding;
+import io.github.atomixspring.spring.guard.SkippedResult;
+import io.github.atomixspring.spring.guard.Unwinding;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -24,6 +30,8 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodParameter;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.Assert;
@@ -41,12 +49,27 @@ final class ReactiveCall {
 	private final ReactiveAdapter adapter;
 
 	ReactiveCall(MethodInvocation invocation, GuardedMethod<?> method) {
-		ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance()
-			.getAdapter(method.method().getReturnType());
+		ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(reactiveType(method.method()));
 		Assert.state(adapter != null, "No reactive type");
 		this.invocation = invocation;
 		this.method = method;
 		this.adapter = adapter;
+	}
+
+	// Spring's proxies give advice a publisher for a suspending function, and await one.
+	private static Class<?> reactiveType(Method method) {
+		if (!KotlinDetector.isSuspendingFunction(method)) {
+			return method.getReturnType();
+		}
+		return ("kotlinx.coroutines.flow.Flow".equals(declaredType(method).getName())) ? Flux.class : Mono.class;
+	}
+
+	private static Class<?> declaredType(Method method) {
+		return new MethodParameter(method, -1).getParameterType();
+	}
+
+	private boolean isSuspending() {
+		return KotlinDetector.isSuspendingFunction(this.method.method());
 	}
 
 	boolean isMultiValue() {
@@ -68,20 +91,28 @@ final class ReactiveCall {
 	 * @return a publisher that ends at once
 	 */
 	Mono<Object> reject(RuntimeException exception) {
-		return (this.method.otherwise() == Otherwise.SKIP) ? Mono.empty() : Mono.error(exception);
+		if (this.method.otherwise() != Otherwise.SKIP) {
+			return Mono.error(exception);
+		}
+		return (isSuspending() && !isMultiValue())
+				? Mono.justOrEmpty(SkippedResult.of(declaredType(this.method.method()))) : Mono.empty();
 	}
 
 	/**
 	 * Calls the method.
 	 * @param claim what lets it through
-	 * @param binding what the method finds as current while it is called
+	 * @param binding binds the claim to the calling thread
+	 * @param unwinding learns when the work ends if it is canceled
 	 * @return what it has returned
 	 */
-	Publisher<Object> proceed(Object claim, Registration binding) {
+	Publisher<Object> proceed(Object claim, Supplier<Registration> binding, Unwinding unwinding) {
 		Publisher<Object> result;
-		try (binding) {
+		try (Registration bound = binding.get()) {
 			MethodInvocation call = repeatable();
 			this.method.fill(call, claim);
+			if (isSuspending()) {
+				CoroutineBinding.add(call.getArguments(), binding, unwinding);
+			}
 			result = toPublisher(call.proceed());
 		}
 		catch (Throwable ex) {

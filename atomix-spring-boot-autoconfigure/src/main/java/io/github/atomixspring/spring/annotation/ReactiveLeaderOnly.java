@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.annotation;
 
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.election.Leadership;
+import io.github.atomixspring.spring.guard.Unwinding;
 import org.aopalliance.intercept.MethodInvocation;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -50,7 +51,9 @@ final class ReactiveLeaderOnly {
 		if (leadership == null || running == null) {
 			return this.call.reject(this.method.notLeader());
 		}
-		Publisher<Object> result = untilEnd(this.call.proceed(leadership, leadership.bind()), running);
+		Unwinding unwinding = new Unwinding();
+		Publisher<Object> result = untilEnd(this.call.proceed(leadership, leadership::bind, unwinding),
+				() -> unwinding.ended().thenRun(running::close));
 		if (!this.method.isInterrupted()) {
 			return result;
 		}

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.spring.guard.Unwinding;
 import io.github.atomixspring.spring.lock.HeldLock;
 import org.aopalliance.intercept.MethodInvocation;
 import org.reactivestreams.Publisher;
@@ -71,14 +72,16 @@ final class ReactiveLocked {
 
 	private Flux<Object> flux() {
 		return Flux.usingWhen(claim(),
-				(claim) -> claim.acquired().flatMapMany(this::proceed).concatWith(claim.release().cast(Object.class)),
+				(claim) -> claim.acquired()
+					.flatMapMany((handle) -> proceed(handle, claim))
+					.concatWith(claim.release().cast(Object.class)),
 				Claim::release, (claim, ex) -> claim.end(), Claim::end);
 	}
 
 	private Mono<Object> mono() {
 		return Mono.usingWhen(claim(),
 				(claim) -> claim.acquired()
-					.flatMap((handle) -> Mono.from(proceed(handle)))
+					.flatMap((handle) -> Mono.from(proceed(handle, claim)))
 					.flatMap((value) -> claim.release().thenReturn(value))
 					.switchIfEmpty(claim.release().cast(Object.class)),
 				Claim::release, (claim, ex) -> claim.end(), Claim::end);
@@ -97,12 +100,12 @@ final class ReactiveLocked {
 		return transaction.acquire(this.method, this.name);
 	}
 
-	private Publisher<Object> proceed(Optional<LockHandle> handle) {
+	private Publisher<Object> proceed(Optional<LockHandle> handle, Claim claim) {
 		if (handle.isEmpty()) {
 			return this.call.reject(this.method.notAcquired(this.name));
 		}
 		HeldLock held = HeldLock.of(this.name, handle.get());
-		return this.call.proceed(held, held.bind());
+		return this.call.proceed(held, held::bind, claim.unwinding);
 	}
 
 	/**
@@ -112,6 +115,8 @@ final class ReactiveLocked {
 	private final class Claim {
 
 		private final CompletableFuture<Optional<LockHandle>> handle;
+
+		private final Unwinding unwinding = new Unwinding();
 
 		private final AtomicBoolean released = new AtomicBoolean();
 
@@ -142,7 +147,7 @@ final class ReactiveLocked {
 		 * @return ends when it is released
 		 */
 		Mono<Void> end() {
-			return release().onErrorComplete();
+			return Mono.fromFuture(this.unwinding::ended, true).then(release()).onErrorComplete();
 		}
 
 		private CompletableFuture<Void> released() {

@@ -40,8 +40,9 @@ final class ReflectiveProcessors {
 	}
 
 	/**
-	 * Registers a method that is {@link Locked @Locked}, and what an expression in the
-	 * name of its lock can read of its arguments.
+	 * Registers a method that is {@link Locked @Locked} or
+	 * {@link RateLimited @RateLimited}, and what an expression in the name can read of
+	 * its arguments.
 	 */
 	static class ForLocked extends SimpleReflectiveProcessor {
 
@@ -50,8 +51,10 @@ final class ReflectiveProcessors {
 		@Override
 		protected void registerMethodHint(ReflectionHints hints, Method method) {
 			super.registerMethodHint(hints, method);
-			Locked annotation = AnnotatedElementUtils.findMergedAnnotation(method, Locked.class);
-			if (annotation != null && annotation.lock().contains("#{")) {
+			Locked locked = AnnotatedElementUtils.findMergedAnnotation(method, Locked.class);
+			RateLimited limited = AnnotatedElementUtils.findMergedAnnotation(method, RateLimited.class);
+			if ((locked != null && locked.lock().contains("#{"))
+					|| (limited != null && limited.name().contains("#{"))) {
 				this.binding.registerReflectionHints(hints, method.getGenericParameterTypes());
 			}
 		}

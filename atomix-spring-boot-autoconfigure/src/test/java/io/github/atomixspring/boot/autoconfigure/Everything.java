@@ -108,6 +108,8 @@ class Everything {
 	static void use(ApplicationContext context) {
 		// That of the registry is for nodes without fixed members.
 		autoConfigurations().filter((type) -> !type.getSimpleName().contains("JdbcRegistry"))
+			// Fencing needs a database.
+			.filter((type) -> !type.getSimpleName().contains("Fencing"))
 			.forEach((type) -> assertThat(context.getBeanNamesForType(type)).as(type.getName()).hasSize(1));
 		LeaderElections elections = context.getBean(LeaderElections.class);
 		await().atMost(PATIENCE).until(() -> elections.isLeader("main"));

@@ -114,7 +114,7 @@ class LockNameTests {
 		assertThat(annotated).isNotNull();
 		Locked annotation = AnnotatedElementUtils.findMergedAnnotation(annotated, Locked.class);
 		assertThat(annotation).isNotNull();
-		return LockName.parse(new GuardedMethod<>(method, annotation, Otherwise.THROW, HeldLock.class), name,
+		return LockName.parse(new GuardedMethod<>(method, annotation, Otherwise.THROW, HeldLock.class), "lock", name,
 				this.beanFactory);
 	}
 

@@ -52,9 +52,9 @@ final class PublicApi {
 	/**
 	 * Packages of the core that only the modules here use.
 	 */
-	private static final Pattern INTERNAL = Pattern
-		.compile(Pattern.quote(BASE) + "\\.(?!primitive|cluster|codec|lock|election|map|value|sync|transaction"
-				+ "|messaging|collection|group|registry|boot|spring|session\\.Session(State|Listener)$)[a-z]\\w*\\..*");
+	private static final Pattern INTERNAL = Pattern.compile(Pattern.quote(BASE)
+			+ "\\.(?!primitive|cluster|codec|lock|election|map|value|sync|transaction"
+			+ "|messaging|collection|group|registry|boot|spring(?!\\.guard)|session\\.Session(State|Listener)$)[a-z]\\w*\\..*");
 
 	private final Map<String, Set<String>> lines = new TreeMap<>();
 

@@ -50,6 +50,9 @@ import org.springframework.context.annotation.Role;
 @ConditionalOnBean(AtomixConnectionDetails.class)
 public final class AtomixFencingAutoConfiguration {
 
+	/**
+	 * Fences the transaction managers.
+	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnClass(EmbeddedDatabaseConnection.class)
 	@EnableConfigurationProperties(AtomixFencingProperties.class)
@@ -68,6 +71,9 @@ public final class AtomixFencingAutoConfiguration {
 
 	}
 
+	/**
+	 * Keeps an application that relies on fencing from running without it.
+	 */
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnMissingClass("org.springframework.boot.jdbc.EmbeddedDatabaseConnection")
 	@Lazy(false)

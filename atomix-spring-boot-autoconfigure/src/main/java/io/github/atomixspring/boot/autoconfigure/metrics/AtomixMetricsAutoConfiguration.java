@@ -21,6 +21,7 @@ import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesConfiguration;
 import io.github.atomixspring.spring.metrics.AtomixMetrics;
+import io.github.atomixspring.spring.metrics.LimitMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -44,6 +45,12 @@ import org.springframework.context.annotation.Import;
 @ConditionalOnBooleanProperty(name = "atomix.metrics.enabled", matchIfMissing = true)
 @Import(AtomixPropertiesConfiguration.class)
 public final class AtomixMetricsAutoConfiguration {
+
+	@Bean
+	@ConditionalOnMissingBean
+	LimitMetrics atomixLimitMetrics() {
+		return new LimitMetrics();
+	}
 
 	@Bean
 	@ConditionalOnMissingBean

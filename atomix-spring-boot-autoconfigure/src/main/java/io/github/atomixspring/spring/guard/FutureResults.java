@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.annotation;
+package io.github.atomixspring.spring.guard;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -26,8 +26,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Futures that end with others.
+ *
+ * @since 0.1.0
  */
-final class FutureResults {
+public final class FutureResults {
 
 	private FutureResults() {
 	}
@@ -37,7 +39,7 @@ final class FutureResults {
 	 * @param work the other
 	 * @return the future
 	 */
-	static CompletableFuture<@Nullable Object> follow(CompletionStage<?> work) {
+	public static CompletableFuture<@Nullable Object> follow(CompletionStage<?> work) {
 		return follow(work, () -> CompletableFuture.completedFuture(null));
 	}
 
@@ -49,7 +51,7 @@ final class FutureResults {
 	 * @param ending begins what follows
 	 * @return the future
 	 */
-	static CompletableFuture<@Nullable Object> follow(CompletionStage<?> work,
+	public static CompletableFuture<@Nullable Object> follow(CompletionStage<?> work,
 			Supplier<? extends CompletionStage<?>> ending) {
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
 		work.whenComplete((value, failure) -> ending.get().whenComplete((ended, ex) -> {

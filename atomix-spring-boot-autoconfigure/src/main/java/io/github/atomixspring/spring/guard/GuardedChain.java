@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.annotation;
+package io.github.atomixspring.spring.guard;
 
 import java.util.Arrays;
 import java.util.List;
@@ -26,8 +26,10 @@ import org.springframework.util.ClassUtils;
 
 /**
  * The advisors of a bean among which a guard finds its place.
+ *
+ * @since 0.1.0
  */
-final class GuardedChain {
+public final class GuardedChain {
 
 	private static final List<String> SECURITY = List.of("org.springframework.security.");
 
@@ -44,7 +46,7 @@ final class GuardedChain {
 	 * @param advisors the advisors, from the outside to the inside
 	 * @return the index
 	 */
-	static int position(Advisor[] advisors) {
+	public static int position(Advisor[] advisors) {
 		int position = 0;
 		for (int i = 0; i < advisors.length && !isOf(advisors[i], RESOURCES); i++) {
 			if (isOf(advisors[i], SECURITY)) {

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.annotation;
+package io.github.atomixspring.spring.guard;
 
 import java.util.concurrent.locks.ReentrantLock;
 
@@ -24,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Interrupts a thread when a leadership ends, but not once it has done its work.
+ *
+ * @since 0.1.0
  */
-final class RevocationInterrupt {
+public final class RevocationInterrupt {
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -43,7 +45,7 @@ final class RevocationInterrupt {
 	 * @param leadership the leadership
 	 * @return to be ended by the same thread
 	 */
-	static RevocationInterrupt of(Leadership leadership) {
+	public static RevocationInterrupt of(Leadership leadership) {
 		RevocationInterrupt interrupt = new RevocationInterrupt();
 		interrupt.registration = leadership.addRevocationListener(interrupt::interrupt);
 		return interrupt;
@@ -66,7 +68,7 @@ final class RevocationInterrupt {
 	 * Ends it. The thread does not take the interrupt along to what it does next.
 	 * @return whether the thread was interrupted
 	 */
-	boolean end() {
+	public boolean end() {
 		boolean first;
 		this.lock.lock();
 		try {

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.annotation;
+package io.github.atomixspring.spring.guard;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -25,8 +25,10 @@ import org.springframework.util.ClassUtils;
 
 /**
  * When the work of a method has ended, by the type that it returns.
+ *
+ * @since 0.1.0
  */
-enum ResultKind {
+public enum ResultKind {
 
 	/**
 	 * When it has returned.
@@ -46,7 +48,7 @@ enum ResultKind {
 	private static final boolean REACTOR = ClassUtils.isPresent("reactor.core.publisher.Mono",
 			ResultKind.class.getClassLoader());
 
-	static ResultKind of(Class<?> type) {
+	public static ResultKind of(Class<?> type) {
 		if (type == CompletableFuture.class || type == CompletionStage.class || type == Future.class) {
 			return FUTURE;
 		}
@@ -58,7 +60,7 @@ enum ResultKind {
 	 * @param type the type that a method returns
 	 * @return whether it is known
 	 */
-	static boolean isKnown(Class<?> type) {
+	public static boolean isKnown(Class<?> type) {
 		return switch (of(type)) {
 			case VALUE -> !CompletionStage.class.isAssignableFrom(type) && !Future.class.isAssignableFrom(type)
 					&& !isReactive(type);

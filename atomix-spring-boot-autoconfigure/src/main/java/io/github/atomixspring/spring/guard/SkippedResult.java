@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.annotation;
+package io.github.atomixspring.spring.guard;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -41,8 +41,10 @@ import org.springframework.core.ReactiveAdapterRegistry;
 
 /**
  * What a method returns that was not called.
+ *
+ * @since 0.1.0
  */
-final class SkippedResult {
+public final class SkippedResult {
 
 	private SkippedResult() {
 	}
@@ -52,7 +54,7 @@ final class SkippedResult {
 	 * @param type the return type, not primitive
 	 * @return the empty value, null where the type has none
 	 */
-	static @Nullable Object of(Class<?> type) {
+	public static @Nullable Object of(Class<?> type) {
 		if (type == Optional.class) {
 			return Optional.empty();
 		}

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.annotation;
+package io.github.atomixspring.spring.guard;
 
 import java.util.ArrayList;
 import java.util.Collection;
