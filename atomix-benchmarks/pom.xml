@@ -11,7 +11,9 @@
 	<description>Cluster benchmarks, ours and the peers', side by side</description>
 	<properties>
 		<module.name>io.github.atomixspring.benchmarks</module.name>
+		<curator.version>5.9.0</curator.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
+		<jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
 		<jmh.version>1.37</jmh.version>
 	</properties>
 	<dependencies>
@@ -40,6 +42,30 @@
 			<groupId>org.openjdk.jmh</groupId>
 			<artifactId>jmh-core</artifactId>
 			<version>${jmh.version}</version>
+		</dependency>
+		<!-- The systems to compare with. This module is not published. -->
+		<dependency>
+			<groupId>org.apache.curator</groupId>
+			<artifactId>curator-recipes</artifactId>
+			<version>${curator.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>org.jgroups</groupId>
+			<artifactId>jgroups-raft</artifactId>
+			<version>${jgroups-raft.version}</version>
+		</dependency>
+		<!-- ZooKeeper leaves these two to those who run its server. -->
+		<dependency>
+			<groupId>io.dropwizard.metrics</groupId>
+			<artifactId>metrics-core</artifactId>
+			<version>4.1.12.1</version>
+			<scope>runtime</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.xerial.snappy</groupId>
+			<artifactId>snappy-java</artifactId>
+			<version>1.1.10.5</version>
+			<scope>runtime</scope>
 		</dependency>
 		<dependency>
 			<groupId>org.junit.jupiter</groupId>

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.benchmarks;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.session.Placement;
+import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,8 @@ final class AtomixSystem implements KeyValueSystem {
 	static final String PARTITIONS = "benchmark.partitions";
 
 	private static final String CLUSTER = "benchmark";
+
+	private static final int BALLAST_BATCH = 2_000;
 
 	private final Atomix atomix;
 
@@ -202,6 +206,29 @@ final class AtomixSystem implements KeyValueSystem {
 			}
 
 		};
+	}
+
+	@Override
+	public void ballast(int entries, byte[] value) {
+		DistributedMap<String, byte[]> ballast = this.atomix.map("ballast", String.class, byte[].class);
+		ballast.clear();
+		for (int from = 0; from < entries; from += BALLAST_BATCH) {
+			ballast.putAll(IntStream.range(from, Math.min(entries, from + BALLAST_BATCH))
+				.boxed()
+				.collect(Collectors.toMap(Workload::key, (i) -> value)));
+		}
+	}
+
+	@Override
+	public void snapshot() {
+		((AtomixReplica) this.atomix).takeSnapshot().join();
+	}
+
+	@Override
+	public void awaitCaughtUp() throws IOException {
+		AtomixReplica replica = (AtomixReplica) this.atomix;
+		Patience.await("the member to catch up",
+				() -> replica.status().leader() != null && replica.session().state() == SessionState.CONNECTED);
 	}
 
 	@Override

@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -48,11 +49,7 @@ public final class ClusterBenchmark {
 
 	private ClusterBenchmark(BenchmarkOptions options) {
 		this.options = options;
-		this.measurements = new Measurements(options.systems()
-			.stream()
-			.flatMap((
-					system) -> options.places(system.type()).stream().map((place) -> new Subject(system.name(), place)))
-			.toList());
+		this.measurements = new Measurements(options.subjects());
 	}
 
 	/**
@@ -84,24 +81,34 @@ public final class ClusterBenchmark {
 		describeMachine();
 		for (SystemSpec system : this.options.systems()) {
 			say("Starting " + system.name() + " in " + directory);
-			clusters.add(Cluster.start(system, this.options, directory));
+			Cluster cluster = new Cluster(system, this.options, directory);
+			clusters.add(cluster);
+			cluster.start();
 		}
 		for (Cluster cluster : clusters) {
 			warmUp(cluster);
 		}
 		long[] before = ProcessorTimes.read();
-		for (int round = 1; round <= this.options.rounds(); round++) {
-			round(round, clusters);
-		}
+		rounds(this.options.rounds(), steps((step) -> !step.isTrial()), clusters);
 		this.environment.add("Rounds: " + this.options.rounds() + " of " + this.options.step().toMillis()
 				+ " ms a step; processors meanwhile: " + ProcessorTimes.describe(before, ProcessorTimes.read()));
+		try {
+			trials(Step.Kind.LARGE_STATE, this.options.snapshotEntries(), clusters);
+			trials(Step.Kind.FAILOVER, 0, clusters);
+		}
+		finally {
+			report();
+		}
+		this.done = true;
+	}
+
+	private void report() throws IOException {
 		String report = new Report(this.measurements, this.options.steps()).format(this.environment);
 		System.out.println(report);
 		Path output = this.options.output().toAbsolutePath();
 		Files.createDirectories(output.getParent());
 		Files.writeString(output, report);
 		say("Written to " + output);
-		this.done = true;
 	}
 
 	private void describeMachine() {
@@ -114,7 +121,7 @@ public final class ClusterBenchmark {
 	private void warmUp(Cluster cluster) throws IOException {
 		SystemType type = cluster.system().type();
 		WarmUp state = new WarmUp(this.options.minWarmUp(type), this.options.maxWarmUp(type));
-		List<Step> steps = Step.WARM_UP.stream().filter(this.options.steps()::contains).filter(type::supports).toList();
+		List<Step> steps = steps((step) -> step.warmsUp() && type.supports(step));
 		if (steps.isEmpty()) {
 			return;
 		}
@@ -122,7 +129,7 @@ public final class ClusterBenchmark {
 			double logarithms = 0;
 			int count = 0;
 			for (Step step : steps) {
-				for (Place place : this.options.places(type)) {
+				for (Place place : this.options.places(cluster.system(), step)) {
 					logarithms += Math.log(Math.max(1, cluster.run(place, step, this.options.step()).rate()));
 					count++;
 				}
@@ -134,16 +141,38 @@ public final class ClusterBenchmark {
 		this.environment.add("Warm-up of " + cluster.system().name() + ": " + state.describe());
 	}
 
-	private void round(int round, List<Cluster> clusters) throws IOException {
+	private List<Step> steps(Predicate<Step> filter) {
+		return this.options.steps().stream().filter(filter).toList();
+	}
+
+	private void trials(Step.Kind kind, int entries, List<Cluster> clusters) throws IOException {
+		List<Step> steps = steps((step) -> step.kind() == kind);
+		for (Cluster cluster : clusters) {
+			SystemSpec system = cluster.system();
+			if (system.type() == SystemType.ATOMIX
+					&& steps.stream().anyMatch((step) -> !this.options.places(system, step).isEmpty())) {
+				cluster.resize(entries);
+			}
+		}
+		if (!steps.isEmpty() && entries > 0) {
+			this.environment.add("Large state: " + Spread.number(entries) + " entries");
+		}
+		rounds(this.options.trials(), steps, clusters);
+	}
+
+	private void rounds(int count, List<Step> steps, List<Cluster> clusters) throws IOException {
+		for (int round = 1; round <= count; round++) {
+			round(round, steps, clusters);
+		}
+	}
+
+	private void round(int round, List<Step> steps, List<Cluster> clusters) throws IOException {
 		List<Cluster> order = new ArrayList<>(clusters);
-		for (Step step : this.options.steps()) {
+		for (Step step : steps) {
 			// Nobody is always the one that runs after the largest consumer.
 			Collections.shuffle(order, new Random(31L * round + step.ordinal()));
 			for (Cluster cluster : order) {
-				if (!cluster.system().type().supports(step)) {
-					continue;
-				}
-				for (Place place : this.options.places(cluster.system().type())) {
+				for (Place place : this.options.places(cluster.system(), step)) {
 					Sample sample = cluster.run(place, step, this.options.step());
 					Subject subject = new Subject(cluster.system().name(), place);
 					this.measurements.add(subject, step, sample);
@@ -160,7 +189,7 @@ public final class ClusterBenchmark {
 		System.out.println("[" + Duration.ofNanos(System.nanoTime() - this.begun).toSeconds() + " s] " + line);
 	}
 
-	private static void delete(Path directory) {
+	static void delete(Path directory) {
 		try (Stream<Path> files = Files.walk(directory)) {
 			for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
 				Files.deleteIfExists(file);

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * A replicated map, locks and topics, as the load steps see them. Used by many threads at
  * once.
  */
-interface KeyValueSystem extends AutoCloseable {
+interface KeyValueSystem extends Node, AutoCloseable {
 
 	/**
 	 * Puts a value and waits until it is committed.
@@ -62,7 +62,9 @@ interface KeyValueSystem extends AutoCloseable {
 	 * @param name the name, the same for all contenders
 	 * @return the lock
 	 */
-	BenchmarkLock lock(String name);
+	default BenchmarkLock lock(String name) {
+		throw new UnsupportedOperationException("There are no locks");
+	}
 
 	/**
 	 * Returns a topic and makes subscribers, each with a session of its own.
@@ -85,10 +87,13 @@ interface KeyValueSystem extends AutoCloseable {
 	}
 
 	/**
-	 * Returns whether this node leads the consensus.
-	 * @return whether it leads; false for a client
+	 * Replaces the entries that are only there to make snapshots large.
+	 * @param entries how many there shall be
+	 * @param value the value of each
 	 */
-	boolean isLeader();
+	default void ballast(int entries, byte[] value) {
+		throw new UnsupportedOperationException("There is no ballast");
+	}
 
 	/**
 	 * One contender's access to a lock.

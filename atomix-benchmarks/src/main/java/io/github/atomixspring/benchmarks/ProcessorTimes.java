@@ -16,11 +16,14 @@
 
 package io.github.atomixspring.benchmarks;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * What the processors of the machine did, as far as the system tells.
@@ -46,6 +49,31 @@ final class ProcessorTimes {
 		}
 		String[] words = Files.readAllLines(SOURCE).get(0).trim().split("\\s+");
 		return Arrays.stream(words).skip(1).limit(FIELDS).mapToLong(Long::parseLong).toArray();
+	}
+
+	/**
+	 * Returns the processor time of the JIT compiler of a process.
+	 * @param pid the process
+	 * @return the time; zero where the system does not tell
+	 * @throws IOException if it cannot be read
+	 */
+	static Duration ofCompiler(long pid) throws IOException {
+		long nanos = 0;
+		for (File thread : Objects.requireNonNullElse(new File("/proc/" + pid + "/task").listFiles(), new File[0])) {
+			Path times = thread.toPath().resolve("schedstat");
+			try {
+				if (Files.readString(times.resolveSibling("comm")).contains("CompilerThre")) {
+					nanos += Long.parseLong(Files.readString(times).split(" ")[0]);
+				}
+			}
+			catch (IOException ex) {
+				// A thread may have ended since it was listed.
+				if (Files.exists(times)) {
+					throw ex;
+				}
+			}
+		}
+		return Duration.ofNanos(nanos);
 	}
 
 	static String describe(long[] before, long[] after) {

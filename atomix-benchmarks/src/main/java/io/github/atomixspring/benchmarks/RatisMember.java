@@ -19,7 +19,6 @@ package io.github.atomixspring.benchmarks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import org.apache.ratis.conf.RaftProperties;
@@ -36,9 +35,7 @@ import org.apache.ratis.util.TimeDuration;
  * with the default the leadership moves under load; its reads are linearizable. All else
  * is Ratis's default. It runs no load itself.
  */
-final class RatisMember implements KeyValueSystem {
-
-	private static final String LOADLESS = "Load on plain Ratis comes from a client";
+final class RatisMember implements Node {
 
 	private final RaftServer server;
 
@@ -70,31 +67,6 @@ final class RatisMember implements KeyValueSystem {
 	}
 
 	@Override
-	public void put(String key, byte[] value) {
-		throw new UnsupportedOperationException(LOADLESS);
-	}
-
-	@Override
-	public byte[] get(String key) {
-		throw new UnsupportedOperationException(LOADLESS);
-	}
-
-	@Override
-	public CompletableFuture<?> putAsync(String key, byte[] value) {
-		throw new UnsupportedOperationException(LOADLESS);
-	}
-
-	@Override
-	public CompletableFuture<?> getAsync(String key) {
-		throw new UnsupportedOperationException(LOADLESS);
-	}
-
-	@Override
-	public BenchmarkLock lock(String name) {
-		throw new UnsupportedOperationException(LOADLESS);
-	}
-
-	@Override
 	public boolean isLeader() {
 		try {
 			return this.server.getDivision(this.group.getGroupId()).getInfo().isLeader();
@@ -102,11 +74,6 @@ final class RatisMember implements KeyValueSystem {
 		catch (IOException ex) {
 			throw new IllegalStateException(ex);
 		}
-	}
-
-	@Override
-	public void close() throws IOException {
-		this.server.close();
 	}
 
 }

@@ -19,7 +19,6 @@ package io.github.atomixspring.benchmarks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 
 import org.HdrHistogram.Histogram;
 
@@ -55,6 +54,8 @@ final class Report {
 			compare(subjects.get(0), subjects.subList(1, subjects.size()));
 		}
 		ownRatios();
+		trials();
+		goals();
 		return this.text.toString();
 	}
 
@@ -66,10 +67,14 @@ final class Report {
 	}
 
 	private void section(String title, List<Subject> subjects, Cell cell) {
-		this.text.append("\n### ").append(title).append("\n\n");
-		row(heads("", subjects.stream().map(Subject::title).toList()));
-		row(heads("---", subjects.stream().map((subject) -> "---").toList()));
-		for (Step step : this.steps) {
+		section(title, subjects, this.steps.stream().filter((step) -> !step.isTrial()).toList(), cell);
+	}
+
+	private void section(String title, List<Subject> subjects, List<Step> rows, Cell cell) {
+		if (!rows.isEmpty()) {
+			table(title, subjects.stream().map(Subject::title).toList());
+		}
+		for (Step step : rows) {
 			row(heads(step.title(), subjects.stream()
 				.map((subject) -> this.measurements.of(subject, step).isEmpty() ? "-" : cell.format(subject, step))
 				.toList()));
@@ -80,10 +85,9 @@ final class Report {
 	 * Compares steps of the same system with each other.
 	 */
 	private void ownRatios() {
-		this.text.append("\n### Steps of one system beside each other (median of the rounds' ratios [min..max])\n\n");
 		List<Subject> subjects = this.measurements.subjects();
-		row(heads("", subjects.stream().map(Subject::title).toList()));
-		row(heads("---", subjects.stream().map((subject) -> "---").toList()));
+		table("Steps of one system beside each other (median of the rounds' ratios [min..max])",
+				subjects.stream().map(Subject::title).toList());
 		row(heads("get / put at 32 threads, rate",
 				subjects.stream()
 					.map((subject) -> ratio(subject, Step.GET_32, subject, Step.PUT_32, Sample::rate))
@@ -92,6 +96,47 @@ final class Report {
 				subjects.stream()
 					.map((subject) -> ratio(subject, Step.HANDOVER_8, subject, Step.PUT_1, Sample::median))
 					.toList()));
+	}
+
+	private void trials() {
+		section("Snapshots and failover: p99 / longest put in ms (median of the trials [min..max])",
+				this.measurements.subjects(), this.steps.stream().filter(Step::isTrial).toList(),
+				(subject, step) -> spread(subject, step, Figure.P99::of).format() + " / "
+						+ spread(subject, step, Figure.LONGEST::of).format());
+	}
+
+	private void goals() {
+		List<Goal> goals = Goal.ALL.stream()
+			.filter((goal) -> !this.measurements.of(goal.subject(), goal.step()).isEmpty()
+					&& !this.measurements.of(goal.base(), goal.baseStep()).isEmpty())
+			.toList();
+		if (!goals.isEmpty()) {
+			table("Goals (medians, and the median of the rounds' ratios [min..max])",
+					List.of("wanted", "ours", "other", "ratio", "result"));
+		}
+		for (Goal goal : goals) {
+			List<Double> ours = figures(goal.subject(), goal.step(), goal.figure()::of);
+			List<Double> other = figures(goal.base(), goal.baseStep(), goal.figure()::of);
+			Spread ratio = Spread.ofRatios(ours, other);
+			String result = goal.isMetBy(ratio.median()) ? "met" : "MISSED";
+			boolean sound = isSound(goal.subject(), goal.step()) && isSound(goal.base(), goal.baseStep());
+			row(List.of(goal.title(), goal.wanted(), Spread.number(Spread.of(ours).median()),
+					Spread.number(Spread.of(other).median()), ratio.format(), sound ? result : "OPERATIONS FAILED"));
+		}
+	}
+
+	private boolean isSound(Subject subject, Step step) {
+		return this.measurements.of(subject, step)
+			.stream()
+			.map(Sample::result)
+			.allMatch((result) -> result.rate() > 0 && result.violations() == 0
+					&& (result.errors() == 0 || step == Step.FAILOVER));
+	}
+
+	private void table(String title, List<String> columns) {
+		this.text.append("\n### ").append(title).append("\n\n");
+		row(heads("", columns));
+		row(heads("---", columns.stream().map((column) -> "---").toList()));
 	}
 
 	private String rateCell(Subject subject, Step step) {
@@ -108,22 +153,17 @@ final class Report {
 	}
 
 	private Spread spread(Subject subject, Step step, ToDoubleFunction<Sample> figure) {
-		return Spread.of(this.measurements.of(subject, step).stream().map(figure::applyAsDouble).toList());
+		return Spread.of(figures(subject, step, figure));
+	}
+
+	private List<Double> figures(Subject subject, Step step, ToDoubleFunction<Sample> figure) {
+		return this.measurements.of(subject, step).stream().map(figure::applyAsDouble).toList();
 	}
 
 	private String ratio(Subject subject, Step step, Subject base, Step baseStep, ToDoubleFunction<Sample> figure) {
-		List<Sample> samples = this.measurements.of(subject, step);
-		List<Sample> baseSamples = this.measurements.of(base, baseStep);
-		int rounds = Math.min(samples.size(), baseSamples.size());
-		if (rounds == 0) {
-			return "-";
-		}
-		return Spread
-			.of(IntStream.range(0, rounds)
-				.mapToObj((round) -> figure.applyAsDouble(samples.get(round))
-						/ figure.applyAsDouble(baseSamples.get(round)))
-				.toList())
-			.format();
+		List<Double> figures = figures(subject, step, figure);
+		List<Double> baseFigures = figures(base, baseStep, figure);
+		return (figures.isEmpty() || baseFigures.isEmpty()) ? "-" : Spread.ofRatios(figures, baseFigures).format();
 	}
 
 	private static List<String> heads(String first, List<String> others) {

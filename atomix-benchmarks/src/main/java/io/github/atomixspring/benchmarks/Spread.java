@@ -18,6 +18,7 @@ package io.github.atomixspring.benchmarks;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * The median and the ends of some figures.
@@ -33,6 +34,18 @@ record Spread(double median, double min, double max) {
 		int middle = sorted.length / 2;
 		double median = (sorted.length % 2 == 1) ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
 		return new Spread(median, sorted[0], sorted[sorted.length - 1]);
+	}
+
+	/**
+	 * Compares figures round by round.
+	 * @param figures the figures in the order of the rounds
+	 * @param base what they are divided by
+	 * @return the spread of the ratios
+	 */
+	static Spread ofRatios(List<Double> figures, List<Double> base) {
+		return of(IntStream.range(0, Math.min(figures.size(), base.size()))
+			.mapToObj((round) -> figures.get(round) / base.get(round))
+			.toList());
 	}
 
 	String format() {

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.benchmarks;
 
-import java.util.List;
-
 /**
  * A load: what is done, and how many times at once.
  */
@@ -41,6 +39,9 @@ enum Step {
 	/** Linearizable get, 256 in flight from one thread. */
 	GET_ASYNC_256(Kind.GET_ASYNC, 256, "get, 256 in flight"),
 
+	/** Nine linearizable gets for each put, 32 threads. */
+	MIXED_32(Kind.MIXED, 32, "90 % get, 10 % put, 32 threads"),
+
 	/** Lock and unlock, one thread. */
 	LOCK_1(Kind.LOCK_PAIR, 1, "lock+unlock, 1 thread"),
 
@@ -57,13 +58,19 @@ enum Step {
 	PUBLISH_50(Kind.PUBLISH_TO_FIFTY, 32, "publish to 50 subscribers, 32 in flight"),
 
 	/** Elements through eight queues to another client that waits for them. */
-	QUEUE_8(Kind.QUEUE, 8, "queue hand-off, 8 threads");
+	QUEUE_8(Kind.QUEUE, 8, "queue hand-off, 8 threads"),
 
-	/**
-	 * The steps by which systems are warmed up.
-	 */
-	static final List<Step> WARM_UP = List.of(PUT_32, PUT_ASYNC_256, GET_32, LOCK_32, HANDOVER_8, PUT_1, GET_ASYNC_256,
-			PUBLISH_1);
+	/** Puts of one thread beside a large state. */
+	SNAPSHOT_NONE(Kind.LARGE_STATE, 1, "put, large state, no snapshot"),
+
+	/** The same while the leader writes a snapshot. */
+	SNAPSHOT_LEADER(Kind.LARGE_STATE, 1, "put during a snapshot of the leader"),
+
+	/** The same while all members write one. */
+	SNAPSHOT_ALL(Kind.LARGE_STATE, 1, "put during snapshots of all members"),
+
+	/** Puts of one thread while the leader is killed. */
+	FAILOVER(Kind.FAILOVER, 1, "put during kill -9 of the leader");
 
 	private final Kind kind;
 
@@ -90,11 +97,20 @@ enum Step {
 	}
 
 	/**
-	 * Returns whether the step needs a topic or a queue.
-	 * @return whether plain Ratis has nothing to compare with
+	 * Returns whether something is done to the cluster in this step. Such steps come
+	 * last, as they leave it with a larger heap or with cold members.
+	 * @return whether it is a trial
 	 */
-	boolean isMessaging() {
-		return this.kind == Kind.PUBLISH_TO_ONE || this.kind == Kind.PUBLISH_TO_FIFTY || this.kind == Kind.QUEUE;
+	boolean isTrial() {
+		return this.kind == Kind.LARGE_STATE || this.kind == Kind.FAILOVER;
+	}
+
+	/**
+	 * Returns whether systems are warmed up by this step.
+	 * @return false for trials, and for steps that mostly start clients
+	 */
+	boolean warmsUp() {
+		return !isTrial() && this != PUBLISH_50 && this != QUEUE_8;
 	}
 
 	/**
@@ -114,6 +130,9 @@ enum Step {
 		/** Gets by one thread that does not wait. */
 		GET_ASYNC,
 
+		/** Gets and puts by blocking threads. */
+		MIXED,
+
 		/** Each thread takes and gives back a lock of its own. */
 		LOCK_PAIR,
 
@@ -127,7 +146,13 @@ enum Step {
 		PUBLISH_TO_FIFTY,
 
 		/** Each thread puts into a queue of its own, from which another client takes. */
-		QUEUE
+		QUEUE,
+
+		/** Puts while the members have many entries, and may write a snapshot. */
+		LARGE_STATE,
+
+		/** Puts until a new leader answers. */
+		FAILOVER
 
 	}
 

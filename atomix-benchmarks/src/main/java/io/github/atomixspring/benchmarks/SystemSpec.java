@@ -16,9 +16,15 @@
 
 package io.github.atomixspring.benchmarks;
 
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.jar.JarFile;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * A system to measure, perhaps with other settings than by default.
@@ -26,13 +32,17 @@ import java.util.Locale;
  * @param name the name in the report
  * @param type the kind of system
  * @param jvmOptions more options for its processes
+ * @param core the {@code atomix-core} jar of another build, or null for this one
  */
-record SystemSpec(String name, SystemType type, List<String> jvmOptions) {
+record SystemSpec(String name, SystemType type, List<String> jvmOptions, @Nullable Path core) {
 
 	private static final int PARTS = 3;
 
+	private static final String CORE = "core=";
+
 	/**
-	 * Parses {@code type} or {@code type:name:option;option}.
+	 * Parses {@code type} or {@code type:name:option;option}, where an option is one of
+	 * the JVM or {@code core=JAR}.
 	 * @param text the text
 	 * @return the system
 	 */
@@ -41,7 +51,30 @@ record SystemSpec(String name, SystemType type, List<String> jvmOptions) {
 		SystemType type = SystemType.valueOf(parts[0].toUpperCase(Locale.ROOT));
 		String name = (parts.length > 1) ? parts[1] : parts[0];
 		List<String> options = (parts.length > 2) ? Arrays.asList(parts[2].split(";")) : List.of();
-		return new SystemSpec(name, type, options);
+		Path core = options.stream()
+			.filter((option) -> option.startsWith(CORE))
+			.map((option) -> requireCore(Path.of(option.substring(CORE.length()))))
+			.findFirst()
+			.orElse(null);
+		return new SystemSpec(name, type, options.stream().filter((option) -> !option.startsWith(CORE)).toList(), core);
+	}
+
+	// Java would pass over a wrong jar, and this build would be compared with itself.
+	private static Path requireCore(Path jar) {
+		try (JarFile file = new JarFile(jar.toFile())) {
+			if (file.getEntry("io/github/atomixspring/AtomixReplica.class") == null) {
+				throw new IllegalArgumentException(jar + " is not a jar of atomix-core");
+			}
+			return jar;
+		}
+		catch (IOException ex) {
+			throw new IllegalArgumentException(jar + " cannot be read as a jar of atomix-core", ex);
+		}
+	}
+
+	String classPath() {
+		String own = System.getProperty("java.class.path");
+		return (this.core != null) ? this.core + File.pathSeparator + own : own;
 	}
 
 }

@@ -24,34 +24,16 @@ import java.nio.file.Path;
 enum SystemType {
 
 	/** A state machine on Ratis with an entry for each operation. */
-	RATIS {
-
-		@Override
-		KeyValueSystem member(Topology topology, String self, Path directory) throws Exception {
-			return RatisMember.start(topology, self, directory);
-		}
-
-		@Override
-		KeyValueSystem client(Topology topology) {
-			return RatisSystem.connect(topology);
-		}
-
-	},
+	RATIS,
 
 	/** Ours. */
-	ATOMIX {
+	ATOMIX,
 
-		@Override
-		KeyValueSystem member(Topology topology, String self, Path directory) {
-			return AtomixSystem.member(topology, self, directory);
-		}
+	/** Apache ZooKeeper with Curator. */
+	ZOOKEEPER,
 
-		@Override
-		KeyValueSystem client(Topology topology) {
-			return AtomixSystem.client(topology);
-		}
-
-	};
+	/** A map on jgroups-raft. */
+	JGROUPS;
 
 	/**
 	 * Returns whether the system can do what a step does.
@@ -59,24 +41,52 @@ enum SystemType {
 	 * @return whether it can
 	 */
 	boolean supports(Step step) {
-		return this != RATIS || !step.isMessaging();
+		return switch (step.kind()) {
+			case PUT, PUT_ASYNC, GET, GET_ASYNC, MIXED -> true;
+			case LOCK_PAIR, HANDOVER -> this != JGROUPS;
+			case FAILOVER -> this == ATOMIX || this == ZOOKEEPER;
+			case PUBLISH_TO_ONE, PUBLISH_TO_FIFTY, QUEUE, LARGE_STATE -> this == ATOMIX;
+		};
+	}
+
+	/**
+	 * Returns where the load of this system runs unless it has a choice.
+	 * @return the place
+	 */
+	Place usualPlace() {
+		return (this != JGROUPS) ? Place.CLIENT : Place.LEADER;
 	}
 
 	/**
 	 * Starts a member in this process.
 	 * @param topology the members
 	 * @param self which of them
-	 * @param directory an empty directory
+	 * @param directory its directory
 	 * @return the member, which may still wait for others
 	 * @throws Exception if it cannot start
 	 */
-	abstract KeyValueSystem member(Topology topology, String self, Path directory) throws Exception;
+	Node member(Topology topology, String self, Path directory) throws Exception {
+		return switch (this) {
+			case RATIS -> RatisMember.start(topology, self, directory);
+			case ATOMIX -> AtomixSystem.member(topology, self, directory);
+			case ZOOKEEPER -> ZooKeeperMember.start(topology, self, directory);
+			case JGROUPS -> JGroupsSystem.member(topology, self, directory);
+		};
+	}
 
 	/**
 	 * Starts a client in this process.
 	 * @param topology the members
 	 * @return the client
+	 * @throws Exception if it cannot start
 	 */
-	abstract KeyValueSystem client(Topology topology);
+	KeyValueSystem client(Topology topology) throws Exception {
+		return switch (this) {
+			case RATIS -> RatisSystem.connect(topology);
+			case ATOMIX -> AtomixSystem.client(topology);
+			case ZOOKEEPER -> ZooKeeperSystem.connect(topology);
+			case JGROUPS -> throw new UnsupportedOperationException("jgroups-raft is loaded in its leader");
+		};
+	}
 
 }

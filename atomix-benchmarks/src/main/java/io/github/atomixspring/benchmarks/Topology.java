@@ -30,22 +30,28 @@ import java.util.stream.Collectors;
 /**
  * The members of a cluster and their ports on loopback.
  *
- * @param ports the ports by member
+ * @param ports the ports by member; ZooKeeper needs three for each
  */
-record Topology(Map<String, Integer> ports) {
+record Topology(Map<String, List<Integer>> ports) {
 
 	static final String HOST = "127.0.0.1";
+
+	private static final int PORTS = 3;
 
 	List<String> members() {
 		return List.copyOf(this.ports.keySet());
 	}
 
 	int port(String member) {
-		Integer port = this.ports.get(member);
-		if (port == null) {
+		return port(member, 0);
+	}
+
+	int port(String member, int index) {
+		List<Integer> own = this.ports.get(member);
+		if (own == null) {
 			throw new IllegalArgumentException("No member " + member);
 		}
-		return port;
+		return own.get(index);
 	}
 
 	/**
@@ -56,11 +62,13 @@ record Topology(Map<String, Integer> ports) {
 	static Topology withFreePorts(List<String> members) {
 		List<ServerSocket> sockets = new ArrayList<>();
 		try {
-			Map<String, Integer> ports = new LinkedHashMap<>();
+			Map<String, List<Integer>> ports = new LinkedHashMap<>();
 			for (String member : members) {
-				ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(HOST));
-				sockets.add(socket);
-				ports.put(member, socket.getLocalPort());
+				for (int i = 0; i < PORTS; i++) {
+					ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName(HOST));
+					sockets.add(socket);
+					ports.computeIfAbsent(member, (key) -> new ArrayList<>()).add(socket.getLocalPort());
+				}
 			}
 			for (ServerSocket socket : sockets) {
 				socket.close();
@@ -75,15 +83,16 @@ record Topology(Map<String, Integer> ports) {
 	String format() {
 		return this.ports.entrySet()
 			.stream()
-			.map((entry) -> entry.getKey() + "=" + entry.getValue())
+			.map((entry) -> entry.getKey() + "="
+					+ entry.getValue().stream().map(String::valueOf).collect(Collectors.joining(":")))
 			.collect(Collectors.joining(","));
 	}
 
 	static Topology parse(String text) {
-		Map<String, Integer> ports = new LinkedHashMap<>();
+		Map<String, List<Integer>> ports = new LinkedHashMap<>();
 		Arrays.stream(text.split(","))
 			.map((part) -> part.split("="))
-			.forEach((part) -> ports.put(part[0], Integer.parseInt(part[1])));
+			.forEach((part) -> ports.put(part[0], Arrays.stream(part[1].split(":")).map(Integer::valueOf).toList()));
 		return new Topology(ports);
 	}
 

@@ -35,8 +35,6 @@ import java.util.concurrent.TimeoutException;
  */
 final class Worker implements AutoCloseable {
 
-	private static final Duration START = Duration.ofSeconds(60);
-
 	private final String name;
 
 	private final Process process;
@@ -66,43 +64,83 @@ final class Worker implements AutoCloseable {
 			throws IOException {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+		// The time of a compiler thread that has ended could not be told from the rest.
+		command.add("-XX:-UseDynamicNumberOfCompilerThreads");
 		command.addAll(jvmOptions);
 		command.addAll(system.jvmOptions());
-		command.addAll(List.of("-cp", System.getProperty("java.class.path"), WorkerProcess.class.getName(),
-				system.type().name(), self, topology.format(), directory.resolve(self).toString()));
-		Process process = new ProcessBuilder(command).redirectError(directory.resolve(self + ".log").toFile()).start();
+		command.addAll(List.of("-cp", system.classPath(), WorkerProcess.class.getName(), system.type().name(), self,
+				topology.format(), directory.resolve(self).toString()));
+		Process process = new ProcessBuilder(command)
+			.redirectError(ProcessBuilder.Redirect.appendTo(directory.resolve(self + ".log").toFile()))
+			.start();
 		return new Worker(system.name() + " " + self, process);
 	}
 
 	void awaitReady() throws IOException {
-		answer(START);
+		answer(Patience.LIMIT);
 	}
 
 	boolean isLeader() throws IOException {
-		return Boolean.parseBoolean(ask("leader", START));
+		return Boolean.parseBoolean(ask("leader", Patience.LIMIT));
 	}
 
 	StepResult run(Step step, Duration duration) throws IOException {
 		return StepResult.parse(ask("run " + step + " " + duration.toMillis(), duration.plusMinutes(2)));
 	}
 
-	/**
-	 * Returns the processor time used so far.
-	 * @return the time
-	 */
-	Duration processorTime() {
-		return this.process.info().totalCpuDuration().orElse(Duration.ZERO);
+	void fill() throws IOException {
+		ask("fill", Patience.LIMIT);
 	}
 
-	long pid() {
-		return this.process.pid();
+	void ballast(int entries) throws IOException {
+		ask("ballast " + entries, Patience.LIMIT);
+	}
+
+	void awaitCaughtUp() throws IOException {
+		ask("catch-up", Patience.LIMIT);
+	}
+
+	void beginProbe() throws IOException {
+		ask("probe", Patience.LIMIT);
+	}
+
+	StepResult endProbe() throws IOException {
+		return StepResult.parse(ask("end-probe", Patience.LIMIT));
+	}
+
+	/**
+	 * Begins a snapshot, at the end of which the worker is {@link #awaitReady() ready}.
+	 * @throws IOException if the process has ended
+	 */
+	void beginSnapshot() throws IOException {
+		send("snapshot");
+	}
+
+	void kill() {
+		this.process.destroyForcibly().onExit().join();
+	}
+
+	/**
+	 * Returns the processor time used so far, without that of the JIT compiler.
+	 * @return the time
+	 * @throws IOException if it cannot be read
+	 */
+	Duration processorTime() throws IOException {
+		return this.process.info()
+			.totalCpuDuration()
+			.orElse(Duration.ZERO)
+			.minus(ProcessorTimes.ofCompiler(this.process.pid()));
 	}
 
 	private String ask(String line, Duration timeout) throws IOException {
+		send(line);
+		return answer(timeout);
+	}
+
+	private void send(String line) throws IOException {
 		this.writer.write(line);
 		this.writer.newLine();
 		this.writer.flush();
-		return answer(timeout);
 	}
 
 	private String answer(Duration timeout) throws IOException {

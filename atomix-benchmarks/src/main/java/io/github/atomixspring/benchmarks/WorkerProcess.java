@@ -17,20 +17,23 @@
 package io.github.atomixspring.benchmarks;
 
 import java.io.BufferedReader;
-import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a member or a client, and load steps in the threads of this process, as told by
  * lines of the standard input. It ends with its input, so it does not outlive its parent.
  * <p>
- * Lines: {@code leader} is answered by {@code true} or {@code false}; {@code run STEP
- * MILLIS} by {@code result} and a {@link StepResult}. What the process says itself begins
- * with {@value #MARK}.
+ * {@link Worker} writes the lines. Each is answered by one that begins with
+ * {@value #MARK}.
  */
 public final class WorkerProcess {
 
@@ -38,43 +41,71 @@ public final class WorkerProcess {
 
 	static final String CLIENT = "client";
 
-	private WorkerProcess() {
+	private final Node node;
+
+	private final String self;
+
+	private @Nullable Probe probe;
+
+	private WorkerProcess(Node node, String self) {
+		this.node = node;
+		this.self = self;
 	}
 
 	/**
 	 * Runs the process.
 	 * @param args system, member or {@value #CLIENT}, topology, directory
-	 * @throws Exception if the node cannot start
 	 */
-	public static void main(String[] args) throws Exception {
-		PrintStream out = System.out;
-		SystemType type = SystemType.valueOf(args[0]);
-		String self = args[1];
-		Topology topology = Topology.parse(args[2]);
-		KeyValueSystem system = self.equals(CLIENT) ? type.client(topology)
-				: type.member(topology, self, Path.of(args[3]));
-		BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-		Workload workload = new Workload(system, self);
-		say(out, "ready");
-		try {
-			for (String line = in.readLine(); line != null; line = in.readLine()) {
-				say(out, answer(line, system, workload));
-			}
-		}
-		catch (IOException ex) {
-			say(out, "failed " + ex);
-		}
+	public static void main(String[] args) {
 		// The threads of the node would keep the process; what it wrote is thrown away.
-		System.exit(0);
+		try {
+			SystemType type = SystemType.valueOf(args[0]);
+			String self = args[1];
+			Topology topology = Topology.parse(args[2]);
+			Node node = self.equals(CLIENT) ? type.client(topology) : type.member(topology, self, Path.of(args[3]));
+			new WorkerProcess(node, self).serve(System.out);
+			System.exit(0);
+		}
+		catch (Exception | LinkageError ex) {
+			LoggerFactory.getLogger(WorkerProcess.class).error("The worker has failed", ex);
+			System.exit(1);
+		}
 	}
 
-	private static String answer(String line, KeyValueSystem system, Workload workload) throws InterruptedException {
-		String[] words = line.split(" ");
+	private void serve(PrintStream out) throws Exception {
+		BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+		say(out, "ready");
+		for (String line = in.readLine(); line != null; line = in.readLine()) {
+			say(out, answer(line.split(" ")));
+		}
+	}
+
+	private String answer(String[] words) throws Exception {
 		return switch (words[0]) {
-			case "leader" -> Boolean.toString(system.isLeader());
-			case "run" -> workload.run(Step.valueOf(words[1]), Duration.ofMillis(Long.parseLong(words[2]))).format();
-			default -> "failed unknown line " + line;
+			case "leader" -> Boolean.toString(this.node.isLeader());
+			case "run" -> workload().run(Step.valueOf(words[1]), Duration.ofMillis(Long.parseLong(words[2]))).format();
+			case "end-probe" ->
+				Objects.requireNonNull(this.probe).end().get(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS).format();
+			default -> {
+				obey(words);
+				yield "done";
+			}
 		};
+	}
+
+	private void obey(String[] words) throws Exception {
+		switch (words[0]) {
+			case "fill" -> workload().fill();
+			case "ballast" -> workload().ballast(Integer.parseInt(words[1]));
+			case "probe" -> this.probe = workload().probe();
+			case "snapshot" -> this.node.snapshot();
+			case "catch-up" -> this.node.awaitCaughtUp();
+			default -> throw new IllegalArgumentException("Unknown line " + words[0]);
+		}
+	}
+
+	private Workload workload() {
+		return new Workload((KeyValueSystem) this.node, this.self);
 	}
 
 	private static void say(PrintStream out, String text) {

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 
 import io.github.atomixspring.benchmarks.KeyValueSystem.BenchmarkLock;
 import io.github.atomixspring.benchmarks.KeyValueSystem.BenchmarkQueues;
@@ -41,7 +42,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Workload {
 
-	private static final int KEYS = 10_000;
+	static final int KEYS = 10_000;
+
+	private static final int FILLED_AT_ONCE = 200;
 
 	private static final int VALUE_BYTES = 100;
 
@@ -75,6 +78,7 @@ final class Workload {
 		return switch (step.kind()) {
 			case PUT -> threads(step, duration, (thread, run) -> () -> this.system.put(key(), this.value));
 			case GET -> threads(step, duration, (thread, run) -> () -> this.system.get(key()));
+			case MIXED -> threads(step, duration, (thread, run) -> this::getOrPut);
 			case LOCK_PAIR -> threads(step, duration, (thread, run) -> {
 				BenchmarkLock lock = this.system.lock(this.prefix + "-own-" + thread);
 				return () -> {
@@ -88,7 +92,37 @@ final class Workload {
 			case PUBLISH_TO_ONE -> publish(step, duration, 1);
 			case PUBLISH_TO_FIFTY -> publish(step, duration, 50);
 			case QUEUE -> handOff(step, duration);
+			case LARGE_STATE, FAILOVER -> throw new IllegalArgumentException(step + " is measured by a probe");
 		};
+	}
+
+	/**
+	 * Gives each key a value, so that all gets find one.
+	 */
+	void fill() {
+		for (int from = 0; from < KEYS; from += FILLED_AT_ONCE) {
+			IntStream.range(from, from + FILLED_AT_ONCE)
+				.mapToObj((i) -> this.system.putAsync(key(i), this.value))
+				.toList()
+				.forEach(CompletableFuture::join);
+		}
+	}
+
+	void ballast(int entries) {
+		this.system.ballast(entries, this.value);
+	}
+
+	Probe probe() {
+		return Probe.start(() -> this.system.put(key(), this.value));
+	}
+
+	private void getOrPut() throws Exception {
+		if (ThreadLocalRandom.current().nextInt(10) == 0) {
+			this.system.put(key(), this.value);
+		}
+		else {
+			this.system.get(key());
+		}
 	}
 
 	private StepResult publish(Step step, Duration duration, int subscribers) throws InterruptedException {
@@ -191,13 +225,17 @@ final class Workload {
 	}
 
 	private static String key() {
-		return "key-" + ThreadLocalRandom.current().nextInt(KEYS);
+		return key(ThreadLocalRandom.current().nextInt(KEYS));
+	}
+
+	static String key(int number) {
+		return "key-" + number;
 	}
 
 	/**
 	 * An operation that blocks.
 	 */
-	private interface Operation {
+	interface Operation {
 
 		void run() throws Exception;
 

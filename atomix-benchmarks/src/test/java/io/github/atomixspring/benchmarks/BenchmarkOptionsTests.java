@@ -16,10 +16,18 @@
 
 package io.github.atomixspring.benchmarks;
 
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -33,9 +41,9 @@ class BenchmarkOptionsTests {
 	void bothSystemsByDefault() {
 		BenchmarkOptions options = BenchmarkOptions.parse();
 		assertThat(options.systems()).extracting(SystemSpec::type).containsExactly(SystemType.RATIS, SystemType.ATOMIX);
-		assertThat(options.steps()).containsExactly(Step.values());
-		assertThat(options.places(SystemType.RATIS)).containsExactly(Place.CLIENT);
-		assertThat(options.places(SystemType.ATOMIX)).containsExactly(Place.values());
+		assertThat(options.steps()).contains(Step.PUT_1, Step.QUEUE_8).noneMatch(Step::isTrial);
+		assertThat(options.places(SystemSpec.parse("ratis"), Step.PUT_1)).containsExactly(Place.CLIENT);
+		assertThat(options.places(SystemSpec.parse("atomix"), Step.PUT_1)).containsExactly(Place.values());
 	}
 
 	@Test
@@ -49,11 +57,42 @@ class BenchmarkOptionsTests {
 	void variantsHaveNamesAndOptions() {
 		BenchmarkOptions options = BenchmarkOptions.parse("--system", "ratis", "--system", "atomix:fast:-Da=b:c;-Dd=e",
 				"--steps", "put_1,get_32", "--places", "leader", "--rounds", "5");
-		assertThat(options.systems()).containsExactly(new SystemSpec("ratis", SystemType.RATIS, List.of()),
-				new SystemSpec("fast", SystemType.ATOMIX, List.of("-Da=b:c", "-Dd=e")));
+		assertThat(options.systems()).containsExactly(new SystemSpec("ratis", SystemType.RATIS, List.of(), null),
+				new SystemSpec("fast", SystemType.ATOMIX, List.of("-Da=b:c", "-Dd=e"), null));
 		assertThat(options.steps()).containsExactly(Step.PUT_1, Step.GET_32);
-		assertThat(options.places(SystemType.ATOMIX)).containsExactly(Place.LEADER);
+		assertThat(options.places(SystemSpec.parse("atomix"), Step.PUT_1)).containsExactly(Place.LEADER);
 		assertThat(options.rounds()).isEqualTo(5);
+	}
+
+	@Test
+	void goalsRunAllThatIsCompared(@TempDir Path directory) throws IOException {
+		Path core = jar(directory, "io/github/atomixspring/AtomixReplica.class");
+		BenchmarkOptions options = BenchmarkOptions.parse("--goals", "--release", core.toString());
+		assertThat(options.systems().get(0).classPath()).startsWith(core + File.pathSeparator);
+		List<String> run = new ArrayList<>();
+		options.systems()
+			.forEach((system) -> options.steps()
+				.forEach((step) -> options.places(system, step)
+					.forEach((place) -> run.add(new Subject(system.name(), place).title() + " " + step))));
+		assertThat(Goal.ALL).allSatisfy((goal) -> assertThat(run).contains(goal.subject().title() + " " + goal.step(),
+				goal.base().title() + " " + goal.baseStep()));
+		assertThat(run).doesNotContain("release SNAPSHOT_ALL", "atomix @follower PUT_1", "jgroups @leader LOCK_1");
+	}
+
+	@Test
+	void releaseThatIsNoCoreIsRefused(@TempDir Path directory) throws IOException {
+		for (Path jar : List.of(jar(directory, "Other.class"), directory.resolve("missing.jar"))) {
+			assertThatIllegalArgumentException().isThrownBy(() -> BenchmarkOptions.parse("--release", jar.toString()))
+				.withMessageContaining(jar.toString());
+		}
+	}
+
+	private static Path jar(Path directory, String entry) throws IOException {
+		Path jar = directory.resolve("release.jar");
+		try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+			out.putNextEntry(new JarEntry(entry));
+		}
+		return jar;
 	}
 
 	@Test

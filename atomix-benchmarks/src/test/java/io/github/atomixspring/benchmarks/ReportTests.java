@@ -57,6 +57,22 @@ class ReportTests {
 	}
 
 	@Test
+	void goalsAreJudgedIfBothSidesWereMeasured() {
+		Subject ours = new Subject("atomix", Place.CLIENT);
+		Subject other = new Subject("zookeeper", Place.CLIENT);
+		Measurements measurements = new Measurements(List.of(ours, other));
+		for (Step step : List.of(Step.PUT_1, Step.PUT_32, Step.GET_1)) {
+			measurements.add(ours, step, sample((step != Step.GET_1) ? 30 : 0, 2));
+			measurements.add(other, step, sample(10, 4));
+		}
+		assertThat(new Report(measurements, Goal.steps()).format(List.of()))
+			.contains("| at most 1.00 x zookeeper | 2.00 | 4.00 | **0.50** [0.50..0.50] | met |")
+			.contains("| at least 4.00 x zookeeper | 30.0 | 10.0 | **3.00** [3.00..3.00] | MISSED |")
+			.containsPattern("at most 0.50 x zookeeper .* OPERATIONS FAILED")
+			.doesNotContain("release");
+	}
+
+	@Test
 	void medianOfEvenCountIsTheMiddle() {
 		assertThat(Spread.of(List.of(4.0, 1.0, 3.0, 2.0))).isEqualTo(new Spread(2.5, 1, 4));
 	}

@@ -16,7 +16,10 @@
 
 package io.github.atomixspring.benchmarks;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 import org.junit.jupiter.api.Test;
@@ -35,7 +38,7 @@ class WorkloadTests {
 	private static final Duration LONGEST = Duration.ofSeconds(30);
 
 	@ParameterizedTest
-	@EnumSource(Step.class)
+	@EnumSource(value = Step.class, mode = EnumSource.Mode.MATCH_NONE, names = { "SNAPSHOT_.*", "FAILOVER" })
 	void everyStepCompletesOperations(Step step) throws InterruptedException {
 		StepResult result = run(new InMemorySystem(), step, (attempt) -> attempt.latencies().getTotalCount() > 0);
 		assertThat(result.errors()).isZero();
@@ -97,6 +100,25 @@ class WorkloadTests {
 		StepResult result = run(system, step, (attempt) -> attempt.errors() == step.concurrency());
 		assertThat(result.errors()).isEqualTo(step.concurrency());
 		assertThat(StepResult.parse(result.format()).problem()).contains("no leader");
+	}
+
+	@Test
+	void probeOutlastsTheOperationUnderWayAndFailures() {
+		CompletableFuture<Boolean> begun = new CompletableFuture<>();
+		CompletableFuture<Boolean> ended = new CompletableFuture<>();
+		AtomicInteger attempts = new AtomicInteger();
+		Probe probe = Probe.start(() -> {
+			begun.complete(true);
+			ended.join();
+			if (attempts.incrementAndGet() == 2) {
+				throw new IOException("no leader");
+			}
+		});
+		begun.join();
+		CompletableFuture<StepResult> result = probe.end();
+		ended.complete(true);
+		assertThat(result.join().latencies().getTotalCount()).isEqualTo(2);
+		assertThat(result.join().errors()).isOne();
 	}
 
 	@Test
