@@ -24,6 +24,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.type.TypeFactory;
 
 /**
  * Values as JSON, always with the same bytes for the same content. What would not come
@@ -36,11 +37,14 @@ final class JsonCodec<T> implements EvolvedCodec<T> {
 	private static final String ADVICE = ". Declare the type that is stored, give its class what JSON needs to make it"
 			+ " (a constructor without parameters, or one that is annotated), or use a codec of your own";
 
+	// Codecs are made while an application starts, the mappers only for the first value.
+	private static final TypeFactory TYPES = TypeFactory.createDefaultInstance();
+
 	private final JavaType type;
 
 	private final boolean telling;
 
-	private final ObjectReader reader;
+	private volatile @Nullable ObjectReader reader;
 
 	private volatile @Nullable Writing writing;
 
@@ -50,9 +54,8 @@ final class JsonCodec<T> implements EvolvedCodec<T> {
 	 * @param telling whether somebody may read them as another type
 	 */
 	JsonCodec(Type type, boolean telling) {
-		this.type = JsonMappers.WHOLE.constructType(type);
+		this.type = TYPES.constructType(type);
 		this.telling = telling;
-		this.reader = JsonMappers.WHOLE.readerFor(this.type);
 	}
 
 	@Override
@@ -167,8 +170,13 @@ final class JsonCodec<T> implements EvolvedCodec<T> {
 	}
 
 	private @Nullable T read(byte[] bytes) {
+		ObjectReader reader = this.reader;
+		if (reader == null) {
+			reader = JsonMappers.WHOLE.readerFor(this.type);
+			this.reader = reader;
+		}
 		try {
-			return this.reader.readValue(bytes);
+			return reader.readValue(bytes);
 		}
 		catch (JacksonException ex) {
 			try {

@@ -81,14 +81,15 @@ public final class Wire<T> {
 
 	private final Class<T> type;
 
-	private final ObjectReader reader;
+	// Made on first use: Jackson loads and inspects all kinds of a message for each of
+	// them,
+	// and most messages are rare. Threads that race make equal ones.
+	private volatile @Nullable ObjectReader reader;
 
-	private final ObjectWriter writer;
+	private volatile @Nullable ObjectWriter writer;
 
 	private Wire(Class<T> type) {
 		this.type = type;
-		this.reader = MAPPER.readerFor(type);
-		this.writer = MAPPER.writerFor(type);
 	}
 
 	/**
@@ -107,7 +108,12 @@ public final class Wire<T> {
 	 * @return its bytes
 	 */
 	public byte[] encode(T message) {
-		return this.writer.writeValueAsBytes(message);
+		ObjectWriter writer = this.writer;
+		if (writer == null) {
+			writer = MAPPER.writerFor(this.type);
+			this.writer = writer;
+		}
+		return writer.writeValueAsBytes(message);
 	}
 
 	/**
@@ -140,8 +146,13 @@ public final class Wire<T> {
 	 * @throws ProtocolException if they are no message of this type
 	 */
 	public T decode(byte[] bytes) {
+		ObjectReader reader = this.reader;
+		if (reader == null) {
+			reader = MAPPER.readerFor(this.type);
+			this.reader = reader;
+		}
 		try {
-			T message = this.reader.readValue(bytes);
+			T message = reader.readValue(bytes);
 			return Objects.requireNonNull(message, "null");
 		}
 		catch (InvalidTypeIdException ex) {
