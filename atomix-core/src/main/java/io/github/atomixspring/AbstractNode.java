@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.IntStream;
 
+import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.codec.OrderedCodecs;
@@ -35,6 +36,7 @@ import io.github.atomixspring.collection.SetOptions;
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.group.DistributedGroup;
 import io.github.atomixspring.group.GroupOptions;
+import io.github.atomixspring.link.LocalReader;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.CounterMapOptions;
 import io.github.atomixspring.map.DistributedCounterMap;
@@ -66,6 +68,7 @@ import io.github.atomixspring.value.DistributedValue;
 import io.github.atomixspring.value.IdGeneratorOptions;
 import io.github.atomixspring.value.LongOptions;
 import io.github.atomixspring.value.ValueOptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the two kinds of nodes have in common: a session, and primitives over it.
@@ -108,6 +111,25 @@ abstract sealed class AbstractNode implements Atomix permits AtomixReplica, Atom
 	 * Frees what the session needed, forever.
 	 */
 	abstract void closeServer();
+
+	/**
+	 * Asks the members for their status.
+	 * @param timeout how long to wait
+	 * @return the answers
+	 */
+	abstract ClusterReport report(Duration timeout);
+
+	/**
+	 * Returns the reader of the state that this node keeps.
+	 * @param partition the number of the partition
+	 * @return the reader, or null if it keeps none
+	 */
+	abstract @Nullable LocalReader ownState(int partition);
+
+	@Override
+	public final Inspector inspector() {
+		return new NodeInspector(this, this.sessions);
+	}
 
 	@Override
 	public final void start() {
@@ -377,7 +399,10 @@ abstract sealed class AbstractNode implements Atomix permits AtomixReplica, Atom
 
 	@Override
 	public final List<SessionInfo> sessions() {
-		List<Result> results = ask(new Query.ListSessions());
+		return sessionsOf(ask(new Query.ListSessions()));
+	}
+
+	static List<SessionInfo> sessionsOf(List<Result> results) {
 		return IntStream.range(0, results.size())
 			.boxed()
 			.flatMap((partition) -> ((Result.Sessions) results.get(partition)).sessions()

@@ -430,4 +430,13 @@ public interface Atomix extends AutoCloseable {
 		return Optional.empty();
 	}
 
+	/**
+	 * Returns what looks at the cluster for an operator.
+	 * @return the inspector
+	 * @throws UnsupportedOperationException if this is no node of this library
+	 */
+	default Inspector inspector() {
+		throw new UnsupportedOperationException(getClass().getName() + " has no inspector");
+	}
+
 }

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,12 +24,15 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
+import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.elastic.RegistryConnector;
 import io.github.atomixspring.link.ClientConnector;
+import io.github.atomixspring.link.LocalReader;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryStatus;
+import io.github.atomixspring.server.ClusterProbe;
 import io.github.atomixspring.server.ServerConfig;
 import io.github.atomixspring.session.SessionClient;
 import io.github.atomixspring.session.SessionConfig;
@@ -45,6 +49,8 @@ public final class AtomixClient extends AbstractNode {
 
 	private final @Nullable RegistryConnector registry;
 
+	private final ClusterProbe probe;
+
 	private AtomixClient(SessionConfig config, List<Member> members, List<Member> preferred, @Nullable TlsConfig tls) {
 		super(IntStream.range(0, config.partitions())
 			.mapToObj((partition) -> new SessionClient(config,
@@ -52,12 +58,14 @@ public final class AtomixClient extends AbstractNode {
 			.toList());
 		this.config = config;
 		this.registry = null;
+		this.probe = ClusterProbe.ofMembers(config.cluster(), config.node(), tls, members);
 	}
 
-	private AtomixClient(SessionConfig config, RegistryConnector registry) {
+	private AtomixClient(SessionConfig config, RegistryConnector registry, @Nullable TlsConfig tls) {
 		super(List.of(new SessionClient(config, registry, null)));
 		this.config = config;
 		this.registry = registry;
+		this.probe = ClusterProbe.ofVoters(config.cluster(), config.node(), tls, () -> registry.status().voters());
 	}
 
 	/**
@@ -74,7 +82,18 @@ public final class AtomixClient extends AbstractNode {
 	}
 
 	@Override
+	ClusterReport report(Duration timeout) {
+		return this.probe.report(timeout);
+	}
+
+	@Override
+	@Nullable LocalReader ownState(int partition) {
+		return null;
+	}
+
+	@Override
 	void startServer() {
+		this.probe.start();
 		// There is none: the session finds a member by itself.
 		if (this.registry != null) {
 			this.registry.start();
@@ -83,7 +102,7 @@ public final class AtomixClient extends AbstractNode {
 
 	@Override
 	void stopServer() {
-		// There is none.
+		this.probe.stop();
 	}
 
 	@Override
@@ -174,7 +193,7 @@ public final class AtomixClient extends AbstractNode {
 			if (found != null) {
 				checkRegistry(!this.preferredMembers.isEmpty());
 				return new AtomixClient(session(node),
-						new RegistryConnector(found, clusterName(), node, tlsForAnyHost()));
+						new RegistryConnector(found, clusterName(), node, tlsForAnyHost()), tlsForAnyHost());
 			}
 			if (members().isEmpty()) {
 				throw new ClusterConfigurationException(

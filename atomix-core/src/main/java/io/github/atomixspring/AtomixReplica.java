@@ -36,6 +36,7 @@ import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.elastic.ElasticConfig;
 import io.github.atomixspring.elastic.OwnAddress;
+import io.github.atomixspring.link.LocalReader;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.metrics.ReplicaStatistics;
 import io.github.atomixspring.registry.ClusterRegistry;
@@ -81,6 +82,16 @@ public final class AtomixReplica extends AbstractNode {
 	 */
 	public static Builder builder() {
 		return new Builder();
+	}
+
+	@Override
+	ClusterReport report(Duration timeout) {
+		return this.member.report(timeout);
+	}
+
+	@Override
+	@Nullable LocalReader ownState(int partition) {
+		return (status().role() != Role.NONE) ? this.member.localReader(partition) : null;
 	}
 
 	@Override

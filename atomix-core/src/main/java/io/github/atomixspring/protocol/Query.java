@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonFormat(shape = Shape.ARRAY)
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
-public sealed interface Query extends Operation permits Query.ListPrimitives, Query.ListSessions, LockMessages.Info,
-		ElectionMessages.Info, MapMessages.Get, MapMessages.Size, MapMessages.ContainsValue, MapMessages.Page,
-		ValueMessages.Get, LongMessages.Get, SemaphoreMessages.Info, LongMessages.GetVersioned,
+public sealed interface Query extends Operation permits Query.Inspect, Query.ListPrimitives, Query.ListSessions,
+		LockMessages.Info, ElectionMessages.Info, MapMessages.Get, MapMessages.Size, MapMessages.ContainsValue,
+		MapMessages.Page, ValueMessages.Get, LongMessages.Get, SemaphoreMessages.Info, LongMessages.GetVersioned,
 		DeliveryMessages.Content, TaskMessages.Count, LatchMessages.Get, BarrierMessages.Info, SetMessages.Get,
 		SetMessages.Contains, SetMessages.Size, SetMessages.Page, QueueMessages.Size, QueueMessages.Contains,
 		QueueMessages.Page, NavigableMapMessages.RangePage, NavigableMapMessages.RangeSize, TreeMessages.Get,
@@ -62,6 +62,33 @@ public sealed interface Query extends Operation permits Query.ListPrimitives, Qu
 	 */
 	@JsonTypeName("10")
 	record ListSessions() implements Query {
+
+		@Override
+		public @Nullable PrimitiveId target() {
+			return null;
+		}
+
+	}
+
+	/**
+	 * Counts and summarizes primitives. Answers {@link Result.Inspection}. It changes
+	 * nothing, and so needs no feature level: earlier releases answer that they do not
+	 * know it.
+	 *
+	 * @param filter a part of the names in any case, or the node of the holders
+	 * @param limit how many of each type to summarize
+	 */
+	@JsonTypeName("90")
+	record Inspect(String filter, int limit) implements Query {
+
+		/**
+		 * The greatest limit, which keeps the answer within a frame.
+		 */
+		public static final int MAX_LIMIT = 100;
+
+		public Inspect {
+			Presence.check(filter);
+		}
 
 		@Override
 		public @Nullable PrimitiveId target() {

@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  */
 @JsonFormat(shape = Shape.ARRAY)
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
-public sealed interface Result
-		permits Result.Failure, Result.Done, Result.Flag, Result.Number, Result.Updated, Result.Entries,
-		Result.Primitives, Result.Sessions, LockMessages.Reply, LockMessages.Released, LockMessages.State,
-		ElectionMessages.Leadership, LongMessages.Updated, SemaphoreMessages.Reply, SemaphoreMessages.State,
-		LongMessages.Versioned, TransactionMessages.Outcome, ReceiptMessages.Receipt, DeliveryMessages.Assignments,
-		TaskMessages.Counts, BarrierMessages.Reply, BarrierMessages.State, Result.Values, QueueMessages.Reply,
-		TreeMessages.Outcome, TreeMessages.Listing, GroupMessages.Joined, GroupMessages.State, GroupMessages.Sent {
+public sealed interface Result permits Result.Failure, Result.Inspection, Result.Done, Result.Flag, Result.Number,
+		Result.Updated, Result.Entries, Result.Primitives, Result.Sessions, LockMessages.Reply, LockMessages.Released,
+		LockMessages.State, ElectionMessages.Leadership, LongMessages.Updated, SemaphoreMessages.Reply,
+		SemaphoreMessages.State, LongMessages.Versioned, TransactionMessages.Outcome, ReceiptMessages.Receipt,
+		DeliveryMessages.Assignments, TaskMessages.Counts, BarrierMessages.Reply, BarrierMessages.State, Result.Values,
+		QueueMessages.Reply, TreeMessages.Outcome, TreeMessages.Listing, GroupMessages.Joined, GroupMessages.State,
+		GroupMessages.Sent {
 
 	/**
 	 * Returns about how many bytes the result takes beside its fixed part.
@@ -195,6 +195,85 @@ public sealed interface Result
 	record SessionInfo(long id, String node, long timeout, long remaining) {
 		public SessionInfo {
 			Presence.check(node);
+		}
+
+	}
+
+	/**
+	 * The primitives that match a filter.
+	 *
+	 * @param types those of each type that has any
+	 */
+	@JsonTypeName("90")
+	record Inspection(List<Matches> types) implements Result {
+		public Inspection {
+			types = List.copyOf(types);
+		}
+
+		@Override
+		public long weight() {
+			return this.types.stream().flatMap((type) -> type.first().stream()).mapToLong(Summary::weight).sum();
+		}
+
+	}
+
+	/**
+	 * The primitives of one type that match a filter.
+	 *
+	 * @param type the code of the type
+	 * @param count how many there are
+	 * @param first those with the most waiters, and then by name
+	 */
+	@JsonFormat(shape = Shape.ARRAY)
+	record Matches(int type, int count, List<Summary> first) {
+		public Matches {
+			first = List.copyOf(first);
+		}
+
+	}
+
+	/**
+	 * What an operator sees of a primitive: no keys and no values.
+	 *
+	 * @param name its name
+	 * @param holder the node that holds or leads it, or null
+	 * @param token the token or term of the holder
+	 * @param waiting how many wait
+	 * @param next the nodes of the first who wait
+	 * @param figures what else is counted
+	 */
+	@JsonFormat(shape = Shape.ARRAY)
+	record Summary(String name, @Nullable String holder, long token, int waiting, List<String> next,
+			List<Figure> figures) {
+
+		/**
+		 * How many of those who wait are named.
+		 */
+		public static final int MAX_NEXT = 3;
+
+		public Summary {
+			Presence.check(name);
+			next = List.copyOf(next);
+			figures = List.copyOf(figures);
+		}
+
+		long weight() {
+			return this.name.length() + ((this.holder != null) ? this.holder.length() : 0)
+					+ this.next.stream().mapToLong(String::length).sum();
+		}
+
+	}
+
+	/**
+	 * Something that is counted.
+	 *
+	 * @param name what is counted
+	 * @param value the count
+	 */
+	@JsonFormat(shape = Shape.ARRAY)
+	record Figure(String name, long value) {
+		public Figure {
+			Presence.check(name);
 		}
 
 	}

@@ -172,6 +172,21 @@ final class ElectionService extends Service {
 	}
 
 	@Override
+	Result.Summary summary(Context context) {
+		Candidate leader = leader();
+		if (leader == null) {
+			return summaryOf(0);
+		}
+		List<String> next = this.candidates.stream()
+			.skip(1)
+			.limit(Result.Summary.MAX_NEXT)
+			.map((candidate) -> context.node(candidate.session))
+			.toList();
+		return new Result.Summary(id().name(), context.node(leader.session), this.term, this.candidates.size() - 1,
+				next, List.of());
+	}
+
+	@Override
 	Result read(Query query, Context context) {
 		return (query instanceof ElectionMessages.Info) ? leadership(context) : misfit(query);
 	}

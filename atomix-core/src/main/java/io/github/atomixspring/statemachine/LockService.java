@@ -168,6 +168,20 @@ final class LockService extends Service {
 	}
 
 	@Override
+	Result.Summary summary(Context context) {
+		if (this.holder == null) {
+			return summaryOf(0);
+		}
+		List<String> next = (this.waiters.isEmpty()) ? List.of()
+				: this.waiters.requests()
+					.limit(Result.Summary.MAX_NEXT)
+					.map((request) -> context.node(request.session()))
+					.toList();
+		return new Result.Summary(id().name(), context.node(this.holder.request.session()), this.holder.token,
+				this.waiters.size(), next, List.of());
+	}
+
+	@Override
 	Result read(Query query, Context context) {
 		if (!(query instanceof LockMessages.Info)) {
 			return misfit(query);

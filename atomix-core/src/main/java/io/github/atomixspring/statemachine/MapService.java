@@ -74,6 +74,11 @@ class MapService extends CellService {
 	}
 
 	@Override
+	Result.Summary summary(Context context) {
+		return summaryOf(0, new Result.Figure("entries", cells().map().size()));
+	}
+
+	@Override
 	Result read(Query query, Context context) {
 		NavigableMap<Bytes, Cell> map = cells().map();
 		if (query instanceof MapMessages.Get get) {

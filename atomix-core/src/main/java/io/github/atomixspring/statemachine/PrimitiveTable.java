@@ -17,12 +17,16 @@
 package io.github.atomixspring.statemachine;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 
+import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.protocol.Command;
 import io.github.atomixspring.protocol.ErrorCode;
 import io.github.atomixspring.protocol.PrimitiveId;
@@ -39,6 +43,10 @@ import org.jspecify.annotations.Nullable;
  * its end concerns.
  */
 final class PrimitiveTable {
+
+	private static final Comparator<Result.Summary> MOST_WANTED = Comparator.comparingInt(Result.Summary::waiting)
+		.reversed()
+		.thenComparing(Result.Summary::name);
 
 	private final TreeMap<PrimitiveId, Service> services = new TreeMap<>();
 
@@ -254,6 +262,46 @@ final class PrimitiveTable {
 	 */
 	List<PrimitiveId> list(int type) {
 		return this.services.keySet().stream().filter((id) -> type == 0 || type == id.type()).toList();
+	}
+
+	/**
+	 * Counts the primitives that match, and summarizes the first of each type.
+	 * @param query what to look for
+	 * @return what was found
+	 */
+	Result inspect(Query.Inspect query) {
+		if (query.limit() < 1 || query.limit() > Query.Inspect.MAX_LIMIT) {
+			return ErrorCode.ILLEGAL.failure("The limit must be from 1 to " + Query.Inspect.MAX_LIMIT);
+		}
+		return new Result.Inspection(Arrays.stream(PrimitiveType.values())
+			.map((type) -> matches(type.code(), query))
+			.filter((matches) -> matches.count() > 0)
+			.toList());
+	}
+
+	private Result.Matches matches(int type, Query.Inspect query) {
+		String part = query.filter().toLowerCase(Locale.ROOT);
+		TreeSet<Result.Summary> first = new TreeSet<>(MOST_WANTED);
+		int count = 0;
+		// No name comes before this one.
+		for (Service service : this.services.tailMap(new PrimitiveId(type, "\0")).values()) {
+			if (service.id().type() != type) {
+				break;
+			}
+			Result.Summary summary = service.summary(this.context);
+			if (part.isEmpty() || query.filter().equals(summary.holder())
+					|| summary.name().toLowerCase(Locale.ROOT).contains(part)) {
+				count++;
+				if (count <= query.limit()) {
+					first.add(summary);
+				}
+				else if (MOST_WANTED.compare(summary, first.last()) < 0) {
+					first.pollLast();
+					first.add(summary);
+				}
+			}
+		}
+		return new Result.Matches(type, count, List.copyOf(first));
 	}
 
 	int size() {

@@ -363,6 +363,11 @@ final class QueueService extends Service {
 	}
 
 	@Override
+	Result.Summary summary(Context context) {
+		return summaryOf(this.takers.size() + this.putters.size(), new Result.Figure("elements", this.elements.size()));
+	}
+
+	@Override
 	Result read(Query query, Context context) {
 		if (query instanceof QueueMessages.Size) {
 			return new Result.Number(this.elements.size());

@@ -352,6 +352,9 @@ public final class ReplicatedState {
 		if (query instanceof Query.ListPrimitives list) {
 			return new Result.Primitives(this.primitives.list(list.type()));
 		}
+		if (query instanceof Query.Inspect inspect) {
+			return this.primitives.inspect(inspect);
+		}
 		if (query instanceof Query.ListSessions) {
 			return new Result.Sessions(this.sessions.all()
 				.stream()

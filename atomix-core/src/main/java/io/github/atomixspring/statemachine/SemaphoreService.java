@@ -223,6 +223,12 @@ final class SemaphoreService extends Service {
 	}
 
 	@Override
+	Result.Summary summary(Context context) {
+		return summaryOf(this.waiters.size(), new Result.Figure("permits", total()),
+				new Result.Figure("available", available()));
+	}
+
+	@Override
 	Result read(Query query, Context context) {
 		if (query instanceof SemaphoreMessages.Info info) {
 			Map<Long, Holding> own = this.holdings.get(info.session());

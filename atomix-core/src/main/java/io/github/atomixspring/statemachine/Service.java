@@ -103,6 +103,20 @@ abstract class Service {
 	abstract Result read(Query query, Context context);
 
 	/**
+	 * Returns what an operator sees. Called for all primitives at once, so its cost must
+	 * not grow with the content.
+	 * @param context the state around
+	 * @return the summary
+	 */
+	Result.Summary summary(Context context) {
+		return summaryOf(0);
+	}
+
+	final Result.Summary summaryOf(int waiting, Result.Figure... figures) {
+		return new Result.Summary(this.id.name(), null, 0, waiting, List.of(), List.of(figures));
+	}
+
+	/**
 	 * Releases everything a session holds here, except that it listens.
 	 * @param session the session
 	 * @param context the rest of the state

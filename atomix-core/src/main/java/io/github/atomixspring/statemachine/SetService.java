@@ -88,6 +88,11 @@ final class SetService extends CellService {
 	}
 
 	@Override
+	Result.Summary summary(Context context) {
+		return summaryOf(0, new Result.Figure("elements", cells().map().size()));
+	}
+
+	@Override
 	Result read(Query query, Context context) {
 		NavigableMap<Bytes, Cell> map = cells().map();
 		if (query instanceof SetMessages.Get get) {

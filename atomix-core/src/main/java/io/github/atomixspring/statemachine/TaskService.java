@@ -231,6 +231,13 @@ final class TaskService extends Service {
 	}
 
 	@Override
+	Result.Summary summary(Context context) {
+		return summaryOf(0, new Result.Figure("pending", this.pending.size()),
+				new Result.Figure("running", this.running.size()), new Result.Figure("completed", this.completed),
+				new Result.Figure("consumers", this.consumers.size()));
+	}
+
+	@Override
 	Result read(Query query, Context context) {
 		if (query instanceof TaskMessages.Count) {
 			return new TaskMessages.Counts(this.pending.size(), this.running.size(), this.completed,

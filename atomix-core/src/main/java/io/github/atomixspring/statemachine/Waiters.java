@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
@@ -108,6 +109,10 @@ final class Waiters<W> {
 
 	NavigableSet<Long> sessions() {
 		return this.counts.navigableKeySet();
+	}
+
+	Stream<Request> requests() {
+		return this.waiting.keySet().stream();
 	}
 
 	void forEach(BiConsumer<Request, W> action) {
