@@ -119,6 +119,7 @@ public final class RaftNode {
 		CompletableFuture<RaftServer> built = new CompletableFuture<>();
 		Replication replication = new Replication(config);
 		replication.apply(parameters);
+		groups.forEach(replication::add);
 		Port port = new Port(config, () -> hosts(running.get()),
 				services.behind(new AppendRenewal()).behind(new RaftFence(peer)), new FollowerService(built::join));
 		port.apply(parameters);
@@ -249,6 +250,7 @@ public final class RaftNode {
 	 */
 	public void addGroups(List<RaftGroup> added) throws IOException {
 		for (RaftGroup group : added) {
+			this.replication.add(group);
 			RaftClientReply reply = this.server.groupManagement(GroupManagementRequest.newAdd(this.clientId,
 					this.server.getId(), CallId.getAndIncrement(), group, false));
 			if (!reply.isSuccess()) {

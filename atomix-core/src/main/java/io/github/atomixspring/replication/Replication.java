@@ -27,8 +27,10 @@ import io.github.atomixspring.peer.TermClient;
 import io.github.atomixspring.wire.Connection;
 import io.github.atomixspring.wire.Greeting;
 import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +42,8 @@ public final class Replication {
 	static final String KEY = "atomix.replication";
 
 	private final Map<Follower, WireChannel> channels = new ConcurrentHashMap<>();
+
+	private final Map<RaftPeerId, String> addresses = new ConcurrentHashMap<>();
 
 	private final String node;
 
@@ -63,6 +67,15 @@ public final class Replication {
 	}
 
 	/**
+	 * Takes note of the present addresses of peers, which count instead of those in the
+	 * log.
+	 * @param group a group that the server is given
+	 */
+	public void add(RaftGroup group) {
+		group.getPeers().forEach((peer) -> this.addresses.put(peer.getId(), peer.getAddress()));
+	}
+
+	/**
 	 * Returns a client that asks followers for their terms on their channels.
 	 * @param fallback asks those without a channel on the wire
 	 * @return the client
@@ -75,7 +88,7 @@ public final class Replication {
 	}
 
 	FollowerChannel openWire(RaftGroupId group, RaftPeer peer, FollowerChannel.Listener listener) {
-		Member member = Member.parse(peer.getAddress());
+		Member member = locate(peer);
 		Greeting greeting = new Greeting(Greeting.LOG, 0, this.node);
 		Follower follower = new Follower(group.getUuid().toString(), peer.getId().toString());
 		WireChannel channel = new WireChannel(
@@ -88,7 +101,11 @@ public final class Replication {
 	}
 
 	FollowerChannel openGrpc(RaftPeer peer, FollowerChannel.Listener listener) {
-		return new GrpcChannel(name(peer), Member.parse(peer.getAddress()), this.ssl, listener);
+		return new GrpcChannel(name(peer), locate(peer), this.ssl, listener);
+	}
+
+	private Member locate(RaftPeer peer) {
+		return Member.parse(this.addresses.getOrDefault(peer.getId(), peer.getAddress()));
 	}
 
 	private String name(RaftPeer peer) {
