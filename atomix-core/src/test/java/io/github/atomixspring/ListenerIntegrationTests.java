@@ -111,7 +111,6 @@ class ListenerIntegrationTests {
 	}
 
 	@Test
-	@Tag("long")
 	void itDoesNotCountForAMajority() {
 		AtomixReplica listener = this.replicas.start("n4", ALL);
 		this.replicas.awaitMember("n4");

@@ -47,7 +47,7 @@ import static org.awaitility.Awaitility.await;
  * Tests of backups of a cluster with several partitions, whose leaders are on different
  * members.
  */
-@Tag("long")
+@Tag("slow")
 class PartedBackupIntegrationTests {
 
 	private static final int COUNT_OFFSET = 8;

@@ -162,7 +162,7 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 	}
 
 	@Test
-	@Tag("long")
+	@Tag("slow")
 	void writeToALockedRowIsGivenUp() throws SQLException {
 		String version = write(null, "text");
 		this.operator.setAutoCommit(false);

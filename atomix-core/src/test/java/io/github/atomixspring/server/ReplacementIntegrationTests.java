@@ -54,7 +54,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 /**
  * Tests of members that lost their directories, and of members of other clusters.
  */
-@Tag("long")
+@Tag("slow")
 class ReplacementIntegrationTests {
 
 	@TempDir

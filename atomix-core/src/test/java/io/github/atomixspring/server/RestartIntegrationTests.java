@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests of members that are stopped, killed or cut off and come back.
  */
-@Tag("long")
+@Tag("slow")
 class RestartIntegrationTests {
 
 	@ParameterizedTest

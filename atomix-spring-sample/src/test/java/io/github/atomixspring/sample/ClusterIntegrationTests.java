@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Integration tests for the sample as three processes with the arguments of the original
  * example.
  */
-@Tag("long")
+@Tag("slow")
 class ClusterIntegrationTests {
 
 	/**

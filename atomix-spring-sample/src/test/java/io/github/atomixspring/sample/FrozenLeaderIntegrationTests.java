@@ -38,7 +38,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * of it, while the next leader works.
  */
 @Tag("fault")
-@Tag("long")
 class FrozenLeaderIntegrationTests {
 
 	private static final int ATTEMPTS = 10;

@@ -109,7 +109,6 @@ class MissingMembersIntegrationTests {
 	}
 
 	@Test
-	@Tag("long")
 	void memberSaysWhoIsMissingUntilItIsThere(CapturedOutput output) {
 		ConfigurableApplicationContext first = start(0);
 		assertThat(readiness(first)).isEqualTo(Status.OUT_OF_SERVICE);

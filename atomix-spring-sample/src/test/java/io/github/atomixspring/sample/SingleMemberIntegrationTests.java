@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Integration tests for the sample as a cluster of one member, for a client of it and for
  * starts that fail.
  */
-@Tag("long")
+@Tag("slow")
 class SingleMemberIntegrationTests {
 
 	/**

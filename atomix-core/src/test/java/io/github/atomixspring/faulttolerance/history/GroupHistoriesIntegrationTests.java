@@ -57,7 +57,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What the listeners of a group see on all nodes while leaders fail.
  */
 @Tag("fault")
-@Tag("long")
 class GroupHistoriesIntegrationTests {
 
 	private static final Duration TOLERANCE = Duration.ofSeconds(8);

@@ -73,7 +73,7 @@ class RemovedIntegrationsTests {
 			.toList();
 	}
 
-	@Tag("long")
+	@Tag("slow")
 	@ParameterizedTest
 	@MethodSource("optional")
 	void startsWithout(String dependency) throws Exception {

@@ -135,7 +135,6 @@ class LockedClusterIntegrationTests {
 	}
 
 	@Test
-	@Tag("long")
 	void lockOfAMemberThatVanishesIsLostForItAndMovesOn() throws Exception {
 		AtomixReplica replica = this.contexts.get("n1").getBean(AtomixReplica.class);
 		String leader = await().atMost(PATIENCE).until(() -> replica.status().leader(), (id) -> id != null);
