@@ -76,6 +76,8 @@
 		<argLine />
 		<!-- Most of them run for a minute: the second compiler would cost more than it gives. Without it, the code cache would shrink to 48 MB. -->
 		<test.jvm-arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory} -XX:+EnableDynamicAgentLoading</test.jvm-arguments>
+		<!-- Of the steps of seeded random tests. Profiles with more tests run them all. -->
+		<test.iterations.percent>10</test.iterations.percent>
 		<test.method-timeout>5 m</test.method-timeout>
 		<skipTests>false</skipTests>
 		<!-- Leaves the integration tests: for one of them, with -Dit.test. -->
@@ -311,7 +313,7 @@
 					<artifactId>maven-surefire-plugin</artifactId>
 					<version>3.5.6</version>
 					<configuration>
-						<argLine>@{argLine} ${test.jvm-arguments}</argLine>
+						<argLine>@{argLine} ${test.jvm-arguments} -Dtest.iterations.percent=${test.iterations.percent}</argLine>
 						<skipTests>${skipUnitTests}</skipTests>
 						<failIfNoTests>${surefire.failIfNoTests}</failIfNoTests>
 						<forkCount>${surefire.forkCount}</forkCount>
@@ -337,7 +339,7 @@
 					<artifactId>maven-failsafe-plugin</artifactId>
 					<version>3.5.6</version>
 					<configuration>
-						<argLine>@{argLine} ${test.jvm-arguments}</argLine>
+						<argLine>@{argLine} ${test.jvm-arguments} -Dtest.iterations.percent=${test.iterations.percent}</argLine>
 						<failIfNoTests>${failsafe.failIfNoTests}</failIfNoTests>
 						<forkCount>${failsafe.forkCount}</forkCount>
 						<runOrder>${failsafe.runOrder}</runOrder>
@@ -549,6 +551,7 @@
 			</activation>
 			<properties>
 				<excludedGroups />
+				<test.iterations.percent>100</test.iterations.percent>
 			</properties>
 		</profile>
 		<profile>
@@ -560,6 +563,7 @@
 			</activation>
 			<properties>
 				<excludedGroups />
+				<test.iterations.percent>100</test.iterations.percent>
 			</properties>
 		</profile>
 		<!-- Also the tests that are left out because they take long together. -->
@@ -567,6 +571,7 @@
 			<id>slow</id>
 			<properties>
 				<excludedGroups>long</excludedGroups>
+				<test.iterations.percent>100</test.iterations.percent>
 			</properties>
 		</profile>
 		<!-- All tests, also those with the tag 'long'; only those with -Plong -Dgroups=long. -->
@@ -574,6 +579,7 @@
 			<id>long</id>
 			<properties>
 				<excludedGroups />
+				<test.iterations.percent>100</test.iterations.percent>
 				<surefire.failIfNoTests>false</surefire.failIfNoTests>
 				<test.method-timeout>60 m</test.method-timeout>
 			</properties>

@@ -32,6 +32,7 @@ import io.github.atomixspring.protocol.QueueMessages;
 import io.github.atomixspring.proxy.FakeCluster;
 import io.github.atomixspring.proxy.FakeSession;
 import io.github.atomixspring.proxy.ShakyNode;
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class QueueGapTests {
 
-	private static final int RUNS = 2000;
+	private static final int RUNS = Iterations.of(2000);
 
 	private static final int STEPS = 60;
 

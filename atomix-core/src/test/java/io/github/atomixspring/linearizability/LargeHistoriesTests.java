@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that the {@link LinearizabilityChecker} decides histories of the size that fault
  * tests record.
  */
+@Tag("slow")
 class LargeHistoriesTests {
 
 	private static final int OPERATIONS = 3000;

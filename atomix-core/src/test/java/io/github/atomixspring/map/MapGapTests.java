@@ -26,6 +26,7 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.proxy.FakeCluster;
 import io.github.atomixspring.proxy.FakeSession;
 import io.github.atomixspring.proxy.ShakyNode;
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class MapGapTests {
 
-	private static final int RUNS = 1000;
+	private static final int RUNS = Iterations.of(1000);
 
 	private static final int STEPS = 60;
 

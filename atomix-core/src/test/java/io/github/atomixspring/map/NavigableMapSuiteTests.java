@@ -32,6 +32,7 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.codec.OrderedCodecs;
 import io.github.atomixspring.proxy.FakeCluster;
 import io.github.atomixspring.testing.SuiteRunner;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * thousands, so that they run on the state machine without a cluster, and with several
  * entries only.
  */
+@Tag("slow")
 class NavigableMapSuiteTests {
 
 	@Test

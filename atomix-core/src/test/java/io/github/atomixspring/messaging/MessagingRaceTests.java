@@ -39,6 +39,7 @@ import io.github.atomixspring.protocol.TopicMessages;
 import io.github.atomixspring.proxy.FakeSession;
 import io.github.atomixspring.proxy.Races;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -72,6 +73,7 @@ class MessagingRaceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void waitsForReceiptsThatEndEarlyLeaveNothing() throws Exception {
 		DistributedTopic<Integer> topic = Messaging.createTopic(this.sender, "t", Codecs.ints(), () -> {
 		});

@@ -43,6 +43,7 @@ import org.apache.ratis.util.MD5FileUtil;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -160,6 +161,7 @@ class SnapshotStoreTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void failedWriteIsAProblemUntilOneSucceeds() {
 		this.store.take(TermIndex.valueOf(1, 4), FeatureLevel.BASE, () -> new Iterator<>() {
 

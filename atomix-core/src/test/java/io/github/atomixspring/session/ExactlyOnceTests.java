@@ -34,6 +34,7 @@ import io.github.atomixspring.protocol.LongMessages;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Result;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,6 +95,7 @@ class ExactlyOnceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void commandsAreAppliedAtMostOnceWhileSessionsExpire() throws Exception {
 		this.gateway.setRecord(false);
 		this.session.start();

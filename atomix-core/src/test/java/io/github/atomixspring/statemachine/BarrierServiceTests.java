@@ -37,6 +37,7 @@ import io.github.atomixspring.protocol.Event;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Setting;
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -82,7 +83,7 @@ class BarrierServiceTests {
 			sessions.add(this.log.open("n" + i, LONG_TIMEOUT));
 		}
 		Model model = new Model();
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			long owner = sessions.get(random.nextInt(sessions.size()));
 			long arrival = random.nextInt(4);
 			switch (random.nextInt(80)) {
@@ -126,7 +127,7 @@ class BarrierServiceTests {
 						model.waiters.size(), model.broken, model.waiters.containsKey(List.of(owner, arrival))));
 			}
 		}
-		assertThat(model.trips).isGreaterThan(5_000);
+		assertThat(model.trips).isGreaterThan(Iterations.of(5_000));
 		ReplicatedState replayed = new ReplicatedState();
 		this.log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(this.log.digest());

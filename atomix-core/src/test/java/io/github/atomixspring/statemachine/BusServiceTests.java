@@ -38,6 +38,7 @@ import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.ReceiptMessages;
 import io.github.atomixspring.protocol.ReceiptMessages.Receipt;
 import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -104,7 +105,7 @@ class BusServiceTests {
 			open();
 		}
 		Model model = new Model();
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			long session = this.sessions.get(random.nextInt(this.sessions.size()));
 			int operation = random.nextInt(200);
 			if (operation == 0) {
@@ -131,8 +132,8 @@ class BusServiceTests {
 				}
 			}
 		}
-		assertThat(model.number).isGreaterThan(20_000);
-		assertThat(model.lost).isGreaterThan(1_000);
+		assertThat(model.number).isGreaterThan(Iterations.of(20_000));
+		assertThat(model.lost).isGreaterThan(Iterations.of(1_000));
 		ReplicatedState replayed = new ReplicatedState();
 		this.log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(this.log.digest());

@@ -38,6 +38,7 @@ import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Setting;
 import io.github.atomixspring.protocol.ValueMessages;
 import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -74,7 +75,7 @@ class CellsTests {
 		Model model = new Model(target);
 		boolean map = target.equals(MAP);
 		this.log.submit(this.session, new Command.Listen(target));
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			if (random.nextInt(6) == 0) {
 				this.log.elapse(random.nextInt(20));
 			}
@@ -102,7 +103,7 @@ class CellsTests {
 				assertThat(StateLog.text(this.log.state().read(query))).isEqualTo(StateLog.text(model.entries()));
 			}
 		}
-		assertThat(model.expired).isGreaterThan(500);
+		assertThat(model.expired).isGreaterThan(Iterations.of(500));
 	}
 
 	private void update(PrimitiveId target, Random random, Model model, boolean map) {

@@ -45,6 +45,7 @@ import io.github.atomixspring.protocol.TransactionMessages.Expectation;
 import io.github.atomixspring.protocol.TransactionMessages.Outcome;
 import io.github.atomixspring.protocol.ValueMessages;
 import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -82,7 +83,7 @@ class CommitTests {
 		for (PrimitiveId id : List.of(MAP, OTHER_MAP, VALUE, LONG)) {
 			this.log.submit(this.session, new Command.Listen(id));
 		}
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			if (random.nextInt(500) == 0) {
 				this.log.restart();
 			}
@@ -111,7 +112,7 @@ class CommitTests {
 					.isEqualTo(new LongMessages.Versioned(model.value, model.version));
 			}
 		}
-		assertThat(Arrays.stream(model.outcomes).min().orElseThrow()).isGreaterThan(3_000);
+		assertThat(Arrays.stream(model.outcomes).min().orElseThrow()).isGreaterThan(Iterations.of(3_000));
 		ReplicatedState replayed = new ReplicatedState();
 		this.log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(this.log.digest());
@@ -285,7 +286,7 @@ class CommitTests {
 				List.of(new Expectation(MAP, bytes(1), 0)), put(MAP, 1, 1), new LongMessages.Add(LONG, 1),
 				new ValueMessages.Update(VALUE, bytes(1), 5, Condition.always())));
 		long sequence = 0;
-		for (int i = 0; i < 20_000; i++) {
+		for (int i = 0; i < Iterations.of(20_000); i++) {
 			byte[] damaged = encoded.clone();
 			for (int flips = 1 + random.nextInt(2); flips > 0; flips--) {
 				damaged[random.nextInt(damaged.length)] ^= (byte) (1 << random.nextInt(8));

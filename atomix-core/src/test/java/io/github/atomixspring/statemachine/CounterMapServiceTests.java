@@ -33,6 +33,7 @@ import io.github.atomixspring.protocol.MapMessages;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -74,7 +75,7 @@ class CounterMapServiceTests {
 		this.log.submit(this.session, new Command.Listen(MAP));
 		int events = 0;
 		int expired = 0;
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			if (random.nextInt(10) == 0) {
 				this.log.tick(random.nextInt(40));
 				for (int over : List.copyOf(deadlines.keySet())) {
@@ -148,7 +149,7 @@ class CounterMapServiceTests {
 				assertThat(entries()).isEqualTo(model);
 			}
 		}
-		assertThat(expired).isGreaterThan(1_000);
+		assertThat(expired).isGreaterThan(Iterations.of(1_000));
 		assertThat(replayed()).isEqualTo(this.log.digest());
 	}
 

@@ -37,6 +37,7 @@ import io.github.atomixspring.protocol.Sequenced;
 import io.github.atomixspring.protocol.SetMessages;
 import io.github.atomixspring.protocol.Setting;
 import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -121,7 +122,7 @@ class DamagedCollectionCommandsTests {
 	void damagedCommandsAreAnswered() {
 		List<byte[]> encoded = new ArrayList<>();
 		targets().forEach((id) -> commands(id).forEach((command) -> encoded.add(Wire.COMMAND.encode(command))));
-		for (int i = 0; i < 20_000; i++) {
+		for (int i = 0; i < Iterations.of(20_000); i++) {
 			byte[] command = encoded.get(this.random.nextInt(encoded.size()));
 			assertThat(apply((i % 3 == 0) ? command : damage(command))).isNotNull();
 			if (i % 1_000 == 0) {
@@ -157,7 +158,7 @@ class DamagedCollectionCommandsTests {
 			}
 		}
 		int read = 0;
-		for (int i = 0; i < 20_000; i++) {
+		for (int i = 0; i < Iterations.of(20_000); i++) {
 			try {
 				byte[] query = damage(encoded.get(this.random.nextInt(encoded.size())));
 				assertThat(this.first.read(Wire.QUERY.decode(query))).isNotNull();
@@ -167,7 +168,7 @@ class DamagedCollectionCommandsTests {
 				assertThat(ex.code()).isIn(ErrorCode.MALFORMED, ErrorCode.UNSUPPORTED);
 			}
 		}
-		assertThat(read).isGreaterThan(1_000);
+		assertThat(read).isGreaterThan(Iterations.of(1_000));
 		assertSame();
 	}
 

@@ -37,6 +37,7 @@ import io.github.atomixspring.protocol.Setting;
 import io.github.atomixspring.protocol.TaskMessages;
 import io.github.atomixspring.protocol.TopicMessages;
 import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -103,7 +104,7 @@ class DamagedMessagingTests {
 		Random random = new Random(9);
 		List<byte[]> encoded = new ArrayList<>();
 		targets().forEach((id) -> commands(id, 1).forEach((command) -> encoded.add(Wire.COMMAND.encode(command))));
-		for (int i = 0; i < 20_000; i++) {
+		for (int i = 0; i < Iterations.of(20_000); i++) {
 			byte[] command = encoded.get(random.nextInt(encoded.size())).clone();
 			if (random.nextInt(8) == 0) {
 				command = Arrays.copyOf(command, random.nextInt(command.length));

@@ -30,6 +30,7 @@ import io.github.atomixspring.protocol.ErrorCode;
 import io.github.atomixspring.protocol.Event;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -54,7 +55,7 @@ class ElectionServiceTests {
 		for (int i = 0; i < 4; i++) {
 			sessions.add(open(model, "n" + i));
 		}
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			long session = sessions.get(random.nextInt(sessions.size()));
 			String name = "c" + random.nextInt(6);
 			switch (random.nextInt(60)) {
@@ -84,7 +85,7 @@ class ElectionServiceTests {
 			}
 			assertThat(this.log.state().read(new ElectionMessages.Info(ELECTION))).isEqualTo(model.leadership());
 		}
-		assertThat(model.number).isGreaterThan(5_000);
+		assertThat(model.number).isGreaterThan(Iterations.of(5_000));
 	}
 
 	private long open(Model model, String node) {

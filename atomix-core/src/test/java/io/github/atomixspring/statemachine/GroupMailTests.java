@@ -38,6 +38,7 @@ import io.github.atomixspring.protocol.GroupMessages.Sent;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -396,7 +397,7 @@ class GroupMailTests {
 		Model model = new Model();
 		List<Long> sessions = new ArrayList<>(List.of(this.sender, this.one, this.two));
 		long requests = 0;
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			int position = random.nextInt(sessions.size());
 			long session = sessions.get(position);
 			String member = "m" + random.nextInt(5);
@@ -457,9 +458,9 @@ class GroupMailTests {
 			}
 			model.check();
 		}
-		assertThat(model.completed).isGreaterThan(3_000);
-		assertThat(model.deliveries).isGreaterThan(5_000);
-		assertThat(model.moved).isGreaterThan(100);
+		assertThat(model.completed).isGreaterThan(Iterations.of(3_000));
+		assertThat(model.deliveries).isGreaterThan(Iterations.of(5_000));
+		assertThat(model.moved).isGreaterThan(Iterations.of(100));
 		ReplicatedState replayed = new ReplicatedState();
 		this.log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(this.log.digest());

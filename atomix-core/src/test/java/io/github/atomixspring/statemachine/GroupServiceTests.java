@@ -38,6 +38,7 @@ import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Setting;
+import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -246,7 +247,7 @@ class GroupServiceTests {
 		for (int i = 1; i < 4; i++) {
 			sessions.add(open(model, "n" + i));
 		}
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			if (random.nextInt(4) == 0) {
 				this.log.elapse(random.nextInt(12));
 			}
@@ -283,8 +284,8 @@ class GroupServiceTests {
 				assertThat(state()).isEqualTo(model.state());
 			}
 		}
-		assertThat(model.expired).isGreaterThan(200);
-		assertThat(model.term).isGreaterThan(5_000);
+		assertThat(model.expired).isGreaterThan(Iterations.of(200));
+		assertThat(model.term).isGreaterThan(Iterations.of(5_000));
 		ReplicatedState replayed = new ReplicatedState();
 		this.log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(this.log.digest());

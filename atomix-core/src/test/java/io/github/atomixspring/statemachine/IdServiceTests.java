@@ -29,6 +29,7 @@ import io.github.atomixspring.protocol.LongMessages;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -51,7 +52,7 @@ class IdServiceTests {
 		PrimitiveId number = PrimitiveId.of(PrimitiveType.LONG, "n");
 		boolean[] used = new boolean[GENERATORS.length];
 		long last = 0;
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			int generator = random.nextInt(GENERATORS.length);
 			PrimitiveId target = GENERATORS[generator];
 			switch (random.nextInt(100)) {
@@ -82,7 +83,7 @@ class IdServiceTests {
 					.isEqualTo(new Result.Primitives(expected));
 			}
 		}
-		assertThat(last).isGreaterThan(40_000_000);
+		assertThat(last).isGreaterThan(Iterations.of(40_000_000));
 	}
 
 	@Test

@@ -32,6 +32,7 @@ import io.github.atomixspring.protocol.LatchMessages;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Setting;
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -75,7 +76,7 @@ class LatchServiceTests {
 			sessions.add(this.log.open("n" + i, LONG_TIMEOUT));
 		}
 		Model model = new Model();
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			long owner = sessions.get(random.nextInt(sessions.size()));
 			long number = random.nextInt(4);
 			switch (random.nextInt(40)) {
@@ -112,7 +113,7 @@ class LatchServiceTests {
 				assertThat(this.log.events(each)).isEqualTo(model.events(each));
 			}
 		}
-		assertThat(model.opened).isGreaterThan(500);
+		assertThat(model.opened).isGreaterThan(Iterations.of(500));
 		ReplicatedState replayed = new ReplicatedState();
 		this.log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(this.log.digest());

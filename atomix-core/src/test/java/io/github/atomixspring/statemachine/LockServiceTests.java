@@ -30,7 +30,9 @@ import io.github.atomixspring.protocol.LockMessages;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,7 +56,7 @@ class LockServiceTests {
 			sessions.add(this.log.open("n" + i, LONG_TIMEOUT));
 		}
 		Model model = new Model();
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			if (random.nextInt(8) == 0) {
 				this.log.elapse(random.nextInt(30));
 			}
@@ -102,7 +104,7 @@ class LockServiceTests {
 			assertThat(read.held()).isEqualTo(model.holder != null);
 			assertThat(read.queueLength()).isEqualTo(model.waiters.size());
 		}
-		assertThat(model.number).isGreaterThan(4_000);
+		assertThat(model.number).isGreaterThan(Iterations.of(4_000));
 	}
 
 	@Test
@@ -155,6 +157,7 @@ class LockServiceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void idleLocksLeaveNothing() {
 		long session = this.log.open("a", LONG_TIMEOUT);
 		for (int i = 0; i < 100_000; i++) {
@@ -194,6 +197,7 @@ class LockServiceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void manyWaitersDoNotSlowEachOther() {
 		long session = this.log.open("a", LONG_TIMEOUT);
 		for (int i = 0; i < 50_000; i++) {

@@ -27,6 +27,7 @@ import io.github.atomixspring.protocol.LongMessages;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,7 +55,7 @@ class LongServiceTests {
 	void behavesLikeTheModel() {
 		Random random = new Random(23);
 		this.log.submit(this.session, new Command.Listen(LONG));
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			if (random.nextInt(6) == 0) {
 				this.log.elapse(random.nextInt(20));
 			}

@@ -48,6 +48,7 @@ import io.github.atomixspring.protocol.Setting;
 import io.github.atomixspring.protocol.TreeMessages;
 import io.github.atomixspring.protocol.ValueMessages;
 import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tools.jackson.dataformat.cbor.CBORMapper;
@@ -166,7 +167,7 @@ class MalformedEntriesTests {
 		for (byte[] entry : fixed) {
 			assertThat(apply(entry).failure()).isNotNull();
 		}
-		for (int i = 0; i < 20_000; i++) {
+		for (int i = 0; i < Iterations.of(20_000); i++) {
 			byte[] entry = new byte[random.nextInt(60)];
 			random.nextBytes(entry);
 			if (entry.length > 3 && random.nextBoolean()) {
@@ -212,7 +213,7 @@ class MalformedEntriesTests {
 							new LogEntry.Batch(1, 0, 0, List.of(new Sequenced(++number, Wire.COMMAND.encode(command)))),
 							new LogEntry.KeepAlive(1, 0, 0), new LogEntry.Verify()))));
 		}
-		for (int i = 0; i < 20_000; i++) {
+		for (int i = 0; i < Iterations.of(20_000); i++) {
 			byte[] entry = entries.get(random.nextInt(entries.size())).clone();
 			if (random.nextInt(4) == 0) {
 				entry = Arrays.copyOf(entry, random.nextInt(entry.length));
@@ -234,7 +235,7 @@ class MalformedEntriesTests {
 	void damagedCommandsAreAnswered() {
 		Random random = new Random(9);
 		List<byte[]> encoded = commands().stream().map(Wire.COMMAND::encode).toList();
-		for (int i = 0; i < 20_000; i++) {
+		for (int i = 0; i < Iterations.of(20_000); i++) {
 			byte[] command = encoded.get(random.nextInt(encoded.size())).clone();
 			if (random.nextInt(4) == 0) {
 				command = Arrays.copyOf(command, random.nextInt(command.length));
@@ -380,7 +381,7 @@ class MalformedEntriesTests {
 			}
 		}
 		int read = 0;
-		for (int i = 0; i < 30_000; i++) {
+		for (int i = 0; i < Iterations.of(30_000); i++) {
 			byte[] query = queries.get(random.nextInt(queries.size())).clone();
 			query[random.nextInt(query.length)] ^= (byte) (1 << random.nextInt(8));
 			try {
@@ -391,7 +392,7 @@ class MalformedEntriesTests {
 				assertThat(ex.code()).isIn(ErrorCode.MALFORMED, ErrorCode.UNSUPPORTED);
 			}
 		}
-		assertThat(read).isGreaterThan(1_000);
+		assertThat(read).isGreaterThan(Iterations.of(1_000));
 		assertSame();
 	}
 

@@ -35,6 +35,7 @@ import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Setting;
+import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -278,7 +279,7 @@ class MultimapServiceTests {
 	private void behavesLikeTheModel(boolean natural, Random random) {
 		Model model = new Model(natural);
 		this.log.submit(this.session, new Command.Listen(MULTIMAP));
-		for (int i = 0; i < 60_000; i++) {
+		for (int i = 0; i < Iterations.of(60_000); i++) {
 			if (random.nextInt(6) == 0) {
 				this.log.elapse(random.nextInt(20));
 			}
@@ -316,7 +317,7 @@ class MultimapServiceTests {
 				assertThat(size(null)).isEqualTo(new Result.Number(model.entries().size()));
 			}
 		}
-		assertThat(model.expired).isGreaterThan(500);
+		assertThat(model.expired).isGreaterThan(Iterations.of(500));
 		ReplicatedState replayed = new ReplicatedState();
 		this.log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(this.log.digest());

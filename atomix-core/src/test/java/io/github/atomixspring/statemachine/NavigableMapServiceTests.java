@@ -34,6 +34,7 @@ import io.github.atomixspring.protocol.NavigableMapMessages.Range;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -71,7 +72,7 @@ class NavigableMapServiceTests {
 		Random random = new Random(31);
 		TreeMap<Integer, Boolean> model = new TreeMap<>();
 		this.log.submit(this.session, new Command.Listen(MAP));
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			Integer from = (random.nextInt(4) == 0) ? null : 4 * random.nextInt(64);
 			Integer to = (random.nextInt(4) == 0) ? null : 4 * random.nextInt(64);
 			boolean fromInclusive = random.nextBoolean();

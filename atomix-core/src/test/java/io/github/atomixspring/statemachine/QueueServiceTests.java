@@ -38,6 +38,7 @@ import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Sequenced;
 import io.github.atomixspring.protocol.Setting;
 import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -562,7 +563,7 @@ class QueueServiceTests {
 		timeToLive(50, 4);
 		long[] sessions = { this.session, this.other, this.log.open("c", LONG_TIMEOUT) };
 		int number = 0;
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			int who = random.nextInt(3);
 			long by = sessions[who];
 			int element = i % 100;
@@ -630,10 +631,10 @@ class QueueServiceTests {
 				assertThat(elements()).isEqualTo(model.elements());
 			}
 		}
-		assertThat(model.returned).isGreaterThan(500);
-		assertThat(model.handedOver).isGreaterThan(500);
-		assertThat(model.expired).isGreaterThan(500);
-		assertThat(model.expiredOutside).isGreaterThan(50);
+		assertThat(model.returned).isGreaterThan(Iterations.of(500));
+		assertThat(model.handedOver).isGreaterThan(Iterations.of(500));
+		assertThat(model.expired).isGreaterThan(Iterations.of(500));
+		assertThat(model.expiredOutside).isGreaterThan(Iterations.of(50));
 		assertThat(List.of(model.collected, model.recovered))
 			.allMatch((count) -> collecting ? count > 100 : count == 0);
 		ReplicatedState replayed = new ReplicatedState();

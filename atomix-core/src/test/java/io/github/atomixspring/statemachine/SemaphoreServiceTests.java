@@ -40,6 +40,8 @@ import io.github.atomixspring.protocol.SemaphoreMessages.Resize;
 import io.github.atomixspring.protocol.SemaphoreMessages.State;
 import io.github.atomixspring.protocol.SemaphoreMessages.Withdraw;
 import io.github.atomixspring.protocol.Setting;
+import io.github.atomixspring.testing.Iterations;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -87,7 +89,7 @@ class SemaphoreServiceTests {
 			sessions.add(this.log.open("n" + i, LONG_TIMEOUT));
 		}
 		Model model = new Model();
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			long owner = sessions.get(random.nextInt(sessions.size()));
 			step(random, model, sessions, owner);
 			for (long each : sessions) {
@@ -96,7 +98,7 @@ class SemaphoreServiceTests {
 			Result read = this.log.state().read(new Info(SEMAPHORE, owner));
 			assertThat(read).isEqualTo(model.read(owner));
 		}
-		assertThat(model.number).isGreaterThan(4_000);
+		assertThat(model.number).isGreaterThan(Iterations.of(4_000));
 		ReplicatedState replayed = new ReplicatedState();
 		this.log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(this.log.digest());
@@ -255,6 +257,7 @@ class SemaphoreServiceTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void acquisitionsHaveALimit() {
 		create(Waiters.LIMIT / 2);
 		for (int i = 0; i < Waiters.LIMIT; i++) {

@@ -34,6 +34,7 @@ import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Sequenced;
 import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -164,7 +165,7 @@ class SessionRecordTests {
 	void commandsTakeEffectExactlyOnceWhateverIsRepeated() {
 		Random random = new Random(29);
 		long acknowledged = 0;
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			long last = value();
 			long first = Math.max(acknowledged + 1, last - random.nextInt(4) + random.nextInt(4));
 			long end = first + random.nextInt(4);
@@ -185,7 +186,7 @@ class SessionRecordTests {
 				this.log.restart();
 			}
 		}
-		assertThat(value()).isGreaterThan(50_000);
+		assertThat(value()).isGreaterThan(Iterations.of(50_000));
 	}
 
 	@Test

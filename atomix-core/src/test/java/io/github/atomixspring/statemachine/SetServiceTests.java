@@ -34,6 +34,7 @@ import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.SetMessages;
 import io.github.atomixspring.protocol.Setting;
+import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -141,7 +142,7 @@ class SetServiceTests {
 		Random random = new Random(23);
 		Model model = new Model();
 		this.log.submit(this.session, new Command.Listen(SET));
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			if (random.nextInt(6) == 0) {
 				this.log.elapse(random.nextInt(20));
 			}
@@ -178,7 +179,7 @@ class SetServiceTests {
 					.isEqualTo(new Result.Number(model.deadlines.size()));
 			}
 		}
-		assertThat(model.expired).isGreaterThan(500);
+		assertThat(model.expired).isGreaterThan(Iterations.of(500));
 		ReplicatedState replayed = new ReplicatedState();
 		this.log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(this.log.digest());

@@ -37,6 +37,7 @@ import io.github.atomixspring.protocol.ReceiptMessages.Receipt;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Setting;
 import io.github.atomixspring.protocol.TaskMessages;
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -120,7 +121,7 @@ class TaskServiceTests {
 		}
 		Model model = new Model();
 		create();
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			long session = this.sessions.get(random.nextInt(this.sessions.size()));
 			int operation = random.nextInt(200);
 			if (operation == 0) {
@@ -151,8 +152,8 @@ class TaskServiceTests {
 				assertThat(counts()).isEqualTo(model.counts());
 			}
 		}
-		assertThat(model.assignments).isGreaterThan(20_000);
-		assertThat(model.refused).isGreaterThan(1_000);
+		assertThat(model.assignments).isGreaterThan(Iterations.of(20_000));
+		assertThat(model.refused).isGreaterThan(Iterations.of(1_000));
 		ReplicatedState replayed = new ReplicatedState();
 		this.log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(this.log.digest());

@@ -35,6 +35,7 @@ import io.github.atomixspring.protocol.ReceiptMessages;
 import io.github.atomixspring.protocol.ReceiptMessages.Receipt;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.TopicMessages;
+import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -96,7 +97,7 @@ class TopicServiceTests {
 			open();
 		}
 		Model model = new Model();
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			long session = this.sessions.get(random.nextInt(this.sessions.size()));
 			int operation = random.nextInt(200);
 			if (operation == 0) {
@@ -123,8 +124,8 @@ class TopicServiceTests {
 				}
 			}
 		}
-		assertThat(model.number).isGreaterThan(10_000);
-		assertThat(model.ended).isGreaterThan(5_000);
+		assertThat(model.number).isGreaterThan(Iterations.of(10_000));
+		assertThat(model.ended).isGreaterThan(Iterations.of(5_000));
 		ReplicatedState replayed = new ReplicatedState();
 		this.log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(this.log.digest());

@@ -33,6 +33,7 @@ import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.TreeMessages;
 import io.github.atomixspring.protocol.TreeMessages.Outcome;
+import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -91,7 +92,7 @@ class TreeServiceTests {
 		int[] statuses = new int[4];
 		int expired = 0;
 		int expiredLate = 0;
-		for (int i = 0; i < 100_000; i++) {
+		for (int i = 0; i < Iterations.of(100_000); i++) {
 			String path = path(random);
 			List<String> changed = new ArrayList<>();
 			if (random.nextInt(20) == 0) {
@@ -166,8 +167,8 @@ class TreeServiceTests {
 			}
 		}
 		assertThat(Arrays.stream(statuses).boxed()).allMatch((count) -> count > 500);
-		assertThat(expired).isGreaterThan(500);
-		assertThat(expiredLate).isGreaterThan(50);
+		assertThat(expired).isGreaterThan(Iterations.of(500));
+		assertThat(expiredLate).isGreaterThan(Iterations.of(50));
 		ReplicatedState replayed = new ReplicatedState();
 		this.log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(this.log.digest());

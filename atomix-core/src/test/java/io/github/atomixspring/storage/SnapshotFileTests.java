@@ -26,6 +26,7 @@ import java.util.Random;
 import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.statemachine.ReplicatedState;
 import io.github.atomixspring.statemachine.SnapshotPart;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -126,6 +127,7 @@ class SnapshotFileTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void captureOfLargeStateIsCheap() throws IOException {
 		ReplicatedState state = TestStates.state(200_000);
 		long captured = Long.MAX_VALUE;

@@ -29,6 +29,7 @@ import io.github.atomixspring.proxy.FakeSession;
 import io.github.atomixspring.proxy.Races;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,6 +38,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Races of trips with timeouts, interrupts and cancellations of barriers.
  */
+@Tag("slow")
 class BarrierRaceTests {
 
 	private static final int ROUNDS = 10_000;

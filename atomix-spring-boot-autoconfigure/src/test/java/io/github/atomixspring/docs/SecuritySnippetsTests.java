@@ -40,6 +40,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
 import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,6 +72,7 @@ class SecuritySnippetsTests {
 	private final int port = SingleMember.freePort();
 
 	@Test
+	@Tag("slow")
 	void keysOfTheToolOfTheJdkAreUsedAndReplaced(CapturedOutput output) throws Exception {
 		run(SHELL.get(0));
 		Files.move(this.directory.resolve("reports.p12"), this.directory.resolve("next.p12"));

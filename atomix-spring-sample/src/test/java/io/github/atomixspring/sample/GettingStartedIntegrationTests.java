@@ -38,6 +38,7 @@ import io.github.atomixspring.sample.SampleProcess.Printed;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
@@ -49,6 +50,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * with the sources and the configuration that are on the page. Only the ports are other
  * ones, and the meters can be seen, too.
  */
+@Tag("slow")
 class GettingStartedIntegrationTests {
 
 	/** The session timeout of the page, two seconds, and the interval of the job. */

@@ -35,6 +35,7 @@ import io.github.atomixspring.spring.testing.Cable;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cache.Cache;
@@ -245,6 +246,7 @@ class AtomixCacheLoadTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void nextOneLoadsWhenTheLoaderIsCutOff() throws Exception {
 		try (Cable cable = new Cable(cluster.port())) {
 			Atomix lost = cluster.client("lost", cable.port(), Duration.ofSeconds(6), Duration.ofSeconds(10));

@@ -29,6 +29,7 @@ import io.github.atomixspring.spring.testing.Cable;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cache.Cache;
@@ -170,6 +171,7 @@ class AtomixCacheManagerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void onlyTheFirstOnesWaitForAClusterThatDoesNotAnswer() throws Exception {
 		try (Cable cable = new Cable(cluster.port())) {
 			Atomix node = cluster.client("patient", cable.port(), Duration.ofSeconds(2), Duration.ofMinutes(10));

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -238,6 +239,7 @@ class ServiceDiscoveryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void instanceDisappearsWithTheSessionOfItsNodeAndComesBack() {
 		try (Cable cable = new Cable(cluster.port())) {
 			Atomix cut = cluster.client("cut", cable.port(), SESSION, Duration.ofSeconds(15));

@@ -40,6 +40,7 @@ import io.github.atomixspring.spring.testing.OneMember;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -174,6 +175,7 @@ class AtomixCacheAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void methodsGoOnWithoutTheClusterUnlessTheyChangeACache() {
 		try (Cable cable = new Cable(cluster.port())) {
 			Atomix node = cluster.client("away", cable.port(), Duration.ofSeconds(2), Duration.ofSeconds(1));
@@ -211,6 +213,7 @@ class AtomixCacheAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void methodsGoOnWithoutTheClusterWhenErrorsAreOnlyLogged() {
 		try (Cable cable = new Cable(cluster.port())) {
 			Atomix node = cluster.client("cut", cable.port(), Duration.ofSeconds(2), Duration.ofMinutes(2));
