@@ -89,7 +89,7 @@ final class ClassArchive {
 		Path unfinished = directory.resolve("unfinished.jsa");
 		Path data = Files.createTempDirectory(directory, "data");
 		try (SampleProcess training = SampleProcess.start("training", data,
-				List.of(JVM_OPTIONS, "-XX:ArchiveClassesAtExit=" + unfinished),
+				List.of(JVM_OPTIONS, "-XX:TieredStopAtLevel=1", "-XX:ArchiveClassesAtExit=" + unfinished),
 				List.of("-jar", directory.resolve(jar.getFileName()).toString()),
 				List.of("--server.port=0", "--atomix.node.address=127.0.0.1:" + SampleProcesses.freePort()))) {
 			training.awaitHealthy(Limits.PATIENCE);

@@ -133,6 +133,7 @@ public final class TestKeyStores {
 		ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true);
 		Map<String, String> environment = builder.environment();
 		environment.put("PASSWORD", PASSWORD);
+		environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
 		environment.merge("PATH", Path.of(System.getProperty("java.home"), "bin").toString(),
 				(before, tools) -> tools + ":" + before);
 		try {
