@@ -17,18 +17,18 @@
 package io.github.atomixspring.benchmarks;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
+
+import io.github.atomixspring.cluster.StorageException;
+import io.github.atomixspring.storage.TemporaryDirectories;
 
 /**
  * Compares systems on this machine: each runs as three member processes and one client
@@ -190,12 +190,10 @@ public final class ClusterBenchmark {
 	}
 
 	static void delete(Path directory) {
-		try (Stream<Path> files = Files.walk(directory)) {
-			for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-				Files.deleteIfExists(file);
-			}
+		try {
+			TemporaryDirectories.delete(directory);
 		}
-		catch (IOException | UncheckedIOException ex) {
+		catch (StorageException ex) {
 			System.err.println("Could not delete " + directory + ": " + ex);
 		}
 	}

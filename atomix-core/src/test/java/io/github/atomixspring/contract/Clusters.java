@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -36,6 +35,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.FreePorts;
+import io.github.atomixspring.testing.TestCluster;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -97,7 +97,7 @@ final class Clusters implements AutoCloseable {
 
 	private AtomixReplica replica(String cluster, Member self, List<Member> members) {
 		Path directory = createDirectory();
-		this.resources.push(() -> delete(directory));
+		this.resources.push(() -> TestCluster.delete(directory));
 		AtomixReplica replica = AtomixReplica.builder()
 			.clusterName(cluster)
 			.nodeId(self.id())
@@ -163,14 +163,6 @@ final class Clusters implements AutoCloseable {
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
-		}
-	}
-
-	private static void delete(Path directory) throws IOException {
-		try (Stream<Path> files = Files.walk(directory)) {
-			for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-				Files.delete(file);
-			}
 		}
 	}
 

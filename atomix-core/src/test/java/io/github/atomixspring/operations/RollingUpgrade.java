@@ -19,9 +19,7 @@ package io.github.atomixspring.operations;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +27,8 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+
+import io.github.atomixspring.storage.TemporaryDirectories;
 
 /**
  * Upgrades a cluster of three processes from one release to another under load, one
@@ -209,7 +208,7 @@ final class RollingUpgrade {
 	}
 
 	private void checkOldNewcomer() throws IOException {
-		delete(this.directory.resolve("c"));
+		TemporaryDirectories.delete(this.directory.resolve("c"));
 		MemberProcess newcomer = start("c", this.oldClasspath);
 		awaitTrue("the old newcomer is refused",
 				() -> newcomer.view()
@@ -283,14 +282,6 @@ final class RollingUpgrade {
 	private static void check(boolean right, String wrong) {
 		if (!right) {
 			throw new IllegalStateException(wrong);
-		}
-	}
-
-	private static void delete(Path directory) throws IOException {
-		try (Stream<Path> files = Files.walk(directory)) {
-			for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-				Files.delete(file);
-			}
 		}
 	}
 

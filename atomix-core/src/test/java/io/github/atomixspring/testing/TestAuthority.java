@@ -161,7 +161,8 @@ public final class TestAuthority {
 
 	private static KeyStore emptyStore() throws GeneralSecurityException {
 		try {
-			// PKCS12 would spend most of the time of a test on deriving keys from the password.
+			// PKCS12 would spend most of the time of a test on deriving keys from the
+			// password.
 			KeyStore store = KeyStore.getInstance("JKS");
 			store.load(null, null);
 			return store;

@@ -18,11 +18,8 @@ package io.github.atomixspring.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,9 +33,11 @@ import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.server.RaftMember;
 import io.github.atomixspring.server.ServerConfig;
 import io.github.atomixspring.server.TestMembers;
+import io.github.atomixspring.storage.TemporaryDirectories;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
@@ -328,29 +327,8 @@ public final class TestCluster implements AutoCloseable {
 			.alias(path + " is gone")
 			.pollDelay(Duration.ZERO)
 			.atMost(PATIENCE)
-			.ignoreExceptionsInstanceOf(IOException.class)
-			.until(() -> isDeleted(path));
-	}
-
-	private static boolean isDeleted(Path path) throws IOException {
-		if (Files.exists(path)) {
-			Files.walkFileTree(path, new SimpleFileVisitor<>() {
-
-				@Override
-				public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-					Files.delete(file);
-					return FileVisitResult.CONTINUE;
-				}
-
-				@Override
-				public FileVisitResult postVisitDirectory(Path directory, @Nullable IOException ex) throws IOException {
-					Files.delete(directory);
-					return FileVisitResult.CONTINUE;
-				}
-
-			});
-		}
-		return true;
+			.ignoreExceptionsInstanceOf(StorageException.class)
+			.untilAsserted(() -> TemporaryDirectories.delete(path));
 	}
 
 	/**

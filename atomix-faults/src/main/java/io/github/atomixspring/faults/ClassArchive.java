@@ -32,9 +32,8 @@ import io.github.atomixspring.faults.node.RunOrder;
 import io.github.atomixspring.faults.workload.Workload;
 
 /**
- * An archive of the classes of a node, with which its Java starts faster. The nodes
- * share the processors of one machine here, and mostly spend them on loading
- * classes.
+ * An archive of the classes of a node, with which its Java starts faster. The nodes share
+ * the processors of one machine here, and mostly spend them on loading classes.
  */
 final class ClassArchive {
 

@@ -37,6 +37,7 @@ import io.github.atomixspring.faults.host.Network;
 import io.github.atomixspring.faults.host.Shell;
 import io.github.atomixspring.faults.node.SharedCertificate;
 import io.github.atomixspring.faults.workload.Workload;
+import io.github.atomixspring.storage.TemporaryDirectories;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -180,7 +181,7 @@ public final class FaultSuite implements Callable<Integer> {
 		boolean passed = (this.redGate) ? missed.isEmpty()
 				: results.stream().filter(RoundResult::played).allMatch(RoundResult::passed);
 		if (passed && !this.keep) {
-			WorkDirectory.delete(work);
+			TemporaryDirectories.delete(work);
 		}
 		else {
 			System.out.println("The histories and logs are in " + work);

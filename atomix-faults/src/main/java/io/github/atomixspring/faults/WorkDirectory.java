@@ -19,7 +19,6 @@ package io.github.atomixspring.faults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -28,6 +27,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.faults.host.MountedDisk;
 import io.github.atomixspring.faults.node.NodeProcess;
+import io.github.atomixspring.storage.TemporaryDirectories;
 
 /**
  * The directory into which the processes of a suite write. Its name tells the process of
@@ -57,7 +57,7 @@ final class WorkDirectory {
 			if (matcher.matches() && ProcessHandle.of(Long.parseLong(matcher.group(1))).isEmpty()) {
 				killProcesses(left);
 				MountedDisk.unmount(left);
-				delete(left);
+				TemporaryDirectories.delete(left);
 			}
 		}
 		return Files.createDirectory(parent.resolve(PREFIX + ProcessHandle.current().pid()));
@@ -74,19 +74,6 @@ final class WorkDirectory {
 		List<String> arguments = process.info().arguments().map(List::of).orElse(List.of());
 		return arguments.contains(NodeProcess.class.getName())
 				&& arguments.stream().anyMatch((argument) -> argument.startsWith(directory.toString()));
-	}
-
-	/**
-	 * Deletes a directory with all that is in it.
-	 * @param directory the directory
-	 * @throws IOException if it cannot be deleted
-	 */
-	static void delete(Path directory) throws IOException {
-		try (Stream<Path> files = Files.walk(directory)) {
-			for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-				Files.delete(file);
-			}
-		}
 	}
 
 	private static List<Path> list(Path directory) throws IOException {

@@ -21,12 +21,11 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.storage.TemporaryDirectories;
 
 /**
  * A cluster of one member in this process, on loopback and with a temporary directory.
@@ -63,11 +62,7 @@ final class LocalMember implements AutoCloseable {
 	@Override
 	public void close() throws IOException {
 		this.replica.close();
-		try (Stream<Path> files = Files.walk(this.directory)) {
-			for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-				Files.delete(file);
-			}
-		}
+		TemporaryDirectories.delete(this.directory);
 	}
 
 }
