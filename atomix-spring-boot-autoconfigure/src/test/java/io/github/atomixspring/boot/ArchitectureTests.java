@@ -17,10 +17,13 @@
 package io.github.atomixspring.boot;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
@@ -245,11 +248,19 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void packagesHaveAtMost45Files() throws IOException {
-		try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
-			assertThat(files.filter(Files::isRegularFile).collect(Collectors.groupingBy(Path::getParent))).isNotEmpty()
-				.allSatisfy((directory, sources) -> assertThat(sources).hasSizeLessThanOrEqualTo(45));
+	void packagesOfAllModulesAndTheirTestsHaveAtMost45Files() throws IOException {
+		Map<Path, Integer> sizes = new TreeMap<>();
+		try (DirectoryStream<Path> modules = Files.newDirectoryStream(Path.of(".."), "atomix-*")) {
+			for (Path module : modules) {
+				if (Files.isDirectory(module.resolve("src"))) {
+					try (Stream<Path> files = Files.walk(module.resolve("src"))) {
+						files.filter((file) -> file.toString().endsWith(".java") || file.toString().endsWith(".kt"))
+							.forEach((file) -> sizes.merge(file.getParent(), 1, Integer::sum));
+					}
+				}
+			}
 		}
+		assertThat(sizes.entrySet()).isNotEmpty().filteredOn((size) -> size.getValue() > 45).isEmpty();
 	}
 
 	@Test

@@ -18,6 +18,7 @@ package io.github.atomixspring.boot.test;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.util.Collection;
 import java.util.Collections;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
@@ -40,6 +42,11 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.asm.ClassReader;
+import org.springframework.asm.ClassVisitor;
+import org.springframework.asm.MethodVisitor;
+import org.springframework.asm.SpringAsmInfo;
 
 /**
  * What programs may use of the published modules. Each line is something that can be
@@ -126,7 +133,44 @@ final class PublicApi {
 			if (unit instanceof JavaMethod method && method.getDefaultValue().isPresent()) {
 				lines.add(start + method.getName() + " can be left out");
 			}
+			if (unit instanceof JavaMethod method && isEndpointOperation(method)) {
+				// Requests over HTTP and JMX name the parameters.
+				parameterNames(method).forEach((name) -> lines.add(method.getName() + " takes " + name));
+			}
 		}
+	}
+
+	private static boolean isEndpointOperation(JavaMethod method) {
+		return Stream.of("Read", "Write", "Delete").anyMatch((kind) -> method.isAnnotatedWith("org.springframework.boot.actuate.endpoint.annotation." + kind + "Operation"));
+	}
+
+	/**
+	 * Reads the class file, since reflection would need Actuator on the class path.
+	 */
+	private static List<String> parameterNames(JavaMethod method) {
+		List<String> names = new ArrayList<>();
+		MethodVisitor collector = new MethodVisitor(SpringAsmInfo.ASM_VERSION) {
+
+			@Override
+			public void visitParameter(String name, int access) {
+				names.add(name);
+			}
+
+		};
+		try {
+			new ClassReader(method.getOwner().getName()).accept(new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
+
+				@Override
+				public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] exceptions) {
+					return (name.equals(method.getName()) && descriptor.equals(method.getDescriptor())) ? collector : null;
+				}
+
+			}, ClassReader.SKIP_CODE);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		return names;
 	}
 
 	private static String signature(JavaCodeUnit unit) {
