@@ -180,15 +180,7 @@ final class BusService extends Service {
 	@Override
 	void release(long session, Context context) {
 		this.receipts.release(session);
-		if (this.consumers.hasSession(session)) {
-			List<Request> left = new ArrayList<>();
-			this.consumers.forEach((request, consumer) -> {
-				if (request.session() == session) {
-					left.add(request);
-				}
-			});
-			left.forEach((request) -> cancel(request, context));
-		}
+		this.consumers.requests(session).forEach((request) -> cancel(request, context));
 	}
 
 	@Override

@@ -210,13 +210,7 @@ final class TaskService extends Service {
 	void release(long session, Context context) {
 		this.receipts.release(session);
 		if (this.consumers.hasSession(session)) {
-			List<Request> left = new ArrayList<>();
-			this.consumers.forEach((request, consumer) -> {
-				if (request.session() == session) {
-					left.add(request);
-				}
-			});
-			left.forEach(this::cancel);
+			this.consumers.requests(session).forEach(this::cancel);
 			assign(context);
 		}
 	}

@@ -103,6 +103,15 @@ final class Waiters<W> {
 		return this.waiting.containsKey(request);
 	}
 
+	/**
+	 * Returns a copy of the requests of a session.
+	 * @param session the session
+	 * @return its requests, the oldest first
+	 */
+	List<Request> requests(long session) {
+		return hasSession(session) ? this.waiting.keySet().stream().filter((request) -> request.session() == session).toList() : List.of();
+	}
+
 	boolean hasSession(long session) {
 		return this.counts.containsKey(session);
 	}
