@@ -3,6 +3,18 @@ on: [push, pull_request]
 permissions:
   contents: read
 jobs:
+  subjects:
+    name: Commit subjects have at most 72 characters
+    # Only there can they still be changed.
+    if: github.event_name == 'pull_request'
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          fetch-depth: 0
+      - run: |
+          subjects=$(git log --no-merges --format=%s "origin/$GITHUB_BASE_REF..HEAD")
+          ! grep -E '^.{73}' <<< "$subjects"
   build:
     name: Java ${{ matrix.java }}
     runs-on: ubuntu-latest
