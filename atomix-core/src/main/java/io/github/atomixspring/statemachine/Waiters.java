@@ -109,7 +109,8 @@ final class Waiters<W> {
 	 * @return its requests, the oldest first
 	 */
 	List<Request> requests(long session) {
-		return hasSession(session) ? this.waiting.keySet().stream().filter((request) -> request.session() == session).toList() : List.of();
+		return hasSession(session)
+				? this.waiting.keySet().stream().filter((request) -> request.session() == session).toList() : List.of();
 	}
 
 	boolean hasSession(long session) {

@@ -141,7 +141,9 @@ final class PublicApi {
 	}
 
 	private static boolean isEndpointOperation(JavaMethod method) {
-		return Stream.of("Read", "Write", "Delete").anyMatch((kind) -> method.isAnnotatedWith("org.springframework.boot.actuate.endpoint.annotation." + kind + "Operation"));
+		return Stream.of("Read", "Write", "Delete")
+			.anyMatch((kind) -> method
+				.isAnnotatedWith("org.springframework.boot.actuate.endpoint.annotation." + kind + "Operation"));
 	}
 
 	/**
@@ -161,8 +163,10 @@ final class PublicApi {
 			new ClassReader(method.getOwner().getName()).accept(new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
 
 				@Override
-				public MethodVisitor visitMethod(int access, String name, String descriptor, String signature, String[] exceptions) {
-					return (name.equals(method.getName()) && descriptor.equals(method.getDescriptor())) ? collector : null;
+				public MethodVisitor visitMethod(int access, String name, String descriptor, String signature,
+						String[] exceptions) {
+					return (name.equals(method.getName()) && descriptor.equals(method.getDescriptor())) ? collector
+							: null;
 				}
 
 			}, ClassReader.SKIP_CODE);
