@@ -72,10 +72,13 @@
 		<nullaway.severity>ERROR</nullaway.severity>
 		<!-- Its checks of generics need Java 22 and refuse sound code: if you want them, set it to true. -->
 		<nullaway.jspecify-mode>false</nullaway.jspecify-mode>
+		<!-- Parsing the tests takes most of the time of Checkstyle: the profiles 'slow' and 'long' do that. -->
+		<checkstyle.tests>false</checkstyle.tests>
 		<!-- JaCoCo puts its agent here. -->
 		<argLine />
-		<!-- Most of them run for a minute: the second compiler would cost more than it gives. Without it, the code cache would shrink to 48 MB. -->
-		<test.jvm-arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory} -XX:+EnableDynamicAgentLoading</test.jvm-arguments>
+		<!-- Most of them run for a minute: the second compiler would cost more than it gives. Without it, the code cache would shrink to 48 MB.
+			Each growth of the metaspace would cost a full collection. -->
+		<test.jvm-arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory} -XX:+EnableDynamicAgentLoading</test.jvm-arguments>
 		<!-- Of the steps of seeded random tests. Profiles with more tests run them all. -->
 		<test.iterations.percent>10</test.iterations.percent>
 		<test.method-timeout>5 m</test.method-timeout>
@@ -425,7 +428,7 @@
 				<configuration>
 					<configLocation>${maven.multiModuleProjectDirectory}/src/checkstyle/checkstyle.xml</configLocation>
 					<propertyExpansion>config_loc=${maven.multiModuleProjectDirectory}/src/checkstyle</propertyExpansion>
-					<includeTestSourceDirectory>true</includeTestSourceDirectory>
+					<includeTestSourceDirectory>${checkstyle.tests}</includeTestSourceDirectory>
 				</configuration>
 				<executions>
 					<execution>
@@ -570,6 +573,7 @@
 		<profile>
 			<id>slow</id>
 			<properties>
+				<checkstyle.tests>true</checkstyle.tests>
 				<excludedGroups>long</excludedGroups>
 				<test.iterations.percent>100</test.iterations.percent>
 			</properties>
@@ -578,6 +582,7 @@
 		<profile>
 			<id>long</id>
 			<properties>
+				<checkstyle.tests>true</checkstyle.tests>
 				<excludedGroups />
 				<test.iterations.percent>100</test.iterations.percent>
 				<surefire.failIfNoTests>false</surefire.failIfNoTests>

@@ -17,7 +17,7 @@
 		<!-- Its agent slows down each test, so coverage is measured on request. -->
 		<jacoco.skip>true</jacoco.skip>
 		<!-- Tests of several members mostly wait: for elections, timeouts, and what must not happen. -->
-		<surefire.forkCount>2</surefire.forkCount>
+		<surefire.forkCount>3</surefire.forkCount>
 		<failsafe.forkCount>4</failsafe.forkCount>
 		<!-- So that the longest do not come last. -->
 		<failsafe.runOrder>alphabetical</failsafe.runOrder>
@@ -174,4 +174,13 @@
 			</plugin>
 		</plugins>
 	</build>
+	<profiles>
+		<!-- For .ci/run, which runs the tests of this module beside the build of the others. -->
+		<profile>
+			<id>core-tested</id>
+			<properties>
+				<skipTests>true</skipTests>
+			</properties>
+		</profile>
+	</profiles>
 </project>

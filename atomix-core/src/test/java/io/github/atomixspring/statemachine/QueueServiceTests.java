@@ -636,7 +636,7 @@ class QueueServiceTests {
 		assertThat(model.expired).isGreaterThan(Iterations.of(500));
 		assertThat(model.expiredOutside).isGreaterThan(Iterations.of(50));
 		assertThat(List.of(model.collected, model.recovered))
-			.allMatch((count) -> collecting ? count > 100 : count == 0);
+			.allMatch((count) -> collecting ? count > Iterations.of(100) : count == 0);
 		ReplicatedState replayed = new ReplicatedState();
 		this.log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(this.log.digest());

@@ -166,7 +166,7 @@ class TreeServiceTests {
 				this.log.restart();
 			}
 		}
-		assertThat(Arrays.stream(statuses).boxed()).allMatch((count) -> count > 500);
+		assertThat(Arrays.stream(statuses).boxed()).allMatch((count) -> count > Iterations.of(500));
 		assertThat(expired).isGreaterThan(Iterations.of(500));
 		assertThat(expiredLate).isGreaterThan(Iterations.of(50));
 		ReplicatedState replayed = new ReplicatedState();
