@@ -362,7 +362,7 @@ public final class RaftNode {
 	 * @return whether it has
 	 */
 	public boolean isCampaigning(RaftServer.Division division) {
-		return this.threads.isAlive(division.getMemberId() + "-LeaderElection");
+		return division.getInfo().isCandidate() && this.threads.isAlive(division.getMemberId() + "-LeaderElection");
 	}
 
 	/**

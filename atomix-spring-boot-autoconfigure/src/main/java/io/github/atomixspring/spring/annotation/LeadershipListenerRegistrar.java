@@ -23,6 +23,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.spring.election.LeaderElections;
+import io.github.atomixspring.spring.guard.PresentAnnotations;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -38,7 +39,6 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.EmbeddedValueResolverAware;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.Assert;
 import org.springframework.util.StringValueResolver;
 
@@ -116,7 +116,7 @@ public class LeadershipListenerRegistrar
 
 	private <A extends Annotation> void register(Class<?> type, Class<A> annotationType, Function<A, String> name,
 			Function<Method, LeadershipListenerMethod> factory) {
-		if (!AnnotationUtils.isCandidateClass(type, annotationType)) {
+		if (!PresentAnnotations.contains(type, annotationType)) {
 			return;
 		}
 		Map<Method, A> methods = MethodIntrospector.selectMethods(type,

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.spring.guard.PresentAnnotations;
+
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationListener;
@@ -29,7 +31,6 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 
 /**
  * Finds the types of events that the beans of an application listen to, without making
@@ -53,7 +54,7 @@ record EventListeners(ConfigurableListableBeanFactory beanFactory) {
 			return Stream.empty();
 		}
 		Stream<ResolvableType> declared = Stream.empty();
-		if (AnnotationUtils.isCandidateClass(type, EventListener.class)) {
+		if (PresentAnnotations.contains(type, EventListener.class)) {
 			declared = methods(type).stream().flatMap((method) -> declaredBy(method, type));
 		}
 		if (ApplicationListener.class.isAssignableFrom(type)) {

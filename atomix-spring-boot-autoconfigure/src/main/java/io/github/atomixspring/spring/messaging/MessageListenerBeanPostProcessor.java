@@ -30,6 +30,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
+import io.github.atomixspring.spring.guard.PresentAnnotations;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
@@ -44,7 +45,6 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
@@ -166,7 +166,8 @@ public class MessageListenerBeanPostProcessor
 	}
 
 	private static boolean isCandidate(Class<?> type) {
-		return AnnotationUtils.isCandidateClass(type, List.of(TopicListener.class, TaskListener.class));
+		return PresentAnnotations.contains(type, TopicListener.class)
+				|| PresentAnnotations.contains(type, TaskListener.class);
 	}
 
 	private static List<AnnotatedListener> find(Object bean, String beanName, Class<?> type) {
