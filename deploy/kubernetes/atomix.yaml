@@ -102,7 +102,7 @@ spec:
                   app.kubernetes.io/name: atomix
       containers:
         - name: atomix
-          # An image with Java 17 or newer and the jar.
+          # Built with deploy/image/Dockerfile.
           image: atomix-server:0.1.0
           command:
             - java

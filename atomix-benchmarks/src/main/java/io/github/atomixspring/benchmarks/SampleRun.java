@@ -28,8 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A process of the sample application. A file {@code java.options} beside its jar is
- * passed to the JVM.
+ * A process of the sample application.
  */
 final class SampleRun implements AutoCloseable {
 
@@ -39,17 +38,15 @@ final class SampleRun implements AutoCloseable {
 
 	private final Process process;
 
-	SampleRun(Path jar, Path parent, List<String> arguments) throws IOException {
+	SampleRun(SampleBuild build, Path parent, List<String> arguments) throws IOException {
 		Path directory = Files.createTempDirectory(parent, "sample");
 		this.output = directory.resolve("output.log");
 		this.classes = directory.resolve("classes.log");
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-		Path options = jar.resolveSibling("java.options");
-		if (Files.exists(options)) {
-			command.add("@" + options);
-		}
-		command.addAll(List.of("-Xmx256m", "-Xlog:async", "-Xlog:class+load:classes.log:none", "-jar", jar.toString()));
+		command.addAll(build.jvmOptions());
+		command.addAll(List.of("-Xmx256m", "-Xlog:async", "-Xlog:class+load:classes.log:none", "-jar",
+				build.jar().toString()));
 		command.addAll(arguments);
 		this.process = new ProcessBuilder(command).directory(directory.toFile())
 			.redirectErrorStream(true)

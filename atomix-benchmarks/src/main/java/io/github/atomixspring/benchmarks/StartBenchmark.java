@@ -43,42 +43,40 @@ public final class StartBenchmark {
 
 	/**
 	 * Runs the benchmark.
-	 * @param args the number of rounds, then {@code NAME=JAR} for each build; the others
-	 * are compared with the first
+	 * @param args the number of rounds, then each {@link SampleBuild}; the others are
+	 * compared with the first
 	 * @throws IOException if a process failed
 	 */
 	public static void main(String[] args) throws IOException {
-		List<String[]> builds = Stream.of(args).skip(1).map((build) -> build.split("=", 2)).toList();
-		if (builds.isEmpty() || !args[0].matches("[1-9]\\d*")
-				|| builds.stream().anyMatch((build) -> build.length < 2)) {
-			throw new IllegalArgumentException("Usage: StartBenchmark ROUNDS NAME=JAR...");
+		List<SampleBuild> builds = Stream.of(args).skip(1).map(SampleBuild::parse).toList();
+		if (builds.isEmpty() || !args[0].matches("[1-9]\\d*")) {
+			throw new IllegalArgumentException("Usage: StartBenchmark ROUNDS NAME=JAR[;JVM-OPTION...]...");
 		}
 		Runtime.getRuntime()
 			.addShutdownHook(
 					new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
 		StartBenchmark benchmark = new StartBenchmark(Files.createTempDirectory("atomix-start-"));
 		for (int round = 0; round < Integer.parseInt(args[0]); round++) {
-			for (String[] build : builds) {
-				Path jar = Path.of(build[1]).toRealPath();
-				benchmark.measureStarter(build[0], jar);
-				benchmark.measureElection(build[0], jar);
+			for (SampleBuild build : builds) {
+				benchmark.measureStarter(build);
+				benchmark.measureElection(build);
 			}
 		}
-		benchmark.report(builds.stream().map((build) -> build[0]).toList());
+		benchmark.report(builds.stream().map(SampleBuild::name).toList());
 		ClusterBenchmark.delete(benchmark.directory);
 	}
 
-	private void measureStarter(String build, Path jar) throws IOException {
-		Cost without = startServer(jar, false);
-		Cost with = startServer(jar, true);
+	private void measureStarter(SampleBuild build) throws IOException {
+		Cost without = startServer(build, false);
+		Cost with = startServer(build, true);
 		add("start without the starter, processor s", build, without.seconds());
 		add("added by the starter, processor s", build, with.seconds() - without.seconds());
 		add("added by the starter, classes", build, with.classes() - without.classes());
 	}
 
-	private Cost startServer(Path jar, boolean enabled) throws IOException {
+	private Cost startServer(SampleBuild build, boolean enabled) throws IOException {
 		Topology ports = Topology.withFreePorts(List.of("web", "node"));
-		try (SampleRun run = new SampleRun(jar, this.directory,
+		try (SampleRun run = new SampleRun(build, this.directory,
 				List.of("--spring.profiles.active=server", "--atomix.enabled=" + enabled,
 						"--management.endpoint.health.validate-group-membership=" + enabled,
 						"--server.port=" + ports.port("web"), "--atomix.node.address=" + address(ports, "node")))) {
@@ -87,12 +85,12 @@ public final class StartBenchmark {
 		}
 	}
 
-	private void measureElection(String build, Path jar) throws IOException {
+	private void measureElection(SampleBuild build) throws IOException {
 		Topology topology = Topology.withFreePorts(List.of("a", "b", "c"));
 		long begun = System.nanoTime();
-		try (SampleRun a = member(jar, topology, "a");
-				SampleRun b = member(jar, topology, "b");
-				SampleRun c = member(jar, topology, "c")) {
+		try (SampleRun a = member(build, topology, "a");
+				SampleRun b = member(build, topology, "b");
+				SampleRun c = member(build, topology, "c")) {
 			String elected = "Elected leader!";
 			Patience.await("a leader", () -> a.hasPrinted(elected) || b.hasPrinted(elected) || c.hasPrinted(elected));
 			add("three processes to a leader, s", build, (System.nanoTime() - begun) / 1e9);
@@ -101,24 +99,24 @@ public final class StartBenchmark {
 		}
 	}
 
-	private SampleRun member(Path jar, Topology topology, String self) throws IOException {
+	private SampleRun member(SampleBuild build, Topology topology, String self) throws IOException {
 		List<String> arguments = new ArrayList<>(List.of("data", address(topology, self)));
 		topology.members()
 			.stream()
 			.filter((other) -> !other.equals(self))
 			.forEach((other) -> arguments.add(address(topology, other)));
 		arguments.add("--server.port=0");
-		return new SampleRun(jar, this.directory, arguments);
+		return new SampleRun(build, this.directory, arguments);
 	}
 
 	private static String address(Topology topology, String member) {
 		return Topology.HOST + ":" + topology.port(member);
 	}
 
-	private void add(String row, String build, double figure) {
-		System.out.println(build + ", " + row + ": " + Spread.number(figure));
+	private void add(String row, SampleBuild build, double figure) {
+		System.out.println(build.name() + ", " + row + ": " + Spread.number(figure));
 		this.figures.computeIfAbsent(row, (key) -> new LinkedHashMap<>())
-			.computeIfAbsent(build, (key) -> new ArrayList<>())
+			.computeIfAbsent(build.name(), (key) -> new ArrayList<>())
 			.add(figure);
 	}
 

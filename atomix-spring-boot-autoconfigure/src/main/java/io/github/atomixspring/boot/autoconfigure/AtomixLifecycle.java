@@ -114,7 +114,10 @@ class AtomixLifecycle
 	@Override
 	public void initialize(ListableBeanFactory beanFactory) {
 		Atomix node = this.atomix.getObject();
-		if (!node.isRunning() && !endsWithRefresh()) {
+		if (endsWithRefresh()) {
+			TrainingRun.runIfRecorded();
+		}
+		else if (!node.isRunning()) {
 			node.start();
 		}
 	}
