@@ -78,7 +78,7 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 	 * @param filter a part of the names in any case, or the node of the holders
 	 * @param limit how many of each type to summarize
 	 */
-	@JsonTypeName("90")
+	@JsonTypeName("190")
 	record Inspect(String filter, int limit) implements Query {
 
 		/**

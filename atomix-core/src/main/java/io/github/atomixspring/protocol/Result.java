@@ -204,7 +204,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 *
 	 * @param types those of each type that has any
 	 */
-	@JsonTypeName("90")
+	@JsonTypeName("190")
 	record Inspection(List<Matches> types) implements Result {
 		public Inspection {
 			types = List.copyOf(types);

@@ -123,6 +123,7 @@ class WireFormatTests {
 	}
 
 	private void add(String key, Class<?> type) {
+		assertThat(this.samples.get(key + " full")).as("Another message with the number of %s", type).isNull();
 		this.samples.put(key + " full", new SampleMessages(true).message(type));
 		this.samples.put(key + " empty", new SampleMessages(false).message(type));
 		collectParts(type);
