@@ -156,6 +156,7 @@ public final class RaftNode {
 				port.close(built.getNow(null));
 				endEviction(peer);
 				threads.endAll();
+				replication.close();
 				MemberMetricRegistries.close(peer);
 			}
 		}
@@ -548,6 +549,7 @@ public final class RaftNode {
 		}
 		finally {
 			this.threads.endAll();
+			this.replication.close();
 			MemberMetricRegistries.close(this.server.getId().toString());
 		}
 	}

@@ -35,16 +35,19 @@ final class AppendRequests {
 
 	private static final int MAX_BYTES = 1 << 20;
 
-	private final LogAppender appender;
+	/**
+	 * Unique over all terms, since a channel may outlive one.
+	 */
+	private static final AtomicLong callIds = new AtomicLong();
 
-	private final AtomicLong callIds = new AtomicLong();
+	private final LogAppender appender;
 
 	AppendRequests(LogAppender appender) {
 		this.appender = appender;
 	}
 
 	long nextCallId() {
-		return this.callIds.get();
+		return callIds.get();
 	}
 
 	/**
@@ -85,8 +88,7 @@ final class AppendRequests {
 
 	private AppendEntriesRequestProto request(List<LogEntryProto> entries, @Nullable TermIndex previous) {
 		return this.appender.getLeaderState()
-			.newAppendEntriesRequestProto(this.appender.getFollower(), entries, previous,
-					this.callIds.getAndIncrement());
+			.newAppendEntriesRequestProto(this.appender.getFollower(), entries, previous, callIds.getAndIncrement());
 	}
 
 }

@@ -43,6 +43,13 @@ interface FollowerChannel {
 	CompletableFuture<InstallSnapshotReplyProto> install(InstallSnapshotRequestProto request);
 
 	/**
+	 * Gives up a channel that has not failed, as its term has ended.
+	 */
+	default void release() {
+		close();
+	}
+
+	/**
 	 * Closes the connections and ends their threads, within a bounded time.
 	 */
 	void close();

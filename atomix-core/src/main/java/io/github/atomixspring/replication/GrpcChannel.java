@@ -31,6 +31,7 @@ import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelOption;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * A channel to the gRPC service of Ratis, for followers that decline the wire.
  */
 final class GrpcChannel implements FollowerChannel {
+
+	private static final int CONNECT_MILLIS = 2000;
 
 	private final CallThreads threads;
 
@@ -61,6 +64,7 @@ final class GrpcChannel implements FollowerChannel {
 	private static ManagedChannel open(CallThreads threads, Member member, @Nullable SslContext ssl) {
 		return GrpcTls.apply(threads.configure(NettyChannelBuilder.forAddress(member.host(), member.port())), ssl)
 			.proxyDetector((target) -> null)
+			.withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
 			.disableRetry()
 			.build();
 	}

@@ -51,6 +51,11 @@ final class Pipeline implements FollowerChannel.Listener {
 	 */
 	private static final int DEPTH = 8;
 
+	/**
+	 * How much longer the first answer may take, which includes opening the channel.
+	 */
+	private static final int OPENING_FACTOR = 3;
+
 	private final ReentrantLock lock = new ReentrantLock();
 
 	private final Semaphore work = new Semaphore(0);
@@ -275,7 +280,7 @@ final class Pipeline implements FollowerChannel.Listener {
 	}
 
 	boolean isOverdue(boolean heartbeat, long millis) {
-		return locked(() -> this.window.isOverdue(heartbeat, millis));
+		return locked(() -> this.window.isOverdue(heartbeat, (this.heard) ? millis : OPENING_FACTOR * millis));
 	}
 
 	/**
@@ -291,7 +296,10 @@ final class Pipeline implements FollowerChannel.Listener {
 		if (repeat) {
 			first.ifPresent(this.follower::setNextIndex);
 		}
-		if (open != null) {
+		if (open != null && failure() == null) {
+			open.release();
+		}
+		else if (open != null) {
 			open.close();
 		}
 	}

@@ -91,6 +91,10 @@ public final class Replication {
 		Member member = locate(peer);
 		Greeting greeting = new Greeting(Greeting.LOG, 0, this.node);
 		Follower follower = new Follower(group.getUuid().toString(), peer.getId().toString());
+		WireChannel former = this.channels.get(follower);
+		if (former != null && former.adopt(listener)) {
+			return former;
+		}
 		WireChannel channel = new WireChannel(
 				(handler) -> Connection.to(name(peer), member, GrpcTls.engines(this.ssl, member), greeting, handler),
 				LogFrames.termQuestion(group, peer.getId()), listener,
@@ -102,6 +106,13 @@ public final class Replication {
 
 	FollowerChannel openGrpc(RaftPeer peer, FollowerChannel.Listener listener) {
 		return new GrpcChannel(name(peer), locate(peer), this.ssl, listener);
+	}
+
+	/**
+	 * Closes the channels that wait for another term, after the server is closed.
+	 */
+	public void close() {
+		this.channels.values().forEach(WireChannel::close);
 	}
 
 	private Member locate(RaftPeer peer) {

@@ -18,7 +18,12 @@ package io.github.atomixspring.replication;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -32,8 +37,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A channel over the wire, whose other end is a {@link FollowerService}.
+ * <p>
+ * If its term ends before anything was answered, it waits for the next one. On a slow
+ * processor, TLS takes longer to open than a new leader has to be heard, and with a new
+ * channel for each term none would ever be.
  */
 final class WireChannel implements FollowerChannel, FrameHandler {
+
+	private static final Executor LATER = CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS);
 
 	private final Answers<Long> terms = new Answers<>();
 
@@ -41,18 +52,27 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 
 	private final byte[] termQuestion;
 
-	private final Listener listener;
-
 	private final Consumer<WireChannel> whenClosed;
 
 	private final Connection data;
 
 	private final Connection control;
 
+	/**
+	 * Empty between two terms.
+	 */
+	private final AtomicReference<@Nullable Listener> listener;
+
+	private final AtomicBoolean unused = new AtomicBoolean(true);
+
+	private final AtomicBoolean dataStarted = new AtomicBoolean();
+
+	private volatile boolean ended;
+
 	WireChannel(Function<FrameHandler, Connection> connections, byte[] termQuestion, Listener listener,
 			Consumer<WireChannel> whenClosed) {
 		this.termQuestion = termQuestion;
-		this.listener = listener;
+		this.listener = new AtomicReference<>(listener);
 		this.whenClosed = whenClosed;
 		this.data = connections.apply(this);
 		this.control = connections.apply(this);
@@ -60,7 +80,37 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 
 	void start() {
 		this.control.start();
-		this.data.start();
+	}
+
+	// Second, so that it does not delay the first heartbeat.
+	@Override
+	public void opened() {
+		if (this.dataStarted.compareAndSet(false, true)) {
+			this.data.start();
+		}
+	}
+
+	/**
+	 * Takes the channel over from an earlier term.
+	 * @param next takes its answers from now on
+	 * @return whether it was free and has not ended
+	 */
+	boolean adopt(Listener next) {
+		return !this.ended && this.listener.compareAndSet(null, next) && !this.ended;
+	}
+
+	@Override
+	public void release() {
+		if (!this.unused.getAndSet(false)) {
+			close();
+			return;
+		}
+		this.listener.set(null);
+		LATER.execute(() -> {
+			if (this.listener.get() == null) {
+				close();
+			}
+		});
 	}
 
 	@Override
@@ -84,11 +134,16 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 	@Override
 	public void received(byte[] frame) throws IOException {
 		switch (frame[0]) {
-			case LogFrames.APPEND -> this.listener.replied(LogFrames.decode(frame, AppendEntriesReplyProto.parser()));
+			case LogFrames.APPEND -> replied(LogFrames.decode(frame, AppendEntriesReplyProto.parser()));
 			case LogFrames.SNAPSHOT -> installed(LogFrames.decode(frame, InstallSnapshotReplyProto.parser()));
 			case LogFrames.TERM -> told(LogFrames.term(frame));
 			default -> throw LogFrames.unknown(frame);
 		}
+	}
+
+	private void replied(AppendEntriesReplyProto reply) {
+		this.unused.set(false);
+		Optional.ofNullable(this.listener.get()).ifPresent((told) -> told.replied(reply));
 	}
 
 	private void installed(InstallSnapshotReplyProto reply) throws IOException {
@@ -107,8 +162,11 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 	@Override
 	public void closed(@Nullable Throwable cause) {
 		Throwable failure = (cause != null) ? cause : new IOException("the follower has closed the connection");
+		this.ended = true;
+		Optional.ofNullable(this.listener.get()).ifPresent((told) -> told.failed(failure));
+		this.data.abort(failure);
+		this.control.abort(failure);
 		this.whenClosed.accept(this);
-		this.listener.failed(failure);
 		this.terms.fail(failure);
 		this.pieces.fail(failure);
 	}

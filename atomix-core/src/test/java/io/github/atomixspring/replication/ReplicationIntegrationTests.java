@@ -65,7 +65,11 @@ class ReplicationIntegrationTests {
 
 	private final TestCluster cluster = TestCluster.builder(3).config(this::behindRelay).build();
 
-	private final Atomix client = AtomixClient.builder().clusterName("test").members(this.cluster.members()).build();
+	private final Atomix client = AtomixClient.builder()
+		.clusterName("test")
+		.operationTimeout(TestCluster.PATIENCE.multipliedBy(2))
+		.members(this.cluster.members())
+		.build();
 
 	private ServerConfig behindRelay(ServerConfig config) {
 		int port = this.ports.computeIfAbsent(config.self().id(), (id) -> FreePorts.find(1).get(0));
