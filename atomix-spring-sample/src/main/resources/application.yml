@@ -10,11 +10,12 @@ atomix:
 server.address: 127.0.0.1          # this sample has no authentication
 
 management:
-  endpoints.web.exposure.include: health, info, atomix
+  endpoints.web.exposure.include: health, info, atomix, atomixjobs
   endpoint.health.show-details: always
 
 sample:
   report-interval: 5s
+  settlement-cron: 0 * * * * *
   counter-file: data/fenced-counter
 
 logging.level:

@@ -36,13 +36,9 @@ import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.DistributedTree;
 import io.github.atomixspring.map.TreeNode;
 import io.github.atomixspring.primitive.Versioned;
-import io.github.atomixspring.spring.annotation.LeaderOnly;
-import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
 import io.github.atomixspring.spring.annotation.OnLeadershipRevoked;
-import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.election.Leadership;
-import io.github.atomixspring.spring.lock.HeldLock;
 import io.github.atomixspring.sync.DistributedSemaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -50,10 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.integration.support.locks.LockRegistry;
-import org.springframework.scheduling.annotation.EnableScheduling;
-import org.springframework.scheduling.annotation.Scheduled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -78,10 +71,9 @@ class MigratingSnippetsTests {
 						"atomix.node.address=127.0.0.1:" + SingleMember.freePort())
 				.withBean(Ledger.class, Ledger::new)
 				.withBean(Import.class, () -> job)
-				.withUserConfiguration(Scheduling.class, Reports.class, CleanUp.class, Invoices.class)
+				.withUserConfiguration(Invoices.class)
 				.run((context) -> {
 					Ledger ledger = context.getBean(Ledger.class);
-					await().until(() -> ledger.entries.containsAll(List.of("report", "clean-up")));
 					context.getBean(Invoices.class).write("invoice 7");
 					assertThat(ledger.entries).containsOnlyOnce("invoice 7");
 					await().until(() -> job.running.getCount() == 0);
@@ -188,12 +180,6 @@ class MigratingSnippetsTests {
 		assertThat(settings.get("/rates/eur").map(TreeNode::value)).contains("1.05");
 	}
 
-	@Configuration(proxyBeanMethods = false)
-	@EnableScheduling
-	static class Scheduling {
-
-	}
-
 	static class Ledger {
 
 		final List<String> entries = new CopyOnWriteArrayList<>();
@@ -202,42 +188,6 @@ class MigratingSnippetsTests {
 			assertThat(token).isPositive();
 			this.entries.add(entry);
 		}
-
-	}
-
-	static class Reports {
-
-		private final Ledger ledger;
-
-		Reports(Ledger ledger) {
-			this.ledger = ledger;
-		}
-
-		// tag::shedlock-leader[]
-		@Scheduled(fixedRate = 100)
-		@LeaderOnly("report")
-		void report() {
-			this.ledger.write("report", Leadership.current().orElseThrow().term());
-		}
-		// end::shedlock-leader[]
-
-	}
-
-	static class CleanUp {
-
-		private final Ledger ledger;
-
-		CleanUp(Ledger ledger) {
-			this.ledger = ledger;
-		}
-
-		// tag::shedlock-locked[]
-		@Scheduled(fixedRate = 100)
-		@Locked(lock = "clean-up", maxWait = "0", otherwise = Otherwise.SKIP)
-		void cleanUp() {
-			this.ledger.write("clean-up", HeldLock.current().orElseThrow().fencingToken());
-		}
-		// end::shedlock-locked[]
 
 	}
 

@@ -33,11 +33,13 @@ import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.web.context.WebApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for the requests that the sample answers, with a node of the test.
  */
-@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
+@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,
+		properties = "management.endpoint.atomixjobs.access=unrestricted")
 @AutoConfigureAtomix
 class SampleApplicationTests {
 
@@ -53,6 +55,28 @@ class SampleApplicationTests {
 	@DynamicPropertySource
 	static void counterFile(DynamicPropertyRegistry registry) {
 		registry.add("sample.counter-file", () -> directory.resolve("fenced-counter").toString());
+	}
+
+	@Test
+	void jobIsShownAndOperated() {
+		String job = "/actuator/atomixjobs/settlement";
+		await().atMost(Limits.PATIENCE)
+			.untilAsserted(() -> assertThat(this.mvc.post().uri(job + "/run")).hasStatusOk());
+		await().atMost(Limits.PATIENCE)
+			.untilAsserted(() -> assertThat(this.mvc.get().uri(job)).bodyJson()
+				.extractingPath("history[?(@.manual == true)].outcome")
+				.asArray()
+				.containsExactly("SUCCEEDED"));
+		assertThat(this.mvc.post().uri(job + "/pause")).hasStatusOk();
+		assertThat(this.mvc.get().uri("/actuator/atomixjobs")).bodyJson()
+			.extractingPath("jobs[0].paused")
+			.isEqualTo(true);
+		assertThat(this.mvc.post().uri(job + "/run")).hasStatus(HttpStatus.CONFLICT);
+		assertThat(this.mvc.post().uri(job + "/other")).hasStatus(HttpStatus.BAD_REQUEST);
+		assertThat(this.mvc.get().uri(job + ".other")).hasStatus(HttpStatus.NOT_FOUND);
+		assertThat(this.mvc.get().uri("/actuator/health/atomix/jobs")).bodyJson()
+			.extractingPath("details.jobs")
+			.isEqualTo(1);
 	}
 
 	@Test

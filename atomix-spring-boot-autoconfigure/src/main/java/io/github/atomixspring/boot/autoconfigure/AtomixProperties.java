@@ -173,6 +173,13 @@ public class AtomixProperties extends PrimitivesProperties {
 	 * Takes notice of a group that has a class of its own, so that it counts as known.
 	 * @param properties the properties of the group
 	 */
+	void setJobs(Map<String, Object> properties) {
+	}
+
+	/**
+	 * Takes notice of a group that has a class of its own, so that it counts as known.
+	 * @param properties the properties of the group
+	 */
 	void setShedlock(Map<String, Object> properties) {
 	}
 

@@ -46,7 +46,8 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 	private static final Set<ConfigurationPropertyName> GROUPS = Set.of(ConfigurationPropertyName.of("atomix.cache"),
 			ConfigurationPropertyName.of("atomix.fencing"), ConfigurationPropertyName.of("atomix.bucket4j"),
 			ConfigurationPropertyName.of("atomix.shedlock"), ConfigurationPropertyName.of("atomix.discovery"),
-			ConfigurationPropertyName.of("atomix.config"), ConfigurationPropertyName.of("atomix.registry"));
+			ConfigurationPropertyName.of("atomix.config"), ConfigurationPropertyName.of("atomix.registry"),
+			ConfigurationPropertyName.of("atomix.jobs"));
 
 	/**
 	 * Creates a handler.

@@ -34,6 +34,11 @@ public class AtomixObservations implements OperationObserver {
 
 	private static final AtomixCallConvention DEFAULT_CONVENTION = new DefaultAtomixCallConvention();
 
+	/**
+	 * The primitives of scheduled jobs, each look at which would begin a trace.
+	 */
+	private static final String JOBS = "atomix:{jobs}:";
+
 	private final ObservationRegistry registry;
 
 	private final @Nullable AtomixCallConvention convention;
@@ -51,7 +56,7 @@ public class AtomixObservations implements OperationObserver {
 	@Override
 	public @Nullable Object onStart(OperationKind kind, @Nullable PrimitiveType type, @Nullable String name,
 			boolean internal) {
-		if (internal || this.registry.isNoop()) {
+		if (internal || (name != null && name.startsWith(JOBS)) || this.registry.isNoop()) {
 			return null;
 		}
 		Observation observation = AtomixCallDocumentation.CALL.observation(this.convention, DEFAULT_CONVENTION,

@@ -44,6 +44,8 @@ import io.github.atomixspring.spring.integration.AtomixLockRegistry;
 import io.github.atomixspring.spring.lock.HeldLock;
 import io.github.atomixspring.spring.messaging.ListenerContainer;
 import io.github.atomixspring.spring.messaging.MessageListeners;
+import io.github.atomixspring.spring.schedule.ClusterJobs;
+import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.value.DistributedLong;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.jspecify.annotations.Nullable;
@@ -142,6 +144,8 @@ class Everything {
 		atomix.topic("news", Price.class).publish(new Price(1));
 		atomix.taskQueue("work", Price.class).submit(new Price(2));
 		await().atMost(PATIENCE).until(() -> listeners.prices.containsAll(List.of(new Price(1), new Price(2))));
+		ClusterJobs scheduled = context.getBean(ClusterJobs.class);
+		await().atMost(PATIENCE).until(() -> scheduled.jobs().stream().anyMatch((job) -> job.lastSuccess() != null));
 		context.publishEvent(new Restocked("tea"));
 
 		var lock = context.getBean(AtomixLockRegistry.class).obtain("integration");
@@ -229,6 +233,11 @@ class Everything {
 		@LeaderOnly(election = "main", otherwise = Otherwise.THROW)
 		String lead() {
 			return "led";
+		}
+
+		@ClusterScheduled(name = "daily", fixedRate = "1d")
+		void daily() {
+			this.threads.add(Thread.currentThread());
 		}
 
 		@OnLeadershipGranted("main")

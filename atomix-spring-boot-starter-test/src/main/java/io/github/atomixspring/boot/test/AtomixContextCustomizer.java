@@ -46,9 +46,9 @@ record AtomixContextCustomizer(boolean node) implements ContextCustomizer {
 		MutablePropertySources sources = context.getEnvironment().getPropertySources();
 		if (!this.node) {
 			// Caches over the cluster would fail each method that uses one. Those of
-			// Spring Boot take their place.
-			sources.addFirst(new MapPropertySource(ENABLED,
-					Map.of("atomix.enabled", true, "atomix.cache.enabled", false, "atomix.cluster.registry", "none")));
+			// Spring Boot take their place. Jobs have no cluster to claim ticks from.
+			sources.addFirst(new MapPropertySource(ENABLED, Map.of("atomix.enabled", true, "atomix.cache.enabled",
+					false, "atomix.cluster.registry", "none", "atomix.jobs.auto-startup", false)));
 			return;
 		}
 		TestNode node = new TestNode();

@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.annotation.Primitive;
+import io.github.atomixspring.spring.schedule.ClusterJobs;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -42,6 +43,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 @AutoConfigureTestLeadership
 @Import({ TestLeadershipWithoutClusterTests.Squares.class, TestLeadershipWithoutClusterTests.Prices.class })
 class TestLeadershipWithoutClusterTests {
+
+	@Test
+	void jobsDoNotRun(@Autowired ClusterJobs jobs) {
+		assertThat(jobs.isRunning()).isFalse();
+	}
 
 	@Test
 	void cachesAreThoseOfTheProcess(@Autowired Squares squares) {

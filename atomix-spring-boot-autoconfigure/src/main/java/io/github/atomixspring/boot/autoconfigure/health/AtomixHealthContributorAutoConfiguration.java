@@ -26,6 +26,8 @@ import io.github.atomixspring.boot.autoconfigure.SingleNode;
 import io.github.atomixspring.spring.health.AtomixClusterHealthIndicator;
 import io.github.atomixspring.spring.health.AtomixRegistryHealthIndicator;
 import io.github.atomixspring.spring.health.AtomixSessionHealthIndicator;
+import io.github.atomixspring.spring.schedule.ClusterJobs;
+import io.github.atomixspring.spring.schedule.JobsHealthIndicator;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -64,7 +66,8 @@ public final class AtomixHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = { "atomixHealthIndicator", "atomixHealthContributor" })
-	CompositeHealthContributor atomixHealthContributor(Atomix atomix, ObjectProvider<SingleNode> singleNode) {
+	CompositeHealthContributor atomixHealthContributor(Atomix atomix, ObjectProvider<SingleNode> singleNode,
+			ObjectProvider<ClusterJobs> clusterJobs) {
 		Map<String, HealthContributor> contributors = new LinkedHashMap<>();
 		if (atomix instanceof AtomixReplica replica) {
 			SingleNode single = singleNode.getIfAvailable();
@@ -76,7 +79,9 @@ public final class AtomixHealthContributorAutoConfiguration {
 					new AtomixRegistryHealthIndicator(() -> atomix.registryStatus().orElseThrow()));
 		}
 		contributors.put("session", new AtomixSessionHealthIndicator(atomix));
-		return CompositeHealthContributor.fromMap(contributors);
+		CompositeHealthContributor node = CompositeHealthContributor.fromMap(contributors);
+		ClusterJobs jobs = clusterJobs.getIfAvailable();
+		return (jobs != null) ? new HealthWithJobs(node, new JobsHealthIndicator(jobs)) : node;
 	}
 
 	/**
