@@ -540,6 +540,7 @@ public final class RaftNode {
 	 * Closes the server. Must not be called by one of its own threads.
 	 */
 	public void close() {
+		this.threads.expectEnd();
 		this.threads.endEvictions();
 		try {
 			this.port.close(this.server);

@@ -41,6 +41,8 @@ final class RaftThreads extends ThreadGroup {
 
 	private volatile @Nullable String problem;
 
+	private volatile boolean closing;
+
 	/**
 	 * Creates a group.
 	 * @param peer the id of the peer, with which the names of its threads begin
@@ -51,10 +53,22 @@ final class RaftThreads extends ThreadGroup {
 
 	@Override
 	public void uncaughtException(Thread thread, Throwable failure) {
+		if (this.closing && isOwn(thread) && failure instanceof Exception) {
+			logger.debug("The thread {} has ended on what was closed already", thread.getName(), failure);
+			return;
+		}
 		if (isOwn(thread)) {
 			this.problem = "The thread " + thread.getName() + " of the Raft server has ended: " + failure;
 		}
 		super.uncaughtException(thread, failure);
+	}
+
+	/**
+	 * Takes note that the server is being closed. Ratis does not wait for its threads
+	 * before it closes what they use, and their exceptions mean nothing then.
+	 */
+	void expectEnd() {
+		this.closing = true;
 	}
 
 	/**

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.raft;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -44,6 +46,24 @@ class RaftThreadsTests {
 		this.log.lock();
 		this.log.unlock();
 	}).start();
+
+	@Test
+	void exceptionOfAThreadIsNotReportedOnceTheServerCloses() {
+		List<Throwable> reported = new ArrayList<>();
+		Thread leader = new Thread(PEER + "@group-LeaderStateImpl");
+		Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
+		Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> reported.add(failure));
+		try {
+			this.threads.uncaughtException(leader, new IllegalStateException("running"));
+			this.threads.expectEnd();
+			this.threads.uncaughtException(leader, new IllegalStateException("closed"));
+			this.threads.uncaughtException(leader, new OutOfMemoryError("heap"));
+		}
+		finally {
+			Thread.setDefaultUncaughtExceptionHandler(handler);
+		}
+		assertThat(reported).extracting(Throwable::getMessage).containsExactly("running", "heap");
+	}
 
 	@Test
 	void logIsClosedAlthoughItWasToEvictMeanwhile() throws Exception {
