@@ -17,6 +17,8 @@
 package io.github.atomixspring.messaging;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Result;
@@ -39,6 +41,11 @@ final class Acknowledgements {
 
 	private final Mailbox mailbox;
 
+	/**
+	 * Waits for the listeners for which publishers wait.
+	 */
+	private final Supplier<CompletableFuture<Void>> handled;
+
 	private long received;
 
 	private long acknowledged;
@@ -55,10 +62,12 @@ final class Acknowledgements {
 	 */
 	private boolean missed;
 
-	Acknowledgements(PrimitiveSession session, PrimitiveId id, Mailbox mailbox) {
+	Acknowledgements(PrimitiveSession session, PrimitiveId id, Mailbox mailbox,
+			Supplier<CompletableFuture<Void>> handled) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
+		this.handled = handled;
 	}
 
 	/**
@@ -98,7 +107,8 @@ final class Acknowledgements {
 		boolean asks = this.missed;
 		this.missed = false;
 		long of = this.generation;
-		this.session.submit(new TopicMessages.Received(this.id, number))
+		this.handled.get()
+			.thenCompose((done) -> this.session.submit(new TopicMessages.Received(this.id, number)))
 			.whenComplete((result, ex) -> this.mailbox.execute(() -> {
 				if (of == this.generation) {
 					sent(number, asks, result, ex);

@@ -62,4 +62,14 @@ public interface AsyncDistributedTopic<T> {
 	 */
 	CompletableFuture<Registration> subscribe(TopicListener<T> listener);
 
+	/**
+	 * Subscribes a listener for which publishers wait. It begins with
+	 * {@link TopicListener#onResync()}, which also follows a message that it fails on.
+	 * @param listener the listener, which must not wait for a message of this topic
+	 * @return the subscription
+	 */
+	default CompletableFuture<LeasedSubscription> subscribeLeased(TopicListener<T> listener) {
+		throw new UnsupportedOperationException("subscribeLeased");
+	}
+
 }

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -48,9 +49,17 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 
 	private final EventFeed<TopicListener<T>> feed = newFeed(this::resync);
 
+	/**
+	 * Keeps the feed open for a leased subscription.
+	 */
+	private final TopicListener<T> placeholder = (message) -> {
+	};
+
 	private final Requests<Integer> requests;
 
 	private final Acknowledgements acknowledgements;
+
+	private final LeasedSubscriptions<T> leased;
 
 	private final AsyncDistributedTopic<T> async = new AsyncFace();
 
@@ -65,7 +74,8 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 		super(session, PrimitiveType.TOPIC, name, onClose);
 		this.encoding = new Encoding<>(codec, "a message of the topic '" + name + "'", session);
 		this.requests = new Requests<>(session, id(), mailbox(), session::submit, Receipt::status);
-		this.acknowledgements = new Acknowledgements(session, id(), mailbox());
+		this.leased = new LeasedSubscriptions<>(session, name);
+		this.acknowledgements = new Acknowledgements(session, id(), mailbox(), this.leased::handled);
 	}
 
 	@Override
@@ -93,6 +103,16 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 	}
 
 	@Override
+	public LeasedSubscription subscribeLeased(TopicListener<T> listener) {
+		return await(lease(listener));
+	}
+
+	private CompletableFuture<LeasedSubscription> lease(TopicListener<T> listener) {
+		Objects.requireNonNull(listener, "'listener' must not be null");
+		return this.leased.add(listener, () -> this.feed.add(this.placeholder, this::closedException));
+	}
+
+	@Override
 	public AsyncDistributedTopic<T> async() {
 		return this.async;
 	}
@@ -111,10 +131,38 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 	}
 
 	@Override
+	protected void observe(Event event) {
+		if (isGap(event)) {
+			this.leased.gapBegan();
+		}
+	}
+
+	@Override
+	protected void observe(SessionState state) {
+		if (isGap(state)) {
+			this.leased.gapBegan();
+		}
+	}
+
+	private static boolean isGap(Event event) {
+		return event instanceof Event.Resync || event instanceof Event.Destroyed;
+	}
+
+	private static boolean isGap(SessionState state) {
+		return state == SessionState.EXPIRED || state == SessionState.CLOSED;
+	}
+
+	@Override
 	protected void handle(Event event) {
+		if (isGap(event)) {
+			this.leased.gapReached();
+		}
 		if (event instanceof TopicMessages.Published published) {
 			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish((listener) -> listener.onMessage(this.encoding.decode(published.message())));
+			Supplier<T> message = () -> this.encoding.decode(published.message());
+			this.feed.publish((listener) -> listener != this.placeholder,
+					(listener) -> listener.onMessage(message.get()));
+			this.leased.deliver(message);
 			if (published.awaited()) {
 				this.acknowledgements.received(published.number());
 			}
@@ -130,11 +178,13 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 
 	private void resync() {
 		this.feed.publish(TopicListener::onResync);
+		this.leased.gapEnded();
 	}
 
 	@Override
 	protected void handle(long id, SessionState state) {
-		if (state == SessionState.EXPIRED || state == SessionState.CLOSED) {
+		if (isGap(state)) {
+			this.leased.gapReached();
 			this.acknowledgements.reset();
 		}
 		this.requests.onState(state);
@@ -142,6 +192,7 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 
 	@Override
 	protected void onClosed(PrimitiveClosedException reason) {
+		this.leased.gapBegan();
 		this.requests.close(reason);
 	}
 
@@ -175,6 +226,11 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 			Objects.requireNonNull(listener, "'listener' must not be null");
 			return isClosed() ? CompletableFuture.failedFuture(closedException())
 					: session().expose(TopicProxy.this.feed.add(listener, TopicProxy.this::closedException));
+		}
+
+		@Override
+		public CompletableFuture<LeasedSubscription> subscribeLeased(TopicListener<T> listener) {
+			return session().expose(lease(listener));
 		}
 
 	}
