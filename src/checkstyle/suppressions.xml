@@ -7,5 +7,5 @@
 	<!-- Nobody asks since when: tests, what is not published, and the packages of the core that are no public API. -->
 	<suppress files="[\\/]src[\\/]test[\\/]java[\\/]" id="since" />
 	<suppress files="[\\/]atomix-(benchmarks|faults|spring-sample)[\\/]" id="since" />
-	<suppress files="[\\/]io[\\/]github[\\/]atomixspring[\\/](elastic|gateway|link|peer|port|protocol|proxy|raft|replication|server|session|statemachine|storage|wire)[\\/]" id="since" />
+	<suppress files="[\\/]io[\\/]github[\\/]atomixspring[\\/](elastic|gateway|link|peer|port|protocol|proxy|raft|replication|server|session|spelling|statemachine|storage|wire)[\\/]" id="since" />
 </suppressions>

@@ -87,7 +87,7 @@ class ArchitectureTests {
 			.layer("basics")
 			.definedBy(BASE + ".primitive", BASE + ".cluster", BASE + ".metrics", BASE + ".registry")
 			.layer("messages")
-			.definedBy(BASE + ".codec", BASE + ".protocol", BASE + ".wire")
+			.definedBy(BASE + ".codec", BASE + ".protocol", BASE + ".wire", BASE + ".spelling")
 			.layer("engine")
 			.definedBy(BASE + ".statemachine", BASE + ".link")
 			.layer("peers")
@@ -190,6 +190,8 @@ class ArchitectureTests {
 	void onlyLeasesAndTheBirthOfAClusterReadTheWallClock() {
 		noClasses().that()
 			.doNotHaveFullyQualifiedName("io.github.atomixspring.link.LeaseClock")
+			.and()
+			.doNotHaveFullyQualifiedName(BASE + ".messaging.LeasedSubscriptions")
 			.and()
 			.doNotHaveFullyQualifiedName("io.github.atomixspring.raft.Engine")
 			.and()

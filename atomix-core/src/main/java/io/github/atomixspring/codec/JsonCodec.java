@@ -18,7 +18,11 @@ package io.github.atomixspring.codec;
 
 import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.List;
 
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.SpellingCodec;
+import io.github.atomixspring.spelling.UnsetFields;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
@@ -32,7 +36,7 @@ import tools.jackson.databind.type.TypeFactory;
  *
  * @param <T> the type of the values
  */
-final class JsonCodec<T> implements EvolvedCodec<T> {
+final class JsonCodec<T> implements EvolvedCodec<T>, SpellingCodec<T> {
 
 	private static final String ADVICE = ". Declare the type that is stored, give its class what JSON needs to make it"
 			+ " (a constructor without parameters, or one that is annotated), or use a codec of your own";
@@ -46,6 +50,11 @@ final class JsonCodec<T> implements EvolvedCodec<T> {
 
 	private volatile @Nullable ObjectReader reader;
 
+	/**
+	 * One for each way in which a key can be written.
+	 */
+	private final List<UnsetFields> unsetFields;
+
 	private volatile @Nullable Writing writing;
 
 	/**
@@ -56,6 +65,9 @@ final class JsonCodec<T> implements EvolvedCodec<T> {
 	JsonCodec(Type type, boolean telling) {
 		this.type = TYPES.constructType(type);
 		this.telling = telling;
+		this.unsetFields = List.of(new UnsetFields(() -> writing().shown(), this::read),
+				new UnsetFields(() -> writing().whole(), this::read),
+				new UnsetFields(() -> JsonMappers.FORMER.writerFor(this.type), this::read));
 	}
 
 	@Override
@@ -152,6 +164,17 @@ final class JsonCodec<T> implements EvolvedCodec<T> {
 		catch (ClassCastException ex) {
 			throw new CodecException(describe(value) + "keys of a map cannot be compared", ex);
 		}
+	}
+
+	@Override
+	public Spelling spell(T key, byte[] bytes) {
+		for (UnsetFields fields : this.unsetFields) {
+			Spelling spelling = fields.find(key, bytes);
+			if (spelling != null) {
+				return spelling;
+			}
+		}
+		return Spelling.exact(bytes);
 	}
 
 	@Override

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -40,6 +41,8 @@ import io.github.atomixspring.proxy.EventFeed;
 import io.github.atomixspring.proxy.KeyedListener;
 import io.github.atomixspring.proxy.Lane;
 import io.github.atomixspring.proxy.Wording;
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -235,9 +238,8 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<List<V>> get(K key, ReadConsistency consistency) {
-		return this.lane.expose(find(encodeKey(key).forms(),
-				(bytes) -> get(new KeyValue(bytes, NOTHING, 0), consistency, new ArrayList<>()),
-				(found) -> !found.isEmpty()));
+		return this.lane.expose(find(encodeKey(key).forms(), (form) -> get(new KeyValue(form.bytes(), NOTHING, 0),
+				spellings(form, null), consistency, new ArrayList<>()), (found) -> !found.isEmpty()));
 	}
 
 	/**
@@ -262,13 +264,16 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 		return answer;
 	}
 
-	private CompletableFuture<List<V>> get(KeyValue after, ReadConsistency howFresh, List<V> found) {
-		return page(after, true, PAGE_VALUES, howFresh).thenCompose((page) -> {
-			page.forEach((entry) -> found.add(this.values.decodeKey(entry.value())));
-			long bytes = page.stream().mapToLong((entry) -> entry.key().length + entry.value().length).sum();
-			return (bytes < Parts.BYTES) ? CompletableFuture.completedFuture(found)
-					: get(page.get(page.size() - 1), howFresh, found);
-		});
+	private CompletableFuture<List<V>> get(KeyValue after, @Nullable Spellings spellings, ReadConsistency howFresh,
+			List<V> found) {
+		return this.lane
+			.entries(new MultimapMessages.Page(this.lane.id(), after, true, PAGE_VALUES, spellings), howFresh)
+			.thenCompose((page) -> {
+				page.forEach((entry) -> found.add(this.values.decodeKey(entry.value())));
+				long bytes = page.stream().mapToLong((entry) -> entry.key().length + entry.value().length).sum();
+				return (bytes < Parts.BYTES) ? CompletableFuture.completedFuture(found)
+						: get(page.get(page.size() - 1), null, howFresh, found);
+			});
 	}
 
 	@Override
@@ -286,8 +291,9 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 		return this.lane.expose(find(encodeKey(key).forms(), this::count, (size) -> size > 0));
 	}
 
-	private CompletableFuture<Integer> count(byte @Nullable [] key) {
-		return this.lane.size(new MultimapMessages.Size(this.lane.id(), key), this.consistency);
+	private CompletableFuture<Integer> count(@Nullable Spelling key) {
+		return this.lane.size(new MultimapMessages.Size(this.lane.id(), bytes(key), spellings(key, null)),
+				this.consistency);
 	}
 
 	@Override
@@ -302,30 +308,37 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<Boolean> containsEntry(K key, V value) {
-		List<KeyValue> forms = new ArrayList<>();
+		List<Map.Entry<Spelling, Spelling>> forms = new ArrayList<>();
 		EncodedKey encoded = encodeValue(value);
 		// A command renews the key first, and only values of its own.
-		for (byte[] ofKey : encodeKey(key).forms()) {
-			encoded.forms().forEach((ofValue) -> forms.add(new KeyValue(ofKey, ofValue, 0)));
+		for (Spelling ofKey : encodeKey(key).forms()) {
+			encoded.forms().forEach((ofValue) -> forms.add(Map.entry(ofKey, ofValue)));
 		}
-		return anyOf(forms, (form) -> contains(form.key(), form.value()));
+		return anyOf(forms, (form) -> contains(form.getKey(), form.getValue()));
 	}
 
 	private <F> CompletableFuture<Boolean> anyOf(List<F> forms, Function<F, CompletableFuture<Boolean>> question) {
 		return this.lane.expose(find(forms, question, Boolean::booleanValue));
 	}
 
-	private CompletableFuture<Boolean> contains(byte @Nullable [] key, byte @Nullable [] value) {
-		return this.lane.flag(new MultimapMessages.Contains(this.lane.id(), key, value), this.consistency);
+	private CompletableFuture<Boolean> contains(@Nullable Spelling key, @Nullable Spelling value) {
+		return this.lane.flag(
+				new MultimapMessages.Contains(this.lane.id(), bytes(key), bytes(value), spellings(key, value)),
+				this.consistency);
+	}
+
+	private static byte @Nullable [] bytes(@Nullable Spelling form) {
+		return (form != null) ? form.bytes() : null;
+	}
+
+	private static @Nullable Spellings spellings(@Nullable Spelling key, @Nullable Spelling value) {
+		Spelling any = Spelling.exact(NOTHING);
+		return Spellings.of(List.of((key != null) ? key : any, (value != null) ? value : any));
 	}
 
 	CompletableFuture<List<KeyValue>> entriesAfter(@Nullable KeyValue after) {
-		return page(after, false, PAGE_ENTRIES, this.consistency);
-	}
-
-	private CompletableFuture<List<KeyValue>> page(@Nullable KeyValue after, boolean within, int limit,
-			ReadConsistency howFresh) {
-		return this.lane.entries(new MultimapMessages.Page(this.lane.id(), after, within, limit), howFresh);
+		return this.lane.entries(new MultimapMessages.Page(this.lane.id(), after, false, PAGE_ENTRIES),
+				this.consistency);
 	}
 
 	CompletableFuture<List<KeyValue>> keysAfter(@Nullable KeyValue after) {

@@ -187,7 +187,7 @@ final class MultimapProxy<K, V> extends AbstractPrimitive implements Distributed
 	protected void handle(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
 			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish((listener) -> listener.concerns(changed.key()),
+			this.feed.publish((listener) -> listener.concerns(changed),
 					(listener) -> listener.listener().onEvent(toEvent(changed)));
 		}
 	}

@@ -23,14 +23,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.protocol.Command;
 import io.github.atomixspring.protocol.KeyValue;
+import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.SetMessages;
 import io.github.atomixspring.proxy.Durations;
 import io.github.atomixspring.proxy.EncodedKey;
@@ -38,6 +40,8 @@ import io.github.atomixspring.proxy.Encoding;
 import io.github.atomixspring.proxy.EventFeed;
 import io.github.atomixspring.proxy.Lane;
 import io.github.atomixspring.proxy.Wording;
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -132,12 +136,27 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 		if (parts.size() <= 1) {
 			return this.lane.expose(retainPart(parts.isEmpty() ? List.of() : parts.get(0)));
 		}
-		Set<ByteBuffer> retained = parts.stream()
-			.flatMap(List::stream)
-			.flatMap((element) -> element.forms().stream())
-			.map(ByteBuffer::wrap)
-			.collect(Collectors.toSet());
-		return this.lane.expose(retain(retained, null, false));
+		Set<ByteBuffer> retained = ConcurrentHashMap.newKeySet();
+		return this.lane.expose(CompletableFuture.allOf(
+				parts.stream().map((part) -> collectStored(forms(part), retained)).toArray(CompletableFuture<?>[]::new))
+			.thenCompose((collected) -> retain(retained, null, false)));
+	}
+
+	private CompletableFuture<Void> collectStored(List<Spelling> forms, Set<ByteBuffer> stored) {
+		forms.forEach((form) -> stored.add(ByteBuffer.wrap(form.bytes())));
+		return (Spellings.of(forms) == null) ? CompletableFuture.completedFuture(null)
+				: fetch(forms, ReadConsistency.LINEARIZABLE)
+					.thenAccept((found) -> IntStream.range(0, found.entries().size())
+						.forEach((i) -> stored.add(ByteBuffer.wrap(found.storedKey(i)))));
+	}
+
+	private static List<Spelling> forms(List<EncodedKey> part) {
+		return part.stream().flatMap((element) -> element.forms().stream()).toList();
+	}
+
+	private CompletableFuture<Result.Entries> fetch(List<Spelling> forms, ReadConsistency howFresh) {
+		return this.lane.query(new SetMessages.Get(this.lane.id(), Spellings.bytes(forms), Spellings.of(forms)),
+				howFresh, Result.Entries.class);
 	}
 
 	private CompletableFuture<Boolean> retainPart(List<EncodedKey> part) {
@@ -186,12 +205,13 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Boolean> containsPart(List<EncodedKey> part, ReadConsistency howFresh) {
-		List<byte[]> forms = part.stream().flatMap((element) -> element.forms().stream()).toList();
+		List<Spelling> forms = forms(part);
 		if (forms.size() == part.size()) {
-			return this.lane.flag(new SetMessages.Contains(this.lane.id(), forms), howFresh);
+			return this.lane.flag(new SetMessages.Contains(this.lane.id(), Spellings.bytes(forms), Spellings.of(forms)),
+					howFresh);
 		}
-		return this.lane.entries(new SetMessages.Get(this.lane.id(), forms), howFresh)
-			.thenApply((found) -> part.stream().allMatch((element) -> this.encoding.choose(element, found) != null));
+		return fetch(forms, howFresh).thenApply(
+				(found) -> part.stream().allMatch((element) -> this.encoding.choose(element, found.entries()) != null));
 	}
 
 	@Override

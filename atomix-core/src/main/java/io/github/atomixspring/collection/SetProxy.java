@@ -36,6 +36,7 @@ import io.github.atomixspring.proxy.Encoding;
 import io.github.atomixspring.proxy.EventFeed;
 import io.github.atomixspring.proxy.TransactionalCells;
 import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +74,8 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 	 */
 	TransactionalCells<E, Boolean> cells() {
 		return new TransactionalCells<>(participant(), this.encoding,
-				new Encoding<>(Being.THERE, toString(), session()), (elements) -> new SetMessages.Get(id(), elements),
+				new Encoding<>(Being.THERE, toString(), session()),
+				(elements) -> new SetMessages.Get(id(), Spellings.bytes(elements), Spellings.of(elements)),
 				this.calls::unconditional);
 	}
 

@@ -54,6 +54,8 @@ import io.github.atomixspring.proxy.Expected;
 import io.github.atomixspring.proxy.KeyedListener;
 import io.github.atomixspring.proxy.Lane;
 import io.github.atomixspring.proxy.Wording;
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -193,21 +195,28 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		NearCache.Cell cell = findNear(key, howFresh);
 		if (cell != null) {
 			return CompletableFuture.completedFuture((cell != NearCache.ABSENT)
-					? Optional.of(new KeyValue(encodeKey(key).bytes(), cell.value(), cell.version()))
+					? Optional.of(new KeyValue(this.keys.bytesOfKey(key), cell.value(), cell.version()))
 					: Optional.empty());
 		}
 		EncodedKey encoded = encodeKey(key);
 		NearCache<K> near = (this.caching != null) ? this.caching.cache() : null;
 		NearCache.Ticket ticket = (near != null && howFresh == ReadConsistency.SEQUENTIAL)
 				? near.expect(near.identify(key)) : null;
-		CompletableFuture<Optional<KeyValue>> found = reading()
-			.entries(new MapMessages.Get(this.lane.id(), encoded.forms()), howFresh)
-			.thenApply((entries) -> Optional.ofNullable(this.keys.choose(encoded, entries)));
-		return (near != null && ticket != null)
-				? found.whenComplete((entry, ex) -> near.fill(ticket,
-						(ex != null) ? null
-								: entry.filter((read) -> Arrays.equals(read.key(), encoded.bytes())).orElse(null)))
-				: found;
+		CompletableFuture<Result.Entries> answer = fetch(encoded.forms(), howFresh);
+		if (near != null && ticket != null) {
+			answer = answer.whenComplete((found, ex) -> {
+				KeyValue entry = (ex != null) ? null : this.keys.choose(encoded, found.entries());
+				// The present form is the first of an answer.
+				near.fill(ticket, (entry != null && Arrays.equals(entry.key(), encoded.bytes()))
+						? new KeyValue(found.storedKey(0), entry.value(), entry.version()) : null);
+			});
+		}
+		return answer.thenApply((found) -> Optional.ofNullable(this.keys.choose(encoded, found.entries())));
+	}
+
+	private CompletableFuture<Result.Entries> fetch(List<Spelling> forms, ReadConsistency howFresh) {
+		return reading().query(new MapMessages.Get(this.lane.id(), Spellings.bytes(forms), Spellings.of(forms)),
+				howFresh, Result.Entries.class);
 	}
 
 	/**
@@ -630,7 +639,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 		private final List<EncodedKey> encodedKeys = new ArrayList<>();
 
-		private final List<byte[]> encoded = new ArrayList<>();
+		private final List<Spelling> encoded = new ArrayList<>();
 
 		private final Map<ByteBuffer, KeyValue> found = new HashMap<>();
 
@@ -645,9 +654,9 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 			}
 		}
 
-		private void ask(byte[] bytes) {
-			if (this.positions.putIfAbsent(ByteBuffer.wrap(bytes), this.encoded.size()) == null) {
-				this.encoded.add(bytes);
+		private void ask(Spelling form) {
+			if (this.positions.putIfAbsent(ByteBuffer.wrap(form.bytes()), this.encoded.size()) == null) {
+				this.encoded.add(form);
 			}
 		}
 
@@ -658,13 +667,13 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 			int end = from;
 			int bytes = 0;
 			do {
-				bytes += this.encoded.get(end++).length + ENTRY_OVERHEAD;
+				bytes += this.encoded.get(end++).bytes().length + ENTRY_OVERHEAD;
 			}
-			while (end < this.encoded.size() && bytes + this.encoded.get(end).length + ENTRY_OVERHEAD <= PART_BYTES);
+			while (end < this.encoded.size()
+					&& bytes + this.encoded.get(end).bytes().length + ENTRY_OVERHEAD <= PART_BYTES);
 			int asked = end;
-			return reading()
-				.entries(new MapMessages.Get(MapCalls.this.lane.id(), this.encoded.subList(from, asked)), this.howFresh)
-				.thenCompose((entries) -> next(take(entries, asked)));
+			return fetch(this.encoded.subList(from, asked), this.howFresh)
+				.thenCompose((answer) -> next(take(answer.entries(), asked)));
 		}
 
 		/**
@@ -690,7 +699,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 			for (EncodedKey key : this.encodedKeys) {
 				List<KeyValue> entries = key.forms()
 					.stream()
-					.map((bytes) -> this.found.get(ByteBuffer.wrap(bytes)))
+					.map((form) -> this.found.get(ByteBuffer.wrap(form.bytes())))
 					.filter(Objects::nonNull)
 					.map((entry) -> (KeyValue) entry)
 					.toList();

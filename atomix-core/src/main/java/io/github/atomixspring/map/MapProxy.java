@@ -49,6 +49,7 @@ import io.github.atomixspring.proxy.KeyedListener;
 import io.github.atomixspring.proxy.TransactionalCells;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,7 +136,8 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 	 */
 	TransactionalCells<K, V> cells() {
 		return new TransactionalCells<>(participant(), this.keys, this.values,
-				(keys) -> new MapMessages.Get(id(), keys), this.calls::unconditional);
+				(keys) -> new MapMessages.Get(id(), Spellings.bytes(keys), Spellings.of(keys)),
+				this.calls::unconditional);
 	}
 
 	@Override
@@ -414,7 +416,7 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 		}
 		if (event instanceof Event.EntryChanged changed) {
 			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish((listener) -> listener.concerns(changed.key()),
+			this.feed.publish((listener) -> listener.concerns(changed),
 					(listener) -> listener.listener().onEvent(this.calls.toEvent(changed)));
 		}
 	}

@@ -105,7 +105,7 @@ final class NearCache<K> {
 	 * @return the identity of the key
 	 */
 	Object identify(K key) {
-		return this.exact ? key : ByteBuffer.wrap(this.keys.encodeKey(key).bytes());
+		return this.exact ? key : ByteBuffer.wrap(this.keys.bytesOfKey(key));
 	}
 
 	private @Nullable Object identify(byte[] bytes) {
@@ -134,7 +134,7 @@ final class NearCache<K> {
 		}
 		Contents current = this.contents;
 		boolean complete = current.complete;
-		Cell cell = current.cells.get(id);
+		Cell cell = current.cells.get(current.storedAs.getOrDefault(id, id));
 		if (cell != null) {
 			if (!cell.used) {
 				cell.used = true;
@@ -151,9 +151,9 @@ final class NearCache<K> {
 	 * @return what to pass to {@link #fill}
 	 */
 	synchronized Ticket expect(Object id) {
-		Ticket ticket = new Ticket(id);
+		Ticket ticket = new Ticket(this.contents.storedAs.getOrDefault(id, id), id);
 		if (this.contents.active) {
-			this.tickets.put(id, ticket);
+			this.tickets.put(ticket.id, ticket);
 		}
 		return ticket;
 	}
@@ -164,7 +164,18 @@ final class NearCache<K> {
 	 * @param entry the entry, or null if there is none or it could not be read
 	 */
 	synchronized void fill(Ticket ticket, @Nullable KeyValue entry) {
-		if (this.tickets.remove(ticket.id, ticket) && entry != null) {
+		if (!this.tickets.remove(ticket.id, ticket) || entry == null) {
+			return;
+		}
+		if (!this.exact && !ticket.id.equals(ByteBuffer.wrap(entry.key()))) {
+			// Events name the stored key. The next read has a ticket for that one.
+			this.contents.overflow();
+			if (this.contents.storedAs.size() >= this.limit) {
+				this.contents.storedAs.remove(this.contents.storedAs.keySet().iterator().next());
+			}
+			this.contents.storedAs.put(ticket.asked, ByteBuffer.wrap(entry.key()));
+		}
+		else {
 			if (!this.contents.cells.containsKey(ticket.id)) {
 				makeRoom(this.contents);
 			}
@@ -198,6 +209,11 @@ final class NearCache<K> {
 		if (present != null && present.version >= version) {
 			return present;
 		}
+		if (present == null && !this.contents.overflown && id instanceof ByteBuffer key
+				&& this.keys.isSpelledOtherwise(key.array())) {
+			// From now on, a key that is not here may be here in another spelling.
+			this.contents.overflow();
+		}
 		Cell cell = new Cell(value, version);
 		cell.used = present != null && present.used;
 		this.contents.cells.put(id, cell);
@@ -214,6 +230,7 @@ final class NearCache<K> {
 			return;
 		}
 		this.tickets.remove(id);
+		this.contents.storedAs.remove(id);
 		if (this.touched != null) {
 			this.touched.add(id);
 		}
@@ -353,8 +370,11 @@ final class NearCache<K> {
 
 		private final Object id;
 
-		private Ticket(Object id) {
+		private final Object asked;
+
+		private Ticket(Object id, Object asked) {
 			this.id = id;
+			this.asked = asked;
 		}
 
 	}
@@ -371,12 +391,17 @@ final class NearCache<K> {
 		private final Map<Object, Cell> cells = new ConcurrentHashMap<>();
 
 		/**
+		 * The spellings in which keys of this node were found.
+		 */
+		private final Map<Object, Object> storedAs = new ConcurrentHashMap<>();
+
+		/**
 		 * Where to look for an entry to remove next.
 		 */
 		private Iterator<Cell> hand = this.cells.values().iterator();
 
 		/**
-		 * Whether there was no room for an entry.
+		 * Whether there was no room for an entry, or one is not found by its bytes.
 		 */
 		private boolean overflown;
 

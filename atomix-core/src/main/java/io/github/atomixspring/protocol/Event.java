@@ -20,7 +20,10 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.github.atomixspring.spelling.Omitted;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * An event of a primitive, for the sessions that listen to it or are concerned by it.
@@ -82,10 +85,11 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 	 * @param old the value before, or null
 	 * @param value the value after, or null
 	 * @param version the version
+	 * @param spellings the unset fields of the key, or null
 	 */
 	@JsonTypeName("6")
 	record EntryChanged(PrimitiveId source, int kind, byte[] key, byte @Nullable [] old, byte @Nullable [] value,
-			long version) implements Event {
+			long version, @JsonSerialize(nullsUsing = Omitted.class) @Nullable Spellings spellings) implements Event {
 
 		/**
 		 * Added or updated.
@@ -107,6 +111,11 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 		 * who keeps entries by their bytes has to know.
 		 */
 		public static final int MOVED = 3;
+
+		public EntryChanged(PrimitiveId source, int kind, byte[] key, byte @Nullable [] old, byte @Nullable [] value,
+				long version) {
+			this(source, kind, key, old, value, version, null);
+		}
 
 		@Override
 		public long weight() {

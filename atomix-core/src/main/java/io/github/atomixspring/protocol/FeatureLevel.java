@@ -57,7 +57,8 @@ public final class FeatureLevel {
 	/**
 	 * Keys and values have the bytes that the present codecs write. Below it they have
 	 * those that an {@link io.github.atomixspring.codec.EvolvedCodec} wrote before, since
-	 * earlier releases read no others.
+	 * earlier releases read no others. And keys are found in any
+	 * {@link io.github.atomixspring.spelling.Spelling}.
 	 */
 	public static final int RENEWAL = 3;
 

@@ -19,6 +19,7 @@ package io.github.atomixspring.protocol;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,12 +102,17 @@ public final class MapMessages {
 	 *
 	 * @param target the map
 	 * @param keys the keys
+	 * @param spellings the unset fields of the keys, or null
 	 */
 	@JsonTypeName("3")
-	public record Get(PrimitiveId target, List<byte[]> keys) implements Query {
+	public record Get(PrimitiveId target, List<byte[]> keys, @Nullable Spellings spellings) implements Query {
 		public Get {
 			Presence.check(target);
 			keys = List.copyOf(keys);
+		}
+
+		public Get(PrimitiveId target, List<byte[]> keys) {
+			this(target, keys, null);
 		}
 
 	}

@@ -19,6 +19,7 @@ package io.github.atomixspring.protocol;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,11 +122,16 @@ public final class MultimapMessages {
 	 *
 	 * @param target the multimap
 	 * @param key the key, or null for all
+	 * @param spellings the unset fields of the key, or null
 	 */
 	@JsonTypeName("36")
-	public record Size(PrimitiveId target, byte @Nullable [] key) implements Query {
+	public record Size(PrimitiveId target, byte @Nullable [] key, @Nullable Spellings spellings) implements Query {
 		public Size {
 			Presence.check(target);
+		}
+
+		public Size(PrimitiveId target, byte @Nullable [] key) {
+			this(target, key, null);
 		}
 
 	}
@@ -136,11 +142,17 @@ public final class MultimapMessages {
 	 * @param target the multimap
 	 * @param key the key, or null for any
 	 * @param value the value, or null for any
+	 * @param spellings the unset fields of the key and the value, or null
 	 */
 	@JsonTypeName("37")
-	public record Contains(PrimitiveId target, byte @Nullable [] key, byte @Nullable [] value) implements Query {
+	public record Contains(PrimitiveId target, byte @Nullable [] key, byte @Nullable [] value,
+			@Nullable Spellings spellings) implements Query {
 		public Contains {
 			Presence.check(target);
+		}
+
+		public Contains(PrimitiveId target, byte @Nullable [] key, byte @Nullable [] value) {
+			this(target, key, value, null);
 		}
 
 	}
@@ -155,11 +167,17 @@ public final class MultimapMessages {
 	 * version zero the page begins with the first value of the key
 	 * @param within whether it ends with the key of that entry
 	 * @param limit the largest number of entries
+	 * @param spellings the unset fields of the key, or null
 	 */
 	@JsonTypeName("38")
-	public record Page(PrimitiveId target, @Nullable KeyValue after, boolean within, int limit) implements Query {
+	public record Page(PrimitiveId target, @Nullable KeyValue after, boolean within, int limit,
+			@Nullable Spellings spellings) implements Query {
 		public Page {
 			Presence.check(target);
+		}
+
+		public Page(PrimitiveId target, @Nullable KeyValue after, boolean within, int limit) {
+			this(target, after, within, limit, null);
 		}
 
 	}

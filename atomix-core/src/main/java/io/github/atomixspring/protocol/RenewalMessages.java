@@ -19,7 +19,11 @@ package io.github.atomixspring.protocol;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.Spellings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Messages for what is stored under bytes that an earlier release has written for a key,
@@ -32,27 +36,35 @@ public final class RenewalMessages {
 
 	/**
 	 * Moves what is stored under the former bytes of keys to the present ones, and then
-	 * carries out a command with the latter. Answers as that command does.
+	 * carries out a command with the latter, in whichever {@link Spelling} they are
+	 * stored. Answers as that command does.
 	 *
 	 * @param target the primitive
 	 * @param keys the keys or elements whose bytes are others now
 	 * @param values the values of the one key of the command whose bytes are others now,
 	 * where it is a primitive that finds values by their bytes
 	 * @param command the command
+	 * @param spellings the unset fields of the keys and then the values of the command,
+	 * or null
 	 */
 	@JsonTypeName("112")
-	public record Renew(PrimitiveId target, List<Renewal> keys, List<Renewal> values,
-			Command command) implements Command {
+	public record Renew(PrimitiveId target, List<Renewal> keys, List<Renewal> values, Command command,
+			@Nullable Spellings spellings) implements Command {
 		public Renew {
 			Presence.check(target, command);
 			keys = List.copyOf(keys);
 			values = List.copyOf(values);
 		}
 
+		public Renew(PrimitiveId target, List<Renewal> keys, List<Renewal> values, Command command) {
+			this(target, keys, values, command, null);
+		}
+
 		/**
 		 * Returns whether the command is one of the same primitive, and a simple one.
 		 * @return whether it can be carried out
 		 */
+		@JsonIgnore
 		public boolean isSound() {
 			return this.command.target().equals(this.target) && !(this.command instanceof Renew)
 					&& !(this.command instanceof TransactionMessages.Commit);
@@ -77,11 +89,32 @@ public final class RenewalMessages {
 	 * @param present what is written from {@link FeatureLevel#RENEWAL} on
 	 * @param shared whether the former bytes are the present ones of another key: then
 	 * only what was stored below that level is what this key stands for
+	 * @param spellings the unset fields of the former and the present bytes, or null
 	 */
 	@JsonFormat(shape = JsonFormat.Shape.ARRAY)
-	public record Renewal(byte[] former, byte[] present, boolean shared) {
+	public record Renewal(byte[] former, byte[] present, boolean shared, @Nullable Spellings spellings) {
 		public Renewal {
 			Presence.check(former, present);
+		}
+
+		public Renewal(byte[] former, byte[] present, boolean shared) {
+			this(former, present, shared, null);
+		}
+
+		/**
+		 * Returns the former bytes with their unset fields.
+		 * @return the spelling
+		 */
+		public Spelling formerSpelling() {
+			return Spellings.at(this.spellings, 0, this.former);
+		}
+
+		/**
+		 * Returns the present bytes with their unset fields.
+		 * @return the spelling
+		 */
+		public Spelling presentSpelling() {
+			return Spellings.at(this.spellings, 1, this.present);
 		}
 
 		/**

@@ -22,7 +22,9 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.github.atomixspring.spelling.Omitted;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * The answer to a command or query.
@@ -114,11 +116,27 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 * Entries.
 	 *
 	 * @param entries the entries
+	 * @param stored the bytes under which the entries are stored, or null if they are
+	 * those that were asked for
 	 */
 	@JsonTypeName("7")
-	record Entries(List<KeyValue> entries) implements Result {
+	record Entries(List<KeyValue> entries,
+			@JsonSerialize(nullsUsing = Omitted.class) @Nullable List<byte[]> stored) implements Result {
 		public Entries {
 			entries = List.copyOf(entries);
+		}
+
+		public Entries(List<KeyValue> entries) {
+			this(entries, null);
+		}
+
+		/**
+		 * Returns the bytes under which an entry is stored.
+		 * @param index the place of the entry
+		 * @return the bytes
+		 */
+		public byte[] storedKey(int index) {
+			return (this.stored != null) ? this.stored.get(index) : this.entries.get(index).key();
 		}
 
 		@Override

@@ -19,6 +19,7 @@ package io.github.atomixspring.protocol;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,12 +94,17 @@ public final class SetMessages {
 	 *
 	 * @param target the set
 	 * @param elements the elements
+	 * @param spellings the unset fields of the elements, or null
 	 */
 	@JsonTypeName("40")
-	public record Get(PrimitiveId target, List<byte[]> elements) implements Query {
+	public record Get(PrimitiveId target, List<byte[]> elements, @Nullable Spellings spellings) implements Query {
 		public Get {
 			Presence.check(target);
 			elements = List.copyOf(elements);
+		}
+
+		public Get(PrimitiveId target, List<byte[]> elements) {
+			this(target, elements, null);
 		}
 
 	}
@@ -108,12 +114,17 @@ public final class SetMessages {
 	 *
 	 * @param target the set
 	 * @param elements the elements
+	 * @param spellings the unset fields of the elements, or null
 	 */
 	@JsonTypeName("30")
-	public record Contains(PrimitiveId target, List<byte[]> elements) implements Query {
+	public record Contains(PrimitiveId target, List<byte[]> elements, @Nullable Spellings spellings) implements Query {
 		public Contains {
 			Presence.check(target);
 			elements = List.copyOf(elements);
+		}
+
+		public Contains(PrimitiveId target, List<byte[]> elements) {
+			this(target, elements, null);
 		}
 
 	}

@@ -21,6 +21,7 @@ import java.util.List;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,11 +78,16 @@ public final class TransactionMessages {
 	 * @param key the key in it; empty where there is only one thing
 	 * @param number the version of what is stored there, zero for nothing; or the token
 	 * or term of a claim
+	 * @param spellings the unset fields of the key, or null
 	 */
 	@JsonFormat(shape = Shape.ARRAY)
-	public record Expectation(PrimitiveId primitive, byte[] key, long number) {
+	public record Expectation(PrimitiveId primitive, byte[] key, long number, @Nullable Spellings spellings) {
 		public Expectation {
 			Presence.check(primitive, key);
+		}
+
+		public Expectation(PrimitiveId primitive, byte[] key, long number) {
+			this(primitive, key, number, null);
 		}
 
 	}

@@ -16,21 +16,21 @@
 
 package io.github.atomixspring.proxy;
 
-import java.util.Arrays;
 import java.util.List;
 
 import io.github.atomixspring.protocol.RenewalMessages.Renewal;
+import io.github.atomixspring.spelling.Spelling;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The bytes under which a key or an element is found. For a few types they are others
  * than those that an earlier release wrote, under which it may still be stored.
  *
- * @param bytes what is written from
+ * @param spelling what is written from
  * {@link io.github.atomixspring.protocol.FeatureLevel#RENEWAL} on
- * @param renewal what was written before, or null if it is the same
+ * @param renewal both forms, or null if they are the same
  */
-public record EncodedKey(byte[] bytes, @Nullable Renewal renewal) {
+public record EncodedKey(Spelling spelling, @Nullable Renewal renewal) {
 
 	/**
 	 * Returns a key that has always been written in one way.
@@ -38,7 +38,15 @@ public record EncodedKey(byte[] bytes, @Nullable Renewal renewal) {
 	 * @return the key
 	 */
 	public static EncodedKey of(byte[] bytes) {
-		return new EncodedKey(bytes, null);
+		return new EncodedKey(Spelling.exact(bytes), null);
+	}
+
+	/**
+	 * Returns what is written from that level on.
+	 * @return the bytes
+	 */
+	public byte[] bytes() {
+		return this.spelling.bytes();
 	}
 
 	/**
@@ -46,32 +54,37 @@ public record EncodedKey(byte[] bytes, @Nullable Renewal renewal) {
 	 * @return the bytes
 	 */
 	byte[] former() {
-		return (this.renewal != null) ? this.renewal.former() : this.bytes;
+		return (this.renewal != null) ? this.renewal.former() : bytes();
+	}
+
+	/**
+	 * Returns this key as it was read.
+	 * @param stored the bytes that it was read from
+	 * @return the key of that entry
+	 */
+	EncodedKey readFrom(byte[] stored) {
+		Spelling shorter = (this.spelling.unset() != null) ? this.spelling.shortenTo(stored) : null;
+		return (shorter != null) ? new EncodedKey(shorter, null) : of(stored);
 	}
 
 	/**
 	 * Returns under what the key can be stored.
-	 * @return its bytes, the present ones first
+	 * @return the present form, and then the former one if there is one
 	 */
-	public List<byte[]> forms() {
-		return (this.renewal != null) ? List.of(this.bytes, this.renewal.former()) : List.of(this.bytes);
-	}
-
-	/**
-	 * Returns whether something is stored under this key.
-	 * @param stored the bytes of its key
-	 * @return whether they are one of the forms
-	 */
-	public boolean isStoredAs(byte[] stored) {
-		return Arrays.equals(stored, this.bytes) || (this.renewal != null && Arrays.equals(stored, former()));
+	public List<Spelling> forms() {
+		return (this.renewal != null) ? List.of(this.spelling, this.renewal.formerSpelling()) : List.of(this.spelling);
 	}
 
 	/**
 	 * Returns about how many bytes a command needs for this key.
-	 * @return the bytes
+	 * @return the size
 	 */
 	public int size() {
-		return this.bytes.length + ((this.renewal != null) ? this.renewal.former().length : 0);
+		return size(this.spelling) + ((this.renewal != null) ? size(this.renewal.formerSpelling()) : 0);
+	}
+
+	private static int size(Spelling form) {
+		return form.bytes().length + Integer.BYTES * form.offsets().size();
 	}
 
 }

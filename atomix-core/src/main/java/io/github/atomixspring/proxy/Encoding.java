@@ -18,6 +18,7 @@ package io.github.atomixspring.proxy;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.Codec;
@@ -29,6 +30,9 @@ import io.github.atomixspring.protocol.KeyValue;
 import io.github.atomixspring.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.SpellingCodec;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +51,8 @@ public final class Encoding<T> {
 
 	private final @Nullable EvolvedCodec<T> evolved;
 
+	private final @Nullable SpellingCodec<T> speller;
+
 	private final String what;
 
 	private final PrimitiveSession session;
@@ -61,9 +67,11 @@ public final class Encoding<T> {
 	 * @param what what it encodes, for messages
 	 * @param session the session of the node
 	 */
+	@SuppressWarnings("unchecked")
 	public Encoding(Codec<T> codec, String what, PrimitiveSession session) {
 		this.codec = codec;
 		this.evolved = (codec instanceof EvolvedCodec<T> changed) ? changed : null;
+		this.speller = (codec instanceof SpellingCodec) ? (SpellingCodec<T>) codec : null;
 		this.what = what;
 		this.session = session;
 		this.exact = Codecs.isExact(codec);
@@ -143,7 +151,31 @@ public final class Encoding<T> {
 	public EncodedKey encodeKey(T key) {
 		byte[] bytes = write(key, this.codec::encode);
 		byte[] origin = this.origins.find(key, bytes);
-		return (origin != null) ? EncodedKey.of(origin) : toKey(key, bytes);
+		EncodedKey own = toKey(key, bytes);
+		return (origin != null) ? own.readFrom(origin) : own;
+	}
+
+	/**
+	 * Returns the bytes of {@link #encodeKey} without finding its other forms.
+	 * @param key the key
+	 * @return the bytes
+	 */
+	public byte[] bytesOfKey(T key) {
+		byte[] bytes = write(key, this.codec::encode);
+		return Objects.requireNonNullElse(this.origins.find(key, bytes), bytes);
+	}
+
+	/**
+	 * Returns whether this node may ask for a stored key in another spelling.
+	 * @param stored the bytes of the key
+	 * @return whether it would write other bytes for it
+	 */
+	public boolean isSpelledOtherwise(byte[] stored) {
+		return this.speller != null && !isReadAs(stored, stored);
+	}
+
+	private Spelling spell(T key, byte[] bytes) {
+		return (this.speller != null) ? this.speller.spell(key, bytes) : Spelling.exact(bytes);
 	}
 
 	private EncodedKey toKey(T key, byte[] bytes) {
@@ -151,8 +183,9 @@ public final class Encoding<T> {
 			return EncodedKey.of(bytes);
 		}
 		byte[] former = writeFormer(key, bytes, this.evolved);
-		return Arrays.equals(former, bytes) ? EncodedKey.of(bytes)
-				: new EncodedKey(bytes, new Renewal(former, bytes, isReadAs(former, former)));
+		Spelling present = spell(key, bytes);
+		return new EncodedKey(present, Arrays.equals(former, bytes) ? null : new Renewal(former, bytes,
+				isReadAs(former, former), Spellings.of(List.of(spell(key, former), present))));
 	}
 
 	/**
@@ -260,9 +293,7 @@ public final class Encoding<T> {
 			try {
 				T key = decode(stored);
 				EncodedKey known = toKey(key, write(key, this.codec::encode));
-				if (Arrays.equals(known.former(), stored)) {
-					return known;
-				}
+				return Arrays.equals(known.former(), stored) ? known : known.readFrom(stored);
 			}
 			catch (CodecException | ClassCastException ex) {
 				// What cannot be read here is found by its bytes all the same.

@@ -18,6 +18,9 @@ package io.github.atomixspring.proxy;
 
 import java.util.Objects;
 
+import io.github.atomixspring.protocol.Event;
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,11 +38,12 @@ public record KeyedListener<L>(L listener, @Nullable EncodedKey key) {
 
 	/**
 	 * Returns whether an event is for the listener.
-	 * @param changed the key whose entry was changed
+	 * @param changed the event
 	 * @return whether the listener is for it
 	 */
-	public boolean concerns(byte[] changed) {
-		return this.key == null || this.key.isStoredAs(changed);
+	public boolean concerns(Event.EntryChanged changed) {
+		Spelling stored = Spellings.at(changed.spellings(), 0, changed.key());
+		return this.key == null || this.key.forms().stream().anyMatch((form) -> form.matches(stored));
 	}
 
 }

@@ -21,6 +21,7 @@ import java.util.function.Function;
 
 import io.github.atomixspring.protocol.Command;
 import io.github.atomixspring.protocol.Query;
+import io.github.atomixspring.spelling.Spelling;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param write makes the command that writes a cell without a condition
  */
 public record TransactionalCells<K, V>(Participant participant, Encoding<K> keys, Encoding<V> values,
-		Function<List<byte[]>, Query> read, Writer write) {
+		Function<List<Spelling>, Query> read, Writer write) {
 
 	/**
 	 * Makes the command that writes a cell.

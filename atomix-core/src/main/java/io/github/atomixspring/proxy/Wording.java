@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.protocol.Command;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.RenewalMessages.Renew;
 import io.github.atomixspring.protocol.RenewalMessages.Renewal;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,11 +82,14 @@ public record Wording(Command command, @Nullable Command renewed) {
 		List<Renewal> renewedValues = renewals(values);
 		Command former = command.apply(keys.stream().map(EncodedKey::former).toList(),
 				values.stream().map(EncodedKey::former).toList());
+		Spellings spellings = Spellings
+			.of(Stream.concat(keys.stream(), values.stream()).map(EncodedKey::spelling).toList());
 		return new Wording(former,
-				(renewedKeys.isEmpty() && renewedValues.isEmpty()) ? null
+				(renewedKeys.isEmpty() && renewedValues.isEmpty() && spellings == null) ? null
 						: new Renew(target, renewedKeys, renewedValues,
 								command.apply(keys.stream().map(EncodedKey::bytes).toList(),
-										values.stream().map(EncodedKey::bytes).toList())));
+										values.stream().map(EncodedKey::bytes).toList()),
+								spellings));
 	}
 
 	private static List<Renewal> renewals(List<EncodedKey> keys) {

@@ -17,11 +17,18 @@
 package io.github.atomixspring.statemachine;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.NavigableMap;
+
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.SpellingIndex;
+import io.github.atomixspring.spelling.Spellings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable key: bytes compared by content, in unsigned order.
  */
-final class Bytes implements Comparable<Bytes> {
+sealed class Bytes implements Comparable<Bytes> {
 
 	static final Bytes EMPTY = new Bytes(new byte[0]);
 
@@ -57,6 +64,39 @@ final class Bytes implements Comparable<Bytes> {
 		return number;
 	}
 
+	/**
+	 * Returns a key that keeps its unset fields. They do not count in comparisons.
+	 * @param spelling the spelling
+	 * @return the key
+	 */
+	static Bytes of(Spelling spelling) {
+		return spelling.offsets().isEmpty() ? new Bytes(spelling.bytes()) : new Spelled(spelling);
+	}
+
+	/**
+	 * Returns the key under which something is stored, or is going to be.
+	 * @param asked the key of an operation
+	 * @param keys the stored keys
+	 * @param index their index
+	 * @return the key
+	 */
+	static Bytes resolve(Spelling asked, NavigableMap<Bytes, ?> keys, SpellingIndex index) {
+		Bytes own = of(asked);
+		byte[] stored = (asked.unset() == null || keys.containsKey(own)) ? null : index.find(asked, (bytes) -> {
+			Bytes next = keys.ceilingKey(new Bytes(bytes));
+			return (next != null) ? next.content : null;
+		});
+		return (stored != null) ? keys.ceilingKey(new Bytes(stored)) : own;
+	}
+
+	Spelling spelling() {
+		return Spelling.exact(this.content);
+	}
+
+	@Nullable Spellings spellings() {
+		return null;
+	}
+
 	boolean startsWith(byte[] prefix) {
 		return this.content.length >= prefix.length
 				&& Arrays.equals(this.content, 0, prefix.length, prefix, 0, prefix.length);
@@ -83,6 +123,30 @@ final class Bytes implements Comparable<Bytes> {
 	@Override
 	public int hashCode() {
 		return Arrays.hashCode(this.content);
+	}
+
+	/**
+	 * A key with unset fields. Other keys need no room for them.
+	 */
+	private static final class Spelled extends Bytes {
+
+		private final Spelling spelling;
+
+		Spelled(Spelling spelling) {
+			super(spelling.bytes());
+			this.spelling = spelling;
+		}
+
+		@Override
+		Spelling spelling() {
+			return this.spelling;
+		}
+
+		@Override
+		@Nullable Spellings spellings() {
+			return Spellings.of(List.of(this.spelling));
+		}
+
 	}
 
 }

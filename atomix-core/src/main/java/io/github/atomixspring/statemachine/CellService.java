@@ -16,11 +16,20 @@
 
 package io.github.atomixspring.statemachine;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 
 import io.github.atomixspring.protocol.Event;
+import io.github.atomixspring.protocol.KeyValue;
+import io.github.atomixspring.protocol.MapMessages;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.RenewalMessages;
+import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.Spellings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A service whose state is cells.
@@ -40,6 +49,37 @@ abstract class CellService extends Service {
 	@Override
 	final void renew(RenewalMessages.Renew renew, Context context) {
 		renew.keys().forEach((renewal) -> this.cells.renew(renewal, context));
+	}
+
+	@Override
+	final Bytes resolve(Spelling asked) {
+		return this.cells.resolve(asked);
+	}
+
+	/**
+	 * Answers with the entries of keys, each under the bytes that were asked for, up to a
+	 * limit of bytes.
+	 * @param keys the keys
+	 * @param spellings their unset fields, or null
+	 * @param context the context
+	 * @return the entries that exist
+	 */
+	final Result.Entries get(List<byte[]> keys, @Nullable Spellings spellings, Context context) {
+		List<KeyValue> entries = new ArrayList<>();
+		List<byte[]> stored = new ArrayList<>();
+		boolean respelled = false;
+		int bytes = 0;
+		for (int i = 0; i < keys.size() && bytes < MapMessages.MAX_ANSWER_BYTES; i++) {
+			Cells.Cell cell = this.cells.map().get(resolve(context.asked(spellings, i, keys.get(i))));
+			if (cell != null) {
+				KeyValue entry = new KeyValue(keys.get(i), cell.value(), cell.version());
+				entries.add(entry);
+				stored.add(cell.key().content());
+				respelled |= !Arrays.equals(entry.key(), cell.key().content());
+				bytes += entry.size();
+			}
+		}
+		return new Result.Entries(entries, respelled ? stored : null);
 	}
 
 	@Override

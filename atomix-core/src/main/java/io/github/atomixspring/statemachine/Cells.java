@@ -31,7 +31,12 @@ import io.github.atomixspring.protocol.ErrorCode;
 import io.github.atomixspring.protocol.Event.EntryChanged;
 import io.github.atomixspring.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.spelling.Omitted;
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.SpellingIndex;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * Versioned cells by key with a time to live: the state of a map, and, with a single key,
@@ -47,12 +52,34 @@ final class Cells {
 
 	private final NavigableMap<Bytes, Cell> cells = new TreeMap<>();
 
+	private final SpellingIndex index = new SpellingIndex();
+
 	Cells(Service service) {
 		this.service = service;
 	}
 
 	NavigableMap<Bytes, Cell> map() {
 		return this.cells;
+	}
+
+	Bytes resolve(Spelling asked) {
+		return Bytes.resolve(asked, this.cells, this.index);
+	}
+
+	/**
+	 * Stores a cell. A key keeps the unset fields that its first writer gave it.
+	 * @param cell the cell
+	 * @return the one before, or null
+	 */
+	private @Nullable Cell store(Cell cell) {
+		Cell old = this.cells.put(cell.key, cell);
+		if (old == null) {
+			this.index.add(cell.key.spelling());
+		}
+		else if (!old.key.spelling().offsets().equals(cell.key.spelling().offsets())) {
+			this.cells.put(old.key, new Cell(old.key, cell.value, cell.version, cell.deadline));
+		}
+		return old;
 	}
 
 	Result update(Bytes key, byte @Nullable [] value, long timeToLive, Condition condition, boolean wantOld,
@@ -114,7 +141,7 @@ final class Cells {
 
 	long putUntil(Bytes key, byte[] value, long deadline, Context context) {
 		Cell cell = new Cell(key, value, context.nextNumber(), deadline);
-		Cell old = this.cells.put(key, cell);
+		Cell old = store(cell);
 		if (old != null && old.deadline != 0) {
 			context.stopTimer(this.service.id(), key, old.deadline);
 		}
@@ -122,18 +149,20 @@ final class Cells {
 			context.startTimer(this.service.id(), key, cell.deadline);
 		}
 		this.service.publish(new EntryChanged(this.service.id(), EntryChanged.WRITTEN, key.content(),
-				(old != null) ? old.value : null, value, cell.version), context);
+				(old != null) ? old.value : null, value, cell.version, ((old != null) ? old.key : key).spellings()),
+				context);
 		return cell.version;
 	}
 
 	void remove(Bytes key, int kind, Context context) {
 		Cell old = this.cells.remove(key);
 		if (old != null) {
+			this.index.remove(old.key.spelling());
 			if (old.deadline != 0) {
 				context.stopTimer(this.service.id(), key, old.deadline);
 			}
-			this.service.publish(new EntryChanged(this.service.id(), kind, key.content(), old.value, null, old.version),
-					context);
+			this.service.publish(new EntryChanged(this.service.id(), kind, key.content(), old.value, null, old.version,
+					old.key.spellings()), context);
 		}
 	}
 
@@ -144,8 +173,8 @@ final class Cells {
 	 * @param context the rest of the state
 	 */
 	void renew(Renewal renewal, Context context) {
-		Bytes former = new Bytes(renewal.former());
-		Bytes present = new Bytes(renewal.present());
+		Bytes former = resolve(renewal.formerSpelling());
+		Bytes present = resolve(renewal.presentSpelling());
 		Cell old = this.cells.get(former);
 		if (old == null || former.equals(present) || !renewal.concerns(old.version, context.renewal())) {
 			return;
@@ -154,7 +183,7 @@ final class Cells {
 		if (other == null || other.version < old.version) {
 			forget(other, context);
 			Cell moved = new Cell(present, old.value, old.version, old.deadline);
-			this.cells.put(present, moved);
+			store(moved);
 			if (moved.deadline != 0) {
 				context.startTimer(this.service.id(), present, moved.deadline);
 			}
@@ -165,6 +194,7 @@ final class Cells {
 			return;
 		}
 		this.cells.remove(former);
+		this.index.remove(old.key.spelling());
 		forget(old, context);
 		// After the other: the key is there all the time.
 		moved(old, null, context);
@@ -222,22 +252,25 @@ final class Cells {
 			@Override
 			public SnapshotPart next() {
 				List<Entry> entries = new ArrayList<>();
+				List<Spelling> keys = new ArrayList<>();
 				int bytes = 0;
 				while (hasNext() && entries.size() < ENTRIES_PER_PART && bytes < BYTES_PER_PART) {
 					Cell cell = captured[this.position++];
 					entries.add(new Entry(cell.key.content(), cell.value, cell.version, cell.deadline));
+					keys.add(cell.key.spelling());
 					bytes += cell.key.length() + cell.value.length;
 				}
-				return new Part(entries);
+				return new Part(entries, Spellings.of(keys));
 			}
 
 		};
 	}
 
 	void restore(Part part, Context context) {
-		for (Entry entry : part.entries()) {
-			Bytes key = new Bytes(entry.key());
-			this.cells.put(key, new Cell(key, entry.value(), entry.version(), entry.deadline()));
+		for (int i = 0; i < part.entries().size(); i++) {
+			Entry entry = part.entries().get(i);
+			Bytes key = Bytes.of(Spellings.at(part.spellings(), i, entry.key()));
+			store(new Cell(key, entry.value(), entry.version(), entry.deadline()));
 			if (entry.deadline() != 0) {
 				context.startTimer(this.service.id(), key, entry.deadline());
 			}
@@ -260,9 +293,11 @@ final class Cells {
 	 * Entries of a map, or the one of a value.
 	 *
 	 * @param entries the entries, in the order of their keys
+	 * @param spellings the unset fields of their keys, or null
 	 */
 	@JsonTypeName("6")
-	record Part(List<Entry> entries) implements SnapshotPart {
+	record Part(List<Entry> entries,
+			@JsonSerialize(nullsUsing = Omitted.class) @Nullable Spellings spellings) implements SnapshotPart {
 
 	}
 

@@ -43,9 +43,10 @@ final class CommitCheck {
 	 * @param commit the transaction
 	 * @param bytes its encoded size
 	 * @param services returns the service of a primitive, only to be looked at
+	 * @param context the context
 	 * @return the answer if it is not committed, or null if it is
 	 */
-	static @Nullable Result check(Commit commit, int bytes, Function<PrimitiveId, Service> services) {
+	static @Nullable Result check(Commit commit, int bytes, Function<PrimitiveId, Service> services, Context context) {
 		int operations = commit.guards().size() + commit.reads().size() + commit.writes().size();
 		if (operations > Commit.MAX_OPERATIONS) {
 			return ErrorCode.LIMIT.failure("The transaction has " + operations
@@ -72,15 +73,16 @@ final class CommitCheck {
 				return ErrorCode.ILLEGAL.failure("The number of a claim must be positive");
 			}
 		}
-		Result stale = compare(commit.guards(), Outcome.STALE_GUARD, services);
-		return (stale != null) ? stale : compare(commit.reads(), Outcome.CONFLICT, services);
+		Result stale = compare(commit.guards(), Outcome.STALE_GUARD, services, context);
+		return (stale != null) ? stale : compare(commit.reads(), Outcome.CONFLICT, services, context);
 	}
 
 	private static @Nullable Result compare(List<Expectation> expectations, int status,
-			Function<PrimitiveId, Service> services) {
+			Function<PrimitiveId, Service> services, Context context) {
 		for (Expectation expectation : expectations) {
 			Service service = services.apply(expectation.primitive());
-			Long version = service.version(new Bytes(expectation.key()));
+			Long version = service
+				.version(service.resolve(context.asked(expectation.spellings(), 0, expectation.key())));
 			if (version == null) {
 				return ErrorCode.ILLEGAL.failure("A transaction cannot depend on " + service.describe());
 			}

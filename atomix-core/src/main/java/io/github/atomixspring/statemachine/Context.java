@@ -17,7 +17,11 @@
 package io.github.atomixspring.statemachine;
 
 import io.github.atomixspring.protocol.Event;
+import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.protocol.PrimitiveId;
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.Spellings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a service may do to the rest of the replicated state while it applies a command.
@@ -42,6 +46,18 @@ interface Context {
 	 * @return the number, or zero below that level
 	 */
 	long renewal();
+
+	/**
+	 * Returns a key that is read. Below the level at which writes find other spellings,
+	 * reads must not find them either.
+	 * @param spellings those of the message, or null
+	 * @param index the place of the key in it
+	 * @param bytes the bytes of the key
+	 * @return the spelling
+	 */
+	default Spelling asked(@Nullable Spellings spellings, int index, byte[] bytes) {
+		return Spellings.at((level() >= FeatureLevel.RENEWAL) ? spellings : null, index, bytes);
+	}
 
 	/**
 	 * Returns the next number of the one counter from which fencing tokens, terms and

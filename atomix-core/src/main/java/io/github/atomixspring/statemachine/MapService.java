@@ -29,6 +29,7 @@ import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Setting;
+import io.github.atomixspring.spelling.Spellings;
 import io.github.atomixspring.statemachine.Cells.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -43,16 +44,23 @@ class MapService extends CellService {
 
 	@Override
 	Result apply(Command command, long session, Context context) {
+		return apply(command, null, session, context);
+	}
+
+	@Override
+	Result apply(Command command, @Nullable Spellings spellings, long session, Context context) {
 		if (command instanceof MapMessages.Update update) {
-			return cells().update(new Bytes(update.key()), update.value(), timeToLive(update.timeToLive()),
-					update.condition(), update.wantOld(), context);
+			return cells().update(resolve(Spellings.at(spellings, 0, update.key())), update.value(),
+					timeToLive(update.timeToLive()), update.condition(), update.wantOld(), context);
 		}
 		if (command instanceof MapMessages.PutAll putAll) {
 			if (putAll.timeToLive() < 0) {
 				return ErrorCode.ILLEGAL.failure("The time to live must not be negative");
 			}
-			for (KeyValue entry : putAll.entries()) {
-				cells().put(new Bytes(entry.key()), entry.value(), timeToLive(putAll.timeToLive()), context);
+			for (int i = 0; i < putAll.entries().size(); i++) {
+				KeyValue entry = putAll.entries().get(i);
+				cells().put(resolve(Spellings.at(spellings, i, entry.key())), entry.value(),
+						timeToLive(putAll.timeToLive()), context);
 			}
 			return new Result.Done();
 		}
@@ -82,7 +90,7 @@ class MapService extends CellService {
 	Result read(Query query, Context context) {
 		NavigableMap<Bytes, Cell> map = cells().map();
 		if (query instanceof MapMessages.Get get) {
-			return page(() -> get.keys().stream().map((key) -> map.get(new Bytes(key))).iterator(), Integer.MAX_VALUE);
+			return get(get.keys(), get.spellings(), context);
 		}
 		if (query instanceof MapMessages.Size) {
 			return new Result.Number(map.size());
@@ -100,22 +108,20 @@ class MapService extends CellService {
 
 	/**
 	 * Answers with entries, up to a limit of bytes.
-	 * @param cells the cells; null for one that does not exist
+	 * @param cells the cells
 	 * @param limit the largest number of entries
 	 * @return the entries
 	 */
-	static Result.Entries page(Iterable<@Nullable Cell> cells, int limit) {
+	static Result.Entries page(Iterable<Cell> cells, int limit) {
 		List<KeyValue> entries = new ArrayList<>();
 		int bytes = 0;
 		for (Cell cell : cells) {
 			if (entries.size() >= Math.max(1, limit) || bytes >= MapMessages.MAX_ANSWER_BYTES) {
 				break;
 			}
-			if (cell != null) {
-				KeyValue entry = entry(cell);
-				entries.add(entry);
-				bytes += entry.size();
-			}
+			KeyValue entry = entry(cell);
+			entries.add(entry);
+			bytes += entry.size();
 		}
 		return new Result.Entries(entries);
 	}

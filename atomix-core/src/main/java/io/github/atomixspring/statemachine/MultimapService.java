@@ -39,7 +39,12 @@ import io.github.atomixspring.protocol.RenewalMessages;
 import io.github.atomixspring.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Setting;
+import io.github.atomixspring.spelling.Omitted;
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.SpellingIndex;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * The replicated state of a multimap: for each key its values, each once.
@@ -57,6 +62,8 @@ final class MultimapService extends Service {
 
 	private final NavigableMap<Bytes, ValuesOfKey> keys = new TreeMap<>();
 
+	private final SpellingIndex index = new SpellingIndex();
+
 	/**
 	 * Entries with a deadline by the keys of their timers.
 	 */
@@ -70,23 +77,29 @@ final class MultimapService extends Service {
 
 	@Override
 	Result apply(Command command, long session, Context context) {
+		return apply(command, null, session, context);
+	}
+
+	@Override
+	Result apply(Command command, @Nullable Spellings spellings, long session, Context context) {
 		if (command instanceof MultimapMessages.Put put) {
 			if (put.timeToLive() < 0) {
 				return illegalTimeToLive();
 			}
 			createWith(put.natural());
-			return new Result.Flag(addAll(new Bytes(put.key()), put.values(), put.timeToLive(), context));
+			return new Result.Flag(addAll(resolve(Spellings.at(spellings, 0, put.key())), put.values(), spellings,
+					put.timeToLive(), context));
 		}
 		if (command instanceof MultimapMessages.Remove remove) {
-			ValuesOfKey values = this.keys.get(new Bytes(remove.key()));
-			Entry entry = (values != null) ? values.byValue.get(new Bytes(remove.value())) : null;
+			ValuesOfKey values = this.keys.get(resolve(Spellings.at(spellings, 0, remove.key())));
+			Entry entry = (values != null) ? values.find(Spellings.at(spellings, 1, remove.value())) : null;
 			if (entry != null) {
 				remove(entry, EntryChanged.REMOVED, context);
 			}
 			return new Result.Flag(entry != null);
 		}
 		if (command instanceof MultimapMessages.Replace replace) {
-			return replace(replace, context);
+			return replace(replace, spellings, context);
 		}
 		if (command instanceof MultimapMessages.Clear) {
 			for (Entry entry : inOrder(this.keys.values())) {
@@ -98,20 +111,29 @@ final class MultimapService extends Service {
 	}
 
 	@Override
+	Bytes resolve(Spelling asked) {
+		return Bytes.resolve(asked, this.keys, this.index);
+	}
+
+	@Override
 	void renew(RenewalMessages.Renew renew, Context context) {
 		for (Renewal renewal : renew.keys()) {
-			Bytes present = new Bytes(renewal.present());
-			for (Entry entry : entriesOf(new Bytes(renewal.former()))) {
+			Bytes present = resolve(renewal.presentSpelling());
+			for (Entry entry : entriesOf(resolve(renewal.formerSpelling()))) {
 				move(entry, new Entry(present, entry.value, entry.position, entry.deadline), renewal, context);
 			}
 		}
 		byte[] key = keyOf(renew.command());
-		ValuesOfKey values = (key != null) ? this.keys.get(new Bytes(key)) : null;
+		ValuesOfKey values = (key != null) ? this.keys.get(resolve(Spellings.at(renew.spellings(), 0, key))) : null;
+		if (values == null) {
+			return;
+		}
 		for (Renewal renewal : renew.values()) {
-			Entry entry = (values != null) ? values.byValue.get(new Bytes(renewal.former())) : null;
+			Entry entry = values.find(renewal.formerSpelling());
 			if (entry != null) {
-				move(entry, new Entry(entry.key, new Bytes(renewal.present()), entry.position, entry.deadline), renewal,
-						context);
+				move(entry,
+						new Entry(entry.key, values.resolve(renewal.presentSpelling()), entry.position, entry.deadline),
+						renewal, context);
 			}
 		}
 	}
@@ -157,28 +179,35 @@ final class MultimapService extends Service {
 		}
 	}
 
-	private boolean addAll(Bytes key, List<byte[]> values, long timeToLive, Context context) {
+	private boolean addAll(Bytes key, List<byte[]> values, @Nullable Spellings spellings, long timeToLive,
+			Context context) {
 		boolean added = false;
-		for (byte[] value : values) {
-			added |= add(key, new Bytes(value), timeToLive, context);
+		for (int i = 0; i < values.size(); i++) {
+			added |= add(key, Spellings.at(spellings, i + 1, values.get(i)), timeToLive, context);
 		}
 		return added;
 	}
 
-	private boolean add(Bytes key, Bytes value, long timeToLive, Context context) {
+	private boolean add(Bytes key, Spelling value, long timeToLive, Context context) {
 		ValuesOfKey present = this.keys.get(key);
-		if (present != null && present.byValue.containsKey(value)) {
+		if (present != null && present.find(value) != null) {
 			return false;
 		}
-		Entry entry = new Entry(key, value, context.nextNumber(), deadline(timeToLive, context));
-		insert(entry, context);
-		publish(new EntryChanged(id(), EntryChanged.WRITTEN, key.content(), null, value.content(), entry.position),
+		Entry entry = insert(new Entry(key, Bytes.of(value), context.nextNumber(), deadline(timeToLive, context)),
 				context);
+		publish(new EntryChanged(id(), EntryChanged.WRITTEN, key.content(), null, value.bytes(), entry.position,
+				entry.key.spellings()), context);
 		return true;
 	}
 
-	private void insert(Entry entry, Context context) {
-		ValuesOfKey values = this.keys.computeIfAbsent(entry.key, (key) -> new ValuesOfKey());
+	private Entry insert(Entry added, Context context) {
+		ValuesOfKey values = this.keys.computeIfAbsent(added.key, ValuesOfKey::new);
+		if (values.byValue.isEmpty()) {
+			this.index.add(values.key.spelling());
+		}
+		// A key keeps the unset fields that its first writer gave it.
+		Entry entry = new Entry(values.key, added.value, added.position, added.deadline);
+		values.index.add(entry.value.spelling());
 		values.byValue.put(entry.value, entry);
 		values.byPosition.put(entry.position, entry);
 		this.size++;
@@ -186,12 +215,13 @@ final class MultimapService extends Service {
 			this.expiring.put(entry.timer(), entry);
 			context.startTimer(id(), entry.timer(), entry.deadline);
 		}
+		return entry;
 	}
 
 	private void remove(Entry entry, int kind, Context context) {
 		if (detach(entry, context)) {
-			publish(new EntryChanged(id(), kind, entry.key.content(), entry.value.content(), null, entry.position),
-					context);
+			publish(new EntryChanged(id(), kind, entry.key.content(), entry.value.content(), null, entry.position,
+					entry.key.spellings()), context);
 		}
 	}
 
@@ -201,9 +231,11 @@ final class MultimapService extends Service {
 			return false;
 		}
 		values.byValue.remove(entry.value);
+		values.index.remove(entry.value.spelling());
 		values.byPosition.remove(entry.position);
 		if (values.byValue.isEmpty()) {
 			this.keys.remove(entry.key);
+			this.index.remove(entry.key.spelling());
 		}
 		this.size--;
 		if (entry.deadline != 0) {
@@ -213,12 +245,12 @@ final class MultimapService extends Service {
 		return true;
 	}
 
-	private Result replace(MultimapMessages.Replace replace, Context context) {
+	private Result replace(MultimapMessages.Replace replace, @Nullable Spellings spellings, Context context) {
 		if (replace.timeToLive() < 0) {
 			return illegalTimeToLive();
 		}
 		createWith(replace.natural());
-		Bytes key = new Bytes(replace.key());
+		Bytes key = resolve(Spellings.at(spellings, 0, replace.key()));
 		ValuesOfKey present = this.keys.get(key);
 		List<byte[]> removed = new ArrayList<>();
 		int bytes = 0;
@@ -230,7 +262,7 @@ final class MultimapService extends Service {
 			removed.add(entry.value.content());
 			bytes += entry.value.length();
 		}
-		addAll(key, replace.values(), replace.timeToLive(), context);
+		addAll(key, replace.values(), spellings, replace.timeToLive(), context);
 		return new Result.Values(removed, false);
 	}
 
@@ -257,15 +289,16 @@ final class MultimapService extends Service {
 	Result read(Query query, Context context) {
 		if (query instanceof MultimapMessages.Size sizeOf) {
 			byte[] key = sizeOf.key();
-			ValuesOfKey values = (key != null) ? this.keys.get(new Bytes(key)) : null;
+			ValuesOfKey values = (key != null) ? this.keys.get(resolve(context.asked(sizeOf.spellings(), 0, key)))
+					: null;
 			long ofKey = (values != null) ? values.byValue.size() : 0;
 			return new Result.Number((key != null) ? ofKey : this.size);
 		}
 		if (query instanceof MultimapMessages.Contains contains) {
-			return new Result.Flag(contains(contains.key(), contains.value()));
+			return new Result.Flag(contains(contains, context));
 		}
 		if (query instanceof MultimapMessages.Page page) {
-			return page(page);
+			return page(page, context);
 		}
 		if (query instanceof MultimapMessages.Keys page) {
 			byte[] after = page.after();
@@ -274,21 +307,22 @@ final class MultimapService extends Service {
 		return misfit(query);
 	}
 
-	private boolean contains(byte @Nullable [] key, byte @Nullable [] value) {
+	private boolean contains(MultimapMessages.Contains contains, Context context) {
+		byte[] key = contains.key();
+		byte[] value = contains.value();
+		Spelling wanted = (value != null) ? context.asked(contains.spellings(), 1, value) : null;
 		if (key == null) {
-			Bytes wanted = (value != null) ? new Bytes(value) : null;
-			return (wanted != null)
-					? this.keys.values().stream().anyMatch((values) -> values.byValue.containsKey(wanted))
+			return (wanted != null) ? this.keys.values().stream().anyMatch((values) -> values.find(wanted) != null)
 					: this.size > 0;
 		}
-		ValuesOfKey values = this.keys.get(new Bytes(key));
-		return values != null && (value == null || values.byValue.containsKey(new Bytes(value)));
+		ValuesOfKey values = this.keys.get(resolve(context.asked(contains.spellings(), 0, key)));
+		return values != null && (wanted == null || values.find(wanted) != null);
 	}
 
-	private Result page(MultimapMessages.Page page) {
+	private Result page(MultimapMessages.Page page, Context context) {
 		List<KeyValue> entries = new ArrayList<>();
 		KeyValue after = page.after();
-		Bytes first = (after != null) ? new Bytes(after.key()) : Bytes.EMPTY;
+		Bytes first = (after != null) ? resolve(context.asked(page.spellings(), 0, after.key())) : Bytes.EMPTY;
 		int bytes = 0;
 		for (Map.Entry<Bytes, ValuesOfKey> ofKey : this.keys.tailMap(first, true).entrySet()) {
 			boolean same = after != null && ofKey.getKey().equals(first);
@@ -354,13 +388,16 @@ final class MultimapService extends Service {
 			@Override
 			public SnapshotPart next() {
 				List<Item> items = new ArrayList<>();
+				List<Spelling> spellings = new ArrayList<>();
 				int bytes = 0;
 				while (hasNext() && items.size() < ENTRIES_PER_PART && bytes < MAX_BYTES) {
 					Entry entry = captured.get(this.position++);
 					items.add(new Item(entry.key.content(), entry.value.content(), entry.position, entry.deadline));
+					spellings.add(entry.key.spelling());
+					spellings.add(entry.value.spelling());
 					bytes += entry.key.length() + entry.value.length();
 				}
-				return new Part(items);
+				return new Part(items, Spellings.of(spellings));
 			}
 
 		};
@@ -368,8 +405,12 @@ final class MultimapService extends Service {
 
 	@Override
 	void restore(SnapshotPart part, Context context) {
-		for (Item item : ((Part) part).items()) {
-			insert(new Entry(new Bytes(item.key()), new Bytes(item.value()), item.position(), item.deadline()),
+		List<Item> items = ((Part) part).items();
+		Spellings spellings = ((Part) part).spellings();
+		for (int i = 0; i < items.size(); i++) {
+			Item item = items.get(i);
+			insert(new Entry(Bytes.of(Spellings.at(spellings, 2 * i, item.key())),
+					Bytes.of(Spellings.at(spellings, 2 * i + 1, item.value())), item.position(), item.deadline()),
 					context);
 		}
 	}
@@ -382,6 +423,22 @@ final class MultimapService extends Service {
 		private final NavigableMap<Bytes, Entry> byValue = new TreeMap<>();
 
 		private final NavigableMap<Long, Entry> byPosition = new TreeMap<>();
+
+		private final SpellingIndex index = new SpellingIndex();
+
+		private final Bytes key;
+
+		ValuesOfKey(Bytes key) {
+			this.key = key;
+		}
+
+		Bytes resolve(Spelling value) {
+			return Bytes.resolve(value, this.byValue, this.index);
+		}
+
+		@Nullable Entry find(Spelling value) {
+			return this.byValue.get(resolve(value));
+		}
 
 	}
 
@@ -400,9 +457,11 @@ final class MultimapService extends Service {
 	 * Entries of a multimap.
 	 *
 	 * @param items the entries, in the order of their keys
+	 * @param spellings the unset fields of the key and the value of each, or null
 	 */
 	@JsonTypeName("31")
-	record Part(List<Item> items) implements SnapshotPart {
+	record Part(List<Item> items,
+			@JsonSerialize(nullsUsing = Omitted.class) @Nullable Spellings spellings) implements SnapshotPart {
 
 	}
 

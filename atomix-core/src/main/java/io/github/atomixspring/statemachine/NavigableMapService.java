@@ -28,6 +28,7 @@ import io.github.atomixspring.protocol.NavigableMapMessages.Range;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.spelling.Spellings;
 import io.github.atomixspring.statemachine.Cells.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +43,7 @@ final class NavigableMapService extends MapService {
 	}
 
 	@Override
-	Result apply(Command command, long session, Context context) {
+	Result apply(Command command, @Nullable Spellings spellings, long session, Context context) {
 		if (command instanceof NavigableMapMessages.Poll poll) {
 			NavigableMap<Bytes, Cell> view = view(poll.range());
 			Map.Entry<Bytes, Cell> polled = poll.last() ? view.lastEntry() : view.firstEntry();
@@ -58,7 +59,7 @@ final class NavigableMapService extends MapService {
 			}
 			return new Result.Done();
 		}
-		return super.apply(command, session, context);
+		return super.apply(command, spellings, session, context);
 	}
 
 	@Override

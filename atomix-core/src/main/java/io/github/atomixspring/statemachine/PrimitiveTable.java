@@ -36,6 +36,7 @@ import io.github.atomixspring.protocol.RenewalMessages;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.TransactionMessages;
 import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -114,7 +115,7 @@ final class PrimitiveTable {
 	}
 
 	private Result commit(TransactionMessages.Commit commit, int bytes, SessionRecord session) {
-		Result refusal = CommitCheck.check(commit, bytes, this::find);
+		Result refusal = CommitCheck.check(commit, bytes, this::find, this.context);
 		if (refusal != null) {
 			return refusal;
 		}
@@ -127,6 +128,10 @@ final class PrimitiveTable {
 		if (command instanceof RenewalMessages.Renew renew) {
 			return perform(renew, session);
 		}
+		return perform(command, null, session);
+	}
+
+	private Result perform(Command command, @Nullable Spellings spellings, SessionRecord session) {
 		PrimitiveId target = command.target();
 		Service service = this.services.get(target);
 		if (command instanceof Command.Destroy) {
@@ -141,7 +146,7 @@ final class PrimitiveTable {
 			service = Services.create(target);
 			this.services.put(target, service);
 		}
-		Result result = applyTo(service, command, session);
+		Result result = applyTo(service, command, spellings, session);
 		revise(target, session.id());
 		dispose(service);
 		return result;
@@ -155,7 +160,7 @@ final class PrimitiveTable {
 		if (service != null) {
 			service.renew(renew, this.context);
 		}
-		return perform(renew.command(), session);
+		return perform(renew.command(), renew.spellings(), session);
 	}
 
 	/**
@@ -176,7 +181,7 @@ final class PrimitiveTable {
 		}
 	}
 
-	private Result applyTo(Service service, Command command, SessionRecord session) {
+	private Result applyTo(Service service, Command command, @Nullable Spellings spellings, SessionRecord session) {
 		if (command instanceof Command.Create create) {
 			service.configure(create.configuration());
 			return new Result.Done();
@@ -190,7 +195,7 @@ final class PrimitiveTable {
 			service.unlistened(session.id(), this.context);
 			return new Result.Done();
 		}
-		return service.isMissing() ? service.missing() : service.apply(command, session.id(), this.context);
+		return service.isMissing() ? service.missing() : service.apply(command, spellings, session.id(), this.context);
 	}
 
 	private Result destroy(@Nullable Service service) {

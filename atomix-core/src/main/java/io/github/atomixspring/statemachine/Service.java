@@ -30,6 +30,8 @@ import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.RenewalMessages;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Setting;
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +64,27 @@ abstract class Service {
 	 * @return the result
 	 */
 	abstract Result apply(Command command, long session, Context context);
+
+	/**
+	 * Applies a command whose keys may be stored in another spelling.
+	 * @param command the command
+	 * @param spellings the unset fields of its keys, or null
+	 * @param session the id of its session
+	 * @param context the context
+	 * @return the result
+	 */
+	Result apply(Command command, @Nullable Spellings spellings, long session, Context context) {
+		return apply(command, session, context);
+	}
+
+	/**
+	 * Returns the key under which something is stored, or is going to be.
+	 * @param asked the key of an operation
+	 * @return the key
+	 */
+	Bytes resolve(Spelling asked) {
+		return new Bytes(asked.bytes());
+	}
 
 	/**
 	 * Moves what is stored under former bytes to the present ones, before a command of

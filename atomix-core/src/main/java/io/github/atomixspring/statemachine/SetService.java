@@ -19,6 +19,7 @@ package io.github.atomixspring.statemachine;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 import io.github.atomixspring.protocol.Command;
 import io.github.atomixspring.protocol.Event.EntryChanged;
@@ -27,6 +28,7 @@ import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.SetMessages;
 import io.github.atomixspring.protocol.Setting;
+import io.github.atomixspring.spelling.Spellings;
 import io.github.atomixspring.statemachine.Cells.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -43,15 +45,20 @@ final class SetService extends CellService {
 
 	@Override
 	Result apply(Command command, long session, Context context) {
+		return apply(command, null, session, context);
+	}
+
+	@Override
+	Result apply(Command command, @Nullable Spellings spellings, long session, Context context) {
 		if (command instanceof SetMessages.Add add) {
-			return add(add.elements(), add.timeToLive(), context);
+			return add(add.elements(), spellings, add.timeToLive(), context);
 		}
 		if (command instanceof SetMessages.Remove remove) {
-			return removed(remove.elements().stream().map(Bytes::new).toList(), context);
+			return removed(resolve(remove.elements(), spellings, context), context);
 		}
 		if (command instanceof SetMessages.Retain retain) {
 			TreeSet<Bytes> others = new TreeSet<>(cells().map().keySet());
-			retain.elements().forEach((element) -> others.remove(new Bytes(element)));
+			resolve(retain.elements(), spellings, context).forEach(others::remove);
 			return removed(others, context);
 		}
 		return misfit(command);
@@ -65,15 +72,21 @@ final class SetService extends CellService {
 		return (write instanceof SetMessages.Remove) ? null : super.refusal(write);
 	}
 
-	private Result add(List<byte[]> elements, long timeToLive, Context context) {
+	private List<Bytes> resolve(List<byte[]> elements, @Nullable Spellings spellings, Context context) {
+		return IntStream.range(0, elements.size())
+			.mapToObj((i) -> resolve(context.asked(spellings, i, elements.get(i))))
+			.toList();
+	}
+
+	private Result add(List<byte[]> elements, @Nullable Spellings spellings, long timeToLive, Context context) {
 		Result.Failure refusal = Cells.refusal(timeToLive);
 		if (refusal != null) {
 			return refusal;
 		}
 		long effective = (timeToLive != 0) ? timeToLive : Math.max(0, setting(Setting.TIME_TO_LIVE, 0));
 		int before = cells().map().size();
-		for (byte[] element : elements) {
-			Bytes key = new Bytes(element);
+		for (int i = 0; i < elements.size(); i++) {
+			Bytes key = resolve(Spellings.at(spellings, i, elements.get(i)));
 			if (!cells().map().containsKey(key)) {
 				cells().put(key, NOTHING, effective, context);
 			}
@@ -96,13 +109,11 @@ final class SetService extends CellService {
 	Result read(Query query, Context context) {
 		NavigableMap<Bytes, Cell> map = cells().map();
 		if (query instanceof SetMessages.Get get) {
-			return MapService.page(
-					() -> get.elements().stream().map((element) -> map.get(new Bytes(element))).iterator(),
-					Integer.MAX_VALUE);
+			return get(get.elements(), get.spellings(), context);
 		}
 		if (query instanceof SetMessages.Contains contains) {
 			return new Result.Flag(
-					contains.elements().stream().allMatch((element) -> map.containsKey(new Bytes(element))));
+					map.keySet().containsAll(resolve(contains.elements(), contains.spellings(), context)));
 		}
 		if (query instanceof SetMessages.Size) {
 			return new Result.Number(map.size());

@@ -28,6 +28,8 @@ import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.protocol.TransactionMessages.Expectation;
 import io.github.atomixspring.proxy.Wording;
+import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -93,8 +95,8 @@ final class Buffer {
 	 * @param key the key, never read before
 	 * @param version the version, or zero if there is nothing
 	 */
-	void read(PrimitiveId primitive, byte[] key, long version) {
-		this.reads.add(new Expectation(primitive, key, version));
+	void read(PrimitiveId primitive, Spelling key, long version) {
+		this.reads.add(new Expectation(primitive, key.bytes(), version, Spellings.of(List.of(key))));
 	}
 
 	/**

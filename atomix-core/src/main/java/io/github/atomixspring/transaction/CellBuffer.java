@@ -34,6 +34,7 @@ import io.github.atomixspring.proxy.EncodedKey;
 import io.github.atomixspring.proxy.TransactionalCells;
 import io.github.atomixspring.proxy.Wording;
 import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.spelling.Spelling;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +56,7 @@ final class CellBuffer<K, V> {
 	private final Map<ByteBuffer, Optional<KeyValue>> read = new HashMap<>();
 
 	/**
-	 * The values that are to be written, by the present bytes of their keys.
+	 * The values that are to be written, by the shortest spellings of their keys.
 	 */
 	private final Map<ByteBuffer, Optional<byte[]>> written = new HashMap<>();
 
@@ -77,14 +78,14 @@ final class CellBuffer<K, V> {
 		this.buffer.checkActive();
 		Map<K, EncodedKey> encoded = new LinkedHashMap<>();
 		keys.forEach((key) -> encoded.put(key, encode(key)));
-		read(encoded.values()
+		Map<ByteBuffer, Spelling> missing = new LinkedHashMap<>();
+		encoded.values()
 			.stream()
-			.filter((key) -> !this.written.containsKey(ByteBuffer.wrap(key.bytes())))
+			.filter((key) -> !this.written.containsKey(identify(key)))
 			.flatMap((key) -> key.forms().stream())
-			.map(ByteBuffer::wrap)
-			.filter((form) -> !this.read.containsKey(form))
-			.distinct()
-			.toList());
+			.forEach((form) -> missing.put(ByteBuffer.wrap(form.bytes()), form));
+		missing.keySet().removeAll(this.read.keySet());
+		read(List.copyOf(missing.values()));
 		Map<K, V> found = new LinkedHashMap<>();
 		encoded.forEach((key, bytes) -> {
 			byte[] value = content(bytes);
@@ -95,29 +96,33 @@ final class CellBuffer<K, V> {
 		return found;
 	}
 
+	private static ByteBuffer identify(EncodedKey key) {
+		return ByteBuffer.wrap(key.spelling().shortest());
+	}
+
 	private EncodedKey encode(K key) {
 		Objects.requireNonNull(key, "'key' must not be null");
 		return this.cells.keys().encodeKey(key);
 	}
 
 	private byte @Nullable [] content(EncodedKey key) {
-		Optional<byte[]> own = this.written.get(ByteBuffer.wrap(key.bytes()));
+		Optional<byte[]> own = this.written.get(identify(key));
 		if (own != null) {
 			return own.orElse(null);
 		}
 		List<KeyValue> entries = key.forms()
 			.stream()
-			.flatMap((form) -> this.read.getOrDefault(ByteBuffer.wrap(form), Optional.empty()).stream())
+			.flatMap((form) -> this.read.getOrDefault(ByteBuffer.wrap(form.bytes()), Optional.empty()).stream())
 			.toList();
 		KeyValue entry = this.cells.keys().choose(key, entries);
 		return (entry != null) ? entry.value() : null;
 	}
 
-	private void read(List<ByteBuffer> missing) {
+	private void read(List<Spelling> missing) {
 		if (!missing.isEmpty()) {
 			this.buffer.asking(missing.size());
 		}
-		for (List<ByteBuffer> rest = missing; !rest.isEmpty();) {
+		for (List<Spelling> rest = missing; !rest.isEmpty();) {
 			rest = readPart(rest);
 		}
 	}
@@ -127,11 +132,10 @@ final class CellBuffer<K, V> {
 	 * @param missing the bytes of the keys
 	 * @return those that were not looked at
 	 */
-	private List<ByteBuffer> readPart(List<ByteBuffer> missing) {
+	private List<Spelling> readPart(List<Spelling> missing) {
 		PrimitiveSession session = this.cells.participant().session();
-		List<byte[]> keys = missing.stream().map(ByteBuffer::array).toList();
 		Result.Entries answer = (Result.Entries) session
-			.await(session.query(this.cells.read().apply(keys), ReadConsistency.LINEARIZABLE));
+			.await(session.query(this.cells.read().apply(missing), ReadConsistency.LINEARIZABLE));
 		Map<ByteBuffer, KeyValue> found = new HashMap<>();
 		int end = missing.size();
 		int bytes = 0;
@@ -140,12 +144,13 @@ final class CellBuffer<K, V> {
 			found.put(key, entry);
 			bytes += entry.size();
 			if (bytes >= MapMessages.MAX_ANSWER_BYTES) {
-				end = missing.indexOf(key) + 1;
+				end = missing.stream().map((form) -> ByteBuffer.wrap(form.bytes())).toList().indexOf(key) + 1;
 			}
 		}
-		for (ByteBuffer key : missing.subList(0, end)) {
+		for (Spelling form : missing.subList(0, end)) {
+			ByteBuffer key = ByteBuffer.wrap(form.bytes());
 			KeyValue entry = found.get(key);
-			this.buffer.read(id(), key.array(), (entry != null) ? entry.version() : 0);
+			this.buffer.read(id(), form, (entry != null) ? entry.version() : 0);
 			this.read.put(key, Optional.ofNullable(entry));
 		}
 		return missing.subList(end, missing.size());
@@ -163,7 +168,7 @@ final class CellBuffer<K, V> {
 		this.buffer.write(id(), encodedKey.bytes(),
 				Wording.of(id(), encodedKey, (bytes) -> this.cells.write().write(bytes, encodedValue, timeToLive)),
 				encodedKey.size() + ((encodedValue != null) ? encodedValue.length : 0));
-		this.written.put(ByteBuffer.wrap(encodedKey.bytes()), Optional.ofNullable(encodedValue));
+		this.written.put(identify(encodedKey), Optional.ofNullable(encodedValue));
 	}
 
 	private PrimitiveId id() {

@@ -25,6 +25,7 @@ import io.github.atomixspring.proxy.Durations;
 import io.github.atomixspring.proxy.Participant;
 import io.github.atomixspring.proxy.Wording;
 import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.spelling.Spelling;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +74,7 @@ final class LongView implements TransactionalLong {
 		PrimitiveSession session = this.number.session();
 		LongMessages.Versioned read = (LongMessages.Versioned) session
 			.await(session.query(new LongMessages.GetVersioned(this.number.id()), ReadConsistency.LINEARIZABLE));
-		this.buffer.read(this.number.id(), KEY, read.version());
+		this.buffer.read(this.number.id(), Spelling.exact(KEY), read.version());
 		return read.value();
 	}
 

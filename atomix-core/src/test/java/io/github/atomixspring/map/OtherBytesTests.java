@@ -171,7 +171,7 @@ class OtherBytesTests {
 		assertThat(this.keys.put(key, 6)).isEqualTo(5);
 		assertThat(this.keys.merge(key, 1, Integer::sum)).isEqualTo(7);
 		assertThat(this.newerKeys).containsOnly(Map.entry("tea/S", 7));
-		assertThat(this.keys.get(TEA)).isNull();
+		assertThat(this.keys.get(TEA)).as("what this codec leaves out may be set").isNull();
 		assertThat(this.keys.remove(key)).isEqualTo(7);
 		assertThat(this.newerKeys).isEmpty();
 	}

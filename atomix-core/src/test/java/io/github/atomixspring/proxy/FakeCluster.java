@@ -17,6 +17,7 @@
 package io.github.atomixspring.proxy;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +34,7 @@ import io.github.atomixspring.protocol.Sequenced;
 import io.github.atomixspring.protocol.Wire;
 import io.github.atomixspring.statemachine.Applied;
 import io.github.atomixspring.statemachine.ReplicatedState;
+import io.github.atomixspring.statemachine.SnapshotPart;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FakeCluster {
 
-	private final ReplicatedState state = new ReplicatedState();
+	private ReplicatedState state = new ReplicatedState();
 
 	private final Map<Long, FakeSession> sessions = new HashMap<>();
 
@@ -160,6 +162,16 @@ public final class FakeCluster {
 	void submit(long session, long sequence, Command command, @Nullable Command renewed) {
 		append(List.of(new LogEntry.Batch(session, sequence - 1, 0, List.of(new Sequenced(sequence,
 				Wire.COMMAND.encode(command), (renewed != null) ? Wire.COMMAND.encode(renewed) : null)))));
+	}
+
+	/**
+	 * Goes on with the state of a snapshot.
+	 */
+	public synchronized void restart() {
+		Wire<SnapshotPart> wire = Wire.of(SnapshotPart.class);
+		List<SnapshotPart> parts = new ArrayList<>();
+		this.state.capture().forEachRemaining((part) -> parts.add(wire.decode(wire.encode(part))));
+		this.state = ReplicatedState.restore(parts.iterator());
 	}
 
 	synchronized long renewal() {

@@ -18,6 +18,8 @@ package io.github.atomixspring.statemachine;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
 
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.protocol.Command;
@@ -33,6 +35,7 @@ import io.github.atomixspring.protocol.RenewalMessages.Renew;
 import io.github.atomixspring.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.TransactionMessages.Commit;
+import io.github.atomixspring.spelling.Spellings;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +89,30 @@ class RenewalTests {
 	@BeforeEach
 	void write() {
 		this.log.submit(this.session, put("old", 1, 1000));
+	}
+
+	@Test
+	void anyOffsetsInAnyBytesGiveTheSameStateAfterASnapshotAndAReplay() {
+		StateLog recorded = StateLog.atLatestLevel(true);
+		long writer = recorded.open("n", 60_000);
+		recorded.submit(writer, new Command.Listen(MAP));
+		Random random = new Random(1);
+		String alphabet = "{},,\"\\a";
+		for (int i = 0; i < 2_000; i++) {
+			String key = random.ints(random.nextInt(6), 0, alphabet.length())
+				.mapToObj((at) -> alphabet.substring(at, at + 1))
+				.collect(Collectors.joining());
+			Spellings spellings = new Spellings(List.of(random.ints(random.nextInt(3), -1, 5).boxed().toList()));
+			assertThat(recorded.submit(writer, new Renew(MAP, List.of(), List.of(), put(key, i, 200), spellings)))
+				.isInstanceOf(Result.Updated.class);
+			recorded.elapse(1);
+			if (i % 100 == 0) {
+				recorded.restart();
+			}
+		}
+		ReplicatedState replayed = new ReplicatedState();
+		recorded.entries().forEach(replayed::apply);
+		assertThat(StateLog.digest(replayed)).isEqualTo(recorded.digest());
 	}
 
 	@Test
