@@ -30,6 +30,9 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.Phased;
@@ -52,7 +55,7 @@ import org.springframework.util.Assert;
  *
  * @since 0.1.0
  */
-public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<ContextStartedEvent> {
+public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<ContextStartedEvent>, BeanFactoryAware {
 
 	private static final Log logger = LogFactory.getLog(LeaderLifecycle.class);
 
@@ -72,6 +75,8 @@ public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<Cont
 	private volatile boolean leading;
 
 	private volatile @Nullable Registration registration;
+
+	private @Nullable ConfigurableListableBeanFactory beanFactory;
 
 	/**
 	 * Creates a lifecycle.
@@ -96,8 +101,34 @@ public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<Cont
 	}
 
 	@Override
+	public void setBeanFactory(BeanFactory beanFactory) {
+		this.beanFactory = (beanFactory instanceof ConfigurableListableBeanFactory listable) ? listable : null;
+	}
+
+	/**
+	 * Has the context stop this before the beans that it runs. What the context stops
+	 * itself for a checkpoint, it starts after the restore, with or without leadership.
+	 * @param beanFactory the factory of the beans
+	 */
+	private void dependOnLifecycles(ConfigurableListableBeanFactory beanFactory) {
+		for (String own : namesOf(this, beanFactory)) {
+			this.lifecycles.forEach((lifecycle) -> namesOf(lifecycle, beanFactory)
+				.forEach((name) -> beanFactory.registerDependentBean(name, own)));
+		}
+	}
+
+	private static List<String> namesOf(Lifecycle bean, ConfigurableListableBeanFactory beanFactory) {
+		return Arrays.stream(beanFactory.getBeanNamesForType(Lifecycle.class, false, false))
+			.filter((name) -> beanFactory.getSingleton(name) == bean)
+			.toList();
+	}
+
+	@Override
 	public void start() {
 		if (this.registration == null) {
+			if (this.beanFactory != null) {
+				dependOnLifecycles(this.beanFactory);
+			}
 			this.registration = this.elections.addListener(this.election, new LeadershipListener() {
 
 				@Override

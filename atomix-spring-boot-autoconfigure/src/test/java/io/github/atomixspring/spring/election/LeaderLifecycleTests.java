@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -108,6 +109,22 @@ class LeaderLifecycleTests {
 		assertThat(part.isRunning()).isFalse();
 		this.context.start();
 		assertThat(part.isRunning()).isFalse();
+		await().until(() -> this.election.candidates().size() == 2);
+		this.election.electOurs();
+		await().until(part::isRunning);
+	}
+
+	@Test
+	void restoreOfACheckpointDoesNotRunThemWithoutLeadership() {
+		Part part = new Part("part", Integer.MAX_VALUE);
+		start(part);
+		this.election.electOurs();
+		await().until(part::isRunning);
+		// What Spring does when CRaC calls it.
+		Object processor = this.context.getBean("lifecycleProcessor");
+		ReflectionTestUtils.invokeMethod(processor, "stopForRestart");
+		ReflectionTestUtils.invokeMethod(processor, "restartAfterStop");
+		assertThat(this.log).containsExactly("start part", "stop part");
 		await().until(() -> this.election.candidates().size() == 2);
 		this.election.electOurs();
 		await().until(part::isRunning);
