@@ -54,6 +54,12 @@ class AtomixConfigDataLoader implements ConfigDataLoader<AtomixConfigDataResourc
 			// An optional location may be missing.
 			throw new ConfigDataResourceNotFoundException(resource, ex);
 		}
+		if (entries.isEmpty() && resource.isExpected()) {
+			// No failure: the cluster cannot tell an empty map from one that never was.
+			this.logger
+				.warn(resource + " of 'spring.config.import' has no entries. Check its name, or write 'optional:atomix:"
+						+ resource.map() + "' if it may be empty");
+		}
 		List<MapPropertySource> sources = List.of(new MapPropertySource(resource.map(), entries));
 		return (resource.isProfileSpecific()) ? new ConfigData(sources, ConfigData.Option.PROFILE_SPECIFIC)
 				: new ConfigData(sources);

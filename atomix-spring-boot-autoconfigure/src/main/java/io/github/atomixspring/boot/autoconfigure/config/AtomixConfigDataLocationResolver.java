@@ -77,7 +77,7 @@ class AtomixConfigDataLocationResolver implements ConfigDataLocationResolver<Ato
 	public List<AtomixConfigDataResource> resolve(ConfigDataLocationResolverContext context,
 			ConfigDataLocation location) {
 		prepare(context, location);
-		return List.of(resource(context, map(location), null));
+		return List.of(resource(context, map(location), null, !location.isOptional()));
 	}
 
 	@Override
@@ -86,17 +86,17 @@ class AtomixConfigDataLocationResolver implements ConfigDataLocationResolver<Ato
 		String map = map(location);
 		return profiles.getAccepted()
 			.stream()
-			.map((profile) -> resource(context, map + "-" + profile, profile))
+			.map((profile) -> resource(context, map + "-" + profile, profile, false))
 			.toList();
 	}
 
 	private static AtomixConfigDataResource resource(ConfigDataLocationResolverContext context, String map,
-			@Nullable String profile) {
+			@Nullable String profile, boolean expected) {
 		ConfigurableBootstrapContext bootstrap = context.getBootstrapContext();
 		if (bootstrap.isRegistered(ImportedMaps.class)) {
 			ImportedMaps.of(bootstrap).add(map);
 		}
-		return new AtomixConfigDataResource(map, profile);
+		return new AtomixConfigDataResource(map, profile, expected);
 	}
 
 	private static String map(ConfigDataLocation location) {

@@ -34,14 +34,18 @@ public class AtomixConfigDataResource extends ConfigDataResource {
 
 	private final @Nullable String profile;
 
+	private final boolean expected;
+
 	/**
 	 * Creates a resource.
 	 * @param map the name of the map
 	 * @param profile the profile for which it is, or null for all
+	 * @param expected whether the application counts on entries in it
 	 */
-	AtomixConfigDataResource(String map, @Nullable String profile) {
+	AtomixConfigDataResource(String map, @Nullable String profile, boolean expected) {
 		this.map = map;
 		this.profile = profile;
+		this.expected = expected;
 	}
 
 	/**
@@ -58,6 +62,10 @@ public class AtomixConfigDataResource extends ConfigDataResource {
 	 */
 	boolean isProfileSpecific() {
 		return this.profile != null;
+	}
+
+	boolean isExpected() {
+		return this.expected;
 	}
 
 	@Override

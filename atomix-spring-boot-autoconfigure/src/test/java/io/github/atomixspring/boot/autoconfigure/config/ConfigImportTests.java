@@ -188,6 +188,8 @@ class ConfigImportTests {
 				"--spring.profiles.active=prod")) {
 			Shop shop = context.getBean(Shop.class);
 			assertThat(shop.getName()).isEqualTo("none");
+			assertThat(this.output).contains(this.map + "' of 'spring.config.import' has no entries")
+				.doesNotContain("-prod' of 'spring.config.import'");
 			map(this.map + "-prod").put("shop.name", "prod");
 			map(this.map).put("shop.name", "all");
 			await().atMost(PATIENCE).until(() -> shop.getName().equals("prod"));
