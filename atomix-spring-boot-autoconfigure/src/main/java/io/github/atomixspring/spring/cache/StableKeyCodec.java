@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.codec.Codec;
@@ -50,25 +51,25 @@ import org.springframework.util.ReflectionUtils;
  * have the same bytes exactly if they are equal, on every node. What cannot promise that,
  * such as a set or an object with fields, is refused.
  * <p>
- * Nothing turns the bytes back into a key.
+ * Only {@link EvictedKeys} turns the bytes back into a key.
  */
 final class StableKeyCodec implements Codec<Object> {
 
-	private static final char ENUM = 'e';
+	static final char ENUM = 'e';
 
-	private static final char RECORD = 'r';
+	static final char RECORD = 'r';
 
-	private static final char LIST = 'v';
+	static final char LIST = 'v';
 
-	private static final char ARRAY = 'a';
+	static final char ARRAY = 'a';
 
-	private static final char SIMPLE_KEY = 'k';
+	static final char SIMPLE_KEY = 'k';
 
-	private static final char NULL = 'z';
+	static final char NULL = 'z';
 
-	private static final char LOCALE = 'w';
+	static final char LOCALE = 'w';
 
-	private static final char TEXT = 'x';
+	static final char TEXT = 'x';
 
 	/**
 	 * Types with one text for equal values, and another for others.
@@ -80,6 +81,21 @@ final class StableKeyCodec implements Codec<Object> {
 	 * several.
 	 */
 	private static final Field SIMPLE_KEY_ELEMENTS = simpleKeyElements();
+
+	private final Consumer<Class<?>> named;
+
+	StableKeyCodec() {
+		this((type) -> {
+		});
+	}
+
+	/**
+	 * Creates a codec.
+	 * @param named is told of each class whose name is written
+	 */
+	StableKeyCodec(Consumer<Class<?>> named) {
+		this.named = named;
+	}
 
 	@Override
 	public byte[] encode(@Nullable Object key) {
@@ -131,6 +147,7 @@ final class StableKeyCodec implements Codec<Object> {
 			List<? extends @Nullable Object> elements) throws IOException {
 		out.writeByte(tag);
 		if (type != null) {
+			this.named.accept(type);
 			write(out, type.getName().getBytes(StandardCharsets.UTF_8));
 		}
 		for (Object element : elements) {

@@ -86,6 +86,8 @@ public class AtomixCacheProperties {
 	 */
 	private final Map<String, Cache> caches = new LinkedHashMap<>();
 
+	private final Local local = new Local();
+
 	public boolean isEnabled() {
 		return this.enabled;
 	}
@@ -160,6 +162,59 @@ public class AtomixCacheProperties {
 
 	public Map<String, Cache> getCaches() {
 		return this.caches;
+	}
+
+	public Local getLocal() {
+		return this.local;
+	}
+
+	/**
+	 * Caches whose values stay in each application.
+	 */
+	public static class Local {
+
+		/**
+		 * Whether evictions from the cache manager of the application, such as that of
+		 * Caffeine, reach all nodes.
+		 */
+		private boolean enabled = false;
+
+		/**
+		 * Topic of the evictions. Applications that share a cluster and not their data
+		 * have different ones.
+		 */
+		private String topic = "cache-evictions";
+
+		/**
+		 * Longest wait of an eviction for the other nodes. One that is lost takes its
+		 * session timeout.
+		 */
+		private Duration timeout = Duration.ofSeconds(30);
+
+		public boolean isEnabled() {
+			return this.enabled;
+		}
+
+		public void setEnabled(boolean enabled) {
+			this.enabled = enabled;
+		}
+
+		public String getTopic() {
+			return this.topic;
+		}
+
+		public void setTopic(String topic) {
+			this.topic = topic;
+		}
+
+		public Duration getTimeout() {
+			return this.timeout;
+		}
+
+		public void setTimeout(Duration timeout) {
+			this.timeout = timeout;
+		}
+
 	}
 
 	/**

@@ -59,6 +59,7 @@ import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.interceptor.CacheResolver;
@@ -241,13 +242,13 @@ class AtomixCacheAutoConfigurationTests {
 	@Test
 	void runWhenNotEnabledLeavesCachesToSpringBoot() {
 		this.contextRunner.withPropertyValues("atomix.cache.enabled=false")
-			.run((context) -> assertThat(context).hasSingleBean(ConcurrentMapCacheManager.class)
+			.run((context) -> assertThat(context).hasSingleBean(CaffeineCacheManager.class)
 				.hasSingleBean(CacheManager.class));
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(AtomixCacheAutoConfiguration.class, CacheAutoConfiguration.class))
 			.withBean(Atomix.class, () -> client, (definition) -> definition.setDestroyMethodName(""))
 			.withUserConfiguration(Caching.class)
-			.run((context) -> assertThat(context).hasSingleBean(ConcurrentMapCacheManager.class));
+			.run((context) -> assertThat(context).hasSingleBean(CaffeineCacheManager.class));
 	}
 
 	@Test
@@ -277,7 +278,7 @@ class AtomixCacheAutoConfigurationTests {
 					CacheAutoConfiguration.class))
 			.withPropertyValues("atomix.cache.enabled=true", "atomix.enabled=false")
 			.withUserConfiguration(Caching.class)
-			.run((context) -> assertThat(context).hasSingleBean(ConcurrentMapCacheManager.class));
+			.run((context) -> assertThat(context).hasSingleBean(CaffeineCacheManager.class));
 	}
 
 	@ParameterizedTest
