@@ -16,15 +16,12 @@
 
 package io.github.atomixspring.spring.cache;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.atomic.AtomicLong;
@@ -32,6 +29,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfiguration;
+import io.github.atomixspring.spring.testing.ChildJvm;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -52,8 +50,6 @@ import org.springframework.context.annotation.Import;
 @ImportAutoConfiguration({ AtomixAutoConfiguration.class, CacheAutoConfiguration.class,
 		AtomixLocalCacheAutoConfiguration.class })
 public final class CachingProcess {
-
-	static final String ANSWER = "answer ";
 
 	private static final VarHandle LONGS = MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.nativeOrder());
 
@@ -82,16 +78,15 @@ public final class CachingProcess {
 					.run(args)) {
 			shared = file.map(FileChannel.MapMode.READ_WRITE, 0, 2 * Long.BYTES);
 			Source source = context.getBean(Source.class);
-			new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines()
-				.forEach((command) -> System.out.println(ANSWER + switch (command) {
-					case "current" -> context.getBean(CoherentCacheManager.class).isCurrent() ? 1 : 0;
-					case "change" -> change(source);
-					case "read" -> startReading(source);
-					case "reads" -> reads.get();
-					case "loads" -> loads.get();
-					case "old" -> old.get();
-					default -> throw new IllegalArgumentException(command);
-				}));
+			ChildJvm.commands().forEach((command) -> System.out.println(ChildJvm.ANSWER + switch (command) {
+				case "current" -> context.getBean(CoherentCacheManager.class).isCurrent() ? 1 : 0;
+				case "change" -> change(source);
+				case "read" -> startReading(source);
+				case "reads" -> reads.get();
+				case "loads" -> loads.get();
+				case "old" -> old.get();
+				default -> throw new IllegalArgumentException(command);
+			}));
 		}
 	}
 

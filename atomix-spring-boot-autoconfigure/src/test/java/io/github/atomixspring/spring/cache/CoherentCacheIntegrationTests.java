@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.spring.cache;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.boot.autoconfigure.FreePort;
+import io.github.atomixspring.spring.testing.ChildJvm;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,14 +44,14 @@ import static org.awaitility.Awaitility.await;
 @DisabledOnOs(OS.WINDOWS)
 class CoherentCacheIntegrationTests {
 
-	private final List<Process> processes = new ArrayList<>();
+	private final List<ChildJvm> processes = new ArrayList<>();
 
 	@TempDir
 	private Path directory;
 
 	@AfterEach
 	void end() {
-		this.processes.forEach((process) -> process.destroyForcibly().onExit().join());
+		this.processes.forEach(ChildJvm::close);
 	}
 
 	@Test
@@ -63,14 +63,10 @@ class CoherentCacheIntegrationTests {
 			.collect(Collectors.joining(","));
 		for (int i = 0; i < 3; i++) {
 			this.processes
-				.add(new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx192m",
-						"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
-						CachingProcess.class.getName(), source.toString(), "--atomix.cache.local.enabled=true",
+				.add(new ChildJvm(CachingProcess.class, source.toString(), "--atomix.cache.local.enabled=true",
 						"--atomix.cache.local.timeout=2m", "--atomix.session.operation-timeout=1m",
 						"--atomix.node.id=n" + i, "--atomix.cluster.members=" + members,
-						"--atomix.storage.directory=" + this.directory.resolve("n" + i))
-					.redirectErrorStream(true)
-					.start());
+						"--atomix.storage.directory=" + this.directory.resolve("n" + i)));
 		}
 		awaitCurrent();
 		askOthers("read");
@@ -81,9 +77,9 @@ class CoherentCacheIntegrationTests {
 		for (int frozen = 1; frozen < 3; frozen++) {
 			long hits = hits();
 			await().atMost(Duration.ofMinutes(3)).until(() -> hits() > hits + 1_000);
-			signal(frozen, "STOP");
+			this.processes.get(frozen).signal("STOP");
 			evictions = ask(0, "change");
-			signal(frozen, "CONT");
+			this.processes.get(frozen).signal("CONT");
 			awaitCurrent();
 		}
 		System.out.printf("%d evictions, %d reads, %d hits, %d old%n", evictions, askOthers("reads"), hits(),
@@ -92,7 +88,7 @@ class CoherentCacheIntegrationTests {
 		assertThat(hits()).isGreaterThan(50_000);
 	}
 
-	private long hits() throws IOException {
+	private long hits() throws Exception {
 		return askOthers("reads") - askOthers("loads");
 	}
 
@@ -100,26 +96,12 @@ class CoherentCacheIntegrationTests {
 		await().atMost(Duration.ofMinutes(5)).until(() -> ask(0, "current") + askOthers("current") == 3);
 	}
 
-	private void signal(int node, String signal) throws Exception {
-		assertThat(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + this.processes.get(node).pid()).start()
-			.waitFor()).isZero();
-	}
-
-	private long askOthers(String command) throws IOException {
+	private long askOthers(String command) throws Exception {
 		return ask(1, command) + ask(2, command);
 	}
 
-	private long ask(int node, String command) throws IOException {
-		Process process = this.processes.get(node);
-		process.outputWriter().write(command + "\n");
-		process.outputWriter().flush();
-		for (String line = process.inputReader().readLine(); line != null; line = process.inputReader().readLine()) {
-			if (line.startsWith(CachingProcess.ANSWER)) {
-				return Long.parseLong(line.substring(CachingProcess.ANSWER.length()));
-			}
-			System.out.println("n" + node + ": " + line);
-		}
-		throw new IOException("Process n" + node + " has ended");
+	private long ask(int node, String command) throws Exception {
+		return Long.parseLong(this.processes.get(node).send(command).read());
 	}
 
 }

@@ -42,6 +42,7 @@ import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
 
 /**
@@ -53,34 +54,11 @@ import org.springframework.context.annotation.Primary;
 @AutoConfiguration(after = { AtomixAutoConfiguration.class, AtomixCacheAutoConfiguration.class },
 		afterName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
 @ConditionalOnBean({ Atomix.class, CacheManager.class })
-@EnableConfigurationProperties(AtomixCacheProperties.class)
 public final class AtomixLocalCacheAutoConfiguration {
 
 	private static final Log logger = LogFactory.getLog(AtomixLocalCacheAutoConfiguration.class);
 
 	private static final String ENABLED = "atomix.cache.local.enabled";
-
-	@Bean
-	@Primary
-	@ConditionalOnMissingBean
-	@ConditionalOnBooleanProperty(ENABLED)
-	CoherentCacheManager atomixCoherentCacheManager(Atomix atomix, Map<String, CacheManager> managers,
-			AtomixCacheProperties properties, ConfigurableListableBeanFactory beanFactory) {
-		Map.Entry<String, CacheManager> target = managers.entrySet().iterator().next();
-		if (managers.size() > 1 || target.getValue() instanceof AtomixCacheManager
-				|| (beanFactory.containsBeanDefinition(target.getKey())
-						&& beanFactory.getBeanDefinition(target.getKey()).isPrimary())) {
-			throw new InvalidConfigurationPropertyValueException(ENABLED, true,
-					"It wraps the only cache manager, which must be local and not @Primary, and there are "
-							+ managers.keySet() + ". Declare a CoherentCacheManager for the local one instead.");
-		}
-		AtomixCacheProperties.Local local = properties.getLocal();
-		if (local.getTimeout().toMillis() <= 0) {
-			throw new InvalidConfigurationPropertyValueException("atomix.cache.local.timeout", local.getTimeout(),
-					"It must be positive, and should be longer than 'atomix.session.timeout'.");
-		}
-		return new CoherentCacheManager(atomix, target.getValue(), local.getTopic(), local.getTimeout());
-	}
 
 	@Bean
 	SmartInitializingSingleton atomixCoherentCacheResolution(ObjectProvider<CacheAspectSupport> aspects,
@@ -110,6 +88,37 @@ public final class AtomixLocalCacheAutoConfiguration {
 			logger.warn(
 					"The application has its own CacheResolver. Let it delegate to a CoherentCacheResolver, or each value that @Cacheable loads is evicted on the other nodes");
 		}
+	}
+
+	/**
+	 * Wraps the manager where the property asks for it.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnBooleanProperty(ENABLED)
+	@EnableConfigurationProperties(AtomixCacheProperties.class)
+	static class ManagerConfiguration {
+
+		@Bean
+		@Primary
+		@ConditionalOnMissingBean
+		CoherentCacheManager atomixCoherentCacheManager(Atomix atomix, Map<String, CacheManager> managers,
+				AtomixCacheProperties properties, ConfigurableListableBeanFactory beanFactory) {
+			Map.Entry<String, CacheManager> target = managers.entrySet().iterator().next();
+			if (managers.size() > 1 || target.getValue() instanceof AtomixCacheManager
+					|| (beanFactory.containsBeanDefinition(target.getKey())
+							&& beanFactory.getBeanDefinition(target.getKey()).isPrimary())) {
+				throw new InvalidConfigurationPropertyValueException(ENABLED, true,
+						"It wraps the only cache manager, which must be local and not @Primary, and there are "
+								+ managers.keySet() + ". Declare a CoherentCacheManager for the local one instead.");
+			}
+			AtomixCacheProperties.Local local = properties.getLocal();
+			if (local.getTimeout().toMillis() <= 0) {
+				throw new InvalidConfigurationPropertyValueException("atomix.cache.local.timeout", local.getTimeout(),
+						"It must be positive, and should be longer than 'atomix.session.timeout'.");
+			}
+			return new CoherentCacheManager(atomix, target.getValue(), local.getTopic(), local.getTimeout());
+		}
+
 	}
 
 }
