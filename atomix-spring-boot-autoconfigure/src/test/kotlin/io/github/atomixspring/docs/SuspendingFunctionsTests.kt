@@ -80,7 +80,7 @@ class SuspendingFunctionsTests {
 	fun exampleOfThePageRuns() = runBlocking<Unit> {
 		assertThat(orders.ship(7)).matches("7 shipped with token \\d+")
 		val example = File("../docs/kotlin.md").readText().substringAfter("```kotlin").substringBefore("```")
-		assertThat(File("src/test/kotlin/${javaClass.name.replace('.', '/')}.kt").readText())
+		assertThat(File("src/test/kotlin/io/github/atomixspring/docs/SuspendingFunctionsTests.kt").readText())
 			.containsIgnoringWhitespaces(example)
 	}
 
@@ -144,11 +144,12 @@ class SuspendingFunctionsTests {
 
 	@Test
 	fun revocationCancelsTheFunction() = runBlocking<Unit> {
+		await().until { elections.isLeader("revoked") }
 		val running = CompletableDeferred<Leadership>()
 		val canceled = CompletableDeferred<Unit>()
 		val result = async {
 			runCatching {
-				orders.lead {
+				orders.untilRevoked {
 					try {
 						running.complete(Leadership.current().get())
 						awaitCancellation()
@@ -158,7 +159,7 @@ class SuspendingFunctionsTests {
 				}
 			}
 		}
-		context.getBean(Atomix::class.java).election("main").evict(running.await().candidate())
+		context.getBean(Atomix::class.java).election("revoked").evict(running.await().candidate())
 		assertThat(result.await().exceptionOrNull()).isInstanceOf(LeadershipLostException::class.java)
 		canceled.await()
 	}
@@ -190,7 +191,10 @@ class SuspendingFunctionsTests {
 		@Locked("orders")
 		open suspend fun twice(look: () -> Boolean): Flow<Boolean> = flow { repeat(2) { emit(look()) } }
 
-		@LeaderOnly("main", otherwise = Otherwise.THROW, interruptOnRevocation = true)
+		@LeaderOnly("revoked", interruptOnRevocation = true)
+		open suspend fun untilRevoked(work: suspend () -> Unit) = work()
+
+		@LeaderOnly("main", otherwise = Otherwise.THROW)
 		open suspend fun lead(work: suspend () -> Unit) = work()
 
 		@ClusterConcurrencyLimit(name = "limited", limit = 1)
