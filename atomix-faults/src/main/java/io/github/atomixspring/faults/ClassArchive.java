@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.faults;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -47,6 +48,12 @@ final class ClassArchive {
 	 * @throws IOException if it cannot be made
 	 */
 	static List<String> options(Path directory) throws IOException {
+		if (Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+			.map(Path::of)
+			.anyMatch(Files::isDirectory)) {
+			// As in an IDE: Java only archives classes from jars.
+			return List.of();
+		}
 		Path archive = Files.createDirectories(directory).resolve("node.jsa");
 		if (!Files.exists(archive)) {
 			train(directory, archive);
