@@ -3,6 +3,8 @@ spring.main.log-startup-info: true
 
 server.port: 8080
 
+atomix.console.enabled: false
+
 management:
   endpoints.web.exposure.include: health
   endpoint.health:

@@ -90,8 +90,8 @@ class ServerProfileTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(
-			strings = { "/map/a", "/counters/a", "/leader", "/actuator/atomix", "/actuator/info", "/actuator/env" })
+	@ValueSource(strings = { "/", "/atomix", "/map/a", "/counters/a", "/leader", "/actuator/atomix", "/actuator/info",
+			"/actuator/env" })
 	void nothingIsAnsweredButHealth(String path) {
 		assertThat(this.mvc.get().uri(path)).hasStatus(HttpStatus.NOT_FOUND);
 	}
