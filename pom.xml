@@ -32,6 +32,7 @@
 		<module>atomix-spring-boot-starter</module>
 		<module>atomix-spring-boot-starter-test</module>
 		<module>atomix-spring-sample</module>
+		<module>atomix-migrations</module>
 		<module>atomix-benchmarks</module>
 		<module>atomix-faults</module>
 	</modules>

@@ -1,0 +1,89 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+	<modelVersion>4.0.0</modelVersion>
+	<parent>
+		<groupId>io.github.atomixspring</groupId>
+		<artifactId>atomix-spring-boot-parent</artifactId>
+		<version>0.1.0-SNAPSHOT</version>
+	</parent>
+	<artifactId>atomix-migrations</artifactId>
+	<name>Atomix Migrations</name>
+	<description>The code of the migration pages, before and after</description>
+	<properties>
+		<!-- Its only test is a slow one. -->
+		<surefire.failIfNoTests>false</surefire.failIfNoTests>
+		<jar.skipIfEmpty>true</jar.skipIfEmpty>
+	</properties>
+	<dependencies>
+		<dependency>
+			<groupId>io.github.atomixspring</groupId>
+			<artifactId>atomix-spring-boot-starter-test</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<!-- Only to compile against. That of Hazelcast is the last whose free edition has the CP Subsystem. -->
+		<dependency>
+			<groupId>com.hazelcast</groupId>
+			<artifactId>hazelcast</artifactId>
+			<version>5.4.0</version>
+			<scope>test</scope>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>org.jobrunr</groupId>
+			<artifactId>jobrunr</artifactId>
+			<version>8.3.0</version>
+			<scope>test</scope>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.cloud</groupId>
+			<artifactId>spring-cloud-kubernetes-commons</artifactId>
+			<version>5.0.1</version>
+			<scope>test</scope>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.integration</groupId>
+			<artifactId>spring-integration-core</artifactId>
+			<scope>test</scope>
+			<exclusions>
+				<exclusion>
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+	</dependencies>
+	<build>
+		<plugins>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<!-- What was migrated runs without them, and none of them ever starts. -->
+					<classpathDependencyExcludes>
+						<exclude>com.hazelcast:hazelcast</exclude>
+						<exclude>org.jobrunr:jobrunr</exclude>
+						<exclude>org.springframework.cloud:spring-cloud-kubernetes-commons</exclude>
+						<exclude>org.springframework.integration:spring-integration-core</exclude>
+					</classpathDependencyExcludes>
+				</configuration>
+			</plugin>
+		</plugins>
+	</build>
+</project>
