@@ -25,12 +25,12 @@ import java.util.Locale;
  * How long things may take: on a machine that is busy with other work more than on one
  * that is not.
  */
-final class Limits {
+public final class Limits {
 
 	/**
 	 * How long a test waits for what nobody promised a time for.
 	 */
-	static final Duration PATIENCE = Duration.ofMinutes(3);
+	public static final Duration PATIENCE = Duration.ofMinutes(3);
 
 	private Limits() {
 	}
@@ -47,7 +47,7 @@ final class Limits {
 	 * @param promised the time on a machine that does nothing else
 	 * @return the limit
 	 */
-	static Duration of(Duration promised) {
+	public static Duration of(Duration promised) {
 		String slack = System.getProperty("sample.slack");
 		if (slack != null) {
 			return times(promised, Double.parseDouble(slack));
@@ -70,7 +70,7 @@ final class Limits {
 	 * @param nanos the time in nanoseconds
 	 * @return the time
 	 */
-	static Duration measured(String what, long nanos) {
+	public static Duration measured(String what, long nanos) {
 		System.out.printf(Locale.ROOT, "MEASURED %s: %.2f s%n", what, nanos / 1e9);
 		return Duration.ofNanos(nanos);
 	}

@@ -25,7 +25,7 @@ import tools.jackson.databind.json.JsonMapper;
  * @param status the status code, or 0 if no answer came, or -1 if there was nobody to ask
  * @param body the body, or what went wrong
  */
-record Reply(int status, String body) {
+public record Reply(int status, String body) {
 
 	static final int NO_ANSWER = 0;
 
@@ -65,7 +65,7 @@ record Reply(int status, String body) {
 		return Long.parseLong(this.body.trim());
 	}
 
-	JsonNode json() {
+	public JsonNode json() {
 		return mapper.readTree(this.body);
 	}
 

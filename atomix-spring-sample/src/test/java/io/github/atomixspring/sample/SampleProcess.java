@@ -49,7 +49,7 @@ import org.awaitility.Awaitility;
  * An application in a process of its own, by default the sample. What it prints is kept
  * and also written to {@code target/process-logs}.
  */
-final class SampleProcess implements AutoCloseable {
+public final class SampleProcess implements AutoCloseable {
 
 	static final String ELECTED = "Elected leader!";
 
@@ -118,7 +118,7 @@ final class SampleProcess implements AutoCloseable {
 	 * which the scan would find in all tests
 	 * @return the options
 	 */
-	static List<String> sampleWith(Class<?> extension) {
+	public static List<String> sampleWith(Class<?> extension) {
 		String bean = "--spring.main.sources=" + extension.getName();
 		return builtJar()
 			.map((jar) -> fromArchive(jar, "-cp", ClassArchive.jar(jar) + File.pathSeparator + otherClassPath(),
@@ -275,7 +275,7 @@ final class SampleProcess implements AutoCloseable {
 	 * @param timeout the longest wait
 	 * @return when it was, in nanoseconds
 	 */
-	long awaitHealthy(Duration timeout) {
+	public long awaitHealthy(Duration timeout) {
 		awaitReady();
 		Awaitility.await("health of " + this.name)
 			.atMost(timeout)
@@ -297,7 +297,7 @@ final class SampleProcess implements AutoCloseable {
 		return Integer.parseInt(matcher.group(1));
 	}
 
-	Reply get(String path) {
+	public Reply get(String path) {
 		return send(request(path).GET(), REQUEST_TIMEOUT).join();
 	}
 
@@ -375,7 +375,7 @@ final class SampleProcess implements AutoCloseable {
 	/**
 	 * Ends the process without a word (SIGKILL).
 	 */
-	void kill() {
+	public void kill() {
 		killSoon();
 		awaitExit();
 	}
@@ -383,7 +383,7 @@ final class SampleProcess implements AutoCloseable {
 	/**
 	 * Ends the process without a word and does not wait for its end.
 	 */
-	void killSoon() {
+	public void killSoon() {
 		this.process.toHandle().destroyForcibly();
 	}
 

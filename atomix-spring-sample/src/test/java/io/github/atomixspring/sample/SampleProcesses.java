@@ -32,7 +32,7 @@ import org.awaitility.Awaitility;
 /**
  * All processes that a test has started, none of which survives it.
  */
-final class SampleProcesses implements AutoCloseable {
+public final class SampleProcesses implements AutoCloseable {
 
 	// Below the range from which the system takes ports for outgoing connections.
 	private static final int MIN_PORT = 15_000;
@@ -53,7 +53,7 @@ final class SampleProcesses implements AutoCloseable {
 	 * Creates an empty instance.
 	 * @param jvmOptions further options of the JVM of all processes
 	 */
-	SampleProcesses(String... jvmOptions) {
+	public SampleProcesses(String... jvmOptions) {
 		this.jvmOptions = Stream.concat(FRUGAL.stream(), Stream.of(jvmOptions)).toList();
 	}
 
@@ -61,7 +61,7 @@ final class SampleProcesses implements AutoCloseable {
 	 * Finds a port that is free on all interfaces.
 	 * @return the port
 	 */
-	static int freePort() {
+	public static int freePort() {
 		int port = ThreadLocalRandom.current().nextInt(MIN_PORT, MAX_PORT);
 		try (ServerSocket socket = new ServerSocket()) {
 			socket.setReuseAddress(true);
@@ -81,7 +81,7 @@ final class SampleProcesses implements AutoCloseable {
 	 * @param arguments the arguments of the sample
 	 * @return the process
 	 */
-	SampleProcess start(String name, Path directory, List<String> arguments) {
+	public SampleProcess start(String name, Path directory, List<String> arguments) {
 		return start(name, directory, SampleProcess.sample(), arguments);
 	}
 
@@ -93,7 +93,7 @@ final class SampleProcesses implements AutoCloseable {
 	 * @param arguments the arguments of the program
 	 * @return the process
 	 */
-	SampleProcess start(String name, Path directory, List<String> program, List<String> arguments) {
+	public SampleProcess start(String name, Path directory, List<String> program, List<String> arguments) {
 		SampleProcess process = SampleProcess.start(name, directory, this.jvmOptions, program, arguments);
 		this.all.add(process);
 		return process;

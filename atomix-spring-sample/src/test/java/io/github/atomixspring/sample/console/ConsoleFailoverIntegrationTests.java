@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.sample;
+package io.github.atomixspring.sample.console;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -33,6 +33,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import io.github.atomixspring.sample.Limits;
+import io.github.atomixspring.sample.SampleProcess;
+import io.github.atomixspring.sample.SampleProcesses;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.sample;
+package io.github.atomixspring.sample.console;
 
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.sample.SampleProcesses;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;

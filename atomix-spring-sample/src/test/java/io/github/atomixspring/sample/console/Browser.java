@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.sample;
+package io.github.atomixspring.sample.console;
 
 import java.io.File;
 import java.io.IOException;
@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import io.github.atomixspring.sample.Limits;
 import org.awaitility.core.ConditionFactory;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
@@ -42,7 +43,7 @@ import static org.awaitility.Awaitility.await;
  */
 final class Browser implements AutoCloseable {
 
-	static final String INSTALLED = "io.github.atomixspring.sample.Browser#isInstalled";
+	static final String INSTALLED = "io.github.atomixspring.sample.console.Browser#isInstalled";
 
 	private static final File CHROMIUM = new File("/usr/bin/chromium");
 

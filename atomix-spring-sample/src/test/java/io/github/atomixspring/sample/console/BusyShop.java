@@ -14,9 +14,10 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.sample;
+package io.github.atomixspring.sample.console;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.sample.Limits;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
