@@ -31,6 +31,7 @@ import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.FreePorts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -164,6 +165,7 @@ class AtomixReplicaIntegrationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void terminatedReplicaKeepsItsSessionUntilThatTimesOut() {
 		try (AtomixReplica replica = replica()) {
 			replica.start();

@@ -61,6 +61,7 @@ class BackupIntegrationTests {
 
 	@AfterEach
 	void close() {
+		this.replicas.forEach(AtomixReplica::terminate);
 		this.replicas.forEach(AtomixReplica::close);
 	}
 

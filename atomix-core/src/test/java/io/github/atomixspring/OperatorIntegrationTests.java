@@ -81,6 +81,7 @@ class OperatorIntegrationTests {
 
 	@AfterAll
 	static void stop() {
+		replicas.forEach(AtomixReplica::terminate);
 		replicas.forEach(AtomixReplica::close);
 	}
 

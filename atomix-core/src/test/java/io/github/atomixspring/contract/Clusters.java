@@ -110,6 +110,8 @@ final class Clusters implements AutoCloseable {
 			.operationTimeout(PATIENCE)
 			.build();
 		this.resources.push(replica);
+		// In a graceful shutdown, the last member would wait seconds for a majority.
+		this.resources.push(replica::terminate);
 		replica.start();
 		return replica;
 	}

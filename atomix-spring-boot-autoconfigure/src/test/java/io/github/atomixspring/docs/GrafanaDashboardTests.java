@@ -131,6 +131,7 @@ class GrafanaDashboardTests {
 	@AfterAll
 	static void stop() {
 		metrics.forEach(AtomixMetrics::close);
+		replicas.forEach(AtomixReplica::terminate);
 		replicas.forEach(AtomixReplica::close);
 	}
 

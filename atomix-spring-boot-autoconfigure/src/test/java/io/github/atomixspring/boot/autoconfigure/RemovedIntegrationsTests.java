@@ -86,6 +86,7 @@ class RemovedIntegrationsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void startsWithAll() throws Exception {
 		assertThat(start("")).contains("atomixMetrics", "atomixLockRegistry", "atomixLockProvider",
 				"atomixHealthContributor", "atomixEndpoint");

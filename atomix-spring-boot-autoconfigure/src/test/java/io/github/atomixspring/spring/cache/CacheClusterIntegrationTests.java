@@ -78,6 +78,7 @@ class CacheClusterIntegrationTests {
 	@AfterEach
 	void stop() {
 		this.threads.shutdownNow();
+		this.replicas.forEach(AtomixReplica::terminate);
 		this.replicas.forEach(AtomixReplica::close);
 	}
 
