@@ -36,6 +36,7 @@ import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.FreePorts;
+import io.github.atomixspring.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,7 @@ class BackupIntegrationTests {
 
 	@AfterEach
 	void close() {
-		this.replicas.forEach(AtomixReplica::terminate);
+		TestCluster.atOnce(this.replicas, AtomixReplica::terminate);
 		this.replicas.forEach(AtomixReplica::close);
 	}
 

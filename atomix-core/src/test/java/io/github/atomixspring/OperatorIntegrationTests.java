@@ -36,6 +36,7 @@ import io.github.atomixspring.metrics.RaftMetric;
 import io.github.atomixspring.metrics.RaftMetricListener;
 import io.github.atomixspring.metrics.ReplicaStatistics;
 import io.github.atomixspring.testing.FreePorts;
+import io.github.atomixspring.testing.TestCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -81,7 +82,7 @@ class OperatorIntegrationTests {
 
 	@AfterAll
 	static void stop() {
-		replicas.forEach(AtomixReplica::terminate);
+		TestCluster.atOnce(replicas, AtomixReplica::terminate);
 		replicas.forEach(AtomixReplica::close);
 	}
 

@@ -74,9 +74,7 @@ final class Clusters implements AutoCloseable {
 
 	private final Atomix singleClient = client(SetUp.SINGLE, "single-client");
 
-	private final List<AtomixReplica> three = this.threeMembers.stream()
-		.map((member) -> replica("contract-three", member, this.threeMembers))
-		.toList();
+	private final List<AtomixReplica> three = startThree();
 
 	private final Atomix threeClient = client(SetUp.CLIENT, "three-client");
 
@@ -95,6 +93,15 @@ final class Clusters implements AutoCloseable {
 		return IntStream.range(0, size).mapToObj((i) -> new Member("n" + (i + 1), "127.0.0.1", ports.get(i))).toList();
 	}
 
+	private List<AtomixReplica> startThree() {
+		List<AtomixReplica> replicas = this.threeMembers.stream()
+			.map((member) -> replica("contract-three", member, this.threeMembers))
+			.toList();
+		// In a graceful shutdown, the last member would wait seconds for a majority.
+		this.resources.push(() -> TestCluster.atOnce(replicas, AtomixReplica::terminate));
+		return replicas;
+	}
+
 	private AtomixReplica replica(String cluster, Member self, List<Member> members) {
 		Path directory = createDirectory();
 		this.resources.push(() -> TestCluster.delete(directory));
@@ -110,8 +117,6 @@ final class Clusters implements AutoCloseable {
 			.operationTimeout(PATIENCE)
 			.build();
 		this.resources.push(replica);
-		// In a graceful shutdown, the last member would wait seconds for a majority.
-		this.resources.push(replica::terminate);
 		replica.start();
 		return replica;
 	}

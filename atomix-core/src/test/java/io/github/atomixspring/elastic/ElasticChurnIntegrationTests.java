@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.testing.TestCluster;
 import io.github.atomixspring.value.DistributedLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,7 +78,7 @@ class ElasticChurnIntegrationTests {
 			case 2 -> {
 				List<AtomixReplica> leaving = this.nodes.subList(1 + this.random.nextInt(this.nodes.size() - 1),
 						this.nodes.size());
-				Fleet.together(leaving, Atomix::stop);
+				TestCluster.atOnce(leaving, Atomix::stop);
 				leaving.clear();
 			}
 			default -> {

@@ -37,6 +37,7 @@ import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.server.Leftovers;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.testing.TestCluster;
 import io.github.atomixspring.value.DistributedLong;
 import io.github.atomixspring.value.LongOptions;
 import org.junit.jupiter.api.AfterEach;
@@ -77,7 +78,7 @@ class ElasticClusterIntegrationTests {
 		long session = client.session().id();
 		AtomixReplica spare = this.fleet.form("ed").get(0);
 		assertThat(spare.atomicLong("stock").incrementAndGet()).isEqualTo(8);
-		Fleet.together(old, Atomix::stop);
+		TestCluster.atOnce(old, Atomix::stop);
 		this.fleet.awaitCalm();
 		assertThat(client.atomicLong("stock").get()).isEqualTo(8);
 		assertThat(client.session().id()).isEqualTo(session);

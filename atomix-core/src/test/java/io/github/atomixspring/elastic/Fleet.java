@@ -21,8 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
@@ -34,6 +32,7 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.registry.RegistryOptions;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.testing.Firewall;
+import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -124,15 +123,8 @@ final class Fleet implements AutoCloseable {
 	// Without the registry nobody is taken out in between.
 	void killAtOnce(List<AtomixReplica> nodes) {
 		this.registry.away = true;
-		together(nodes, AtomixReplica::terminate);
+		TestCluster.atOnce(nodes, AtomixReplica::terminate);
 		this.registry.away = false;
-	}
-
-	static void together(List<AtomixReplica> nodes, Consumer<AtomixReplica> action) {
-		nodes.stream()
-			.map((node) -> CompletableFuture.runAsync(() -> action.accept(node), (task) -> new Thread(task).start()))
-			.toList()
-			.forEach(CompletableFuture::join);
 	}
 
 	static void eventually(Runnable assertion) {
@@ -150,7 +142,7 @@ final class Fleet implements AutoCloseable {
 	@Override
 	public void close() {
 		this.clients.forEach(Atomix::close);
-		together(this.replicas, AtomixReplica::terminate);
+		TestCluster.atOnce(this.replicas, AtomixReplica::terminate);
 		this.replicas.forEach(Atomix::close);
 	}
 

@@ -42,6 +42,7 @@ import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.raft.TestEngines;
 import io.github.atomixspring.testing.FreePorts;
+import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,7 +89,7 @@ class LevelsIntegrationTests {
 	@AfterEach
 	void close() {
 		// Those who all go have nobody to hand anything over to.
-		this.nodes.values().forEach(RaftMember::terminate);
+		TestCluster.atOnce(this.nodes.values(), RaftMember::terminate);
 		this.nodes.values().forEach(RaftMember::close);
 	}
 

@@ -22,10 +22,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.cluster.Member;
@@ -312,10 +315,25 @@ public final class TestCluster implements AutoCloseable {
 	@Override
 	public void close() {
 		heal();
-		this.nodes.values().forEach(RaftMember::terminate);
+		atOnce(this.nodes.values(), RaftMember::terminate);
 		if (this.temporary) {
 			delete(this.root);
 		}
+	}
+
+	/**
+	 * Ends members at the same time: each of them takes up to a second.
+	 * @param <T> the type of the members
+	 * @param members the members
+	 * @param end what ends one
+	 */
+	public static <T> void atOnce(Collection<T> members, Consumer<T> end) {
+		CompletableFuture
+			.allOf(members.stream()
+				.map((member) -> CompletableFuture.runAsync(() -> end.accept(member),
+						(task) -> new Thread(task).start()))
+				.toArray(CompletableFuture[]::new))
+			.join();
 	}
 
 	/**
