@@ -31,8 +31,7 @@ import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.testing.ChildJvm;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -56,9 +55,22 @@ class StoppedHolderIntegrationTests {
 
 	private static final int INCREMENTS = 10_000;
 
-	@ParameterizedTest
-	@CsvSource({ "h2,false", "postgres,true", "h2,true" })
-	void updatesAreLostOnlyWithoutFencing(String product, boolean fenced) throws Exception {
+	@Test
+	void updatesAreLostWithoutFencing() throws Exception {
+		stopHolders("h2", false);
+	}
+
+	@Test
+	void postgresLosesNoUpdate() throws Exception {
+		stopHolders("postgres", true);
+	}
+
+	@Test
+	void h2LosesNoUpdate() throws Exception {
+		stopHolders("h2", true);
+	}
+
+	private void stopHolders(String product, boolean fenced) throws Exception {
 		try (DatabaseServer server = new DatabaseServer(); OneMember cluster = OneMember.start()) {
 			String url = ("h2".equals(product)) ? server.h2() : server.postgres();
 			JdbcTemplate jdbc = new JdbcTemplate(new DriverManagerDataSource(url));
