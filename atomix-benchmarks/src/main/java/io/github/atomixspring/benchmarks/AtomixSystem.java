@@ -211,7 +211,7 @@ final class AtomixSystem implements KeyValueSystem {
 	@Override
 	public void ballast(int entries, byte[] value) {
 		DistributedMap<String, byte[]> ballast = this.atomix.map("ballast", String.class, byte[].class);
-		ballast.clear();
+		ballast.destroy();
 		for (int from = 0; from < entries; from += BALLAST_BATCH) {
 			ballast.putAll(IntStream.range(from, Math.min(entries, from + BALLAST_BATCH))
 				.boxed()
