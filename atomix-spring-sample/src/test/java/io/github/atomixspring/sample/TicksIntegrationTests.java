@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -45,6 +46,7 @@ import static org.awaitility.Awaitility.await;
  * each minute: in turn in the middle of a run, and as leader of the consensus.
  */
 @Tag("long")
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
 class TicksIntegrationTests {
 
 	private static final int TICKS = Integer.getInteger("ticks", 1_000);
@@ -92,6 +94,8 @@ class TicksIntegrationTests {
 			int kills = 0;
 			while (!reaches(goal, begin + TimeUnit.MINUTES.toNanos(kills + 1))) {
 				assertThat(kills).as("minutes").isLessThan(30);
+				// With a registry, the loss of most voters at once may lose data.
+				awaitAllReady();
 				SampleProcess victim = (kills++ % 2 == 0) ? holdRun() : raftLeader();
 				victim.kill();
 				start(Integer.parseInt(victim.name()), options);
@@ -108,8 +112,8 @@ class TicksIntegrationTests {
 	private void start(int node, IntFunction<List<String>> options) {
 		List<String> arguments = new ArrayList<>(options.apply(node));
 		arguments.addAll(List.of("--spring.main.sources=" + TickWork.class.getName(),
-				"--work.skew=" + (node - 2) * 7_500, "--server.port=0", "--atomix.session.timeout=10s",
-				"--management.endpoint.atomixjobs.access=unrestricted"));
+				"--work.skew=" + (node - 2) * 7_500, "--server.port=0", "--spring.cloud.discovery.enabled=false",
+				"--atomix.session.timeout=10s", "--management.endpoint.atomixjobs.access=unrestricted"));
 		this.all.add(this.processes.start(String.valueOf(node), this.root, SampleProcess.onClassPath(), arguments));
 	}
 

@@ -24,14 +24,17 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.boot.autoconfigure.SharedNode;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Otherwise;
+import io.github.atomixspring.spring.lock.HeldLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +42,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
+import org.springframework.aop.support.AopUtils;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -89,6 +93,21 @@ class ClusterScheduledTests {
 						.filteredOn((task) -> !task.toString().endsWith(".local"))
 						.isNotEmpty()
 						.allMatch((task) -> task.nextExecution() == null));
+			});
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void runGoesThroughEitherKindOfProxy(boolean targetClass) {
+		SharedNode.contextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class))
+			.withPropertyValues("spring.aop.proxy-target-class=" + targetClass)
+			.withUserConfiguration(Scheduling.class)
+			.withBean("guarded", Guarded.class)
+			.run((context) -> {
+				Supplier<?> seen = context.getBean("guarded", Supplier.class);
+				assertThat(AopUtils.isCglibProxy(seen)).isEqualTo(targetClass);
+				await().until(seen::get, Set.of("guarded under stock")::equals);
 			});
 	}
 
@@ -192,6 +211,26 @@ class ClusterScheduledTests {
 
 		private void called() {
 			this.calls.add(JobRun.current().map(JobRun::job).orElse("unclaimed"));
+		}
+
+	}
+
+	static class Guarded implements Runnable, Supplier<Set<String>> {
+
+		private final Set<String> seen = ConcurrentHashMap.newKeySet();
+
+		@Override
+		@Scheduled(fixedDelay = 50)
+		@ClusterScheduled("guarded")
+		@Locked("stock")
+		public void run() {
+			this.seen.add(JobRun.current().map(JobRun::job).orElse("unclaimed") + " under "
+					+ HeldLock.current().orElseThrow().name());
+		}
+
+		@Override
+		public Set<String> get() {
+			return this.seen;
 		}
 
 	}
