@@ -186,7 +186,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	}
 
 	/**
-	 * Takes note of commands that are not taken for want of room or memory.
+	 * Takes note of commands that are not taken for lack of room or memory.
 	 * @param commands the number of commands
 	 */
 	void refused(int commands) {

@@ -61,7 +61,7 @@ final class GatewayCounts {
 
 	/**
 	 * Takes note of an applied entry that this gateway serves.
-	 * @param expiredSessions how many sessions it ended for want of a sign of life
+	 * @param expiredSessions how many sessions it ended for lack of a sign of life
 	 */
 	void served(int expiredSessions) {
 		if (expiredSessions > 0) {

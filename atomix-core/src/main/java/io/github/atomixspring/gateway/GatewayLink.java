@@ -54,7 +54,7 @@ class GatewayLink implements Link {
 
 	/**
 	 * The greatest size of the commands of one frame. An entry holds at least one frame,
-	 * and one that the log cannot take would end every reign anew.
+	 * and one that the log cannot take would end every reign again.
 	 */
 	static final int MAX_SUBMIT_BYTES = 2 << 20;
 
@@ -321,7 +321,7 @@ class GatewayLink implements Link {
 
 	void bind(long boundSession) {
 		if (this.session != boundSession) {
-			// The numbers of another session begin anew.
+			// The numbers of another session begin again.
 			this.submitted = 0;
 			this.answered = 0;
 			this.session = boundSession;

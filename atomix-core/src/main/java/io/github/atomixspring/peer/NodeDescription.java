@@ -61,10 +61,10 @@ import org.jspecify.annotations.Nullable;
  * who knows nothing of levels stands for the first one
  * @param freeSpace how many bytes are free on its disk, or -1
  * @param requiredSpace how many it needs to take writes, or 0
- * @param shortage why it takes no writes for want of room, or null
+ * @param shortage why it takes no writes for lack of room, or null
  * @param usedMemory how many bytes of its heap are used for what lives long
  * @param memoryLimit how many it may use to take writes, or 0
- * @param memoryShortage why it takes no writes for want of memory, or null
+ * @param memoryShortage why it takes no writes for lack of memory, or null
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record NodeDescription(int version, String cluster, @Nullable String clusterId, String node, String peer,

@@ -209,7 +209,7 @@ public final class GroupDirectory {
 				Files.delete(file);
 			}
 		}
-		logger.info("The log in {} ended at {}, and begins anew behind the snapshot at {}", this.log, end.index(),
+		logger.info("The log in {} ended at {}, and starts over behind the snapshot at {}", this.log, end.index(),
 				snapshot);
 	}
 

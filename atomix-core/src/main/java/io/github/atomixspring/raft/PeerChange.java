@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * Follows a change of the peers of a partition to its end, on the member that leads it.
  * <p>
  * There are two states from which a leader of Ratis 3.3.0 does not recover, and this one
- * gives up its leadership: the next one begins anew. As long as there are writes, it
+ * gives up its leadership: the next one starts over. As long as there are writes, it
  * waits for ever for a peer that died while it was added, and refuses all other changes
  * and every hand-over. And when a change has failed, it may have stopped sending the log
  * to an old peer. Needed up to Ratis 3.3.0.

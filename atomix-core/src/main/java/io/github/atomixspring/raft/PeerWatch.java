@@ -162,7 +162,7 @@ public final class PeerWatch {
 		}
 
 		private void reconnect(RaftServer server) {
-			logger.debug("Member '{}' connects to member '{}' anew", PeerWatch.this.node, name());
+			logger.debug("Member '{}' connects to member '{}' again", PeerWatch.this.node, name());
 			server.getServerRpc()
 				.handleException(this.peer.getId(), new IOException("Nothing was heard on this connection"), true);
 		}

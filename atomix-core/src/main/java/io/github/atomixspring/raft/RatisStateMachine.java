@@ -63,7 +63,7 @@ import org.slf4j.LoggerFactory;
  * future to Ratis or throws out of {@link #applyTransaction} for what an entry holds: the
  * first stops snapshots for good, the second closes the division on every member and
  * again after each restart, which is what a member is for that the others have outgrown.
- * What is thrown for want of memory closes that of this member, which is rebuilt.
+ * What is thrown for lack of memory closes that of this member, which is rebuilt.
  */
 class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica {
 
@@ -232,7 +232,7 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 			applied(termIndex.getIndex());
 		}
 		catch (RuntimeException | Error ex) {
-			// For want of memory, which the other members may have, or since they have
+			// For lack of memory, which the other members may have, or since they have
 			// outgrown this one.
 			this.broken = true;
 			this.failures.failed("Log entry " + termIndex + " could not be applied: " + ex, ex);

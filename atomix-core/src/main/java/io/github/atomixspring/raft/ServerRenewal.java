@@ -24,7 +24,7 @@ import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells when a server that runs is to be closed and started anew, since Ratis would not
+ * Tells when a server that runs is to be closed and started again, since Ratis would not
  * go on well with it.
  */
 public final class ServerRenewal {
@@ -35,7 +35,7 @@ public final class ServerRenewal {
 	}
 
 	/**
-	 * Returns why a server is to be started anew.
+	 * Returns why a server is to be started again.
 	 * @param node the server
 	 * @param engines the engines of its divisions, by partition
 	 * @return the reason, or null

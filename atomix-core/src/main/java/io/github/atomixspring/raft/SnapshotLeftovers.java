@@ -72,7 +72,7 @@ final class SnapshotLeftovers {
 		for (Path file : list(directory)) {
 			String name = file.getFileName().toString();
 			if (UNFINISHED.matcher(name).matches()) {
-				// A digest that is made anew takes the place of one that was not
+				// A digest that is recreated takes the place of one that was not
 				// finished.
 				Files.deleteIfExists(file);
 			}

@@ -43,12 +43,12 @@ public record Stall(Remedy remedy, String problem, @Nullable String successor) {
 		HAND_OVER,
 
 		/**
-		 * The server is built anew.
+		 * The server is built again.
 		 */
 		RESTART,
 
 		/**
-		 * The server is built anew, unless its log waits for the disk: another server
+		 * The server is built again, unless its log waits for the disk: another server
 		 * would have to wait, too.
 		 */
 		REOPEN_LOG

@@ -54,7 +54,7 @@ public final class StallDetector {
 	private static final int HAND_OVER_PAUSE = 10;
 
 	/**
-	 * A new leader talks to a follower anew. If that did not help, it is the follower.
+	 * A new leader talks to a follower again. If that did not help, it is the follower.
 	 */
 	private static final int SAME_FOLLOWER_PAUSE = 600;
 

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the term and vote of a member anew when they are lost. Ratis leaves an empty
+ * Writes the term and vote of a member again when they are lost. Ratis leaves an empty
  * file in the place of the last one when it cannot write a new one, because the disk is
  * full. Needed up to Ratis 3.3.0.
  * <p>

@@ -104,7 +104,7 @@ final class ElasticMembership implements Membership {
 
 	@Override
 	public @Nullable String reasonToStartAgain(RaftNode node) {
-		return (this.elasticNode.mustStartAgain()) ? "has to join anew, since the cluster has gone on without it,"
+		return (this.elasticNode.mustStartAgain()) ? "has to join again, since the cluster has gone on without it,"
 				: ServerRenewal.reason(node, this.context.engines());
 	}
 

@@ -51,7 +51,7 @@ interface Membership {
 	void started(RaftNode node);
 
 	/**
-	 * Returns why a server that runs is to be closed and started anew.
+	 * Returns why a server that runs is to be closed and started again.
 	 * @param node the server
 	 * @return the reason, or null if there is none
 	 */

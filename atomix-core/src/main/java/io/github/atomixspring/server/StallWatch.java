@@ -71,7 +71,7 @@ final class StallWatch implements AutoCloseable {
 	 * Creates a watch that does not look yet.
 	 * @param config the configuration of the member
 	 * @param view knows its server
-	 * @param failed takes a server that has to be built anew, and the reason
+	 * @param failed takes a server that has to be built again, and the reason
 	 */
 	StallWatch(ServerConfig config, MemberView view, BiConsumer<RaftNode, String> failed) {
 		this.self = config.self().id();

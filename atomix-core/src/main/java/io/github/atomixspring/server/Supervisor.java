@@ -316,13 +316,13 @@ final class Supervisor {
 			}
 		}
 		catch (IOException | RuntimeException | Error ex) {
-			// Also for want of memory: without this task nobody would look any more.
+			// Also for lack of memory: without this task nobody would look any more.
 			failed(this.generation, String.valueOf(ex), ex);
 		}
 	}
 
 	/**
-	 * Closes a server that is to be started anew. What follows is the same as after a
+	 * Closes a server that is to be started again. What follows is the same as after a
 	 * failure.
 	 * @param node the server
 	 * @param reason the reason

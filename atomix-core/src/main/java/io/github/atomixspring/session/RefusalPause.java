@@ -28,7 +28,7 @@ import io.github.atomixspring.protocol.Result;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps commands from leaving for a moment after the cluster has refused one for want of
+ * Keeps commands from leaving for a moment after the cluster has refused one for lack of
  * room or memory: each refusal has a place in the log, and a caller that tries again and
  * again would fill the rest of the disk with them. Guarded by the lock of the session.
  */

@@ -141,7 +141,7 @@ final class SessionProtocol {
 		if (this.handshake.changesHistory(welcome)) {
 			this.exchange.forgetIndexes();
 			if (this.liveness.isOpen()) {
-				expire("the cluster has begun anew after it lost most or all of its voters");
+				expire("the cluster has begun again after it lost most or all of its voters");
 				return;
 			}
 		}

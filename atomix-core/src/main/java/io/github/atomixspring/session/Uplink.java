@@ -254,7 +254,7 @@ final class Uplink implements SessionLink.Owner {
 	/**
 	 * Gives a link up when the node at its other end is gone. That answers come late does
 	 * not say so: what goes through the log waits for the disks of a majority, and on a
-	 * new link it would only wait anew.
+	 * new link it would only wait again.
 	 * @param target the link
 	 */
 	private void watch(SessionLink target) {

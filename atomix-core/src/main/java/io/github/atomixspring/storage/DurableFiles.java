@@ -62,7 +62,7 @@ public final class DurableFiles {
 	}
 
 	/**
-	 * Opens a file to be written anew, which only its owner can read.
+	 * Opens a file to be written again, which only its owner can read.
 	 * @param file the file
 	 * @return the channel
 	 * @throws IOException if it cannot be opened
