@@ -113,10 +113,28 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 			return new Verdict(Severity.CRITICAL, "States differ",
 					"Members have different states at the same log index. Compare their digests.");
 		}
-		String margin = (reserve == 0) ? "Writes go on, but the majority has no voter to spare."
-				: "The majority holds if " + reserve + ((reserve == 1) ? " voter fails." : " voters fail.");
+		String margin = margin(report, reserve);
 		return (problems.isEmpty() && report.members().stream().allMatch(Consensus::isWell))
 				? new Verdict(Severity.GOOD, "Healthy", margin) : new Verdict(Severity.WARNING, "Degraded", margin);
+	}
+
+	private static String margin(ClusterReport report, int reserve) {
+		if (report.members()
+			.stream()
+			.flatMap((member) -> Stream.ofNullable(member.status()))
+			.anyMatch(Consensus::isFull)) {
+			return "A member is short of disk or heap: writes may be refused.";
+		}
+		if (reserve > 0) {
+			return "The majority holds if " + reserve + ((reserve == 1) ? " voter fails." : " voters fail.");
+		}
+		return (report.members().size() == 1) ? "A cluster of one. With three members, one may fail."
+				: "Writes go on, but the majority has no voter to spare.";
+	}
+
+	private static boolean isFull(NodeStatus status) {
+		return (status.storage() != null && !status.storage().hasRoom())
+				|| (status.memory() != null && !status.memory().hasRoom());
 	}
 
 	private static boolean runs(MemberReport member) {
