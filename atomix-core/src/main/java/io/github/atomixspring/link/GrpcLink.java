@@ -90,6 +90,7 @@ final class GrpcLink extends ClientCall.Listener<byte[]> implements Link {
 		NettyChannelBuilder builder = NettyChannelBuilder.forAddress(member.host(), member.port());
 		ManagedChannel channel = GrpcTls.apply(threads.configure(builder), ssl)
 			.withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+			.proxyDetector((target) -> null)
 			.disableRetry()
 			.keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
 			.keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)

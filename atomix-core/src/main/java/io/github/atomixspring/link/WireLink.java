@@ -26,12 +26,13 @@ import java.util.function.Supplier;
 import io.github.atomixspring.protocol.ClientFrame;
 import io.github.atomixspring.protocol.Wire;
 import io.github.atomixspring.wire.Connection;
+import io.github.atomixspring.wire.DeclinedException;
 import io.github.atomixspring.wire.FrameHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The session's end of a link over the wire. If that cannot be opened, the link goes on
- * over gRPC, which all releases speak and which tells why two nodes refuse each other.
+ * The session's end of a link over the wire. If that is declined, the link goes on over
+ * gRPC, which all releases speak and which tells why two nodes refuse each other.
  */
 final class WireLink implements Link, FrameHandler {
 
@@ -102,7 +103,7 @@ final class WireLink implements Link, FrameHandler {
 	public void closed(@Nullable Throwable cause) {
 		Throwable failure = cause;
 		try {
-			if (fallBack()) {
+			if (cause instanceof DeclinedException && fallBack()) {
 				return;
 			}
 		}

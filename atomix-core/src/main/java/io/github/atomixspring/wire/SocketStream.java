@@ -65,7 +65,7 @@ final class SocketStream implements ByteStream, AutoCloseable {
 
 	void connect(InetSocketAddress address) throws IOException {
 		if (address.isUnresolved()) {
-			throw new UnknownHostException(address.getHostString());
+			throw new UnknownHostException("the host '" + address.getHostString() + "' cannot be resolved");
 		}
 		if (!this.channel.connect(address)) {
 			await(SelectionKey.OP_CONNECT);

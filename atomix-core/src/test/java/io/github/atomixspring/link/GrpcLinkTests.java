@@ -19,6 +19,7 @@ package io.github.atomixspring.link;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ProxySelector;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
@@ -187,6 +188,20 @@ class GrpcLinkTests {
 		}
 		assertThat(leader.accepted.get()).isEqualTo(1);
 		assertThat(this.acceptor.accepted.get()).isEqualTo(1);
+	}
+
+	@Test
+	void proxyOfTheJvmIsNotUsed() throws Exception {
+		ProxySelector before = ProxySelector.getDefault();
+		try {
+			ProxySelector.setDefault(ProxySelector.of(new InetSocketAddress("127.0.0.1", downMember().port())));
+			Recorder recorder = new Recorder();
+			connector(member()).connect(recorder).send(new ClientFrame.Hello(1, "c", null, "n1", 1, true));
+			assertThat(recorder.next()).isInstanceOf(ServerFrame.Welcome.class);
+		}
+		finally {
+			ProxySelector.setDefault(before);
+		}
 	}
 
 	@Test

@@ -39,6 +39,8 @@ import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.value.DistributedLong;
 
+import static org.awaitility.Awaitility.await;
+
 /**
  * The process of a member that is to run with the library of an earlier release as well:
  * it uses only what both have. Reads commands from its input, one in a line, and tells on
@@ -123,6 +125,11 @@ public final class OperatedMember {
 			}
 			case "count" -> this.replica.atomicLong("n").get() + " " + map().size();
 			case "verify" -> verify();
+			case "threads" -> Long.toString(Thread.getAllStackTraces()
+				.keySet()
+				.stream()
+				.filter((thread) -> thread.getName().matches(argument))
+				.count());
 			case "transfer" -> await(this.replica.transferLeadership(argument, PATIENCE));
 			case "backup" -> await(this.replica.backup(Path.of(argument)));
 			case "restore" -> await(this.replica.restore(Path.of(argument)));

@@ -28,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
+import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.storage.TemporaryDirectories;
 
 /**
@@ -157,6 +158,7 @@ final class RollingUpgrade {
 			check(digests.startsWith("same"), "under the leader '" + next + "' the states are " + digests);
 			say("Leader '" + next + "': all states are the " + digests.replace("same ", "same at "));
 		}
+		checkTransports(upgraded);
 		Path backup = this.directory.resolve("backup-" + upgraded);
 		check(process(upgraded).ask("backup " + backup).startsWith("done"), "the new leader writes no backup");
 		String restored = process(upgraded).ask("restore " + backup);
@@ -165,6 +167,17 @@ final class RollingUpgrade {
 		check(level <= this.oldLevel, "the new leader raised the feature level to " + level);
 		say("What old members do not know is not used: the feature level is " + level + "; " + restored);
 		this.ledger.takeGap();
+	}
+
+	private void checkTransports(String leader) throws IOException {
+		for (String follower : NODES.stream().filter((node) -> !node.equals(leader)).toList()) {
+			boolean wire = this.oldLevel >= FeatureLevel.WIRE || NODES.indexOf(follower) < NODES.indexOf(leader);
+			// The threads of gRPC have numbers at the end.
+			String connections = process(leader).ask("threads atomix-log-" + leader + "-to-" + follower);
+			check(connections.equals((wire) ? "2" : "0"),
+					"'" + follower + "' has " + connections + " connections of the wire");
+			say("Leader '" + leader + "' reaches '" + follower + "' over " + ((wire) ? "the wire" : "gRPC"));
+		}
 	}
 
 	private void checkResult() throws IOException {
