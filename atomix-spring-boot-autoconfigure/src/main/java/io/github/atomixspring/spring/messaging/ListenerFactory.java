@@ -61,7 +61,8 @@ record ListenerFactory(Atomix atomix, ListenerPrimitives primitives, Configurabl
 			throw method.invalid(
 					"cannot have '" + name + "' as dead letters, which are of its own type '" + type.type() + "': "
 							+ ex.getMessage(),
-					"Let the listener of '" + name + "', and whatever else uses it, take this type, too");
+					"Dead letters have the type of their queue: let the listener of '" + name
+							+ "', and whatever else uses it, take this type, too");
 		}
 	}
 
