@@ -68,11 +68,12 @@ public final class Cleanup {
 	 * @return the outcome of the first try
 	 */
 	public CompletableFuture<Result> submit(Command command, BooleanSupplier wanted) {
+		long submitted = System.nanoTime();
 		CompletableFuture<Result> result = this.session.submit(command);
 		result.whenComplete((done, ex) -> {
 			// What it gives back may have been queued too and go out in a later session.
 			if (isUnsent(ex) && isOpen()) {
-				this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> {
+				retry(submitted, () -> this.mailbox.execute(() -> {
 					if (isOpen() && wanted.getAsBoolean()) {
 						submit(command, wanted);
 					}
@@ -80,6 +81,18 @@ public final class Cleanup {
 			}
 		});
 		return result;
+	}
+
+	// One that has timed out waits again at once, so that it leaves with the next link.
+	// Else
+	// the request that it withdraws could be granted, and keep others out for a pause.
+	private void retry(long submitted, Runnable again) {
+		if (System.nanoTime() - submitted >= PAUSE.toNanos()) {
+			again.run();
+		}
+		else {
+			this.session.schedule(PAUSE, again);
+		}
 	}
 
 	private boolean isOpen() {
