@@ -66,7 +66,11 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 			.distinct()
 			.toList();
 		int reserve = answering - (voters.size() / 2 + 1);
-		Verdict outage = outage(witness, report, reserve, registry);
+		// The first question of a client also has to open its connections.
+		Verdict outage = (witness == null && session == SessionState.CONNECTED)
+				? new Verdict(Severity.WARNING, "Waiting for members",
+						"This node is connected, but no member has told its status in time.")
+				: outage(witness, report, reserve, registry);
 		return new Consensus((witness != null) ? witness.cluster() : null, (witness != null) ? witness.leader() : null,
 				(witness != null) ? witness.term() : 0, voters.size(), answering,
 				outage == null && session == SessionState.CONNECTED,
