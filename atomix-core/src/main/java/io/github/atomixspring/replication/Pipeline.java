@@ -133,7 +133,10 @@ final class Pipeline implements FollowerChannel.Listener {
 	}
 
 	private @Nullable SnapshotInfo dueSnapshot() {
-		SnapshotInfo snapshot = (this.heard && !isPaused()) ? this.appender.shouldInstallSnapshot() : null;
+		// A snapshot drops what the follower has yet to write, and its log fails if that
+		// was the start of a segment.
+		boolean written = this.heard && this.window.appends() == 0;
+		SnapshotInfo snapshot = (written && !isPaused()) ? this.appender.shouldInstallSnapshot() : null;
 		if (snapshot != null) {
 			this.matching = false;
 			this.window.clear();
