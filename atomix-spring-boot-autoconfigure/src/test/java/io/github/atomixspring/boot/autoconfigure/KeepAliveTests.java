@@ -28,6 +28,7 @@ import io.github.atomixspring.spring.annotation.TopicListener;
 import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.messaging.MessageListeners;
 import io.github.atomixspring.spring.messaging.TaskListenerOptions;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -48,6 +49,12 @@ import static org.mockito.Mockito.mock;
 class KeepAliveTests {
 
 	private final ApplicationContextRunner contextRunner = TestAtomix.create().contextRunner();
+
+	@BeforeEach
+	void awaitEndOfEarlierKeepers() {
+		// Closing a context tells them to end, and does not wait for it.
+		await().untilAsserted(() -> assertThat(keepers()).isEmpty());
+	}
 
 	@Test
 	void applicationWithATaskListenerStaysAliveUntilItIsClosed() {
@@ -127,6 +134,10 @@ class KeepAliveTests {
 	 */
 	private static Set<Thread> keepers(AssertableApplicationContext context) {
 		assertThat(context).hasNotFailed();
+		return keepers();
+	}
+
+	private static Set<Thread> keepers() {
 		return Thread.getAllStackTraces()
 			.keySet()
 			.stream()

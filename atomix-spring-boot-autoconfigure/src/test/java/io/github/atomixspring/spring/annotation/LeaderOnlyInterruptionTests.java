@@ -240,7 +240,8 @@ class LeaderOnlyInterruptionTests {
 			if (interrupted) {
 				Thread.currentThread().interrupt();
 			}
-			return interrupted;
+			// A latch that opens just after the interrupt may return without noticing it.
+			return Thread.currentThread().isInterrupted();
 		}
 
 		@LeaderOnly(election = "main", interruptOnRevocation = true)

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.annotation;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -102,8 +103,9 @@ class LeaderOnlyShutdownTests {
 			CompletableFuture<Void> call = CompletableFuture.runAsync(work::interrupted);
 			await().until(() -> this.state.log.contains("begun"));
 			close(context).join();
-			assertThat(call).isCompletedExceptionally();
-			assertThat(call.handle((done, ex) -> ex.getCause()).join()).isInstanceOf(LeadershipLostException.class);
+			assertThat(call).failsWithin(Duration.ofMinutes(1))
+				.withThrowableThat()
+				.withCauseInstanceOf(LeadershipLostException.class);
 		});
 	}
 
@@ -157,7 +159,7 @@ class LeaderOnlyShutdownTests {
 			.withBean(Work.class, () -> new Work(this.state))
 			.run((context) -> {
 				Work work = context.getBean(Work.class);
-				await().until(() -> !this.node.election("main").candidates().isEmpty());
+				this.node.election("main").awaitCampaign();
 				this.node.election("main").electOurs();
 				body.accept(context, work);
 			});

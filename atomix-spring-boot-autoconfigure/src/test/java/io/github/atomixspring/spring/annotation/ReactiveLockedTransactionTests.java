@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.annotation;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
@@ -95,8 +96,14 @@ class ReactiveLockedTransactionTests {
 	@Test
 	void cancelledTransactionReleasesTheLock() {
 		run((work) -> {
-			Disposable subscription = work.mono().then(Mono.never()).as(this.transaction::transactional).subscribe();
-			await().until(this::isLocked);
+			CompletableFuture<Long> granted = new CompletableFuture<>();
+			Disposable subscription = work.mono()
+				.doOnNext(granted::complete)
+				.then(Mono.never())
+				.as(this.transaction::transactional)
+				.subscribe();
+			assertThat(granted).succeedsWithin(LONG);
+			assertThat(isLocked()).isTrue();
 			subscription.dispose();
 			await().until(() -> !isLocked());
 			await().until(() -> this.log.contains("rollback locked"));

@@ -32,6 +32,7 @@ import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 import org.mockito.BDDMockito;
 
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.anyString;
 import static org.mockito.BDDMockito.given;
 
@@ -51,6 +52,8 @@ public class FakeElection implements DistributedLeaderElection {
 	private volatile @Nullable RuntimeException failure;
 
 	private volatile @Nullable String leader;
+
+	private volatile @Nullable Thread campaigner;
 
 	private long term;
 
@@ -89,6 +92,14 @@ public class FakeElection implements DistributedLeaderElection {
 		this.failure = failure;
 	}
 
+	/**
+	 * Waits until a candidate has entered and its thread has ended. A stop that overtakes
+	 * that thread makes it resign, too.
+	 */
+	public void awaitCampaign() {
+		await().until(() -> this.campaigner, (thread) -> thread != null && !thread.isAlive());
+	}
+
 	public List<String> candidates() {
 		return new ArrayList<>(this.candidates);
 	}
@@ -113,6 +124,7 @@ public class FakeElection implements DistributedLeaderElection {
 			throw failure;
 		}
 		this.candidates.add(candidate);
+		this.campaigner = Thread.currentThread();
 		return leadership();
 	}
 

@@ -415,7 +415,8 @@ class LeaderElectionsTests {
 	private void startAndCampaign() {
 		this.elections.enter("main");
 		this.elections.start();
-		await().until(() -> this.election.candidates().size() == 1);
+		this.election.awaitCampaign();
+		assertThat(this.election.candidates()).hasSize(1);
 	}
 
 	/**

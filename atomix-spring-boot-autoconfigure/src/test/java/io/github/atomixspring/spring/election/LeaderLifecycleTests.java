@@ -165,7 +165,8 @@ class LeaderLifecycleTests {
 		this.context.registerBean("elections", LeaderElections.class, () -> elections);
 		this.context.registerBean(LeaderLifecycle.class, () -> new LeaderLifecycle(elections, "main", lifecycles));
 		this.context.refresh();
-		await().until(() -> this.election.candidates().size() == 1);
+		this.election.awaitCampaign();
+		assertThat(this.election.candidates()).hasSize(1);
 	}
 
 	private LeaderElections elections() {

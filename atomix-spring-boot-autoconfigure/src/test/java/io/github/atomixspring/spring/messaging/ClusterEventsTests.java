@@ -284,6 +284,9 @@ class ClusterEventsTests {
 			publish(two, "b");
 			await().until(() -> log(one).contains("b"));
 			assertThat(log(one)).containsExactly("b");
+			// The second has passed the unreadable ones only when it has a later one.
+			publish(one, "c");
+			await().until(() -> log(two).contains("c"));
 		});
 		// Once on each of the two.
 		assertThat(output.getOut().lines().filter((line) -> line.contains("is ignored, as it cannot be read here")))

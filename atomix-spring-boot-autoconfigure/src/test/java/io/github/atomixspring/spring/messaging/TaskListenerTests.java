@@ -180,7 +180,8 @@ class TaskListenerTests {
 			.run((context) -> {
 				await().until(() -> queue.statistics().consumers() == 1);
 				List<NewNote> sent = new CopyOnWriteArrayList<>();
-				Registration newRelease = queue.consume((task) -> sent.add(task.value()));
+				// Room for both: while it is busy, the old one uses up the deliveries.
+				Registration newRelease = queue.consume(ConsumerOptions.parallel(2), (task) -> sent.add(task.value()));
 				queue.submit(new NewNote("anna", NewKind.PUSH));
 				queue.submit(new NewNote("ben", NewKind.PUSH));
 				await().until(() -> sent.size() == 2);

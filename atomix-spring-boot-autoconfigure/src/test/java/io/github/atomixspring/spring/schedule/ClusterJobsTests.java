@@ -215,7 +215,7 @@ class ClusterJobsTests {
 			held.complete(run.isHeld());
 		});
 		awaitOutcomes(jobs, JobOutcome.TIMED_OUT);
-		assertThat(held).isCompletedWithValue(false);
+		assertThat(held).succeedsWithin(Duration.ofMinutes(1)).isEqualTo(false);
 	}
 
 	@Test
@@ -261,6 +261,8 @@ class ClusterJobsTests {
 		jobs.pause(this.name);
 		await().until(() -> meters.get("atomix.jobs.paused").gauge().value() == 1);
 		assertThat(problems(jobs).toString()).contains("ended as FAILED");
+		// A stop withdraws a claim whose run has not begun, and its entry with it.
+		await().until(() -> jobs.job(this.name).running() == null);
 		jobs.stop();
 		assertThat(jobs.history(this.name)).hasSize(2)
 			.allSatisfy((entry) -> assertThat(entry.message()).contains("No tea").hasSizeLessThan(600));

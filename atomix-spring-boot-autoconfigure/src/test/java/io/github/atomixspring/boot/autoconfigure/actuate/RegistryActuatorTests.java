@@ -74,6 +74,8 @@ class RegistryActuatorTests {
 		try (ConfigurableApplicationContext context = start("--atomix.registry.on-outage=continue",
 				"--atomix.registry.startup-timeout=100ms")) {
 			assertThat(health(context, "readiness")).isEqualTo(Status.OUT_OF_SERVICE);
+			// There is nothing to take over until the node has read the registry.
+			await().until(() -> gauge(context, "epoch") == 1);
 			assertThat(takeOver(context)).isEqualTo(Outcome.DONE);
 			awaitHealth(context, Status.UP, "readiness");
 			assertThat(gauge(context, "epoch")).isEqualTo(2);
@@ -102,7 +104,8 @@ class RegistryActuatorTests {
 					assertThat(described.voters()).hasSize(3);
 				});
 				assertThat(endpoint.registry("other")).isNull();
-				assertThat(endpoint.cluster().members()).hasSize(3);
+				// It leaves out what is not answered in time.
+				await().untilAsserted(() -> assertThat(endpoint.cluster().members()).hasSize(3));
 				assertThat(gauge(context, "lease")).isNaN();
 			}
 		}

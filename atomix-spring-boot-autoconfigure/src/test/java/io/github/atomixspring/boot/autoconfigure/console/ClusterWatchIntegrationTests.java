@@ -95,7 +95,10 @@ class ClusterWatchIntegrationTests {
 		b.terminate();
 		c.terminate();
 		assertThat(awaitVerdict(outside, "No majority").consensus().answering()).isLessThan(2);
-		ClusterView alone = awaitVerdict(watch, "No majority");
+		// A view leaves out an inventory that is not there in time.
+		ClusterView alone = await().until(() -> watch.view("", false),
+				(view) -> view.consensus().verdict().title().equals("No majority")
+						&& view.inventory().problem() == null);
 		assertThat(alone.consensus().connected()).isFalse();
 		assertThat(holders(alone)).containsExactly("client");
 		assertThat(alone.events()).extracting(RecentEvents.Entry::text).contains("Member 'b' does not answer");
