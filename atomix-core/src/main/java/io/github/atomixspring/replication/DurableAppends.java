@@ -17,11 +17,17 @@
 package io.github.atomixspring.replication;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.server.RaftServer;
 
 /**
@@ -31,22 +37,46 @@ import org.apache.ratis.server.RaftServer;
  */
 final class DurableAppends {
 
+	private static final long WRITE_SECONDS = 30;
+
 	private CompletableFuture<?> earlier = CompletableFuture.completedFuture(null);
 
 	private int installations;
 
 	synchronized CompletableFuture<AppendEntriesReplyProto> append(RaftServer.Division division,
 			AppendEntriesRequestProto request) throws IOException {
-		if (division.getStateMachine() instanceof Replica replica && replica.installations() != this.installations) {
-			// A snapshot drops what was still to be written, without an answer.
-			this.installations = replica.installations();
-			this.earlier = CompletableFuture.completedFuture(null);
-		}
+		forgetDropped(division);
 		CompletableFuture<AppendEntriesReplyProto> answer = division.getRaftServer()
 			.appendEntriesAsync(request)
 			.thenCombine(this.earlier, (reply, done) -> requireWritten(division, reply));
 		this.earlier = answer.handle((reply, failure) -> null);
 		return answer;
+	}
+
+	// A snapshot drops what is still to be written, and the log fails if that was the
+	// start of a segment. Needed up to Ratis 3.3.0.
+	synchronized InstallSnapshotReplyProto install(RaftServer.Division division, InstallSnapshotRequestProto request)
+			throws IOException {
+		forgetDropped(division);
+		try {
+			this.earlier.get(WRITE_SECONDS, TimeUnit.SECONDS);
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			throw new IOException("the entries before a snapshot are not written", ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new InterruptedIOException("the thread of the connection was interrupted");
+		}
+		return division.getRaftServer().installSnapshot(request);
+	}
+
+	// What a snapshot over gRPC has dropped is never answered.
+	private void forgetDropped(RaftServer.Division division) {
+		if (division.getStateMachine() instanceof Replica replica && replica.installations() != this.installations) {
+			this.installations = replica.installations();
+			this.earlier = CompletableFuture.completedFuture(null);
+		}
 	}
 
 	private static AppendEntriesReplyProto requireWritten(RaftServer.Division division, AppendEntriesReplyProto reply) {

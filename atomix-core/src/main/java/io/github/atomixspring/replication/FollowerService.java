@@ -87,9 +87,7 @@ public final class FollowerService implements WireService {
 		private void append(AppendEntriesRequestProto request) throws IOException {
 			RaftServer.Division division = addressee(request.getServerRequest());
 			CompletableFuture<AppendEntriesReplyProto> answer = (request.getEntriesCount() == 0)
-					? this.server.appendEntriesAsync(request)
-					: FollowerService.this.appends.computeIfAbsent(division, (key) -> new DurableAppends())
-						.append(division, request);
+					? this.server.appendEntriesAsync(request) : appendsOf(division).append(division, request);
 			answer.thenAccept((reply) -> this.sink.send(LogFrames.encode(LogFrames.APPEND, reply)))
 				.exceptionally((failure) -> {
 					this.sink.abort(new IOException("the request has failed", failure));
@@ -98,8 +96,12 @@ public final class FollowerService implements WireService {
 		}
 
 		private void install(InstallSnapshotRequestProto request) throws IOException {
-			addressee(request.getServerRequest());
-			this.sink.send(LogFrames.encode(LogFrames.SNAPSHOT, this.server.installSnapshot(request)));
+			RaftServer.Division division = addressee(request.getServerRequest());
+			this.sink.send(LogFrames.encode(LogFrames.SNAPSHOT, appendsOf(division).install(division, request)));
+		}
+
+		private DurableAppends appendsOf(RaftServer.Division division) {
+			return FollowerService.this.appends.computeIfAbsent(division, (key) -> new DurableAppends());
 		}
 
 		private void tellTerm(RaftRpcRequestProto request) throws IOException {

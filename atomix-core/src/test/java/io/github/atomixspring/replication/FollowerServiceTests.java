@@ -19,11 +19,13 @@ package io.github.atomixspring.replication;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 
 import io.github.atomixspring.wire.FrameSink;
 import io.github.atomixspring.wire.Greeting;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -34,6 +36,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.LifeCycle;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,7 +44,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.never;
 import static org.mockito.Mockito.withSettings;
 
 /**
@@ -120,6 +125,21 @@ class FollowerServiceTests {
 		append(new CompletableFuture<>());
 		given(this.replica.installations()).willReturn(1);
 		assertThat(append(CompletableFuture.completedFuture(ACKNOWLEDGED))).isCompleted();
+	}
+
+	@Test
+	void snapshotWaitsForEntriesOfAnEarlierConnection() throws Exception {
+		CompletableFuture<AppendEntriesReplyProto> disk = new CompletableFuture<>();
+		append(disk);
+		given(this.server.installSnapshot(any())).willReturn(InstallSnapshotReplyProto.getDefaultInstance());
+		FutureTask<CompletableFuture<byte[]>> install = new FutureTask<>(() -> send(LogFrames.encode(LogFrames.SNAPSHOT,
+				InstallSnapshotRequestProto.newBuilder().setServerRequest(header(SELF)).build())));
+		Thread connection = new Thread(install);
+		connection.start();
+		Awaitility.await().until(() -> install.isDone() || connection.getState() == Thread.State.TIMED_WAITING);
+		then(this.server).should(never()).installSnapshot(any());
+		disk.complete(ACKNOWLEDGED);
+		assertThat(install.get()).isCompleted();
 	}
 
 	@Test
