@@ -542,6 +542,7 @@ public final class RaftNode {
 	public void close() {
 		this.threads.expectEnd();
 		this.threads.endEvictions();
+		FailedLogs.awaitClosed(this.server.getId().toString());
 		try {
 			this.port.close(this.server);
 		}

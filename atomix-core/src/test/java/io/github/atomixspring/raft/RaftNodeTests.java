@@ -20,9 +20,12 @@ import java.io.IOException;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.LongStream;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.metrics.RaftMetric;
@@ -35,9 +38,14 @@ import io.github.atomixspring.server.ServerConfig;
 import io.github.atomixspring.testing.FreePorts;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.MetricRegistryInfo;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.MetadataProto;
+import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -47,6 +55,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link RaftNode}.
  */
 class RaftNodeTests {
+
+	private static final PortServices NO_SERVICES = new PortServices(List.of(), List.of(), List.of(), null);
 
 	@TempDir
 	private Path directory;
@@ -96,13 +106,56 @@ class RaftNodeTests {
 		assertThat(known).isEmpty();
 	}
 
+	@Test
+	@Tag("slow")
+	void logThatFailsWithAFullQueueLetsGoOfItsDirectory() throws Exception {
+		CompletableFuture<Void> disk = new CompletableFuture<>();
+		Member self = new Member("full", "127.0.0.1", FreePorts.find(1).get(0));
+		ServerConfig config = ServerConfig.of("test", self.id(), List.of(self), this.directory)
+			.withRaftProperties(
+					Map.of("raft.server.log.queue.element-limit", "1", "raft.server.log.force.sync.num", "1"));
+		// Without peers it waits for a leader, whose part the test plays.
+		List<RaftGroup> groups = RaftNode.groups(UUID.randomUUID().toString(), 1, List.of());
+		RaftNode node = RaftNode.start(config, "full@1", groups, (group) -> new BaseStateMachine() {
+
+			@Override
+			public CompletableFuture<Void> flush(long index) {
+				return CompletableFuture.completedFuture(disk.join());
+			}
+
+		}, NO_SERVICES, new RaftMetrics());
+		RaftLog log = node.division().getRaftLog();
+		Thread connection = new Thread(() -> log.append(LongStream.range(0, 10)
+			.mapToObj((index) -> LogEntryProto.newBuilder()
+				.setTerm(1)
+				.setIndex(index)
+				.setMetadataEntry(MetadataProto.getDefaultInstance())
+				.build())
+			.toList()));
+		connection.setDaemon(true);
+		connection.start();
+		Awaitility.await().until(() -> disk.getNumberOfDependents() > 0);
+		disk.completeExceptionally(new IllegalStateException("broken"));
+		Awaitility.await().until(() -> node.problem() != null);
+		node.close();
+		RaftNode next = RaftNode.start(config, "full@1", groups, (group) -> new BaseStateMachine(), NO_SERVICES,
+				new RaftMetrics());
+		try {
+			assertThat(next.problem()).isNull();
+			Awaitility.await().until(() -> !connection.isAlive());
+		}
+		finally {
+			next.close();
+		}
+	}
+
 	private RaftNode start(String id, RaftMetrics metrics) throws IOException {
 		int port = FreePorts.find(1).get(0);
 		Member self = new Member(id, "127.0.0.1", port);
 		ServerConfig config = ServerConfig.of("test", self.id(), List.of(self), this.directory);
 		PeerInfo peer = new PeerInfo(id + "@1", "127.0.0.1:" + port);
 		return RaftNode.start(config, peer.id(), RaftNode.groups(UUID.randomUUID().toString(), 1, List.of(peer)),
-				(group) -> new BaseStateMachine(), new PortServices(List.of(), List.of(), List.of(), null), metrics);
+				(group) -> new BaseStateMachine(), NO_SERVICES, metrics);
 	}
 
 }
