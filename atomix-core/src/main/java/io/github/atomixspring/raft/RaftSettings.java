@@ -104,9 +104,8 @@ final class RaftSettings {
 		properties.set("raft.server.log.force.sync.num", "128");
 		properties.set("raft.server.log.unsafe-flush.enabled", "false");
 		properties.set("raft.server.log.async-flush.enabled", "false");
-		// An entry after each commit would tell followers of it at once, and cost a
-		// second
-		// write and twice the latency. They learn of it with the next entry or heartbeat;
+		// An entry after each commit would tell followers of it at once, and double the
+		// writes and the latency. They learn of it with the next entry or heartbeat;
 		// until then the leader answers what they cannot.
 		properties.set("raft.server.log.log-metadata.enabled", "false");
 		// A follower would append in a chain of futures: one that fails or is forgotten,
@@ -116,7 +115,6 @@ final class RaftSettings {
 		properties.set("raft.server.log.purge.upto.snapshot.index", "true");
 		properties.set("raft.server.log.purge.preservation.log.num", "20000");
 		properties.set("raft.server.log.purge.gap", "1024");
-		properties.set("raft.server.log.appender.wait-time.min", "1ms");
 		properties.set("raft.server.log.appender.install.snapshot.enabled", "true");
 		properties.set("raft.server.log.appender.snapshot.chunk.size.max", "1MB");
 		// A returning follower is noticed soon; used up counts would mean a busy loop.

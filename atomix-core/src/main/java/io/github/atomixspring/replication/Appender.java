@@ -27,6 +27,7 @@ import io.github.atomixspring.peer.PeerInfo;
 import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.wire.DeclinedException;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.metrics.GrpcServerMetrics;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.retry.RetryPolicy;
@@ -70,6 +71,8 @@ final class Appender extends LogAppenderBase {
 
 	private final long timeoutMillis;
 
+	private final int depth;
+
 	private volatile long patienceMillis;
 
 	private volatile @Nullable Pipeline pipeline;
@@ -84,6 +87,7 @@ final class Appender extends LogAppenderBase {
 				RaftServerConfigKeys.Log.Appender.RETRY_POLICY_KEY);
 		this.timeoutMillis = RaftServerConfigKeys.Rpc.requestTimeout(properties).toLong(TimeUnit.MILLISECONDS);
 		this.patienceMillis = this.timeoutMillis;
+		this.depth = Math.max(1, GrpcConfigKeys.Server.leaderOutstandingAppendsMax(properties));
 		this.metrics = new GrpcServerMetrics(division.getMemberId().toString());
 		this.metrics.addPendingRequestsCount(follower.getId().toString(), () -> {
 			Pipeline current = this.pipeline;
@@ -191,6 +195,14 @@ final class Appender extends LogAppenderBase {
 		if (millis < this.timeoutMillis / 2) {
 			this.patienceMillis = this.timeoutMillis;
 		}
+	}
+
+	/**
+	 * Returns how many appends may be unanswered.
+	 * @return the number
+	 */
+	int depth() {
+		return this.depth;
 	}
 
 	void rewind(long refused, long wanted) {

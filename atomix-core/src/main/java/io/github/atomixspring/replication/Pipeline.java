@@ -46,10 +46,9 @@ import org.jspecify.annotations.Nullable;
 final class Pipeline implements FollowerChannel.Listener {
 
 	/**
-	 * How many appends may be unanswered, and by how many entries a follower that keeps
-	 * up may be behind.
+	 * By how many entries a follower that keeps up may be behind.
 	 */
-	private static final int DEPTH = 8;
+	private static final int MAX_LAG = 8;
 
 	/**
 	 * How much longer the first answer may take, which includes opening the channel.
@@ -133,8 +132,7 @@ final class Pipeline implements FollowerChannel.Listener {
 	}
 
 	private @Nullable SnapshotInfo dueSnapshot() {
-		// A snapshot drops what the follower has yet to write, and its log fails if that
-		// was the start of a segment.
+		// Over gRPC, the follower does not wait for its entries to be written.
 		boolean written = this.heard && this.window.appends() == 0;
 		SnapshotInfo snapshot = (written && !isPaused()) ? this.appender.shouldInstallSnapshot() : null;
 		if (snapshot != null) {
@@ -164,7 +162,7 @@ final class Pipeline implements FollowerChannel.Listener {
 			return;
 		}
 		try {
-			boolean keepsUp = this.matching && behind <= DEPTH;
+			boolean keepsUp = this.matching && behind <= MAX_LAG;
 			if (hasRoom() && (!keepsUp || !sendEntries() || this.appender.hasAppendEntries())) {
 				this.work.release();
 			}
@@ -180,7 +178,7 @@ final class Pipeline implements FollowerChannel.Listener {
 	}
 
 	private boolean hasRoom() {
-		return this.heard && this.window.appends() < ((this.matching) ? DEPTH : 1) && !isPaused();
+		return this.heard && this.window.appends() < ((this.matching) ? this.appender.depth() : 1) && !isPaused();
 	}
 
 	private boolean isPaused() {
