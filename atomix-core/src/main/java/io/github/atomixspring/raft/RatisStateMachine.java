@@ -208,6 +208,7 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 		try (Epilogue deliveries = Epilogue.open()) {
 			apply(transaction);
 		}
+		this.snapshots.applied();
 		return CompletableFuture.completedFuture(Message.EMPTY);
 	}
 

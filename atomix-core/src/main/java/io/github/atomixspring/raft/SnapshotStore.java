@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.cluster.StateDigest;
@@ -73,6 +74,8 @@ class SnapshotStore {
 	private static final long PAUSE = TimeUnit.SECONDS.toNanos(5);
 
 	private final CachingStorage storage = new CachingStorage();
+
+	private final Pace pace = new Pace(System::nanoTime, LockSupport::parkNanos);
 
 	private final ExecutorService executor;
 
@@ -194,7 +197,7 @@ class SnapshotStore {
 		long durable = this.durableIndex;
 		if (!this.writing && termIndex.getIndex() > durable) {
 			this.writing = true;
-			Iterator<SnapshotPart> parts = capture.get();
+			Iterator<SnapshotPart> parts = this.pace.walk(capture.get());
 			CompletableFuture<Long> written = new CompletableFuture<>();
 			this.lastWrite = written;
 			this.executor.execute(() -> write(termIndex, level, parts, written));
@@ -209,8 +212,8 @@ class SnapshotStore {
 		boolean whole = false;
 		try {
 			this.room.require(this.counts.bytes());
-			SnapshotFile.write(target, level, parts, this.room);
-			MD5Hash md5 = MD5FileUtil.computeAndSaveMd5ForFile(file);
+			MD5Hash md5 = MD5Hash.newInstance(SnapshotFile.write(target, level, parts, this.room));
+			MD5FileUtil.saveMD5File(file, md5);
 			whole = true;
 			DurableFiles.forceDirectoryOf(target);
 			this.storage.updateLatestSnapshot(
@@ -238,6 +241,13 @@ class SnapshotStore {
 		else {
 			written.completeExceptionally(new AtomixException(failure, null));
 		}
+	}
+
+	/**
+	 * Takes note that an entry was applied: work in the background leaves time for more.
+	 */
+	void applied() {
+		this.pace.applied();
 	}
 
 	/**
@@ -297,7 +307,8 @@ class SnapshotStore {
 	 * @param parts the parts
 	 */
 	void computeDigest(long index, Iterator<SnapshotPart> parts) {
-		this.executor.execute(() -> this.digest = new StateDigest(index, SnapshotFile.digest(parts)));
+		Iterator<SnapshotPart> paced = this.pace.walk(parts);
+		this.executor.execute(() -> this.digest = new StateDigest(index, SnapshotFile.digest(paced)));
 	}
 
 	@Nullable StateDigest digest() {

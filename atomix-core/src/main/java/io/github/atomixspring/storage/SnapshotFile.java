@@ -86,10 +86,13 @@ public final class SnapshotFile {
 	 * @param level the feature level of the state
 	 * @param parts the parts
 	 * @param room asked now and then whether there is room to go on
+	 * @return the MD5 digest of the file, by which Ratis checks a transfer
 	 * @throws IOException if it cannot be written
 	 */
-	public static void write(Path target, int level, Iterator<SnapshotPart> parts, Room room) throws IOException {
-		replace(target, (stream) -> write(stream, level, parts, room));
+	public static byte[] write(Path target, int level, Iterator<SnapshotPart> parts, Room room) throws IOException {
+		MessageDigest md5 = newDigest("MD5");
+		replace(target, (stream) -> write(new DigestOutputStream(stream, md5), level, parts, room));
+		return md5.digest();
 	}
 
 	/**
@@ -252,8 +255,12 @@ public final class SnapshotFile {
 	}
 
 	private static MessageDigest sha256() {
+		return newDigest("SHA-256");
+	}
+
+	private static MessageDigest newDigest(String algorithm) {
 		try {
-			return MessageDigest.getInstance("SHA-256");
+			return MessageDigest.getInstance(algorithm);
 		}
 		catch (NoSuchAlgorithmException ex) {
 			throw new IllegalStateException(ex);

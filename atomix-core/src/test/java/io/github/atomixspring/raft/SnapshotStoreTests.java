@@ -119,6 +119,8 @@ class SnapshotStoreTests {
 		assertThat(loaded.termIndex()).isEqualTo(TermIndex.valueOf(2, 101));
 		assertThat(SnapshotFile.digest(loaded.state().capture())).isEqualTo(SnapshotFile.digest(state.capture()));
 		assertThat(other.durableIndex()).isEqualTo(101);
+		File file = this.directory.resolve("snapshot.2_101").toFile();
+		assertThat(MD5FileUtil.readStoredMd5ForFile(file)).isEqualTo(MD5FileUtil.computeMd5ForFile(file));
 	}
 
 	@Test
