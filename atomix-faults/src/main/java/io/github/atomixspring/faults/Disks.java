@@ -34,6 +34,8 @@ import io.github.atomixspring.faults.host.Shell;
  */
 final class Disks {
 
+	private static final int FILLINGS = 5;
+
 	/**
 	 * What a slow disk takes to force a file.
 	 */
@@ -65,8 +67,12 @@ final class Disks {
 		this.victims.add(host);
 		this.full.add(host);
 		long before = disk(host).free();
-		disk(host).fill(left);
-		long after = disk(host).free();
+		long after = before;
+		// The member and the file system free blocks meanwhile.
+		for (int i = 0; i < FILLINGS && after > left; i++) {
+			disk(host).fill(left);
+			after = disk(host).free();
+		}
 		this.evidence.prove(before > left && after <= left,
 				"%s had %d bytes free, now %d".formatted(host, before, after));
 	}
