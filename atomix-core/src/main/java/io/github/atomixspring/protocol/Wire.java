@@ -81,9 +81,8 @@ public final class Wire<T> {
 
 	private final Class<T> type;
 
-	// Made on first use: Jackson loads and inspects all kinds of a message for each of
-	// them,
-	// and most messages are rare. Threads that race make equal ones.
+	// Made on first use: for each, Jackson loads and inspects all kinds of a message, and
+	// most messages are rare. Threads that race make equal ones.
 	private volatile @Nullable ObjectReader reader;
 
 	private volatile @Nullable ObjectWriter writer;

@@ -83,8 +83,7 @@ public final class Cleanup {
 		return result;
 	}
 
-	// One that has timed out waits again at once, so that it leaves with the next link.
-	// Else
+	// One that has timed out waits again at once, to leave with the next link. Otherwise
 	// the request that it withdraws could be granted, and keep others out for a pause.
 	private void retry(long submitted, Runnable again) {
 		if (System.nanoTime() - submitted >= PAUSE.toNanos()) {
