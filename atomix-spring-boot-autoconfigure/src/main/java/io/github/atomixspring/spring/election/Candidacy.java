@@ -60,6 +60,8 @@ class Candidacy {
 
 	private volatile State state = State.FOLLOWING;
 
+	private volatile boolean released;
+
 	private @Nullable Registration registration;
 
 	/** What is called when the present term ends. */
@@ -242,6 +244,14 @@ class Candidacy {
 		});
 	}
 
+	/**
+	 * Takes note that a stop has waited for the work, so that another may be elected. A
+	 * campaign that is still under way resigns by itself then.
+	 */
+	void release() {
+		this.released = true;
+	}
+
 	CompletableFuture<Void> resign() {
 		return this.election.async().resign(this.candidate);
 	}
@@ -252,7 +262,7 @@ class Candidacy {
 			try {
 				observe();
 				this.election.campaign(this.candidate);
-				if (isClosed()) {
+				if (this.released) {
 					resign();
 				}
 				return;

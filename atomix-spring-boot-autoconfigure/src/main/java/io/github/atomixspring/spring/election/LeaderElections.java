@@ -266,6 +266,7 @@ public class LeaderElections implements SmartLifecycle {
 				this.shutdownTimeout);
 		events.close(LISTENER_TIMEOUT);
 		await(work);
+		ended.forEach(Candidacy::release);
 		resign(ended);
 	}
 

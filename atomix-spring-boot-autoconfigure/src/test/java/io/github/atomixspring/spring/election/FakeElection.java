@@ -55,6 +55,8 @@ public class FakeElection implements DistributedLeaderElection {
 
 	private volatile @Nullable Thread campaigner;
 
+	private volatile CompletableFuture<?> answer = CompletableFuture.completedFuture(null);
+
 	private long term;
 
 	public FakeElection(String name) {
@@ -100,6 +102,10 @@ public class FakeElection implements DistributedLeaderElection {
 		await().until(() -> this.campaigner, (thread) -> thread != null && !thread.isAlive());
 	}
 
+	public void answerCampaignsAfter(CompletableFuture<?> answer) {
+		this.answer = answer;
+	}
+
 	public List<String> candidates() {
 		return new ArrayList<>(this.candidates);
 	}
@@ -125,6 +131,7 @@ public class FakeElection implements DistributedLeaderElection {
 		}
 		this.candidates.add(candidate);
 		this.campaigner = Thread.currentThread();
+		this.answer.join();
 		return leadership();
 	}
 

@@ -17,12 +17,14 @@
 package io.github.atomixspring.spring.election;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
@@ -79,6 +81,31 @@ class LeaderElectionsTests {
 		assertThat(this.election.observers()).isOne();
 		assertThat(this.election.candidates()).hasSize(1);
 		assertThat(this.elections.elections()).containsExactly("main");
+	}
+
+	@Test
+	void campaignThatIsAnsweredDuringAStopDoesNotResignBeforeTheWorkHasEnded() {
+		CompletableFuture<String> answer = startWithoutAnswer();
+		this.election.electOurs();
+		CompletableFuture<Void> stop;
+		try (Registration work = this.elections.leadership("main").orElseThrow().beginWork()) {
+			stop = CompletableFuture.runAsync(this.elections::stop);
+			await().until(() -> this.election.observers() == 0);
+			answer.complete("entered");
+			this.election.awaitCampaign();
+			assertThat(this.election.resigned()).isEmpty();
+		}
+		stop.join();
+		assertThat(this.election.resigned()).hasSize(1);
+	}
+
+	@Test
+	void campaignThatIsAnsweredAfterAStopResignsAgain() {
+		CompletableFuture<String> answer = startWithoutAnswer();
+		this.elections.stop();
+		answer.complete("entered");
+		this.election.awaitCampaign();
+		assertThat(this.election.resigned()).hasSize(2);
 	}
 
 	@Test
@@ -410,6 +437,15 @@ class LeaderElectionsTests {
 		given(this.session.node()).willReturn("n1");
 		given(this.session.state()).willReturn(SessionState.CONNECTED);
 		return new LeaderElections(atomix, this.recorder, Thread::new, campaign);
+	}
+
+	private CompletableFuture<String> startWithoutAnswer() {
+		CompletableFuture<String> answer = new CompletableFuture<>();
+		this.election.answerCampaignsAfter(answer);
+		this.elections.enter("main");
+		this.elections.start();
+		await().until(() -> this.election.candidates().size() == 1);
+		return answer;
 	}
 
 	private void startAndCampaign() {
