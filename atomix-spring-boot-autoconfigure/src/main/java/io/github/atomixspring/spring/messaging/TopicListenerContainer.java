@@ -51,7 +51,12 @@ final class TopicListenerContainer<T> extends AbstractListenerContainer {
 	@Override
 	CompletableFuture<Registration> register(ListenerRun run) {
 		Subscription subscription = new Subscription(run, this.subscribed);
-		CompletableFuture<Registration> registered = this.topic.async().subscribe(subscription);
+		CompletableFuture<Registration> registered = this.topic.async()
+			.subscribe(subscription)
+			.thenApply((registration) -> {
+				this.subscribed = true;
+				return registration;
+			});
 		registered.thenRunAsync(subscription::begin);
 		return registered;
 	}
@@ -78,12 +83,12 @@ final class TopicListenerContainer<T> extends AbstractListenerContainer {
 		}
 
 		void begin() {
-			TopicListenerContainer.this.subscribed = true;
 			call(this::announce);
 		}
 
 		@Override
 		public void onMessage(T message) {
+			TopicListenerContainer.this.subscribed = true;
 			call(() -> {
 				announce();
 				guard(() -> TopicListenerContainer.this.listener.onMessage(message));
