@@ -88,8 +88,9 @@ class AtomixOperations {
 			return failure(operation, ex.getCause());
 		}
 		catch (TimeoutException ex) {
-			return AtomixOperationDescriptor.of(operation, Outcome.UNKNOWN, "It was not done within "
-					+ this.timeout.toMillis() + " ms, but may be done later: look at the cluster before you repeat it");
+			return AtomixOperationDescriptor.of(operation, Outcome.UNKNOWN,
+					"It was not done within " + timeoutOf(operation).toMillis()
+							+ " ms, but may be done later: look at the cluster before you repeat it");
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -217,7 +218,8 @@ class AtomixOperations {
 			return noMember(AtomixOperation.TAKE_SNAPSHOT);
 		}
 		return AtomixOperationDescriptor.of(AtomixOperation.TAKE_SNAPSHOT, Outcome.DONE,
-				"The snapshot of this member is at the log index " + await(replica.takeSnapshot()));
+				"The snapshot of this member is at the log index " + replica.takeSnapshot()
+					.get(timeoutOf(AtomixOperation.TAKE_SNAPSHOT).toMillis(), TimeUnit.MILLISECONDS));
 	}
 
 	private AtomixOperationDescriptor verifyDigests()
@@ -225,7 +227,7 @@ class AtomixOperations {
 		if (!(this.atomix instanceof AtomixReplica replica)) {
 			return noMember(AtomixOperation.VERIFY_DIGESTS);
 		}
-		long deadline = System.nanoTime() + this.timeout.toNanos();
+		long deadline = System.nanoTime() + timeoutOf(AtomixOperation.VERIFY_DIGESTS).toNanos();
 		long index = await(replica.verifyDigests());
 		ClusterReport report = await(CompletableFuture.supplyAsync(replica::clusterReport, AtomixOperations::run));
 		while (!missing(report, index).isEmpty() && deadline - System.nanoTime() > 0) {
@@ -342,6 +344,14 @@ class AtomixOperations {
 			outcome = Outcome.UNKNOWN;
 		}
 		return AtomixOperationDescriptor.of(operation, outcome, message);
+	}
+
+	private Duration timeoutOf(AtomixOperation operation) {
+		return switch (operation) {
+			// Members slow these down while they apply entries.
+			case TAKE_SNAPSHOT, VERIFY_DIGESTS -> this.timeout.multipliedBy(5).dividedBy(2);
+			default -> this.timeout;
+		};
 	}
 
 	private <T> T await(CompletableFuture<T> future) throws ExecutionException, TimeoutException, InterruptedException {

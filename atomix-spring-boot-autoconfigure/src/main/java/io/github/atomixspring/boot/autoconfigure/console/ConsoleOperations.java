@@ -48,6 +48,8 @@ final class ConsoleOperations {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+	private static final Duration SNAPSHOT_TIMEOUT = Duration.ofSeconds(25);
+
 	private final Atomix atomix;
 
 	private final Supplier<@Nullable ClusterJobs> jobs;
@@ -82,7 +84,7 @@ final class ConsoleOperations {
 			case "release-lock" -> release(required(arguments, "name"), required(arguments, "token"));
 			case "transfer-leadership" -> transfer(required(arguments, "name"));
 			case "take-snapshot" -> "Member '" + this.atomix.session().node() + "' took a snapshot at index "
-					+ await(replica().takeSnapshot());
+					+ await(replica().takeSnapshot(), SNAPSHOT_TIMEOUT);
 			case "verify-digests" -> "The members compute their digests at index " + await(replica().verifyDigests());
 			case "pause-job" -> job(arguments, ClusterJobs::pause, "was paused");
 			case "resume-job" -> job(arguments, ClusterJobs::resume, "was resumed");
@@ -132,7 +134,11 @@ final class ConsoleOperations {
 	}
 
 	private static <T> T await(CompletableFuture<T> future) {
-		return future.copy().orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
+		return await(future, TIMEOUT);
+	}
+
+	private static <T> T await(CompletableFuture<T> future, Duration timeout) {
+		return future.copy().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).join();
 	}
 
 	private static ConsoleResponse failure(Throwable failure) {
