@@ -36,6 +36,7 @@ import io.github.atomixspring.port.PortServices;
 import io.github.atomixspring.server.Leftovers;
 import io.github.atomixspring.server.ServerConfig;
 import io.github.atomixspring.testing.FreePorts;
+import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -66,7 +67,7 @@ class RaftNodeTests {
 		RaftNode node = start("late", new RaftMetrics());
 		RaftServer.Division division = node.division();
 		assertThat(division).isNotNull();
-		Awaitility.await().until(() -> division.getInfo().isLeaderReady());
+		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> division.getInfo().isLeaderReady());
 		division.close();
 		// What a leader does that steps down on another thread meanwhile.
 		Method method = division.getClass()
@@ -75,7 +76,9 @@ class RaftNodeTests {
 		method.invoke(division, 100L, false, "test");
 		node.close();
 		// A pool has ended a moment before its last thread has.
-		Awaitility.await().untilAsserted(() -> assertThat(Leftovers.threads("late")).isEmpty());
+		Awaitility.await()
+			.atMost(TestCluster.PATIENCE)
+			.untilAsserted(() -> assertThat(Leftovers.threads("late")).isEmpty());
 	}
 
 	@Test
@@ -96,7 +99,7 @@ class RaftNodeTests {
 
 		});
 		RaftNode node = start("measured", metrics);
-		Awaitility.await().until(() -> !known.isEmpty());
+		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> !known.isEmpty());
 		node.close();
 		assertThat(known).isEmpty();
 		MetricRegistries.global()
@@ -134,15 +137,15 @@ class RaftNodeTests {
 			.toList()));
 		connection.setDaemon(true);
 		connection.start();
-		Awaitility.await().until(() -> disk.getNumberOfDependents() > 0);
+		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> disk.getNumberOfDependents() > 0);
 		disk.completeExceptionally(new IllegalStateException("broken"));
-		Awaitility.await().until(() -> node.problem() != null);
+		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> node.problem() != null);
 		node.close();
 		RaftNode next = RaftNode.start(config, "full@1", groups, (group) -> new BaseStateMachine(), NO_SERVICES,
 				new RaftMetrics());
 		try {
 			assertThat(next.problem()).isNull();
-			Awaitility.await().until(() -> !connection.isAlive());
+			Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> !connection.isAlive());
 		}
 		finally {
 			next.close();

@@ -52,7 +52,12 @@ class RaftThreadsTests {
 		List<Throwable> reported = new ArrayList<>();
 		Thread leader = new Thread(PEER + "@group-LeaderStateImpl");
 		Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
-		Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> reported.add(failure));
+		Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
+			// Threads that earlier tests have left come here, too.
+			if (thread == leader) {
+				reported.add(failure);
+			}
+		});
 		try {
 			this.threads.uncaughtException(leader, new IllegalStateException("running"));
 			this.threads.expectEnd();

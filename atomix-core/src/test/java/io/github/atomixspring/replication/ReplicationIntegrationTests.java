@@ -112,13 +112,13 @@ class ReplicationIntegrationTests {
 			this.cluster.isolate(follower);
 			this.relays.get(follower).passOnlyHttp(!wire);
 			this.relays.get(follower).breakConnections();
-			for (int i = 0; i < 5 || log(leader).getStartIndex() <= log(follower).getNextIndex(); i++) {
+			for (int i = 0; i < 5 || !needsSnapshot(follower); i++) {
 				map.put("key" + i % 5, "x".repeat(20_000));
 			}
 			this.cluster.heal();
-			awaitCatchUp(leader, follower);
+			awaitCatchUp(follower);
 			map.put("last", "");
-			awaitCatchUp(leader, follower);
+			awaitCatchUp(follower);
 			assertThat(this.cameOverTheWire).containsEntry(INSTALL + follower, wire)
 				.containsEntry(APPEND + follower, wire);
 		}
@@ -155,8 +155,20 @@ class ReplicationIntegrationTests {
 		}
 	}
 
-	private void awaitCatchUp(String leader, String follower) {
-		long committed = log(leader).getLastCommittedIndex();
+	// Whichever of the others leads by now.
+	private boolean needsSnapshot(String follower) {
+		return this.cluster.ids()
+			.stream()
+			.filter((id) -> !id.equals(follower))
+			.allMatch((id) -> log(id).getStartIndex() > log(follower).getNextIndex());
+	}
+
+	private void awaitCatchUp(String follower) {
+		long committed = this.cluster.ids()
+			.stream()
+			.mapToLong((id) -> log(id).getLastCommittedIndex())
+			.max()
+			.orElseThrow();
 		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> log(follower).getLastCommittedIndex() >= committed);
 	}
 

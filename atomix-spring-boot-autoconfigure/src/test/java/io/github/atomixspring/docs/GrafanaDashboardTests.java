@@ -168,7 +168,11 @@ class GrafanaDashboardTests {
 			String expression = target.path("expr").asString();
 			Matcher metric = METRIC.matcher(expression);
 			assertThat(metric.find()).as(expression).isTrue();
-			Set<String> labels = samples().getOrDefault(metric.group(), Set.of());
+			// Those of a leader are gone during an election.
+			Set<String> labels = await().atMost(PATIENCE)
+				.pollDelay(Duration.ZERO)
+				.until(GrafanaDashboardTests::samples, (samples) -> samples.containsKey(metric.group()))
+				.get(metric.group());
 			LEGEND.matcher(target.path("legendFormat").asString())
 				.results()
 				.forEach((found) -> assertThat(labels).as(expression).contains(found.group(1)));

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -98,7 +99,10 @@ class SingleMemberIntegrationTests {
 		this.processes.awaitElections(1);
 		assertThat(member.get("/leader").json().path("leaderNode").asString("")).isEqualTo("n1");
 		assertThat(member.awaitOk("/report").json().path("node").asString("")).isEqualTo("n1");
-		assertThat(member.get("/actuator/atomix").json().path("members")).hasSize(1);
+		// It leaves out what is not answered in time.
+		Awaitility.await()
+			.atMost(Limits.PATIENCE)
+			.untilAsserted(() -> assertThat(member.get("/actuator/atomix").json().path("members")).hasSize(1));
 		long start = System.nanoTime();
 		member.stop();
 		assertThat(Limits.measured("stop of a single member", System.nanoTime() - start))

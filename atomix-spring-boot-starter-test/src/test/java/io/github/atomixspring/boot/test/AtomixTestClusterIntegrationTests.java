@@ -118,9 +118,11 @@ class AtomixTestClusterIntegrationTests {
 	@Test
 	@Order(6)
 	void minorityDoesNotWrite() {
+		Atomix client = cluster.newClient("cut-off");
+		// It is also suspended before it has a session.
+		patiently().until(() -> client.session().state() == SessionState.CONNECTED);
 		String leader = cluster.awaitLeader();
 		List<String> others = cluster.ids().stream().filter((id) -> !id.equals(leader)).toList();
-		Atomix client = cluster.newClient("cut-off");
 		cluster.disconnect(leader, others.get(0));
 		cluster.disconnect(leader, others.get(1));
 		cluster.disconnect("cut-off", others.get(0));

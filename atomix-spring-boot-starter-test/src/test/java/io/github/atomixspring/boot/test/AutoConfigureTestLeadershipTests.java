@@ -17,6 +17,7 @@
 package io.github.atomixspring.boot.test;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -42,6 +43,7 @@ import org.springframework.test.context.TestContextManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link AutoConfigureTestLeadership} without a cluster.
@@ -95,6 +97,8 @@ class AutoConfigureTestLeadershipTests {
 		assertThat(granted.isLeader()).isFalse();
 		assertThat(this.events.seen).contains("LeadershipGrantedEvent of other");
 		assertThat(this.leadership.elections().isLeader("other")).isFalse();
+		// Nothing has waited for this event, which the next test must not see.
+		await().atMost(Duration.ofMinutes(1)).until(() -> this.events.seen.contains("LeadershipRevokedEvent of other"));
 	}
 
 	@Test

@@ -103,6 +103,10 @@ final class Browser implements AutoCloseable {
 		patiently(selector).untilAsserted(() -> assertThat(text(selector)).contains(part));
 	}
 
+	void awaitExactText(String selector, String expected) {
+		patiently(selector).untilAsserted(() -> assertThat(text(selector)).isEqualTo(expected));
+	}
+
 	Object evaluate(String expression, Object... arguments) {
 		return this.driver.executeScript("return " + expression, arguments);
 	}

@@ -84,7 +84,8 @@ class ConsoleIntegrationTests {
 		this.browser.awaitText("#elections", "atomix-sample");
 		this.browser.awaitText("#locks tbody tr > *", MARKUP + " n1 " + token);
 		assertThat(this.browser.evaluate("document.querySelector('main img, main i')")).isNull();
-		assertThat(this.browser.text(".member header > *")).isEqualTo("n1 Leader");
+		// A member that does not answer in time has no role in that view.
+		this.browser.awaitExactText(".member header > *", "n1 Leader");
 		assertThat(this.browser.text("#tasks tbody tr > *")).isEqualTo("mails 1 0 0 None");
 		assertThat(this.browser.text("#queues tbody tr > *")).isEqualTo("returns 2 0");
 		assertThat(this.browser.text("#sessions")).contains(String.valueOf(this.atomix.session().id()));
@@ -112,7 +113,11 @@ class ConsoleIntegrationTests {
 		this.browser.focused().sendKeys(Keys.ENTER);
 		assertThat(this.browser.find("dialog[open]").getAccessibleName()).contains(MARKUP);
 		assertThat(this.browser.focused().getText()).isEqualTo("Cancel");
+		// The page hears later that the dialog was closed.
+		this.browser.evaluate("document.querySelector('dialog').addEventListener('close', "
+				+ "(event) => event.target.dataset.closed = '')");
 		this.browser.focused().sendKeys(Keys.ENTER);
+		this.browser.find("dialog[data-closed]");
 		assertThat(this.browser.text("#outcome")).isEmpty();
 		assertThat(this.atomix.lock(MARKUP).isLocked()).isTrue();
 		this.browser.focused().sendKeys(Keys.ENTER);
