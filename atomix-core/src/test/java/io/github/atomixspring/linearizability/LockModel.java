@@ -94,6 +94,11 @@ public final class LockModel implements Model<LockModel.State, LockModel.Input, 
 	}
 
 	@Override
+	public boolean hasLapsed(State state, Input input) {
+		return input.kind() == Kind.ACQUIRE && state.dead().contains(input.session());
+	}
+
+	@Override
 	public boolean isOutOfReach(State state, Input input, Output output) {
 		return output.answer() == Answer.GRANTED
 				&& (output.token() < state.token() || state.dead().contains(input.session()));

@@ -83,6 +83,17 @@ public interface Model<S, I, O> {
 	}
 
 	/**
+	 * Tells whether an operation with an unknown outcome can have no effect in a state
+	 * and in all states that can follow. It is correct to always answer {@code false}.
+	 * @param state the state
+	 * @param input what was asked for
+	 * @return {@code true} if its time is over
+	 */
+	default boolean hasLapsed(S state, I input) {
+		return false;
+	}
+
+	/**
 	 * Returns the independent part of the object that an input concerns, such as a key.
 	 * The parts are judged one by one.
 	 * @param input what was asked for

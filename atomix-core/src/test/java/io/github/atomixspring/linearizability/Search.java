@@ -33,7 +33,8 @@ import java.util.Queue;
  * an answer:
  * <ul>
  * <li>a configuration is dropped if another with the same known operations and the same
- * state has used a subset of its unknown ones, as it can do all the dropped one can;</li>
+ * state has used a subset of its unknown ones, as it can do all the dropped one can;
+ * those that have lapsed count as used;</li>
  * <li>of configurations that are equally far, those with the fewest unknown operations
  * come first, so that the rule above has something to compare with;</li>
  * <li>of unknown operations with the same input the one invoked first is used first;</li>
@@ -180,7 +181,7 @@ final class Search<S, I, O> {
 
 	private void visit(Configuration<S, I, O> configuration) {
 		List<BitSet> rivals = this.visited.computeIfAbsent(configuration.key(), (key) -> new ArrayList<>(1));
-		BitSet unknown = configuration.unknown();
+		BitSet unknown = usedOrLapsed(configuration);
 		if (rivals.stream().anyMatch((rival) -> isSubset(rival, unknown))) {
 			return;
 		}
@@ -188,6 +189,14 @@ final class Search<S, I, O> {
 		rivals.add(unknown);
 		this.open.add(configuration);
 		this.configurations++;
+	}
+
+	private BitSet usedOrLapsed(Configuration<S, I, O> configuration) {
+		BitSet gone = (BitSet) configuration.unknown().clone();
+		for (int i = gone.nextClearBit(0); i < this.unknown.size(); i = gone.nextClearBit(i + 1)) {
+			gone.set(i, this.model.hasLapsed(configuration.state(), this.unknown.get(i).input()));
+		}
+		return gone;
 	}
 
 	private static boolean isSubset(BitSet part, BitSet whole) {

@@ -16,6 +16,10 @@
 
 package io.github.atomixspring.linearizability;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
 import io.github.atomixspring.linearizability.LockModel.Answer;
 import io.github.atomixspring.linearizability.LockModel.Input;
 import io.github.atomixspring.linearizability.LockModel.Output;
@@ -97,6 +101,24 @@ class SemaphoreModelTests extends AbstractModelTests {
 		assertThat(check(this.model, acquire("a", 0, 1, 1), acquire("b", 2, 3, 2), release, acquire("c", 5, 6, 3),
 				acquire("d", 7, 8, 4)))
 			.isEqualTo(Status.INVALID);
+	}
+
+	@Test
+	void manyWaitsInVainBehindAHolderThatIsCutOffAreDecided() {
+		List<Operation<Input, Output>> history = new ArrayList<>(List.of(acquire("a", 0, 1, 1), acquire("b", 2, 3, 2),
+				known(4, 1000, Input.expire("a"), Output.of(Answer.EXPIRED)), refused("c", 900, 901)));
+		for (int time = 10; time < 300; time += 10) {
+			for (String waiter : List.of("x" + time, "y" + time)) {
+				history.add(unknown(time, Input.acquire("l", waiter, "t")));
+				history.add(known(time, time + 5, Input.expire(waiter), Output.of(Answer.EXPIRED)));
+			}
+			history.add(refused("c", time + 1, time + 2));
+		}
+		LinearizabilityChecker<?, Input, Output> checker = new LinearizabilityChecker<>(this.model)
+			.withBudget(Duration.ofMinutes(1), 20_000);
+		assertThat(checker.check(history).status()).isEqualTo(Status.VALID);
+		history.add(refused("c", 1001, 1002));
+		assertThat(checker.check(history).status()).isEqualTo(Status.INVALID);
 	}
 
 	private static Operation<Input, Output> acquire(String session, long invoked, long returned, long token) {
