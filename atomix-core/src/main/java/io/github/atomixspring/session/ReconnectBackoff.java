@@ -85,11 +85,11 @@ final class ReconnectBackoff {
 
 	/**
 	 * It is known how to go on. A few such answers in a row are followed at once; more
-	 * are members that disagree.
+	 * are members that disagree, or that name a dead leader until the election.
 	 * @return the delay in nanoseconds
 	 */
 	long follow() {
-		return (this.hops++ < MAX_HOPS) ? 0 : next(LONGEST);
+		return (this.hops++ < MAX_HOPS) ? 0 : failed();
 	}
 
 	private long next(long longest) {

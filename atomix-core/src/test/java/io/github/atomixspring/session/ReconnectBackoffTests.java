@@ -74,6 +74,16 @@ class ReconnectBackoffTests {
 	}
 
 	@Test
+	void membersThatNameADeadLeaderAreAskedOftenAtFirst() {
+		for (int i = 0; i < 14; i++) {
+			assertThat(millis(this.backoff::follow)).isLessThanOrEqualTo(200);
+			this.backoff.failed();
+		}
+		this.backoff.failed();
+		assertThat(millis(this.backoff::follow)).isBetween(500L, 1000L);
+	}
+
+	@Test
 	void resetStartsAgain() {
 		this.backoff.refused();
 		this.backoff.reset();

@@ -663,7 +663,8 @@ class SessionClientTests {
 		this.session.start();
 		this.gateway.settle();
 		pass(Duration.ofSeconds(10));
-		assertThat(this.gateway.connections()).isBetween(8, 40);
+		// 30 while an election is likely, and then at most two a second.
+		assertThat(this.gateway.connections()).isBetween(8, 46);
 	}
 
 	@Test
