@@ -19,6 +19,8 @@
 		<!-- Tests of several members mostly wait: for elections, timeouts, and what must not happen. -->
 		<surefire.forkCount>3</surefire.forkCount>
 		<failsafe.forkCount>4</failsafe.forkCount>
+		<!-- Not in junit-platform.properties, which the fault suite would get with the fixtures. -->
+		<argLine>-Djunit.jupiter.extensions.autodetection.enabled=true</argLine>
 		<!-- So that the longest do not come last. -->
 		<failsafe.runOrder>alphabetical</failsafe.runOrder>
 	</properties>
