@@ -16,12 +16,15 @@
 
 package io.github.atomixspring.gateway;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.protocol.NumberedEvent;
 import io.github.atomixspring.protocol.NumberedResult;
@@ -48,8 +51,12 @@ class Deliveries {
 
 	private final DeliveryQueue queue;
 
-	Deliveries(String node) {
+	private final Lobby lobby;
+
+	Deliveries(String node, BooleanSupplier electing, Duration leaderWait) {
 		this.queue = new DeliveryQueue("atomix-deliveries-" + node);
+		this.lobby = new Lobby(electing,
+				CompletableFuture.delayedExecutor(leaderWait.toMillis(), TimeUnit.MILLISECONDS, this::add));
 	}
 
 	private void add(Runnable task) {
@@ -85,8 +92,11 @@ class Deliveries {
 	 */
 	void welcome(GatewayLink link, ServerFrame frame) {
 		add(() -> {
-			this.links.add(link);
-			link.deliver(frame);
+			// It may have been closed while it waited for a leader.
+			if (!link.isClosed()) {
+				this.links.add(link);
+				link.deliver(frame);
+			}
 		});
 	}
 
@@ -198,13 +208,43 @@ class Deliveries {
 	}
 
 	/**
-	 * Redirects and closes all links.
-	 * @param leader tells the address of the leader
+	 * Answers the hello of a link when the election is over, or has lasted too long.
+	 * @param link the link
+	 * @param answer answers it
 	 */
-	void redirectAll(Supplier<@Nullable String> leader) {
+	void afterElection(GatewayLink link, Runnable answer) {
 		add(() -> {
-			ServerFrame redirect = new ServerFrame.Redirect(leader.get());
-			List.copyOf(this.links).forEach((link) -> link.disconnect(redirect));
+			if (!link.isClosed()) {
+				this.lobby.enter(link, answer);
+			}
+		});
+	}
+
+	/**
+	 * Takes note that an election may be over.
+	 */
+	void leaderChanged() {
+		add(this.lobby::review);
+	}
+
+	/**
+	 * Ends the service of a link after everything before, and sends it to the next
+	 * leader.
+	 * @param link the link
+	 */
+	void redirect(GatewayLink link) {
+		add(() -> {
+			link.redirect(this.lobby);
+			forget(link);
+		});
+	}
+
+	/**
+	 * Does the same for all links.
+	 */
+	void redirectAll() {
+		add(() -> {
+			List.copyOf(this.links).forEach((link) -> link.redirect(this.lobby));
 			this.links.clear();
 			this.sessions.clear();
 			this.openings.clear();
@@ -212,6 +252,7 @@ class Deliveries {
 	}
 
 	void close() {
+		leaderChanged();
 		this.queue.close();
 	}
 

@@ -41,7 +41,8 @@ public interface DivisionListener {
 	void leading(ReplicatedState state);
 
 	/**
-	 * Called when this member does not lead any more, perhaps more than once.
+	 * Called when this member does not lead any more, and whenever it hears of another
+	 * leader.
 	 */
 	void notLeading();
 

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.gateway;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -96,7 +97,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 
 	private final Runnable appendDue = this::appendDue;
 
-	private boolean closed;
+	private volatile boolean closed;
 
 	/**
 	 * Whether a thread is appending. One at a time keeps the order of each session.
@@ -131,11 +132,12 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	 */
 	private volatile CompletableFuture<Void> preparation = CompletableFuture.completedFuture(null);
 
-	public Gateway(GatewayInfo info, LongSupplier nanoClock) {
+	public Gateway(GatewayInfo info, LongSupplier nanoClock, Duration leaderWait) {
 		this.info = info;
 		this.nanoClock = nanoClock;
 		this.revivalNanos = nanoClock.getAsLong() + IDLE_NANOS;
-		this.deliveries = new Deliveries(info.node());
+		this.deliveries = new Deliveries(info.node(), () -> !this.closed && !isServing() && info.isElecting(),
+				leaderWait);
 		this.thread = new Thread(this::run, "atomix-gateway-" + info.node());
 		this.thread.setDaemon(true);
 		this.thread.start();
@@ -522,6 +524,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		finally {
 			this.lock.unlock();
 		}
+		this.deliveries.leaderChanged();
 		logger.info("Member '{}' leads cluster '{}' and serves its sessions", this.info.node(), this.info.cluster());
 	}
 
@@ -531,6 +534,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		if (current != null) {
 			end(current);
 		}
+		this.deliveries.leaderChanged();
 	}
 
 	/**
@@ -556,7 +560,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 				this.info.cluster());
 		dropped.forEach(Submission::abandon);
 		ended.abandon();
-		this.deliveries.redirectAll(this.info::leaderAddress);
+		this.deliveries.redirectAll();
 	}
 
 	private void wake() {

@@ -68,6 +68,12 @@ public interface GatewayInfo {
 	@Nullable String leaderAddress();
 
 	/**
+	 * Returns whether this member votes and knows of no other leader.
+	 * @return whether it may soon serve, or know who does
+	 */
+	boolean isElecting();
+
+	/**
 	 * Returns the addresses of the members of the cluster.
 	 * @return {@code host:port} of each, in a fixed order; none if no division is served
 	 */

@@ -73,7 +73,7 @@ class GatewayLink implements Link {
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
-	private boolean welcomed;
+	private volatile boolean welcomed;
 
 	/**
 	 * The addresses of the members that were sent last.
@@ -140,6 +140,15 @@ class GatewayLink implements Link {
 	}
 
 	private void hello(ClientFrame.Hello hello) {
+		if (this.gateway.isServing()) {
+			greet(hello);
+		}
+		else {
+			this.gateway.deliveries().afterElection(this, () -> greet(hello));
+		}
+	}
+
+	private void greet(ClientFrame.Hello hello) {
 		GatewayInfo info = this.gateway.info();
 		if (hello.version() > VERSION) {
 			refuse(new ServerFrame.Rejected("This member speaks version " + VERSION + " of the protocol, node '"
@@ -298,8 +307,12 @@ class GatewayLink implements Link {
 	 * Closes the link since the gateway did not take something that came over it.
 	 */
 	void refused() {
-		refuse(this.gateway.isServing() ? new ServerFrame.Busy(TOO_MUCH_QUEUED)
-				: new ServerFrame.Redirect(this.gateway.info().leaderAddress()));
+		if (this.gateway.isServing()) {
+			refuse(new ServerFrame.Busy(TOO_MUCH_QUEUED));
+		}
+		else {
+			this.gateway.deliveries().redirect(this);
+		}
 	}
 
 	private void refuse(ServerFrame last) {
@@ -363,11 +376,27 @@ class GatewayLink implements Link {
 	 */
 	void disconnect(@Nullable ServerFrame last) {
 		if (this.closed.compareAndSet(false, true)) {
-			if (last != null) {
-				hand(last);
-			}
-			this.handler.closed(null);
+			end(last);
 		}
+	}
+
+	/**
+	 * Closes the link with the address of the next leader. Until then nothing passes,
+	 * also in a new reign: commands of the link may have been dropped. Called by
+	 * deliveries.
+	 * @param lobby where it waits
+	 */
+	void redirect(Lobby lobby) {
+		if (this.closed.compareAndSet(false, true)) {
+			lobby.enter(this, () -> end(new ServerFrame.Redirect(this.gateway.info().leaderAddress())));
+		}
+	}
+
+	private void end(@Nullable ServerFrame last) {
+		if (last != null) {
+			hand(last);
+		}
+		this.handler.closed(null);
 	}
 
 	@Override

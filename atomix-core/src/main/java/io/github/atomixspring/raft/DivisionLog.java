@@ -120,6 +120,13 @@ class DivisionLog implements RaftLogAccess {
 		return (peer != null) ? peer.getAddress() : null;
 	}
 
+	// A leader that steps down still names itself for a moment.
+	boolean isElecting() {
+		RaftPeerId self = this.division.getId();
+		RaftPeerId leader = KnownLeader.of(this.division);
+		return (leader == null || leader.equals(self)) && this.division.getRaftConf().getPeer(self) != null;
+	}
+
 	List<String> memberAddresses() {
 		return PeerInfo.listOf(this.division.getRaftConf()).stream().map(PeerInfo::address).toList();
 	}

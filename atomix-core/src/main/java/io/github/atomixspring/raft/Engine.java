@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.raft;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -51,6 +52,12 @@ import org.jspecify.annotations.Nullable;
  * The state machine and the gateway of a member.
  */
 public class Engine implements ReplicaEngine, GatewayInfo {
+
+	/**
+	 * How long links wait for the end of an election: a quarter of what a session waits
+	 * for a member by default.
+	 */
+	private static final Duration LEADER_WAIT = Duration.ofMillis(500);
 
 	private final String cluster;
 
@@ -96,7 +103,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 		this.cluster = cluster;
 		this.node = node;
 		this.partitions = partitions;
-		this.gateway = new Gateway(this, System::nanoTime);
+		this.gateway = new Gateway(this, System::nanoTime, LEADER_WAIT);
 		this.backups = new PartitionBackups(this, this.gateway);
 	}
 
@@ -143,8 +150,9 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 
 	@Override
 	public void stop() {
-		this.gateway.notLeading();
+		// First, so that no link waits here for a leader.
 		this.log = null;
+		this.gateway.notLeading();
 	}
 
 	@Override
@@ -256,6 +264,12 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	public @Nullable String leaderAddress() {
 		DivisionLog current = this.log;
 		return (current != null) ? current.leaderAddress() : null;
+	}
+
+	@Override
+	public boolean isElecting() {
+		DivisionLog current = this.log;
+		return current != null && current.isElecting() && !isPaused();
 	}
 
 	@Override

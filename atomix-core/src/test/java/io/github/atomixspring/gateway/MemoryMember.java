@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.gateway;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -62,6 +63,8 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 
 	private final AtomicInteger revivals = new AtomicInteger();
 
+	private volatile boolean electing;
+
 	private final Gateway gateway;
 
 	private volatile Fault fault = (callId) -> Outcome.APPLIED;
@@ -87,7 +90,11 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	private volatile long applied;
 
 	MemoryMember() {
-		this.gateway = new Gateway(this, System::nanoTime);
+		this(Duration.ZERO);
+	}
+
+	MemoryMember(Duration leaderWait) {
+		this.gateway = new Gateway(this, System::nanoTime, leaderWait);
 	}
 
 	Gateway gateway() {
@@ -297,7 +304,16 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 
 	@Override
 	public @Nullable String leaderAddress() {
-		return "leader:1";
+		return (this.electing) ? null : "leader:1";
+	}
+
+	@Override
+	public boolean isElecting() {
+		return this.electing;
+	}
+
+	void electing(boolean on) {
+		this.electing = on;
 	}
 
 	@Override
