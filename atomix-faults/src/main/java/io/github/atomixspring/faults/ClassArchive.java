@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.faults.host.DirectoryDisk;
 import io.github.atomixspring.faults.host.Host;
@@ -44,27 +45,32 @@ final class ClassArchive {
 	/**
 	 * Makes the archive by running a node for a moment, unless an earlier row has.
 	 * @param directory where it is kept
-	 * @return the options of a Java that uses it
+	 * @param others the other options of the nodes, such as for TLS
+	 * @return all options of a Java that uses it
 	 * @throws IOException if it cannot be made
 	 */
-	static List<String> options(Path directory) throws IOException {
+	static List<String> options(Path directory, List<String> others) throws IOException {
 		if (Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
 			.map(Path::of)
 			.anyMatch(Files::isDirectory)) {
 			// As in an IDE: Java only archives classes from jars.
-			return List.of();
+			return others;
 		}
 		Path archive = Files.createDirectories(directory).resolve("node.jsa");
 		if (!Files.exists(archive)) {
-			train(directory, archive);
+			train(directory, archive, others);
 		}
-		return List.of("-XX:SharedArchiveFile=" + archive);
+		return with(others, "-XX:SharedArchiveFile=" + archive);
 	}
 
-	private static void train(Path directory, Path archive) throws IOException {
+	private static List<String> with(List<String> options, String last) {
+		return Stream.concat(options.stream(), Stream.of(last)).toList();
+	}
+
+	private static void train(Path directory, Path archive, List<String> others) throws IOException {
 		String name = Cluster.memberNames(1).get(0);
 		try (Network network = new LoopbackNetwork(Cluster.names(1));
-				Cluster cluster = new Cluster(network, directory, List.of("-XX:ArchiveClassesAtExit=" + archive),
+				Cluster cluster = new Cluster(network, directory, with(others, "-XX:ArchiveClassesAtExit=" + archive),
 						(node) -> new NodeConfig(node, 0, null, List.of(network.member(name)), directory.toString(),
 								Round.USUAL_SESSION.toMillis(), LogSize.USUAL, null, null))) {
 			Host host = cluster.host(name, new DirectoryDisk(directory));

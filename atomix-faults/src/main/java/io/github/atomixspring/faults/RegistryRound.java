@@ -84,8 +84,7 @@ record RegistryRound(Scenario scenario, List<Workload> workloads, int repeats, l
 	public RoundResult play(Network network, Path directory, List<String> options) {
 		Figures figures = new Figures(this.slack);
 		try (Postgres database = new Postgres(network, directory);
-				Cluster cluster = new Cluster(network, directory,
-						Stream.concat(options.stream(), javaOptions(directory).stream()).toList(),
+				Cluster cluster = new Cluster(network, directory, javaOptions(directory, options),
 						(node) -> config(network.member(node), database, directory));
 				Play play = new Play(this, cluster, this.slack)) {
 			database.create();
@@ -112,9 +111,9 @@ record RegistryRound(Scenario scenario, List<Workload> workloads, int repeats, l
 		}
 	}
 
-	private List<String> javaOptions(Path directory) throws IOException {
-		return this.scenario.has(Scenario.Trait.PLAIN_START) ? List.of()
-				: ClassArchive.options(directory.resolveSibling("classes"));
+	private List<String> javaOptions(Path directory, List<String> others) throws IOException {
+		return this.scenario.has(Scenario.Trait.PLAIN_START) ? others
+				: ClassArchive.options(directory.resolveSibling("classes"), others);
 	}
 
 	private RegistryOptions options() {

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.faults.host.DirectoryDisk;
@@ -71,9 +70,8 @@ record Round(String name, List<Workload> workloads, List<Fault> faults, int memb
 
 	@Override
 	public RoundResult play(Network network, Path directory, List<String> options) throws IOException {
-		List<String> archive = ClassArchive.options(directory.resolveSibling("classes"));
 		try (Cluster cluster = new Cluster(network, directory,
-				Stream.concat(options.stream(), archive.stream()).toList(),
+				ClassArchive.options(directory.resolveSibling("classes"), options),
 				(node) -> config(node, network, directory))) {
 			for (String node : Cluster.memberNames(this.members)) {
 				cluster.add(cluster.host(node, disk(directory.resolve(node))));
