@@ -79,7 +79,7 @@
 		<argLine />
 		<!-- Most of them run for a minute: the second compiler would cost more than it gives. Without it, the code cache would shrink to 48 MB.
 			Each growth of the metaspace would cost a full collection. -->
-		<test.jvm-arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory} -XX:+EnableDynamicAgentLoading</test.jvm-arguments>
+		<test.jvm-arguments>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=${project.build.directory} -XX:+EnableDynamicAgentLoading -Dtest.fork=${surefire.forkNumber}</test.jvm-arguments>
 		<!-- Of the steps of seeded random tests. Profiles with more tests run them all. -->
 		<test.iterations.percent>10</test.iterations.percent>
 		<test.method-timeout>5 m</test.method-timeout>

@@ -24,16 +24,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Finds ports for servers that must know theirs before they start.
  */
 public final class FreePorts {
 
-	// Below the range from which the system takes ports for outgoing connections.
-	private static final int MIN = 15_000;
+	private static final int PORTS = 2_000;
 
-	private static final int MAX = 32_000;
+	// Below the range from which the system takes ports for outgoing connections. Each
+	// JVM has its own ports: that of a stopped member looks free.
+	private static final int FIRST_PORT = 15_000 + Integer.getInteger("test.fork", 0) % 4 * PORTS;
+
+	private static final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
 
 	private FreePorts() {
 	}
@@ -46,7 +50,7 @@ public final class FreePorts {
 	public static List<Integer> find(int count) {
 		Set<Integer> ports = new HashSet<>();
 		while (ports.size() < count) {
-			int port = ThreadLocalRandom.current().nextInt(MIN, MAX);
+			int port = FIRST_PORT + turn.getAndIncrement() % PORTS;
 			if (isFree(port)) {
 				ports.add(port);
 			}

@@ -25,6 +25,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
@@ -34,10 +35,13 @@ import org.awaitility.Awaitility;
  */
 public final class SampleProcesses implements AutoCloseable {
 
-	// Below the range from which the system takes ports for outgoing connections.
-	private static final int MIN_PORT = 15_000;
+	private static final int PORTS = 2_000;
 
-	private static final int MAX_PORT = 32_000;
+	// Below the range from which the system takes ports for outgoing connections. Apart
+	// from those of other JVMs and of the core: that of a stopped member looks free.
+	private static final int FIRST_PORT = 23_000 + Integer.getInteger("test.fork", 0) % 4 * PORTS;
+
+	private static final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
 
 	/**
 	 * Several machines on one: what the compilers and collectors do for one takes from
@@ -62,7 +66,7 @@ public final class SampleProcesses implements AutoCloseable {
 	 * @return the port
 	 */
 	public static int freePort() {
-		int port = ThreadLocalRandom.current().nextInt(MIN_PORT, MAX_PORT);
+		int port = FIRST_PORT + turn.getAndIncrement() % PORTS;
 		try (ServerSocket socket = new ServerSocket()) {
 			socket.setReuseAddress(true);
 			socket.bind(new InetSocketAddress(port));

@@ -20,35 +20,32 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Finds ports of the loopback interface that nobody uses.
  */
 public final class FreePort {
 
-	// Below the range from which the system takes ports for outgoing connections: such a
-	// port could be taken again before it is used, even by a node that tries to reach it.
-	private static final int MIN_PORT = 15_000;
+	private static final int PORTS = 2_000;
 
-	private static final int MAX_PORT = 32_000;
+	// Below the range from which the system takes ports for outgoing connections. Apart
+	// from those of other JVMs and of the core: that of a stopped member looks free.
+	private static final int FIRST_PORT = 23_000 + Integer.getInteger("test.fork", 0) % 4 * PORTS;
+
+	private static final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt(PORTS));
 
 	private static final int ATTEMPTS = 100;
-
-	private static final Set<Integer> FOUND = ConcurrentHashMap.newKeySet();
 
 	private FreePort() {
 	}
 
 	public static int find() {
 		for (int attempt = 1;; attempt++) {
-			int port = ThreadLocalRandom.current().nextInt(MIN_PORT, MAX_PORT);
+			int port = FIRST_PORT + turn.getAndIncrement() % PORTS;
 			try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-				if (FOUND.add(port)) {
-					return socket.getLocalPort();
-				}
+				return socket.getLocalPort();
 			}
 			catch (IOException ex) {
 				if (attempt == ATTEMPTS) {
