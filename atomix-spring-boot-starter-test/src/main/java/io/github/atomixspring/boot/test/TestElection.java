@@ -77,7 +77,7 @@ final class TestElection implements DistributedLeaderElection {
 	}
 
 	/**
-	 * Makes the last candidate the leader, once there is one.
+	 * Makes the last candidate that accepts it the leader, once there is one.
 	 * @param <T> the type of the leadership
 	 * @param leadership looks at the leadership before anyone can revoke it
 	 * @return the leadership
@@ -86,17 +86,17 @@ final class TestElection implements DistributedLeaderElection {
 		this.lock.lock();
 		try {
 			long rest = PATIENCE;
-			while (this.candidates.isEmpty()) {
-				if (rest <= 0) {
-					throw new IllegalStateException("The application does not become a candidate of '" + this.name
-							+ "': it was stopped, or its threads do not get on");
+			while (true) {
+				rest = awaitCandidate(rest);
+				String last = this.candidates.get(this.candidates.size() - 1);
+				changeTo(last);
+				Optional<T> taken = leadership.get();
+				if (taken.isPresent()) {
+					return taken.get();
 				}
-				rest = this.changed.awaitNanos(rest);
+				// Its campaign was still under way when the application was stopped.
+				evict(last);
 			}
-			changeTo(this.candidates.get(this.candidates.size() - 1));
-			return leadership.get()
-				.orElseThrow(() -> new IllegalStateException(
-						"Leadership of '" + this.name + "' has ended at once: the application was stopped"));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -105,6 +105,18 @@ final class TestElection implements DistributedLeaderElection {
 		finally {
 			this.lock.unlock();
 		}
+	}
+
+	private long awaitCandidate(long nanos) throws InterruptedException {
+		long rest = nanos;
+		while (this.candidates.isEmpty()) {
+			if (rest <= 0) {
+				throw new IllegalStateException("The application does not become a candidate of '" + this.name
+						+ "': it was stopped, or its threads do not get on");
+			}
+			rest = this.changed.awaitNanos(rest);
+		}
+		return rest;
 	}
 
 	/**
