@@ -18,6 +18,7 @@ package io.github.atomixspring.replication;
 
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -40,6 +41,11 @@ public final class ReplicationRpcType implements RpcType {
 	public RpcFactory newFactory(Parameters parameters) {
 		Replication replication = parameters.getNonNull(Replication.KEY, Replication.class);
 		return new GrpcFactory(parameters) {
+
+			@Override
+			public GrpcServices newRaftServerRpc(RaftServer server) {
+				return new ElectionRpc(super.newRaftServerRpc(server));
+			}
 
 			@Override
 			public LogAppender newLogAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
