@@ -52,7 +52,15 @@ public final class CallThreads implements AutoCloseable {
 		this.group = new NioEventLoopGroup(1, new DefaultThreadFactory(name, true));
 		this.resolver = new ThreadPoolExecutor(RESOLVERS, RESOLVERS, CLOSE_SECONDS, TimeUnit.SECONDS,
 				new LinkedBlockingQueue<>(), new DefaultThreadFactory(name + "-resolver", true),
-				new ThreadPoolExecutor.DiscardPolicy());
+				new ThreadPoolExecutor.DiscardPolicy()) {
+
+			// Not before: a lookup that ends opens its connection.
+			@Override
+			protected void terminated() {
+				CallThreads.this.group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+			}
+
+		};
 		this.resolver.allowCoreThreadTimeOut(true);
 	}
 
@@ -74,11 +82,10 @@ public final class CallThreads implements AutoCloseable {
 	@Override
 	public void close() {
 		boolean own = this.group.iterator().next().inEventLoop();
-		this.group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+		this.resolver.shutdownNow();
 		if (!own) {
 			this.group.terminationFuture().awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
 		}
-		this.resolver.shutdownNow();
 	}
 
 }

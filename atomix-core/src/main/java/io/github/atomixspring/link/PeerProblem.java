@@ -42,6 +42,12 @@ public final class PeerProblem {
 
 	private static final String HUNG_UP = "Network closed for unknown reason";
 
+	/**
+	 * What the JDK makes of the two bytes with which the other end gives up before it has
+	 * keys, as when a starting member is slow to answer.
+	 */
+	private static final String GAVE_UP = "AEAD cipher fragment (2)";
+
 	private PeerProblem() {
 	}
 
@@ -99,7 +105,8 @@ public final class PeerProblem {
 		if (text.contains("mpty client certificate chain")) {
 			return "it shows no certificate from an authority that this node trusts";
 		}
-		return (text.toLowerCase(Locale.ROOT).contains("clos")) ? null : "TLS cannot be agreed on (" + text + ")";
+		boolean left = text.contains(GAVE_UP) || text.toLowerCase(Locale.ROOT).contains("clos");
+		return (left) ? null : "TLS cannot be agreed on (" + text + ")";
 	}
 
 	private static String describeAlert(String alert) {
