@@ -37,7 +37,8 @@ class TroubleshootingPageTests {
 	private static final List<String> MODULES = List.of("atomix-core", "atomix-spring-boot-autoconfigure");
 
 	/** Messages of others. */
-	private static final List<String> FOREIGN = List.of("were left unbound");
+	private static final List<String> FOREIGN = List.of("were left unbound", "Lost leadership on term",
+			"Failed to recognize … as leader");
 
 	/** What is quoted in the first column of a table. */
 	private static final Pattern MESSAGES = Pattern.compile("(?m)^\\| ((?:`[^`]+`(?:, )?)+) \\|");
