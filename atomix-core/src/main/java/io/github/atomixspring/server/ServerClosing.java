@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.github.atomixspring.raft.RaftNode;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,9 +34,16 @@ final class ServerClosing {
 
 	private static final Logger logger = LoggerFactory.getLogger(ServerClosing.class);
 
+	private static final String STUCK = "The Raft server does not finish closing, so the member cannot come back:"
+			+ " check its disk, and restart its process while the others serve";
+
 	private final String node;
 
 	private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
+
+	private long begin;
+
+	private boolean told;
 
 	ServerClosing(String node) {
 		this.node = node;
@@ -64,13 +72,13 @@ final class ServerClosing {
 
 	/**
 	 * Closes a server on a thread of its own.
-	 * @param server the server
+	 * @param closing closes it
 	 */
-	void close(RaftNode server) {
+	void close(Runnable closing) {
 		CompletableFuture<Void> future = new CompletableFuture<>();
 		Thread thread = new Thread(() -> {
 			try {
-				server.close();
+				closing.run();
 			}
 			catch (RuntimeException ex) {
 				logger.warn("Raft server of node '{}' was not closed in order", this.node, ex);
@@ -78,10 +86,45 @@ final class ServerClosing {
 			finally {
 				future.complete(null);
 			}
-		}, "atomix-" + this.node + "-close");
+		}, threadName());
 		thread.setDaemon(true);
 		thread.start();
 		this.last = future;
+		this.begin = System.nanoTime();
+		this.told = false;
+	}
+
+	/**
+	 * Returns whether closing hangs, and logs once where.
+	 * @param patience how long it may take
+	 * @return the problem, or null
+	 */
+	@Nullable String problem(Duration patience) {
+		if (isDone() || System.nanoTime() - this.begin < patience.toNanos()) {
+			return null;
+		}
+		if (!this.told) {
+			this.told = true;
+			logger.error("Node '{}': {}. Its threads:{}", this.node, STUCK, stacks());
+		}
+		return STUCK;
+	}
+
+	private String stacks() {
+		StringBuilder text = new StringBuilder();
+		Thread.getAllStackTraces().forEach((thread, frames) -> {
+			if (thread.getName().startsWith(this.node + "@") || thread.getName().equals(threadName())) {
+				text.append('\n').append(thread.getName());
+				for (StackTraceElement frame : frames) {
+					text.append("\n\tat ").append(frame);
+				}
+			}
+		});
+		return text.toString();
+	}
+
+	private String threadName() {
+		return "atomix-" + this.node + "-close";
 	}
 
 	/**

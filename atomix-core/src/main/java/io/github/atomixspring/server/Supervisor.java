@@ -64,6 +64,8 @@ final class Supervisor {
 
 	private static final long STOP_SECONDS = 10;
 
+	private static final Duration CLOSING_PATIENCE = Duration.ofSeconds(40);
+
 	private final ServerConfig config;
 
 	private final List<ReplicaEngine> engines;
@@ -248,7 +250,7 @@ final class Supervisor {
 		}
 		catch (RuntimeException | Error ex) {
 			this.view.serves(null);
-			this.closing.close(node);
+			this.closing.close(node::close);
 			throw ex;
 		}
 	}
@@ -335,7 +337,7 @@ final class Supervisor {
 				this.config.cluster(), reason);
 		this.engines.forEach(ReplicaEngine::stop);
 		this.view.serves(null);
-		this.closing.close(node);
+		this.closing.close(node::close);
 	}
 
 	private void recover() {
@@ -348,7 +350,11 @@ final class Supervisor {
 					current.reason(), current.cause());
 			this.engines.forEach(ReplicaEngine::stop);
 			this.view.serves(null);
-			this.closing.close(node);
+			this.closing.close(node::close);
+		}
+		String stuck = this.closing.problem(CLOSING_PATIENCE);
+		if (stuck != null && current != null) {
+			this.view.set(NodeState.FAILED, current.reason() + ". " + stuck);
 		}
 		if (!this.closing.isDone() || !this.backOff.isOver()) {
 			return;
@@ -387,7 +393,7 @@ final class Supervisor {
 			this.closing.handOver(node, handOver);
 			this.engines.forEach(ReplicaEngine::stop);
 			this.view.serves(null);
-			this.closing.close(node);
+			this.closing.close(node::close);
 		}
 		this.closing.await(deadline);
 		release();
