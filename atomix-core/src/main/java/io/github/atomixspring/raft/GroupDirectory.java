@@ -49,6 +49,8 @@ public final class GroupDirectory {
 
 	private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d{1,18})(?:-\\d+)?");
 
+	private static final Pattern SEGMENT_END = Pattern.compile("log_\\d+-(\\d{1,18})");
+
 	private static final Logger logger = LoggerFactory.getLogger(GroupDirectory.class);
 
 	private final Path path;
@@ -110,6 +112,7 @@ public final class GroupDirectory {
 			checkBegin();
 			SnapshotLeftovers.clearInstallations(this.path);
 			TermRecovery.recover(this.path);
+			clearLogBeforeGap();
 			clearOvertakenLog();
 			DurableFiles.forceAll(this.path);
 		}
@@ -203,14 +206,39 @@ public final class GroupDirectory {
 				|| !SnapshotLeftovers.isWhole(this.snapshots, snapshot)) {
 			return;
 		}
-		try (Stream<Path> files = Files.list(this.log)) {
-			for (Path file : files.filter((file) -> SEGMENT.matcher(file.getFileName().toString()).matches())
-				.toList()) {
-				Files.delete(file);
-			}
-		}
+		deleteSegmentsBefore(Long.MAX_VALUE);
 		logger.info("The log in {} ended at {}, and starts over behind the snapshot at {}", this.log, end.index(),
 				snapshot);
+	}
+
+	/**
+	 * Deletes the segments before a gap that the last snapshot covers. A snapshot from
+	 * the leader drops the pending purge of the one before it, and Ratis would refuse
+	 * that log at the next start. Needed up to Ratis 3.3.0.
+	 */
+	private void clearLogBeforeGap() throws IOException {
+		long snapshot = lastSnapshot();
+		List<Long> ends = numbers(this.log, SEGMENT_END).boxed().toList();
+		long begin = numbers(this.log, SEGMENT).sorted()
+			.skip(1)
+			.filter((start) -> start <= snapshot + 1 && !ends.contains(start - 1))
+			.max()
+			.orElse(-1);
+		if (begin >= 0 && SnapshotLeftovers.isWhole(this.snapshots, snapshot)) {
+			deleteSegmentsBefore(begin);
+			logger.info("The log in {} had a gap that its snapshot covers, and now begins at {}", this.log, begin);
+		}
+	}
+
+	private void deleteSegmentsBefore(long index) throws IOException {
+		try (Stream<Path> files = Files.list(this.log)) {
+			for (Path file : files.toList()) {
+				Matcher segment = SEGMENT.matcher(file.getFileName().toString());
+				if (segment.matches() && Long.parseLong(segment.group(1)) < index) {
+					Files.delete(file);
+				}
+			}
+		}
 	}
 
 	/**

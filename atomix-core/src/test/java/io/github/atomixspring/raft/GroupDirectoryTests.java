@@ -23,6 +23,10 @@ import java.util.List;
 
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.peer.NodeMetadata;
+import io.github.atomixspring.protocol.FeatureLevel;
+import io.github.atomixspring.statemachine.ReplicatedState;
+import io.github.atomixspring.storage.Room;
+import io.github.atomixspring.storage.SnapshotFile;
 import io.github.atomixspring.storage.StorageDirectory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +66,32 @@ class GroupDirectoryTests {
 			GroupDirectory.prepareAll(storage);
 			assertThat(meta).content().contains("term=2000000011");
 		}
+	}
+
+	@Test
+	void segmentsBeforeAGapAreDeletedOnlyIfAWholeSnapshotCoversIt() throws IOException {
+		Path log = Files.createDirectories(this.directory.resolve("current"));
+		Path snapshots = Files.createDirectories(this.directory.resolve("sm"));
+		Files.writeString(log.resolve("raft-meta"), "term=1\nvotedFor=\n");
+		List<String> segments = List.of("log_18-28", "log_29-35", "log_200-203", "log_204-212");
+		for (String segment : segments) {
+			Files.createFile(log.resolve(segment));
+		}
+		GroupDirectory group = new GroupDirectory(this.directory);
+		writeSnapshot(snapshots.resolve("snapshot.1_198"));
+		group.prepare();
+		assertThat(log.toFile().list()).containsAll(segments);
+		Files.writeString(snapshots.resolve("snapshot.1_199"), "damaged");
+		Files.writeString(snapshots.resolve("snapshot.1_199.md5"), "0".repeat(32) + " *snapshot.1_199\n");
+		group.prepare();
+		assertThat(log.toFile().list()).containsAll(segments);
+		writeSnapshot(snapshots.resolve("snapshot.1_204"));
+		group.prepare();
+		assertThat(log.toFile().list()).containsExactlyInAnyOrder("raft-meta", "log_200-203", "log_204-212");
+	}
+
+	private static void writeSnapshot(Path file) throws IOException {
+		SnapshotFile.write(file, FeatureLevel.BASE, new ReplicatedState().capture(), Room.ENOUGH);
 	}
 
 	@Test
