@@ -266,6 +266,7 @@ public final class RaftNode {
 	 * @throws IOException if one cannot be closed
 	 */
 	public void removeGroups() throws IOException {
+		divisions().forEach(Updater::stop);
 		List<RaftGroupId> removed = this.groups;
 		this.groups = List.of();
 		this.threads.endEvictions();
@@ -541,6 +542,7 @@ public final class RaftNode {
 	 */
 	public void close() {
 		this.threads.expectEnd();
+		divisions().forEach(Updater::stop);
 		this.threads.endEvictions();
 		FailedLogs.awaitClosed(this.server.getId().toString());
 		try {

@@ -140,6 +140,7 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 	 */
 	@Override
 	public void pause() {
+		awaitLoaded();
 		try {
 			this.snapshots.received();
 		}
@@ -151,6 +152,19 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 		if (getLifeCycleState() != LifeCycle.State.PAUSED) {
 			getLifeCycle().transition(LifeCycle.State.PAUSING);
 			getLifeCycle().transition(LifeCycle.State.PAUSED);
+		}
+	}
+
+	private void awaitLoaded() {
+		RaftServer server = getServer().getNow(null);
+		try {
+			if (server != null) {
+				Updater.awaitApplying(server.getDivision(getGroupId()));
+			}
+		}
+		catch (IOException ex) {
+			// The leader sends its snapshot again.
+			throw new UncheckedIOException(ex);
 		}
 	}
 

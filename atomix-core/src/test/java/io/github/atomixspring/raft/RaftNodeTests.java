@@ -21,6 +21,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -33,6 +34,7 @@ import io.github.atomixspring.metrics.RaftMetricListener;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.peer.PeerInfo;
 import io.github.atomixspring.port.PortServices;
+import io.github.atomixspring.server.EngineSeams;
 import io.github.atomixspring.server.Leftovers;
 import io.github.atomixspring.server.ServerConfig;
 import io.github.atomixspring.testing.FreePorts;
@@ -41,9 +43,13 @@ import org.apache.ratis.metrics.MetricRegistries;
 import org.apache.ratis.metrics.MetricRegistryInfo;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -152,13 +158,38 @@ class RaftNodeTests {
 		}
 	}
 
+	@Test
+	void serverClosesAlthoughAnEntryCannotBeAppliedMeanwhile() throws Exception {
+		CompletableFuture<Message> outcome = new CompletableFuture<>();
+		RaftNode node = start("failing", new RaftMetrics(), new BaseStateMachine() {
+
+			@Override
+			public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+				return CompletableFuture.completedFuture(outcome.join());
+			}
+
+		});
+		RaftServer.Division division = Objects.requireNonNull(node.division());
+		Awaitility.await().until(() -> division.getInfo().isLeaderReady());
+		EngineSeams.submit(division, RaftClientRequest.writeRequestType(), new byte[1]);
+		Awaitility.await().until(() -> outcome.getNumberOfDependents() > 0);
+		CompletableFuture<Void> closed = CompletableFuture.runAsync(node::close);
+		Awaitility.await().until(() -> RaftThreads.isIn("failing@1-impl", "org.apache.ratis.server.impl.StateMachineUpdater"));
+		outcome.completeExceptionally(new IllegalStateException("broken"));
+		assertThat(closed).succeedsWithin(TestCluster.PATIENCE);
+	}
+
 	private RaftNode start(String id, RaftMetrics metrics) throws IOException {
+		return start(id, metrics, new BaseStateMachine());
+	}
+
+	private RaftNode start(String id, RaftMetrics metrics, StateMachine stateMachine) throws IOException {
 		int port = FreePorts.find(1).get(0);
 		Member self = new Member(id, "127.0.0.1", port);
 		ServerConfig config = ServerConfig.of("test", self.id(), List.of(self), this.directory);
 		PeerInfo peer = new PeerInfo(id + "@1", "127.0.0.1:" + port);
 		return RaftNode.start(config, peer.id(), RaftNode.groups(UUID.randomUUID().toString(), 1, List.of(peer)),
-				(group) -> new BaseStateMachine(), NO_SERVICES, metrics);
+				(group) -> stateMachine, NO_SERVICES, metrics);
 	}
 
 }

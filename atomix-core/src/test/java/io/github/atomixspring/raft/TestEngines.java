@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.raft;
 
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.gateway.DivisionListener;
@@ -100,6 +101,33 @@ public final class TestEngines {
 							}
 
 						};
+					}
+
+				};
+			}
+
+		};
+	}
+
+	/**
+	 * Creates an engine that can be slow to load the snapshot of a leader.
+	 * @param cluster the name of the cluster
+	 * @param node the id of the node
+	 * @param afterReading called in the thread that loads, before Ratis goes on
+	 * @return the engine
+	 */
+	public static ReplicaEngine withReload(String cluster, String node, Runnable afterReading) {
+		return new Engine(cluster, node, 1, FeatureLevel.LATEST) {
+
+			@Override
+			RatisStateMachine create(SnapshotStore snapshots, DivisionListener listener, FailureListener failures,
+					int level) {
+				return new RatisStateMachine(snapshots, listener, failures, level) {
+
+					@Override
+					public void reinitialize() throws IOException {
+						super.reinitialize();
+						afterReading.run();
 					}
 
 				};

@@ -88,6 +88,16 @@ public final class EngineSeams {
 	}
 
 	/**
+	 * Makes members that can be slow to load the snapshot of a leader.
+	 * @param afterReading called with the id of a member, in the thread that loads
+	 * @return the factory
+	 */
+	public static TestCluster.Factory withReload(Consumer<String> afterReading) {
+		return (config, filter) -> new RaftMember(config, List.of(TestEngines.withReload(config.cluster(),
+				config.self().id(), () -> afterReading.accept(config.self().id()))), filter);
+	}
+
+	/**
 	 * Makes members that confirm reads in another way.
 	 * @param check completes if the division is taken to lead
 	 * @return the factory
