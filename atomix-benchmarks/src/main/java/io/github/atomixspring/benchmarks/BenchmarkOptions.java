@@ -36,7 +36,7 @@ final class BenchmarkOptions {
 			Usage: ClusterBenchmark [--quick | --full | --goals] [options]
 			  --quick                  about three minutes: enough to see that it works (the default)
 			  --full                   at least four minutes of warm-up for plain Ratis, seven rounds
-			  --goals                  about eight minutes: the steps that have a goal, beside ZooKeeper
+			  --goals                  about 15 minutes: the steps that have a goal, beside ZooKeeper
 			                           and jgroups-raft; options after it change what it sets
 			  --release JAR            also measure this atomix-core, as the first system, named release
 			  --system TYPE[:NAME:OPTION;...]
@@ -159,9 +159,9 @@ final class BenchmarkOptions {
 		this.goals = true;
 		this.sparing = true;
 		this.steps = Goal.steps();
-		this.rounds = 5;
-		this.minWarmUp = Duration.ofSeconds(40);
-		this.maxWarmUp = Duration.ofSeconds(50);
+		this.rounds = 9;
+		this.minWarmUp = Duration.ofSeconds(90);
+		this.maxWarmUp = Duration.ofSeconds(110);
 	}
 
 	private static String value(String name, List<String> rest) {

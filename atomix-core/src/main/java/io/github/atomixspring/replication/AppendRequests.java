@@ -19,7 +19,9 @@ package io.github.atomixspring.replication;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -36,14 +38,27 @@ final class AppendRequests {
 	private static final int MAX_BYTES = 1 << 20;
 
 	/**
+	 * How often at most entries tell a follower what is committed.
+	 */
+	static final long COMMIT_INTERVAL = TimeUnit.MILLISECONDS.toNanos(10);
+
+	/**
 	 * Unique over all terms, since a channel may outlive one.
 	 */
 	private static final AtomicLong callIds = new AtomicLong();
 
 	private final LogAppender appender;
 
-	AppendRequests(LogAppender appender) {
+	private final LongSupplier nanoClock;
+
+	private long toldCommit = RaftLog.INVALID_LOG_INDEX;
+
+	private long nextCommitNanos;
+
+	AppendRequests(LogAppender appender, LongSupplier nanoClock) {
 		this.appender = appender;
+		this.nanoClock = nanoClock;
+		this.nextCommitNanos = nanoClock.getAsLong();
 	}
 
 	long nextCallId() {
@@ -83,7 +98,19 @@ final class AppendRequests {
 			entries.add(entry);
 			bytes += entry.getSerializedSize();
 		}
-		return entries.isEmpty() ? null : request(entries, previous);
+		return entries.isEmpty() ? null : withFewerCommits(request(entries, previous));
+	}
+
+	// A follower then applies several entries each time it wakes up, instead of one while
+	// the leader waits for its answer to the next.
+	private synchronized AppendEntriesRequestProto withFewerCommits(AppendEntriesRequestProto request) {
+		long now = this.nanoClock.getAsLong();
+		if (now - this.nextCommitNanos < 0) {
+			return request.toBuilder().setLeaderCommit(this.toldCommit).clearCommitInfos().build();
+		}
+		this.toldCommit = request.getLeaderCommit();
+		this.nextCommitNanos = now + COMMIT_INTERVAL;
+		return request;
 	}
 
 	private AppendEntriesRequestProto request(List<LogEntryProto> entries, @Nullable TermIndex previous) {

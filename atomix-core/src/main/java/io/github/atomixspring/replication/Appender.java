@@ -59,7 +59,7 @@ final class Appender extends LogAppenderBase {
 
 	private final Interval warnings = new Interval(TimeUnit.MINUTES.toNanos(1));
 
-	private final AppendRequests requests = new AppendRequests(this);
+	private final AppendRequests requests = new AppendRequests(this, System::nanoTime);
 
 	private final AtomicInteger failures = new AtomicInteger();
 

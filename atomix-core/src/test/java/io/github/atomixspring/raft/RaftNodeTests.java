@@ -174,7 +174,8 @@ class RaftNodeTests {
 		EngineSeams.submit(division, RaftClientRequest.writeRequestType(), new byte[1]);
 		Awaitility.await().until(() -> outcome.getNumberOfDependents() > 0);
 		CompletableFuture<Void> closed = CompletableFuture.runAsync(node::close);
-		Awaitility.await().until(() -> RaftThreads.isIn("failing@1-impl", "org.apache.ratis.server.impl.StateMachineUpdater"));
+		Awaitility.await()
+			.until(() -> RaftThreads.isIn("failing@1-impl", "org.apache.ratis.server.impl.StateMachineUpdater"));
 		outcome.completeExceptionally(new IllegalStateException("broken"));
 		assertThat(closed).succeedsWithin(TestCluster.PATIENCE);
 	}

@@ -74,8 +74,7 @@ class UpdaterIntegrationTests {
 		long end = leaveBehind(follower);
 		Awaitility.await().until(() -> log(follower).getSnapshotIndex() > end || isInstallationWaiting());
 		this.loaded.complete(null);
-		Awaitility.await()
-			.untilAsserted(() -> assertThat(division.getInfo().getLastAppliedIndex()).isGreaterThan(end));
+		Awaitility.await().untilAsserted(() -> assertThat(division.getInfo().getLastAppliedIndex()).isGreaterThan(end));
 	}
 
 	// Returns where the log of the follower ended.
