@@ -93,6 +93,11 @@ class SnapshotStore {
 
 	private volatile long durableIndex = RaftLog.INVALID_LOG_INDEX;
 
+	/**
+	 * The last durable index that Ratis was told of; used by the apply thread only.
+	 */
+	private long reportedIndex = RaftLog.INVALID_LOG_INDEX;
+
 	private volatile boolean writing;
 
 	/**
@@ -174,16 +179,20 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Begins to write a snapshot unless one is being written, or one has failed just now.
-	 * Called by the apply thread.
+	 * Begins to write a snapshot unless one is being written, or one was finished or has
+	 * failed just now. Called by the apply thread.
 	 * @param termIndex the index that the state has applied
 	 * @param level the feature level of the state
 	 * @param capture copies the references of the state
 	 * @return the index of the last durable snapshot, or -1
 	 */
 	long take(TermIndex termIndex, int level, Supplier<Iterator<SnapshotPart>> capture) {
-		return (this.problem != null && System.nanoTime() - this.pauseEnd < 0) ? this.durableIndex
-				: takeNow(termIndex, level, capture);
+		long durable = this.durableIndex;
+		// Ratis asks until it is told of a snapshot, and then knows whether one is due.
+		boolean news = durable > this.reportedIndex;
+		boolean pausing = this.problem != null && System.nanoTime() - this.pauseEnd < 0;
+		this.reportedIndex = (news || pausing) ? durable : takeNow(termIndex, level, capture);
+		return this.reportedIndex;
 	}
 
 	/**
@@ -342,6 +351,8 @@ class SnapshotStore {
 
 		private volatile @Nullable SingleFileSnapshotInfo latest;
 
+		private volatile @Nullable SingleFileSnapshotInfo cleanedBehind;
+
 		@Override
 		public synchronized @Nullable SingleFileSnapshotInfo updateLatestSnapshot(
 				@Nullable SingleFileSnapshotInfo info) {
@@ -354,6 +365,17 @@ class SnapshotStore {
 		@Override
 		public @Nullable SingleFileSnapshotInfo getLatestSnapshot() {
 			return this.latest;
+		}
+
+		// Ratis also calls this after each entry while a snapshot is written, and would
+		// warn that its digest is missing.
+		@Override
+		public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
+			SingleFileSnapshotInfo current = this.latest;
+			if (current != this.cleanedBehind) {
+				super.cleanupOldSnapshots(policy);
+				this.cleanedBehind = current;
+			}
 		}
 
 	}

@@ -35,6 +35,7 @@ import io.github.atomixspring.storage.Room;
 import io.github.atomixspring.storage.SnapshotCounts;
 import io.github.atomixspring.storage.SnapshotFile;
 import io.github.atomixspring.storage.TestStates;
+import io.github.atomixspring.testing.LogWatch;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
@@ -124,6 +125,26 @@ class SnapshotStoreTests {
 	}
 
 	@Test
+	void finishedSnapshotIsReportedWithoutBeginningAnother() {
+		ReplicatedState state = TestStates.state(3);
+		this.store.take(TermIndex.valueOf(1, 4), FeatureLevel.BASE, state::capture);
+		assertThat(this.store.lastWrite()).succeedsWithin(TestCluster.PATIENCE);
+		assertThat(this.store.take(TermIndex.valueOf(1, 5), FeatureLevel.BASE, state::capture)).isEqualTo(4);
+		assertThat(this.store.lastWrite()).succeedsWithin(TestCluster.PATIENCE).isEqualTo(4L);
+		this.store.take(TermIndex.valueOf(1, 100), FeatureLevel.BASE, state::capture);
+		assertThat(this.store.lastWrite()).succeedsWithin(TestCluster.PATIENCE).isEqualTo(100L);
+	}
+
+	@Test
+	void snapshotThatIsBeingWrittenIsNotTakenForDamaged() throws IOException {
+		Files.createFile(this.directory.resolve("snapshot.1_7"));
+		try (LogWatch log = new LogWatch()) {
+			this.store.deleteOld();
+			assertThat(log.lines()).noneMatch((line) -> line.contains("MD5"));
+		}
+	}
+
+	@Test
 	void takingDoesNotWaitForWritingAndReportsDurableIndicesOnly() throws InterruptedException {
 		ReplicatedState state = TestStates.state(3);
 		CountDownLatch writing = new CountDownLatch(1);
@@ -199,7 +220,7 @@ class SnapshotStoreTests {
 			asked.set(bytes);
 			throw new IOException("only 3 bytes are free");
 		};
-		assertThat(this.store.take(TermIndex.valueOf(1, 5), FeatureLevel.BASE, state::capture)).isEqualTo(4);
+		assertThat(this.store.takeNow(TermIndex.valueOf(1, 5), FeatureLevel.BASE, state::capture)).isEqualTo(4);
 		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> this.store.lastWrite().join());
 		assertThat(asked).hasValue(size);
 		assertThat(this.store.problem()).contains("only 3 bytes are free");
