@@ -553,7 +553,7 @@ public class AtomixProperties extends PrimitivesProperties {
 
 		/**
 		 * Number of log entries after which a replica takes a snapshot and lets go of the
-		 * log behind it. By default 100000.
+		 * log behind it, except for 20000 entries. By default 100000.
 		 */
 		private @Nullable Long snapshotThreshold;
 
