@@ -18,12 +18,14 @@ package io.github.atomixspring.released;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.testing.ClassPaths;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,21 +46,28 @@ class KeepReleasedDataTests {
 	private Path directory;
 
 	@ParameterizedTest
-	@CsvSource({ "log, 1, false", "snapshot, 2, true" })
+	@CsvSource({ "log, 1, false", "snapshot, 1, true", "partitions, 2, true" })
 	void theReleaseWritesItAndAnswers(String name, String partitions, String snapshot) throws Exception {
 		ReleasedData data = new ReleasedData(ReleasedData.ROOT.resolve(System.getProperty("keep.as")).resolve(name));
 		Path written = this.directory.resolve("written");
-		run("write", written.toString(), partitions, snapshot);
+		run(ReleasedNode.class, "write", written.toString(), partitions, snapshot);
 		data.pack(written);
 		Path node = data.unpack(this.directory.resolve("unpacked"));
-		run("read", node.toString(), partitions, data.answersFile(false).toString());
-		run("read", written.resolve(ReleasedNode.BACKUP).toString(), partitions, data.answersFile(true).toString());
+		run(ReleasedNode.class, "read", node.toString(), partitions, data.answersFile(false).toString());
+		run(ReleasedNode.class, "read", written.resolve(ReleasedNode.BACKUP).toString(), partitions,
+				data.answersFile(true).toString());
 	}
 
-	private void run(String... arguments) throws IOException, InterruptedException {
+	@Test
+	void theReleaseWritesRecordsToARegistry() throws Exception {
+		Path release = Files.createDirectories(ReleasedData.ROOT.resolve(System.getProperty("keep.as")));
+		run(ReleasedRecords.class, this.directory.toString(), release.resolve(ReleasedRecords.FILE).toString());
+	}
+
+	private void run(Class<?> program, String... arguments) throws IOException, InterruptedException {
 		List<String> command = new ArrayList<>(
 				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m", "-cp",
-						ClassPaths.withLibrary(System.getProperty("keep.from")), ReleasedNode.class.getName()));
+						ClassPaths.withLibrary(System.getProperty("keep.from")), program.getName()));
 		command.addAll(List.of(arguments));
 		File log = this.directory.resolve("log").toFile();
 		Process process = new ProcessBuilder(command).redirectErrorStream(true)

@@ -73,13 +73,19 @@ class RenewedKeysIntegrationTests {
 			TestMembers.raise(member.get(), partitions);
 			check(node.map("by-sku", Sku.class, Integer.class), Samples.TEA, 1);
 			check(node.map("by-status", Status.class, Integer.class), Status.CLOSED, 3);
-			check(node.map("by-time", ZonedDateTime.class, Integer.class), BERLIN, 2);
+			check(node.map("by-time", ZonedDateTime.class, Integer.class), BERLIN, valueOfBerlin(data));
 			assertThat(node.set("skus", Sku.class).contains(Samples.BOOK)).isTrue();
 			assertThat(node.set("skus", Sku.class).add(Samples.BOOK)).isFalse();
 			assertThat(node.counterMap("counts", Status.class).addAndGet(Status.CLOSED, 1)).isEqualTo(101);
 			assertThat(node.multimap("shelves", String.class, Sku.class).put("right", Samples.TEA)).isFalse();
 			assertThat(node.multimap("shelves", String.class, Sku.class).remove("left", Samples.TEA)).isTrue();
 		}
+	}
+
+	// The first release dropped the zone, so that the key of Paris overwrote this one.
+	private static int valueOfBerlin(ReleasedData data) throws IOException {
+		String overwritten = "by-time at " + BERLIN + ": Versioned(value=2,";
+		return data.answers(false).stream().anyMatch((line) -> line.startsWith(overwritten)) ? 2 : 1;
 	}
 
 	private static <K> void check(DistributedMap<K, Integer> map, K key, int value) {
