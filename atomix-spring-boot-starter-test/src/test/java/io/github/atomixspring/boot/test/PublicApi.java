@@ -58,11 +58,12 @@ final class PublicApi {
 	private static final String BASE = "io.github.atomixspring";
 
 	/**
-	 * Packages of the core that only the modules here use.
+	 * The types that only the modules here use.
 	 */
-	private static final Pattern INTERNAL = Pattern.compile(Pattern.quote(BASE)
-			+ "\\.(?!primitive|cluster|codec|lock|election|map|value|sync|transaction"
-			+ "|messaging|collection|group|registry|boot|spring(?!\\.guard)|session\\.Session(State|Listener)$)[a-z]\\w*\\..*");
+	private static final Pattern INTERNAL = Pattern
+		.compile(Pattern.quote(BASE) + "\\.(?!primitive|cluster|codec|lock|election|map|value|sync|transaction"
+				+ "|messaging|collection|group|registry|metrics(?!\\.ObservedOperations$)|boot|spring(?!\\.guard)"
+				+ "|session\\.Session(State|Listener)?$)[a-z]\\w*\\..*");
 
 	private final Map<String, Set<String>> lines = new TreeMap<>();
 

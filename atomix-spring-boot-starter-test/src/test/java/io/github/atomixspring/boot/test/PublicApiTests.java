@@ -23,6 +23,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -36,6 +40,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PublicApiTests {
 
 	private static final Path FILE = Path.of("src/test/resources/public-api.txt");
+
+	private static final Pattern OWN_TYPE = Pattern.compile("io\\.github\\.atomixspring[\\w.$]+");
+
+	/**
+	 * Named only by the factories with which a node makes its primitives. Programs cannot
+	 * get instances of these, and so cannot call the factories.
+	 */
+	private static final List<String> PLUMBING = List.of("io.github.atomixspring.proxy.Participant",
+			"io.github.atomixspring.proxy.TransactionalCells", "io.github.atomixspring.session.PrimitiveSession",
+			"io.github.atomixspring.session.Sessions");
 
 	@Test
 	void nothingThatProgramsUseIsGone() throws IOException {
@@ -61,6 +75,21 @@ class PublicApiTests {
 		}
 		assertThat(type).isNotEmpty();
 		assertThat(gone).as("gone from the public API; deprecate and keep it").isEmpty();
+	}
+
+	@Test
+	void theTypesThatTheApiHandsOutArePartOfIt() throws IOException {
+		Map<String, Set<String>> api = PublicApi.describe(false);
+		Set<String> named = api.entrySet()
+			.stream()
+			.filter((type) -> !type.getKey().equals("properties"))
+			.flatMap((type) -> type.getValue().stream())
+			.filter((line) -> !line.startsWith("extends "))
+			.flatMap((line) -> OWN_TYPE.matcher(line).results())
+			.map(MatchResult::group)
+			.collect(Collectors.toCollection(TreeSet::new));
+		named.removeAll(api.keySet());
+		assertThat(named).as("named by the public API, but not part of it").containsExactlyElementsOf(PLUMBING);
 	}
 
 }
