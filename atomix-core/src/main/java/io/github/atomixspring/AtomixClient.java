@@ -29,6 +29,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.elastic.RegistryConnector;
 import io.github.atomixspring.link.ClientConnector;
+import io.github.atomixspring.link.KnownClusterId;
 import io.github.atomixspring.link.LocalReader;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -52,20 +53,26 @@ public final class AtomixClient extends AbstractNode {
 	private final ClusterProbe probe;
 
 	private AtomixClient(SessionConfig config, List<Member> members, List<Member> preferred, @Nullable TlsConfig tls) {
+		this(config, members, preferred, new KnownClusterId(), tls);
+	}
+
+	private AtomixClient(SessionConfig config, List<Member> members, List<Member> preferred, KnownClusterId clusterId,
+			@Nullable TlsConfig tls) {
 		super(IntStream.range(0, config.partitions())
 			.mapToObj((partition) -> new SessionClient(config,
-					new ClientConnector(config.node(), partition, members, preferred, tls), null))
+					new ClientConnector(config.node(), partition, members, preferred, clusterId, tls), null))
 			.toList());
 		this.config = config;
 		this.registry = null;
-		this.probe = ClusterProbe.ofMembers(config.cluster(), config.node(), tls, members);
+		this.probe = ClusterProbe.ofMembers(config.cluster(), config.node(), tls, members, clusterId::get);
 	}
 
 	private AtomixClient(SessionConfig config, RegistryConnector registry, @Nullable TlsConfig tls) {
 		super(List.of(new SessionClient(config, registry, null)));
 		this.config = config;
 		this.registry = registry;
-		this.probe = ClusterProbe.ofVoters(config.cluster(), config.node(), tls, () -> registry.status().voters());
+		this.probe = ClusterProbe.ofVoters(config.cluster(), config.node(), tls, () -> registry.status().voters(),
+				registry::clusterId);
 	}
 
 	/**

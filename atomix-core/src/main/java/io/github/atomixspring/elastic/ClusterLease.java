@@ -66,9 +66,21 @@ final class ClusterLease {
 	 * @return whether it was written
 	 */
 	CompletableFuture<Boolean> write(Reading basis, ClusterRecord record) {
+		return renew(basis, record, true);
+	}
+
+	/**
+	 * Writes the record, and renews the lease of its group.
+	 * @param basis what was read
+	 * @param record what to write
+	 * @param proven whether this node has a {@link RegistryProof}, and so gives one to
+	 * those who read the write
+	 * @return whether it was written
+	 */
+	CompletableFuture<Boolean> renew(Reading basis, ClusterRecord record, boolean proven) {
 		long sentAt = LeaseClock.SYSTEM.nanoTime();
 		// The last writer may have been configured with a longer lease.
-		return write(basis, record, Math.max(this.length, basis.leaseLeft())).thenApply((written) -> {
+		return write(basis, record, Math.max(this.length, basis.leaseLeft()), proven).thenApply((written) -> {
 			if (written) {
 				extend(record.group(), sentAt, fullMillis());
 			}
@@ -83,12 +95,13 @@ final class ClusterLease {
 	 * @return whether it was written
 	 */
 	CompletableFuture<Boolean> release(Reading basis, ClusterRecord record) {
-		return write(basis, record, 0);
+		return write(basis, record, 0, true);
 	}
 
-	private CompletableFuture<Boolean> write(Reading basis, ClusterRecord record, long lease) {
+	private CompletableFuture<Boolean> write(Reading basis, ClusterRecord record, long lease, boolean proven) {
 		long clock = Math.max(nextHistory(basis), record.epoch().history());
-		return this.store.write(basis, new RecordText(RecordText.FORMAT, clock, lease, record));
+		return this.store.write(basis,
+				new RecordText(RecordText.FORMAT, clock, lease, record, (proven) ? null : Boolean.TRUE));
 	}
 
 	/**

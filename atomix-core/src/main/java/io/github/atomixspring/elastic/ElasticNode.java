@@ -140,7 +140,9 @@ public final class ElasticNode implements AutoCloseable {
 			Gossip leader = leader(record, self);
 			if (leader != null) {
 				this.finder.led();
-				renew(reading, record, self);
+				if (this.parts.proof().mayRenew(leader)) {
+					renew(reading, record, self);
+				}
 			}
 			this.store.refresh(maxAge(record, self, leader));
 		}
@@ -154,12 +156,16 @@ public final class ElasticNode implements AutoCloseable {
 
 	private void renew(Reading reading, ClusterRecord record, Gossip self) {
 		if (self.log().isOpenIn(record.group()) && this.store.isReady() && !this.parts.mandate().isSurrendered()
-				&& this.parts.lease().isDue(record.group(), self.lead() != null)) {
-			this.parts.lease().write(reading, record.withAbandoned(false));
+				&& (this.parts.lease().isDue(record.group(), self.lead() != null)
+						|| (self.lead() != null && this.parts.admission().isWriteDue()))) {
+			this.parts.lease().renew(reading, record.withAbandoned(false), !self.lacksProof());
 		}
 	}
 
 	private long maxAge(ClusterRecord record, Gossip self, @Nullable Gossip leader) {
+		if (leader != null && self.lacksProof()) {
+			return this.parts.proof().readInterval();
+		}
 		if (this.neighbors.answers().stream().anyMatch((node) -> node.revision() > record.revision())) {
 			return this.parts.units(1) / 5;
 		}
@@ -174,7 +180,7 @@ public final class ElasticNode implements AutoCloseable {
 		return new Gossip(this.parts.member().cluster(), this.log.peer(), (record != null) ? record.revision() : 0,
 				this.parts.engine().knownLevel(), this.parts.config().pauses(), leaves,
 				this.parts.calls().problem() == null, this.parts.lease().remainingMillis(state.group()), state,
-				(record != null) ? this.changes.lead(record, state, leaves) : null);
+				(record != null) ? this.changes.lead(record, state, leaves) : null, this.parts.proof().claim());
 	}
 
 	private @Nullable Gossip leader(@Nullable ClusterRecord record, Gossip self) {
@@ -194,6 +200,7 @@ public final class ElasticNode implements AutoCloseable {
 		if (ClusterNames.areSame(caller.cluster(), this.parts.member().cluster())
 				&& !caller.peer().address().equals(this.log.peer().address())) {
 			this.neighbors.calledBy(caller);
+			this.parts.admission().calledBy(caller);
 		}
 		return describe(this.store.record());
 	}
@@ -258,24 +265,27 @@ public final class ElasticNode implements AutoCloseable {
 			withdraw(self, leader);
 		}
 		else if (reading != null && !isOut(reading)) {
-			decision = step(node, reading, self, leader != null);
+			decision = step(node, reading, self, leader);
 		}
 		return (record != null && leader != null) ? this.standings.led(record, self, leader)
 				: this.standings.leaderless(record, self, decision);
 	}
 
-	private Succession.@Nullable Decision step(RaftNode node, Reading reading, Gossip self, boolean led)
+	private Succession.@Nullable Decision step(RaftNode node, Reading reading, Gossip self, @Nullable Gossip leader)
 			throws IOException {
 		if (this.parts.mandate().isSurrendered()) {
 			dissolve(reading);
 			return null;
 		}
-		if (!led) {
+		if (leader == null) {
 			return this.takeover.advance(node, reading, self);
 		}
 		this.takeover.led();
 		if (this.log.epoch() == null) {
-			this.log.offer(node, Objects.requireNonNull(reading.record()).epoch());
+			// The leader only gives a vote to a node with a proof, whatever it offers.
+			if (this.parts.proof().mayRenew(leader)) {
+				this.log.offer(node, Objects.requireNonNull(reading.record()).epoch());
+			}
 		}
 		else if (self.lead() != null) {
 			this.changes.advance(node, reading, self);

@@ -20,6 +20,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.link.Link;
 import io.github.atomixspring.peer.Gossip;
+import io.github.atomixspring.protocol.RegistryClaim;
+import io.github.atomixspring.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +45,26 @@ public final class LeaderFinder {
 	public @Nullable String find() {
 		this.parts.neighbors().hurry();
 		ClusterRecord record = this.parts.store().record();
-		Gossip leader = (record != null) ? this.parts.neighbors().leader(record) : null;
+		Gossip leader = (record != null && this.parts.proof().isProven(record.epoch()))
+				? this.parts.neighbors().leader(record) : null;
 		return (leader != null) ? leader.peer().address() : null;
+	}
+
+	/**
+	 * Returns what the session says about the registry of this node.
+	 * @return the claim, or null if no entry was read
+	 */
+	public @Nullable RegistryClaim claim() {
+		return this.parts.proof().claim();
+	}
+
+	/**
+	 * Checks that a member leads the cluster that the registry of this node names.
+	 * @param welcome what the member says about itself
+	 * @return why the session must not use the member, or null if it may
+	 */
+	public @Nullable String objection(ServerFrame.Welcome welcome) {
+		return this.parts.proof().objection(welcome, this.parts.calls().problem() == null);
 	}
 
 	/**

@@ -17,6 +17,8 @@
 package io.github.atomixspring.elastic;
 
 import io.github.atomixspring.gateway.Mandate;
+import io.github.atomixspring.protocol.RegistryClaim;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a node serve its log while the record names it and the lease lasts.
@@ -29,16 +31,19 @@ final class LeaseMandate implements Mandate {
 
 	private final LocalLog log;
 
+	private final RegistryAdmission admission;
+
 	private final boolean pauses;
 
 	private volatile boolean voter;
 
 	private volatile boolean surrendered;
 
-	LeaseMandate(RecordStore store, ClusterLease lease, LocalLog log, boolean pauses) {
+	LeaseMandate(RecordStore store, ClusterLease lease, LocalLog log, RegistryAdmission admission, boolean pauses) {
 		this.store = store;
 		this.lease = lease;
 		this.log = log;
+		this.admission = admission;
 		this.pauses = pauses;
 	}
 
@@ -61,6 +66,11 @@ final class LeaseMandate implements Mandate {
 	public long history() {
 		ClusterRecord.Epoch epoch = this.log.epoch();
 		return (epoch != null) ? epoch.history() : 0;
+	}
+
+	@Override
+	public @Nullable String objection(String node, RegistryClaim claim) {
+		return this.admission.objection(node, claim);
 	}
 
 	@Override

@@ -50,6 +50,8 @@ final class Neighbors {
 
 	private final ClusterLease lease;
 
+	private final RegistryProof proof;
+
 	private final long unit;
 
 	private final Map<String, Neighbor> all = new ConcurrentHashMap<>();
@@ -62,11 +64,13 @@ final class Neighbors {
 	 * Creates an instance that knows nobody.
 	 * @param client asks others
 	 * @param lease learns what others know of it
+	 * @param proof learns whether the voters write to the registry of this node
 	 * @param unit the election timeout in nanoseconds
 	 */
-	Neighbors(NodeClient client, ClusterLease lease, long unit) {
+	Neighbors(NodeClient client, ClusterLease lease, RegistryProof proof, long unit) {
 		this.client = client;
 		this.lease = lease;
+		this.proof = proof;
 		this.unit = unit;
 	}
 
@@ -264,11 +268,20 @@ final class Neighbors {
 				this.absentSince = uptime();
 			}
 			long unit = Neighbors.this.unit;
+			long sentAt = System.nanoTime();
 			Duration timeout = Duration.ofNanos(Math.max(MIN_TIMEOUT.toNanos(), 2 * unit));
 			this.call = Neighbors.this.client.gossip(this.peer.address(), self, timeout)
 				.whenComplete((gossip, failure) -> {
 					this.problem = (failure instanceof PeerProblemException) ? failure.getMessage() : null;
 					if (failure != null || !gossip.peer().equals(this.peer)) {
+						this.answer = null;
+						this.failures.incrementAndGet();
+						return;
+					}
+					Neighbors.this.proof.heard(gossip, sentAt);
+					if (Neighbors.this.proof.isCopy() && !gossip.lacksProof()) {
+						// For the cluster of this registry, that node does not exist.
+						this.problem = "it uses another registry, of which this node reads a copy";
 						this.answer = null;
 						this.failures.incrementAndGet();
 						return;

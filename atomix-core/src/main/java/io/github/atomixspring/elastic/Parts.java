@@ -33,9 +33,12 @@ import io.github.atomixspring.storage.StorageDirectory;
  * @param neighbors the other nodes
  * @param log its log
  * @param mandate whether it may serve
+ * @param proof whether its registry is that of the cluster
+ * @param admission whether that of other nodes is
  */
 record Parts(MemberConfig member, ElasticConfig config, ReplicaEngine engine, RegistryCalls calls, RecordStore store,
-		ClusterLease lease, Neighbors neighbors, LocalLog log, LeaseMandate mandate) {
+		ClusterLease lease, Neighbors neighbors, LocalLog log, LeaseMandate mandate, RegistryProof proof,
+		RegistryAdmission admission) {
 
 	static Parts of(MemberConfig member, ElasticConfig config, ReplicaEngine engine, StorageDirectory storage,
 			NodeClient client) {
@@ -43,9 +46,13 @@ record Parts(MemberConfig member, ElasticConfig config, ReplicaEngine engine, Re
 		RecordStore store = new RecordStore(calls, member.cluster().strip());
 		ClusterLease lease = new ClusterLease(store, config.options().lease(), engine::lastNumber);
 		LocalLog log = new LocalLog(member.self().address(), storage, engine, client);
+		String registry = config.registry().toString();
+		RegistryProof proof = new RegistryProof(store::reading, registry, (record) -> record.names(log.peer().id()),
+				System::nanoTime);
+		RegistryAdmission admission = new RegistryAdmission(member, registry, log::epoch);
 		return new Parts(member, config, engine, calls, store, lease,
-				new Neighbors(client, lease, member.effectiveElectionTimeout().toNanos()), log,
-				new LeaseMandate(store, lease, log, config.pauses()));
+				new Neighbors(client, lease, proof, member.effectiveElectionTimeout().toNanos()), log,
+				new LeaseMandate(store, lease, log, admission, config.pauses()), proof, admission);
 	}
 
 	String node() {

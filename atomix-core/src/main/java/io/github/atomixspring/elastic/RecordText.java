@@ -18,7 +18,10 @@ package io.github.atomixspring.elastic;
 
 import java.util.Objects;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
 import io.github.atomixspring.registry.RegistrySetupException;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -32,8 +35,11 @@ import tools.jackson.databind.json.JsonMapper;
  * behind the numbers that the cluster has given; the next history begins above it
  * @param lease for how many milliseconds after this was written the cluster may serve
  * @param cluster the record
+ * @param unproven true if the writer had no {@link RegistryProof}, or else absent. It
+ * only describes this write, so a release that does not know it may drop it
  */
-record RecordText(int format, long clock, long lease, ClusterRecord cluster) {
+record RecordText(int format, long clock, long lease, ClusterRecord cluster,
+		@JsonInclude(Include.NON_NULL) @Nullable Boolean unproven) {
 
 	static final int FORMAT = 1;
 
@@ -41,6 +47,14 @@ record RecordText(int format, long clock, long lease, ClusterRecord cluster) {
 
 	RecordText {
 		Objects.requireNonNull(cluster, "cluster");
+	}
+
+	RecordText(int format, long clock, long lease, ClusterRecord cluster) {
+		this(format, clock, lease, cluster, null);
+	}
+
+	boolean hasUnprovenWriter() {
+		return Boolean.TRUE.equals(this.unproven);
 	}
 
 	/**

@@ -26,6 +26,8 @@ import io.github.atomixspring.link.Link;
 import io.github.atomixspring.link.LinkHandler;
 import io.github.atomixspring.link.Links;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.protocol.RegistryClaim;
+import io.github.atomixspring.protocol.ServerFrame;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -34,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The connector of a client that finds the members by a registry. It reads the registry
  * only while it looks for the leader, and does without as long as a member is left that
- * it knows.
+ * it knows. It only accepts members of the cluster that the registry names.
  */
 public final class RegistryConnector implements Connector {
 
@@ -79,7 +81,8 @@ public final class RegistryConnector implements Connector {
 			calls.close();
 			throw ex;
 		}
-		this.source = new Source(calls, store);
+		this.source = new Source(calls, store,
+				new RegistryProof(store::reading, this.registry.toString(), (record) -> false, System::nanoTime));
 	}
 
 	@Override
@@ -88,8 +91,38 @@ public final class RegistryConnector implements Connector {
 		if (current == null) {
 			throw new UnavailableException("Node '" + this.node + "' is stopped", null);
 		}
-		current.store().refresh(MAX_AGE);
+		RegistryClaim claim = current.proof().claim();
+		current.store().refresh((claim != null && !claim.proven()) ? current.proof().readInterval() : MAX_AGE);
 		return this.links.connect(nextAddress(current), handler);
+	}
+
+	@Override
+	public @Nullable RegistryClaim claim() {
+		Source current = this.source;
+		return (current != null) ? current.proof().claim() : null;
+	}
+
+	/**
+	 * Returns the id of the cluster that the registry named when it was last read.
+	 * @return the id, or null if it named none
+	 */
+	public @Nullable String clusterId() {
+		RegistryClaim claim = claim();
+		return (claim != null) ? claim.clusterId() : null;
+	}
+
+	@Override
+	public @Nullable String objection(ServerFrame.Welcome welcome) {
+		Source current = this.source;
+		if (current == null) {
+			return "this node is stopped";
+		}
+		String objection = current.proof().objection(welcome, current.calls().problem() == null);
+		if (objection != null) {
+			// The member may be right, and the last reading old.
+			current.store().refresh(current.proof().readInterval());
+		}
+		return objection;
 	}
 
 	private synchronized String nextAddress(Source current) {
@@ -153,7 +186,7 @@ public final class RegistryConnector implements Connector {
 		this.links.close();
 	}
 
-	private record Source(RegistryCalls calls, RecordStore store) {
+	private record Source(RegistryCalls calls, RecordStore store, RegistryProof proof) {
 	}
 
 }

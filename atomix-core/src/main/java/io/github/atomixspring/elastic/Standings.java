@@ -25,6 +25,7 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.peer.Gossip;
 import io.github.atomixspring.peer.PeerInfo;
 import io.github.atomixspring.peer.Warnings;
+import io.github.atomixspring.protocol.RegistryClaim;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -106,6 +107,10 @@ final class Standings {
 		if (record.names(self.peer().id()) || self.peer().id().equals(lead.newcomer())) {
 			return "it is being brought up to date";
 		}
+		RegistryClaim claim = self.claim();
+		if (claim != null && !claim.proven()) {
+			return "it " + RegistryProof.lack(claim);
+		}
 		if (self.level() < lead.level()) {
 			return "the cluster has the feature level " + lead.level() + ", and this release knows " + self.level()
 					+ "; run a newer one";
@@ -129,7 +134,11 @@ final class Standings {
 	Standing leaderless(@Nullable ClusterRecord record, Gossip self, Succession.@Nullable Decision decision) {
 		boolean running = self.peer().equals(this.accepted);
 		String problem = (running) ? null : "Looks for cluster '" + self.cluster() + "'";
-		if (record != null && decision != null) {
+		RegistryClaim claim = self.claim();
+		if (record != null && claim != null && claim.copy()) {
+			problem = onCopy(record, claim);
+		}
+		else if (record != null && decision != null) {
 			problem = "There is no leader" + missing(record, self) + ". " + switch (decision) {
 				case AWAIT_LEASE -> "Waits until the lease of the cluster has ended (atomix.registry.lease)."
 						+ " If it does not end, the cluster runs and this node cannot reach it";
@@ -140,6 +149,19 @@ final class Standings {
 			};
 		}
 		return report((running) ? NodeState.RUNNING : NodeState.FORMING, problem, isVoter(record, self), null);
+	}
+
+	private String onCopy(ClusterRecord record, RegistryClaim claim) {
+		String problem = "Its registry (" + claim.registry()
+				+ ") is a copy, such as a restored dump: the cluster with the id " + claim.clusterId()
+				+ " and the voters " + record.members() + " runs, and writes to another one. This node"
+				+ " stays out of that cluster, and forms an empty one of its own "
+				+ ((record.endsWithLease()) ? "when the lease in the copy has ended"
+						: "after the operation force-takeover (atomix.registry.on-outage), which only changes the copy");
+		if (this.warnings.isDue(problem)) {
+			logger.warn("Node '{}': {}", this.parts.node(), problem);
+		}
+		return problem;
 	}
 
 	private String missing(ClusterRecord record, Gossip self) {

@@ -134,7 +134,7 @@ final class VoterChanges {
 			.answers()
 			.stream()
 			.filter((node) -> node.log().isAt(Gossip.Log.WAITING, record.group()) && node.log().index() < 0)
-			.filter((node) -> !node.leaving() && node.level() >= this.parts.engine().level())
+			.filter((node) -> !node.leaving() && !node.lacksProof() && node.level() >= this.parts.engine().level())
 			.filter((node) -> record.named().stream().noneMatch((voter) -> voter.node().equals(node.peer().node())))
 			.sorted(Comparator.comparing((node) -> node.peer().id().equals(this.failed)))
 			.forEach((node) -> spares.put(node.peer().id(), Voter.of(node)));

@@ -29,6 +29,7 @@ import io.github.atomixspring.protocol.ErrorCode;
 import io.github.atomixspring.protocol.LogEntry;
 import io.github.atomixspring.protocol.ProtocolException;
 import io.github.atomixspring.protocol.Query;
+import io.github.atomixspring.protocol.RegistryClaim;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Sequenced;
 import io.github.atomixspring.protocol.ServerFrame;
@@ -185,6 +186,12 @@ class GatewayLink implements Link {
 		}
 		if (!this.gateway.isServing()) {
 			refuse(new ServerFrame.Redirect(info.leaderAddress()));
+			return;
+		}
+		RegistryClaim claim = hello.claim();
+		String objection = (claim != null) ? info.mandate().objection(hello.node(), claim) : null;
+		if (objection != null) {
+			refuse(new ServerFrame.Rejected(objection));
 			return;
 		}
 		this.welcomed = true;

@@ -16,6 +16,9 @@
 
 package io.github.atomixspring.gateway;
 
+import io.github.atomixspring.protocol.RegistryClaim;
+import org.jspecify.annotations.Nullable;
+
 /**
  * For how long a member may serve its state. A cluster whose members come and go is
  * replaced when it has not been heard of for a while, and must have stopped by then.
@@ -51,6 +54,16 @@ public interface Mandate {
 	 * @return the milliseconds, or 0 if nothing may be served
 	 */
 	long remainingMillis();
+
+	/**
+	 * Checks that a node uses the registry of this cluster. Does not block.
+	 * @param node the name of the node
+	 * @param claim what the node says about its registry
+	 * @return why the node is not admitted, or null if it is
+	 */
+	default @Nullable String objection(String node, RegistryClaim claim) {
+		return null;
+	}
 
 	default boolean isValid() {
 		return remainingMillis() > 0;

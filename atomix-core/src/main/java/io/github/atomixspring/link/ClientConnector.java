@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
+import io.github.atomixspring.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +45,8 @@ public final class ClientConnector implements Connector {
 
 	private final Links links;
 
+	private final KnownClusterId clusterId;
+
 	/**
 	 * How many were tried in this round.
 	 */
@@ -63,7 +66,7 @@ public final class ClientConnector implements Connector {
 	 * @param tls protects the links, or null for plain text
 	 */
 	public ClientConnector(String node, List<Member> members, @Nullable TlsConfig tls) {
-		this(node, 0, members, List.of(), tls);
+		this(node, 0, members, List.of(), new KnownClusterId(), tls);
 	}
 
 	/**
@@ -72,10 +75,11 @@ public final class ClientConnector implements Connector {
 	 * @param partition the number of the partition
 	 * @param members the members, at least one
 	 * @param preferred those of the members that are tried first, in this order
+	 * @param clusterId the id that the connectors of the node have learned
 	 * @param tls protects the links, or null for plain text
 	 */
 	public ClientConnector(String node, int partition, List<Member> members, List<Member> preferred,
-			@Nullable TlsConfig tls) {
+			KnownClusterId clusterId, @Nullable TlsConfig tls) {
 		if (members.isEmpty()) {
 			throw new IllegalArgumentException("'members' must not be empty");
 		}
@@ -83,12 +87,18 @@ public final class ClientConnector implements Connector {
 		this.preferred = preferred.stream().map(Member::address).toList();
 		this.others = others(this.configured);
 		this.links = new Links(node, partition, tls);
+		this.clusterId = clusterId;
 		this.last = ThreadLocalRandom.current().nextInt(members.size());
 	}
 
 	@Override
 	public Link connect(LinkHandler handler) {
 		return this.links.connect(nextAddress(), handler);
+	}
+
+	@Override
+	public @Nullable String objection(ServerFrame.Welcome welcome) {
+		return this.clusterId.objection(welcome);
 	}
 
 	/**

@@ -18,6 +18,8 @@ package io.github.atomixspring.link;
 
 import java.util.List;
 
+import io.github.atomixspring.protocol.RegistryClaim;
+import io.github.atomixspring.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,25 @@ public interface Connector extends AutoCloseable {
 	 * @return the link
 	 */
 	Link connect(LinkHandler handler);
+
+	/**
+	 * Returns what the node says about its registry on a new link. Does not block.
+	 * @return the claim, or null if the node has no registry
+	 */
+	default @Nullable RegistryClaim claim() {
+		return null;
+	}
+
+	/**
+	 * Checks that a member belongs to the cluster of this node. Its name does not show
+	 * that: another cluster may have the same name, and the address of a former member.
+	 * Does not block.
+	 * @param welcome what the member says about itself
+	 * @return why it does not belong, or null if it does or the connector cannot tell
+	 */
+	default @Nullable String objection(ServerFrame.Welcome welcome) {
+		return null;
+	}
 
 	/**
 	 * Takes note of what a member said about who leads.

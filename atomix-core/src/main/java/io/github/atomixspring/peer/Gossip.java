@@ -21,6 +21,7 @@ import java.util.Objects;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
+import io.github.atomixspring.protocol.RegistryClaim;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,15 +38,24 @@ import org.jspecify.annotations.Nullable;
  * @param lease for how many more milliseconds the lease of its group surely lasts
  * @param log the state of its log
  * @param lead what only the leader knows, or null if it does not lead
+ * @param claim what it says about its registry, or null if it has read no entry
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record Gossip(String cluster, PeerInfo peer, long revision, int level, boolean pauses, boolean leaving,
-		boolean connected, long lease, Log log, @Nullable Lead lead) {
+		boolean connected, long lease, Log log, @Nullable Lead lead, @Nullable RegistryClaim claim) {
 
 	public Gossip {
 		DescribeRequest.checkText(cluster);
 		Objects.requireNonNull(peer, "peer");
 		Objects.requireNonNull(log, "log");
+	}
+
+	/**
+	 * Returns whether the node has yet to show that it uses the registry of the cluster.
+	 * @return false also for a node of a release that cannot show it
+	 */
+	public boolean lacksProof() {
+		return this.claim != null && !this.claim.proven();
 	}
 
 	/**

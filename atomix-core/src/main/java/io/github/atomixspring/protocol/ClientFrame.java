@@ -42,13 +42,19 @@ public sealed interface ClientFrame {
 	 * @param partitions the number of partitions it is configured for; 0 from an earlier
 	 * release stands for 1
 	 * @param leases whether the node keeps to the history and the lease that it is told
+	 * @param claim what the node says about its registry, or null if it has none
 	 */
 	@JsonTypeName("1")
-	record Hello(int version, String cluster, @Nullable String clusterId, String node, int partitions,
-			boolean leases) implements ClientFrame {
+	record Hello(int version, String cluster, @Nullable String clusterId, String node, int partitions, boolean leases,
+			@Nullable RegistryClaim claim) implements ClientFrame {
 		public Hello {
 			Presence.check(cluster, node);
 			partitions = Math.max(1, partitions);
+		}
+
+		public Hello(int version, String cluster, @Nullable String clusterId, String node, int partitions,
+				boolean leases) {
+			this(version, cluster, clusterId, node, partitions, leases, null);
 		}
 
 	}

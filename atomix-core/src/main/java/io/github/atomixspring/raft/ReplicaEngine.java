@@ -62,6 +62,12 @@ public interface ReplicaEngine {
 	void serve(RaftServer.Division division, String clusterId, LeadershipCheck check);
 
 	/**
+	 * Returns the id of the cluster that was served last.
+	 * @return the id, or an empty string if none was served yet
+	 */
+	String clusterId();
+
+	/**
 	 * Stops serving: links are redirected and closed. Another division may be served
 	 * later. Does nothing if none is served.
 	 */

@@ -54,13 +54,17 @@ public final class ClusterProbe {
 	 */
 	private final UnaryOperator<List<Member>> members;
 
+	private final Supplier<@Nullable String> clusterId;
+
 	private volatile List<Member> named = List.of();
 
 	private @Nullable NodeClient client;
 
 	private boolean running;
 
-	private ClusterProbe(String cluster, String node, @Nullable TlsConfig tls, UnaryOperator<List<Member>> members) {
+	private ClusterProbe(String cluster, String node, @Nullable TlsConfig tls, UnaryOperator<List<Member>> members,
+			Supplier<@Nullable String> clusterId) {
+		this.clusterId = clusterId;
 		this.cluster = cluster;
 		this.node = node;
 		this.tls = tls;
@@ -74,12 +78,13 @@ public final class ClusterProbe {
 	 * @param tls its credentials, or null
 	 * @param configured some members, whose addresses win over those that the cluster
 	 * knows
+	 * @param clusterId the id of the cluster, or null while the client does not know it
 	 * @return the probe
 	 */
-	public static ClusterProbe ofMembers(String cluster, String node, @Nullable TlsConfig tls,
-			List<Member> configured) {
+	public static ClusterProbe ofMembers(String cluster, String node, @Nullable TlsConfig tls, List<Member> configured,
+			Supplier<@Nullable String> clusterId) {
 		return new ClusterProbe(cluster, node, tls, (named) -> (named.isEmpty()) ? configured
-				: named.stream().map((member) -> atConfiguredAddress(member, configured)).toList());
+				: named.stream().map((member) -> atConfiguredAddress(member, configured)).toList(), clusterId);
 	}
 
 	/**
@@ -88,11 +93,12 @@ public final class ClusterProbe {
 	 * @param node the id of the client
 	 * @param tls its credentials, or null
 	 * @param voters the present voters
+	 * @param clusterId the id of the cluster that the registry names, or null for none
 	 * @return the probe
 	 */
 	public static ClusterProbe ofVoters(String cluster, String node, @Nullable TlsConfig tls,
-			Supplier<List<Member>> voters) {
-		return new ClusterProbe(cluster, node, tls, (named) -> voters.get());
+			Supplier<List<Member>> voters, Supplier<@Nullable String> clusterId) {
+		return new ClusterProbe(cluster, node, tls, (named) -> voters.get(), clusterId);
 	}
 
 	private static Member atConfiguredAddress(Member member, List<Member> configured) {
@@ -157,6 +163,11 @@ public final class ClusterProbe {
 	private MemberReport report(Member member, NodeDescription answer) {
 		if (!ClusterNames.areSame(this.cluster, answer.cluster())) {
 			return new MemberReport(member, null, "It belongs to the cluster '" + answer.cluster() + "'");
+		}
+		String own = this.clusterId.get();
+		if (own != null && answer.clusterId() != null && !own.equals(answer.clusterId())) {
+			return new MemberReport(member, null,
+					"It belongs to the cluster with the id " + answer.clusterId() + ", this node to " + own);
 		}
 		return new MemberReport(member, answer.toStatus(answer.peers().stream().map(ClusterProbe::member).toList()),
 				null);

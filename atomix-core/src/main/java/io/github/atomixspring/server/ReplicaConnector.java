@@ -23,9 +23,12 @@ import java.util.function.Supplier;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.elastic.LeaderFinder;
 import io.github.atomixspring.link.Connector;
+import io.github.atomixspring.link.KnownClusterId;
 import io.github.atomixspring.link.Link;
 import io.github.atomixspring.link.LinkHandler;
 import io.github.atomixspring.link.Links;
+import io.github.atomixspring.protocol.RegistryClaim;
+import io.github.atomixspring.protocol.ServerFrame;
 import io.github.atomixspring.raft.ReplicaEngine;
 import org.jspecify.annotations.Nullable;
 
@@ -71,6 +74,21 @@ class ReplicaConnector implements Connector {
 			this.hint = null;
 		}
 		return leader;
+	}
+
+	@Override
+	public @Nullable RegistryClaim claim() {
+		return this.finder.get().map(LeaderFinder::claim).orElse(null);
+	}
+
+	@Override
+	public @Nullable String objection(ServerFrame.Welcome welcome) {
+		Optional<LeaderFinder> gossip = this.finder.get();
+		if (gossip.isPresent()) {
+			return gossip.get().objection(welcome);
+		}
+		String own = this.engine.clusterId();
+		return KnownClusterId.objection((own.isEmpty()) ? null : own, welcome.clusterId());
 	}
 
 	@Override

@@ -18,6 +18,8 @@ package io.github.atomixspring.session;
 
 import java.util.UUID;
 
+import io.github.atomixspring.link.Connector;
+import io.github.atomixspring.link.KnownClusterId;
 import io.github.atomixspring.protocol.ClientFrame;
 import io.github.atomixspring.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,8 @@ final class Handshake {
 
 	private final CriticalSection section;
 
+	private final Connector connector;
+
 	/**
 	 * The cluster this node belongs to, since the first one that answered.
 	 */
@@ -54,8 +58,9 @@ final class Handshake {
 	 */
 	private long history;
 
-	Handshake(SessionConfig config, CriticalSection section) {
+	Handshake(SessionConfig config, CriticalSection section, Connector connector) {
 		this.config = config;
+		this.connector = connector;
 		this.section = section;
 	}
 
@@ -65,7 +70,16 @@ final class Handshake {
 	 */
 	ClientFrame.Hello hello() {
 		return new ClientFrame.Hello(PROTOCOL_VERSION, this.config.cluster(), this.clusterId, this.config.node(),
-				this.config.partitions(), true);
+				this.config.partitions(), true, this.connector.claim());
+	}
+
+	/**
+	 * Returns whether a refusal may only mean that the node has yet to read the latest
+	 * entry of its registry.
+	 * @return whether the node has a registry
+	 */
+	boolean followsRegistry() {
+		return this.connector.claim() != null;
 	}
 
 	/**
@@ -82,6 +96,10 @@ final class Handshake {
 					+ this.config.partitions() + ": set its number of partitions (atomix.partitions) to "
 					+ welcome.partitions();
 		}
+		String stranger = this.connector.objection(welcome);
+		if (stranger != null) {
+			return stranger;
+		}
 		if (this.clusterId == null && welcome.history() != 0) {
 			// Its id changes with each takeover.
 			return null;
@@ -92,10 +110,7 @@ final class Handshake {
 		if (this.clusterId == null) {
 			this.clusterId = welcome.clusterId();
 		}
-		if (!this.clusterId.equals(welcome.clusterId())) {
-			return "it belongs to the cluster with the id " + welcome.clusterId() + ", this node to " + this.clusterId;
-		}
-		return null;
+		return KnownClusterId.objection(this.clusterId, welcome.clusterId());
 	}
 
 	/**

@@ -45,6 +45,8 @@ final class ReconnectBackoff {
 
 	private int hops;
 
+	private int doubts;
+
 	ReconnectBackoff(RandomGenerator random) {
 		this.random = random;
 	}
@@ -55,6 +57,7 @@ final class ReconnectBackoff {
 	void reset() {
 		this.failures = 0;
 		this.hops = 0;
+		this.doubts = 0;
 	}
 
 	/**
@@ -81,6 +84,15 @@ final class ReconnectBackoff {
 	long refused() {
 		this.failures = Math.max(this.failures, EARLY_FAILURES);
 		return next(LONGEST);
+	}
+
+	/**
+	 * A member and this node disagree about the registry. The next reading usually
+	 * settles that; if it does not, they belong to different clusters.
+	 * @return the delay in nanoseconds
+	 */
+	long doubted() {
+		return (this.doubts++ < EARLY_FAILURES) ? leaderless() : refused();
 	}
 
 	/**

@@ -110,7 +110,7 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 		this.lifecycle = new Lifecycle(config.node());
 		this.callbacks = new CallbackExecutor(config.node(), config.callbackExecutor());
 		this.announced = new AnnouncedState(this.section, this.dispatcher);
-		Handshake handshake = new Handshake(config, this.section);
+		Handshake handshake = new Handshake(config, this.section, connector);
 		Uplink uplink = new Uplink(this.section, config, connector, handshake, random);
 		this.localReads = new LocalReads(reader);
 		this.exchange = new Exchange(this.section, config, this.lifecycle, uplink, this.localReads, this.dispatcher);

@@ -185,7 +185,8 @@ final class SessionProtocol {
 		if (this.liveness.isOverdue()) {
 			endSession("no member accepts this node: " + reason);
 		}
-		this.uplink.reconnect(ReconnectBackoff::refused);
+		this.uplink
+			.reconnect((this.handshake.followsRegistry()) ? ReconnectBackoff::doubted : ReconnectBackoff::refused);
 	}
 
 	/**

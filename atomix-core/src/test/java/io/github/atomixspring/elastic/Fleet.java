@@ -89,10 +89,14 @@ final class Fleet implements AutoCloseable {
 	}
 
 	AtomixClient client() {
+		return client(PATIENCE);
+	}
+
+	AtomixClient client(Duration operationTimeout) {
 		AtomixClient client = AtomixClient.builder()
 			.registry(this.registry)
 			.tls(this.tls)
-			.operationTimeout(PATIENCE)
+			.operationTimeout(operationTimeout)
 			.build();
 		this.clients.add(client);
 		client.start();

@@ -56,7 +56,7 @@ final class Sketches {
 
 	static Gossip node(String peer, Gossip.Log log) {
 		return new Gossip("cluster", new PeerInfo(peer, "host:1"), 1, FeatureLevel.LATEST, true, false, true, 0, log,
-				null);
+				null, null);
 	}
 
 	static List<String> words(@Nullable String text) {

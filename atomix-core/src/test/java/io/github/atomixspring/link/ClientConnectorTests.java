@@ -135,7 +135,7 @@ class ClientConnectorTests {
 		List<Member> preferred = Stream.of(ids)
 			.map((id) -> members.stream().filter((member) -> member.id().equals(id)).findFirst().orElseThrow())
 			.toList();
-		return new ClientConnector("client", 0, members, preferred, null);
+		return new ClientConnector("client", 0, members, preferred, new KnownClusterId(), null);
 	}
 
 }

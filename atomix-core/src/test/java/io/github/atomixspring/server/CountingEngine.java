@@ -107,6 +107,11 @@ final class CountingEngine implements ReplicaEngine {
 	}
 
 	@Override
+	public String clusterId() {
+		return "";
+	}
+
+	@Override
 	public void stop() {
 		this.division = null;
 	}

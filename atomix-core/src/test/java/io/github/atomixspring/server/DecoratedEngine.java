@@ -66,6 +66,11 @@ final class DecoratedEngine implements ReplicaEngine {
 	}
 
 	@Override
+	public String clusterId() {
+		return this.engine.clusterId();
+	}
+
+	@Override
 	public void stop() {
 		this.engine.stop();
 	}
