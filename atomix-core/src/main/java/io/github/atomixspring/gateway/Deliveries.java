@@ -54,7 +54,7 @@ class Deliveries {
 	private final Lobby lobby;
 
 	Deliveries(String node, BooleanSupplier electing, Duration leaderWait) {
-		this.queue = new DeliveryQueue("atomix-deliveries-" + node);
+		this.queue = new DeliveryQueue("atomix-deliveries-" + node, this::redirectAllNow);
 		this.lobby = new Lobby(electing,
 				CompletableFuture.delayedExecutor(leaderWait.toMillis(), TimeUnit.MILLISECONDS, this::add));
 	}
@@ -65,12 +65,11 @@ class Deliveries {
 
 	/**
 	 * Sends a frame to a link after everything before.
-	 * @param link the link
-	 * @param frame the frame
+	 * @param weight the weight of the frame
+	 * @param delivery hands it to the link
 	 */
-	void send(GatewayLink link, ServerFrame frame) {
-		this.queue.add(FRAME_COST + ((frame instanceof ServerFrame.Answer answer) ? answer.result().weight() : 0),
-				() -> link.deliver(frame));
+	void send(long weight, Runnable delivery) {
+		this.queue.add(FRAME_COST + weight, delivery);
 	}
 
 	/**
@@ -243,12 +242,16 @@ class Deliveries {
 	 * Does the same for all links.
 	 */
 	void redirectAll() {
-		add(() -> {
-			List.copyOf(this.links).forEach((link) -> link.redirect(this.lobby));
-			this.links.clear();
-			this.sessions.clear();
-			this.openings.clear();
-		});
+		add(this::redirectAllNow);
+	}
+
+	// Also after a task has failed: nobody knows which links it has not reached, and
+	// their sessions get what they miss when they resume.
+	private void redirectAllNow() {
+		List.copyOf(this.links).forEach((link) -> link.redirect(this.lobby));
+		this.links.clear();
+		this.sessions.clear();
+		this.openings.clear();
 	}
 
 	void close() {

@@ -47,9 +47,23 @@ final class DeliveryQueue {
 
 	private final Runnable help = this::help;
 
+	private final Runnable recovery;
+
 	private volatile boolean closed;
 
-	DeliveryQueue(String name) {
+	/**
+	 * Whether a task has failed and the recovery has not succeeded since. Guarded by the
+	 * owner.
+	 */
+	private boolean failed;
+
+	/**
+	 * Creates a queue.
+	 * @param name the name of its thread
+	 * @param recovery runs after a task has failed, before the next one
+	 */
+	DeliveryQueue(String name, Runnable recovery) {
+		this.recovery = recovery;
 		Thread thread = new Thread(this::run, name);
 		thread.setDaemon(true);
 		thread.start();
@@ -105,7 +119,7 @@ final class DeliveryQueue {
 					if (left < 0) {
 						return true;
 					}
-					this.tasks.remove().run();
+					deliver(this.tasks.remove().body());
 				}
 			}
 			finally {
@@ -113,6 +127,24 @@ final class DeliveryQueue {
 			}
 		}
 		return false;
+	}
+
+	private void deliver(Runnable task) {
+		if (!succeeds(task) || this.failed) {
+			this.failed = !succeeds(this.recovery);
+		}
+	}
+
+	private static boolean succeeds(Runnable task) {
+		try {
+			task.run();
+			return true;
+		}
+		catch (RuntimeException | Error ex) {
+			// Or the member would lead and answer nobody.
+			logger.error("A delivery failed; all sessions have to connect again", ex);
+			return false;
+		}
 	}
 
 	/**
@@ -126,17 +158,6 @@ final class DeliveryQueue {
 	}
 
 	private record Task(long cost, Runnable body) {
-
-		void run() {
-			try {
-				this.body.run();
-			}
-			catch (RuntimeException | Error ex) {
-				// Or the member would lead and answer nobody.
-				logger.error("A delivery failed", ex);
-			}
-		}
-
 	}
 
 }

@@ -264,15 +264,48 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		if (current == null) {
 			return;
 		}
-		if (!read.ask().linearizable()) {
+		boolean sequential = !read.ask().linearizable();
+		if (sequential && current.hasReached(read.ask().minIndex())) {
 			current.log().whenApplied(read.ask().minIndex(), read);
 		}
-		else if (quiet) {
+		else if (sequential || quiet) {
+			// An index that is not applied here may never be. A confirmed leader has all
+			// that any session can have seen.
 			current.reads().add(read);
 		}
 		else {
 			readThroughLog(read);
 		}
+	}
+
+	/**
+	 * Runs a task with the state as it is, unless this member does not serve.
+	 * @param task the task
+	 */
+	void withState(StateTask task) {
+		Reign current = this.reign;
+		if (current != null) {
+			current.log().whenApplied(0, task);
+		}
+	}
+
+	/**
+	 * Takes note of the index of the state, which must stand still.
+	 * @param index the log index
+	 */
+	void reached(long index) {
+		Reign current = this.reign;
+		if (current != null) {
+			current.reached(index);
+		}
+	}
+
+	/**
+	 * Returns whether more is queued than the next entry takes.
+	 * @return whether a submission would have to wait for others
+	 */
+	boolean isCongested() {
+		return this.queue.isCongested();
 	}
 
 	private void readThroughLog(PendingRead read) {
@@ -488,6 +521,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		if (current == null) {
 			return;
 		}
+		current.reached(index);
 		this.counts.served(applied.expired());
 		this.deliveries.applied(index, applied);
 		PendingEntry entry = current.complete(callId);

@@ -25,7 +25,6 @@ import io.github.atomixspring.link.LinkHandler;
 import io.github.atomixspring.peer.Admission;
 import io.github.atomixspring.peer.ClusterNames;
 import io.github.atomixspring.protocol.ClientFrame;
-import io.github.atomixspring.protocol.ErrorCode;
 import io.github.atomixspring.protocol.LogEntry;
 import io.github.atomixspring.protocol.ProtocolException;
 import io.github.atomixspring.protocol.Query;
@@ -61,6 +60,8 @@ class GatewayLink implements Link {
 
 	private static final int MAX_TEXT = 256;
 
+	private static final int MAX_REASON = 2000;
+
 	private static final Logger logger = LoggerFactory.getLogger(GatewayLink.class);
 
 	private static final String TOO_MUCH_QUEUED = "Too much is queued at the leader";
@@ -72,9 +73,13 @@ class GatewayLink implements Link {
 
 	private final LinkHandler handler;
 
+	private final LinkAnswers answers;
+
 	private final AtomicBoolean closed = new AtomicBoolean();
 
 	private volatile boolean welcomed;
+
+	private volatile String node = "";
 
 	/**
 	 * The addresses of the members that were sent last.
@@ -99,6 +104,7 @@ class GatewayLink implements Link {
 	GatewayLink(Gateway gateway, LinkHandler handler) {
 		this.gateway = gateway;
 		this.handler = handler;
+		this.answers = new LinkAnswers(gateway, this, handler);
 	}
 
 	@Override
@@ -119,14 +125,7 @@ class GatewayLink implements Link {
 			ask(ask);
 		}
 		else if (frame instanceof ClientFrame.KeepAlive alive) {
-			queue(Submission.patient(new LogEntry.KeepAlive(alive.session(), alive.acknowledged(), alive.eventsSeen()),
-					(index, state) -> {
-						if (state.hasSession(alive.session())) {
-							this.gateway.deliveries()
-								.send(this, new ServerFrame.Alive(alive.number(), changedMembers(), state.renewal(),
-										lease()));
-						}
-					}));
+			keepAlive(alive);
 		}
 		else if (frame instanceof ClientFrame.Open open) {
 			open(open);
@@ -134,13 +133,14 @@ class GatewayLink implements Link {
 		else if (frame instanceof ClientFrame.Resume resume) {
 			resume(resume.session(), resume.eventsSeen());
 		}
-		else if (frame instanceof ClientFrame.Close close) {
+		else if (frame instanceof ClientFrame.Close close && owns(close.session())) {
 			queue(Submission.of(new LogEntry.Close(close.session()), (index, state) -> {
 			}));
 		}
 	}
 
 	private void hello(ClientFrame.Hello hello) {
+		this.node = hello.node();
 		if (this.gateway.isServing()) {
 			greet(hello);
 		}
@@ -230,9 +230,30 @@ class GatewayLink implements Link {
 		}));
 	}
 
+	private boolean owns(long named) {
+		if (named != this.session) {
+			refuse(new ServerFrame.Rejected("The session " + named + " is not on this link"));
+		}
+		return named == this.session;
+	}
+
+	private void keepAlive(ClientFrame.KeepAlive alive) {
+		if (!owns(alive.session())) {
+			return;
+		}
+		boolean overtakes = this.gateway.isCongested();
+		queue(Submission.of(new LogEntry.KeepAlive(alive.session(), alive.acknowledged(), alive.eventsSeen()),
+				(overtakes) ? Submission.Urgency.OVERTAKING : Submission.Urgency.PATIENT, (index, state) -> {
+					if (state.hasSession(alive.session())) {
+						ServerFrame frame = new ServerFrame.Alive(alive.number(), changedMembers(), state.renewal(),
+								lease(), state.eventNumber(alive.session()), overtakes);
+						this.gateway.deliveries().send(0, () -> deliver(frame));
+					}
+				}));
+	}
+
 	private void submit(ClientFrame.Submit submit) {
-		if (submit.session() != this.session) {
-			refuse(new ServerFrame.Rejected("The session " + submit.session() + " is not on this link"));
+		if (!owns(submit.session())) {
 			return;
 		}
 		List<Sequenced> commands = new ArrayList<>(submit.commands().size());
@@ -276,14 +297,25 @@ class GatewayLink implements Link {
 	private void resume(long resumed, long eventsSeen) {
 		// Through the log: only an entry that is committed says whether the session
 		// lives.
-		queue(Submission.of(new LogEntry.KeepAlive(resumed, 0, eventsSeen), (index, state) -> this.gateway.deliveries()
-			.resume(resumed, this, index, state.hasSession(resumed) ? state.eventsAfter(resumed, eventsSeen) : null)));
+		queue(Submission.of(new LogEntry.KeepAlive(resumed, 0, eventsSeen),
+				(this.gateway.isCongested()) ? Submission.Urgency.OVERTAKING : Submission.Urgency.IN_ORDER,
+				(index, state) -> {
+					String owner = state.node(resumed);
+					if (owner == null || owner.equals(this.node)) {
+						this.gateway.deliveries()
+							.resume(resumed, this, index,
+									(owner != null) ? state.eventsAfter(resumed, eventsSeen) : null);
+					}
+					else {
+						refuse(new ServerFrame.Rejected("The session " + resumed + " belongs to another node"));
+					}
+				}));
 	}
 
 	private void ask(ClientFrame.Ask ask) {
 		if (ask.query().length == 0) {
 			// The session only wants to know whether anybody is here.
-			answer(ask.id(), 0, new Result.Done());
+			this.answers.send(ask.id(), 0, new Result.Done());
 			return;
 		}
 		Query query;
@@ -291,17 +323,16 @@ class GatewayLink implements Link {
 			query = Wire.QUERY.decode(ask.query());
 		}
 		catch (ProtocolException ex) {
-			answer(ask.id(), 0, ex.code().failure(String.valueOf(ex.getMessage())));
+			this.answers.send(ask.id(), 0, ex.code().failure(String.valueOf(ex.getMessage())));
 			return;
 		}
-		this.gateway.read(new PendingRead(this, ask, query), ask.independent() || this.submitted <= this.answered);
+		PendingRead read = new PendingRead(this, ask, query);
+		this.answers.expect(read);
+		this.gateway.read(read, ask.independent() || this.submitted <= this.answered);
 	}
 
-	void answer(long id, long index, Result result) {
-		long weight = result.weight();
-		Result sent = (weight <= AppliedFrames.MAX_BYTES) ? result : ErrorCode.LIMIT.failure("The answer has " + weight
-				+ " bytes; the limit is " + AppliedFrames.MAX_BYTES + ": ask for less at once");
-		this.gateway.deliveries().send(this, new ServerFrame.Answer(id, index, sent));
+	LinkAnswers answers() {
+		return this.answers;
 	}
 
 	private void queue(Submission submission) {
@@ -323,7 +354,16 @@ class GatewayLink implements Link {
 	}
 
 	private void refuse(ServerFrame last) {
-		this.gateway.deliveries().disconnect(this, last);
+		this.gateway.deliveries()
+			.disconnect(this, (last instanceof ServerFrame.Rejected rejected) ? shortened(rejected) : last);
+	}
+
+	// A reason may quote what the other end has sent.
+	private static ServerFrame shortened(ServerFrame.Rejected rejected) {
+		String reason = rejected.reason();
+		return (reason.length() <= MAX_REASON) ? rejected
+				: new ServerFrame.Rejected(reason.substring(0, reason.offsetByCodePoints(0, MAX_REASON / 4)) + "..."
+						+ reason.substring(reason.offsetByCodePoints(reason.length(), -MAX_REASON / 4)));
 	}
 
 	/**
@@ -370,10 +410,13 @@ class GatewayLink implements Link {
 		try {
 			this.handler.received(frame);
 		}
-		catch (RuntimeException ex) {
-			// The other links must not suffer, and this one has lost a frame.
-			logger.error("A frame could not be handed to a link, which is closed", ex);
+		catch (RuntimeException | Error ex) {
+			// The other links must not suffer, and this one has lost a frame: no later
+			// one
+			// must take its place.
+			disconnect(null);
 			close();
+			logger.error("A frame could not be handed to a link, which is closed", ex);
 		}
 	}
 

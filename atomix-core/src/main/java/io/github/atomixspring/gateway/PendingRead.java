@@ -31,7 +31,7 @@ record PendingRead(GatewayLink link, ClientFrame.Ask ask, Query query) implement
 
 	@Override
 	public void run(ReplicatedState state, long index) {
-		this.link.answer(this.ask.id(), index, Queries.answer(state, this.query));
+		this.link.answers().answer(this, state, index);
 	}
 
 	@Override

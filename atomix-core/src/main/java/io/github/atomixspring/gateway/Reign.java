@@ -83,6 +83,11 @@ final class Reign {
 	 */
 	private volatile long ticked;
 
+	/**
+	 * A log index that is known to be applied. Written with the state standing still.
+	 */
+	private volatile long reached;
+
 	Reign(RaftLogAccess log, long baseTime, LongSupplier nanoClock, ReadRounds reads) {
 		this.log = log;
 		this.reads = reads;
@@ -93,6 +98,14 @@ final class Reign {
 
 	RaftLogAccess log() {
 		return this.log;
+	}
+
+	void reached(long index) {
+		this.reached = index;
+	}
+
+	boolean hasReached(long index) {
+		return this.reached >= index;
 	}
 
 	ReadRounds reads() {

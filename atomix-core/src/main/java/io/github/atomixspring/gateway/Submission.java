@@ -27,10 +27,10 @@ import org.jspecify.annotations.Nullable;
  * @param bytes the approximate size
  * @param completion runs when the entry was applied, with the state standing still
  * @param abandonment runs instead if that is not known to happen
- * @param patient whether it may wait a moment for company
+ * @param urgency when it has to leave
  */
 record Submission(LogEntry.@Nullable Item item, int bytes, Completion completion, Runnable abandonment,
-		boolean patient) {
+		Urgency urgency) {
 
 	private static final int OVERHEAD = 64;
 
@@ -38,7 +38,7 @@ record Submission(LogEntry.@Nullable Item item, int bytes, Completion completion
 	};
 
 	static Submission of(LogEntry.@Nullable Item item, Completion completion, Runnable abandonment) {
-		return new Submission(item, OVERHEAD, completion, abandonment, false);
+		return new Submission(item, OVERHEAD, completion, abandonment, Urgency.IN_ORDER);
 	}
 
 	static Submission of(LogEntry.@Nullable Item item, Completion completion) {
@@ -47,21 +47,47 @@ record Submission(LogEntry.@Nullable Item item, int bytes, Completion completion
 	}
 
 	static Submission of(LogEntry.Item item, int bytes, Completion completion, Runnable abandonment) {
-		return new Submission(item, OVERHEAD + bytes, completion, abandonment, false);
+		return new Submission(item, OVERHEAD + bytes, completion, abandonment, Urgency.IN_ORDER);
 	}
 
 	static Submission of(LogEntry.Item item, int bytes) {
 		return new Submission(item, OVERHEAD + bytes, NOTHING, () -> {
-		}, false);
+		}, Urgency.IN_ORDER);
 	}
 
-	static Submission patient(LogEntry.Item item, Completion completion) {
+	static Submission of(LogEntry.Item item, Urgency urgency, Completion completion) {
 		return new Submission(item, OVERHEAD, completion, () -> {
-		}, true);
+		}, urgency);
+	}
+
+	boolean patient() {
+		return this.urgency == Urgency.PATIENT;
 	}
 
 	void abandon() {
 		this.abandonment.run();
+	}
+
+	/**
+	 * When a submission has to leave.
+	 */
+	enum Urgency {
+
+		/**
+		 * In its turn, and it may wait a moment for company.
+		 */
+		PATIENT,
+
+		/**
+		 * As soon as it is its turn.
+		 */
+		IN_ORDER,
+
+		/**
+		 * With the next entry, ahead of the others, and also if the queue is full.
+		 */
+		OVERTAKING
+
 	}
 
 	/**

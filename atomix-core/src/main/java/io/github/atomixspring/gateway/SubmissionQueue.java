@@ -29,13 +29,24 @@ final class SubmissionQueue {
 
 	private static final int MAX_ENTRY_BYTES = 1 << 20;
 
-	private static final int MAX_QUEUED_BYTES = 32 << 20;
+	/**
+	 * An eighth of the heap, from 8 to 32 MiB.
+	 */
+	private static final long MAX_QUEUED_BYTES = Math.max(8 << 20,
+			Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8));
+
+	/**
+	 * They add at most 512 KiB to an entry.
+	 */
+	private static final int MAX_OVERTAKING = 8192;
 
 	private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private final ArrayDeque<Submission> queue = new ArrayDeque<>();
 
-	private long bytes;
+	private final ArrayDeque<Submission> overtaking = new ArrayDeque<>();
+
+	private volatile long bytes;
 
 	/**
 	 * How many of what is queued cannot wait.
@@ -54,13 +65,15 @@ final class SubmissionQueue {
 	 * @return whether it was taken; if not, too much is queued
 	 */
 	boolean add(Submission submission, long now) {
-		if (this.bytes + submission.bytes() > MAX_QUEUED_BYTES) {
+		boolean overtakes = submission.urgency() == Submission.Urgency.OVERTAKING;
+		if ((overtakes) ? this.overtaking.size() >= MAX_OVERTAKING
+				: this.bytes + submission.bytes() > MAX_QUEUED_BYTES) {
 			return false;
 		}
-		if (this.queue.isEmpty()) {
+		if (isEmpty()) {
 			this.since = now;
 		}
-		this.queue.add(submission);
+		((overtakes) ? this.overtaking : this.queue).add(submission);
 		this.bytes += submission.bytes();
 		if (!submission.patient()) {
 			this.eager++;
@@ -83,6 +96,12 @@ final class SubmissionQueue {
 				this.eager--;
 			}
 		}
+		if (!this.overtaking.isEmpty()) {
+			batch.addAll(0, this.overtaking);
+			taken += this.overtaking.stream().mapToLong(Submission::bytes).sum();
+			this.eager -= this.overtaking.size();
+			this.overtaking.clear();
+		}
 		this.bytes -= taken;
 		return batch;
 	}
@@ -92,7 +111,9 @@ final class SubmissionQueue {
 	 * @return the submissions
 	 */
 	List<Submission> clear() {
-		List<Submission> dropped = List.copyOf(this.queue);
+		List<Submission> dropped = new ArrayList<>(this.overtaking);
+		dropped.addAll(this.queue);
+		this.overtaking.clear();
 		this.queue.clear();
 		this.bytes = 0;
 		this.eager = 0;
@@ -104,7 +125,7 @@ final class SubmissionQueue {
 	 * @return the number of submissions
 	 */
 	int size() {
-		return this.queue.size();
+		return this.queue.size() + this.overtaking.size();
 	}
 
 	/**
@@ -116,7 +137,15 @@ final class SubmissionQueue {
 	}
 
 	boolean isEmpty() {
-		return this.queue.isEmpty();
+		return this.queue.isEmpty() && this.overtaking.isEmpty();
+	}
+
+	/**
+	 * Returns whether more is queued than one entry takes. Needs no lock.
+	 * @return whether it is so
+	 */
+	boolean isCongested() {
+		return this.bytes > MAX_ENTRY_BYTES;
 	}
 
 	/**

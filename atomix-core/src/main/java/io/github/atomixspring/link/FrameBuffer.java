@@ -87,17 +87,6 @@ final class FrameBuffer {
 	}
 
 	/**
-	 * Sends everything that waits, ready or not, and ends the stream in the way given.
-	 * @param end ends the stream
-	 */
-	synchronized void finish(Runnable end) {
-		if (!this.closed) {
-			this.waiting.forEach(this.sink::send);
-			close(end);
-		}
-	}
-
-	/**
 	 * The sending side of a stream.
 	 */
 	interface Sink {

@@ -20,6 +20,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 
+import io.github.atomixspring.wire.FrameLimits;
 import org.apache.ratis.thirdparty.io.grpc.KnownLength;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
@@ -37,10 +38,10 @@ final class GrpcFrames {
 	 * The largest frame. Commands have at most 1 MiB and batches little more; answers are
 	 * paged.
 	 */
-	static final int MAX_FRAME_BYTES = 4 * 1024 * 1024 + 64 * 1024;
+	static final int MAX_FRAME_BYTES = FrameLimits.SESSION.later();
 
 	/**
-	 * How much may wait for a peer that does not read before its link is closed.
+	 * How much may wait for a member that does not read before the link is closed.
 	 */
 	static final int MAX_BUFFERED_BYTES = 32 * 1024 * 1024;
 

@@ -25,12 +25,16 @@ import java.util.function.LongSupplier;
 
 import io.github.atomixspring.protocol.ClientFrame;
 import io.github.atomixspring.protocol.ProtocolException;
-import io.github.atomixspring.protocol.ServerFrame;
 import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.wire.Backlog;
+import io.github.atomixspring.wire.BufferBudget;
+import io.github.atomixspring.wire.FrameSink;
+import io.github.atomixspring.wire.ViolationException;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import org.apache.ratis.thirdparty.io.grpc.ServerStreamTracer;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -52,7 +56,7 @@ public final class GrpcLinkService {
 
 	private final List<LinkAcceptor> acceptors;
 
-	private final int maxBufferedBytes;
+	private final BufferBudget budget;
 
 	private final LongSupplier nanoClock;
 
@@ -63,12 +67,12 @@ public final class GrpcLinkService {
 	 * @param acceptors the gateway of each partition, by its number
 	 */
 	public GrpcLinkService(List<LinkAcceptor> acceptors) {
-		this(acceptors, GrpcFrames.MAX_BUFFERED_BYTES, System::nanoTime);
+		this(acceptors, BufferBudget.SESSIONS, System::nanoTime);
 	}
 
-	GrpcLinkService(List<LinkAcceptor> acceptors, int maxBufferedBytes, LongSupplier nanoClock) {
+	GrpcLinkService(List<LinkAcceptor> acceptors, BufferBudget budget, LongSupplier nanoClock) {
 		this.acceptors = List.copyOf(acceptors);
-		this.maxBufferedBytes = maxBufferedBytes;
+		this.budget = budget;
 		this.nanoClock = nanoClock;
 		this.nextWarning = new AtomicLong(nanoClock.getAsLong());
 	}
@@ -79,6 +83,23 @@ public final class GrpcLinkService {
 	 */
 	public ServerServiceDefinition definition() {
 		return ServerServiceDefinition.builder(GrpcFrames.SERVICE).addMethod(GrpcFrames.OPEN, this::open).build();
+	}
+
+	/**
+	 * Returns what a gRPC server needs to limit the frames of links while they arrive.
+	 * @return the factory of tracers
+	 */
+	public static ServerStreamTracer.Factory frameLimits() {
+		ServerStreamTracer none = new ServerStreamTracer() {
+		};
+		return new ServerStreamTracer.Factory() {
+
+			@Override
+			public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+				return (method.equals(GrpcFrames.OPEN.getFullMethodName())) ? new StreamWatch() : none;
+			}
+
+		};
 	}
 
 	private ServerCall.Listener<byte[]> open(ServerCall<byte[], byte[]> call, Metadata headers) {
@@ -110,27 +131,40 @@ public final class GrpcLinkService {
 	/**
 	 * The gateway's end of one link.
 	 */
-	private final class Stream extends ServerCall.Listener<byte[]> implements LinkHandler, FrameBuffer.Sink {
+	private final class Stream extends ServerCall.Listener<byte[]> implements FrameSink, Backlog {
 
 		private final ServerCall<byte[], byte[]> call;
 
-		private final FrameBuffer buffer;
-
-		private volatile @Nullable Link link;
+		private final @Nullable StreamWatch watch = StreamWatch.KEY.get();
 
 		private final AtomicBoolean ended = new AtomicBoolean();
 
+		private final SendQueue queue;
+
+		private volatile @Nullable Runnable progressListener;
+
+		private volatile @Nullable Link link;
+
+		/**
+		 * Whether nothing more may be sent. Guarded by this, as calls are not
+		 * thread-safe.
+		 */
+		private boolean finished;
+
 		Stream(ServerCall<byte[], byte[]> call) {
 			this.call = call;
-			this.buffer = new FrameBuffer(this, GrpcLinkService.this.maxBufferedBytes);
+			this.queue = new SendQueue(this, GrpcLinkService.this.budget, GrpcLinkService.this.nanoClock);
 		}
 
 		void start(LinkAcceptor acceptor) {
-			synchronized (this.buffer) {
+			if (this.watch != null) {
+				this.watch.start(GrpcLinkService.this.budget, this::abort);
+			}
+			synchronized (this) {
 				this.call.sendHeaders(new Metadata());
 				this.call.request(GrpcFrames.PREFETCH);
 			}
-			Link accepted = acceptor.accept(this);
+			Link accepted = acceptor.accept(this.queue);
 			this.link = accepted;
 			if (this.ended.get()) {
 				// It ended while it was being accepted.
@@ -139,31 +173,55 @@ public final class GrpcLinkService {
 		}
 
 		@Override
-		public boolean isReady() {
+		public Backlog backlog() {
+			return this;
+		}
+
+		@Override
+		public boolean isEmpty() {
 			return this.call.isReady();
 		}
 
 		@Override
-		public void send(byte[] frame) {
-			this.call.sendMessage(frame);
+		public void onProgress(Runnable listener) {
+			this.progressListener = listener;
 		}
 
 		@Override
-		public void received(ServerFrame frame) {
-			if (!this.buffer.send(Wire.SERVER_FRAME.encode(frame))) {
-				fail(Status.RESOURCE_EXHAUSTED, "it does not read what it is sent", null);
+		public synchronized void send(byte[] frame) {
+			if (!this.finished) {
+				this.call.sendMessage(frame);
 			}
 		}
 
 		@Override
-		public void closed(@Nullable Throwable cause) {
-			Status status = (cause != null) ? Status.UNAVAILABLE.withDescription(cause.getMessage()) : Status.OK;
-			this.buffer.finish(() -> this.call.close(status, new Metadata()));
+		public void finish() {
+			close(Status.OK);
+		}
+
+		private synchronized void close(Status status) {
+			if (!this.finished) {
+				this.finished = true;
+				this.call.close(status, new Metadata());
+			}
+		}
+
+		@Override
+		public void abort(Throwable cause) {
+			String reason = (cause instanceof ViolationException) ? String.valueOf(cause.getMessage())
+					: cause.toString();
+			fail(Status.RESOURCE_EXHAUSTED, reason, null);
+			if (this.watch != null) {
+				this.watch.reset(reason);
+			}
 		}
 
 		@Override
 		public void onReady() {
-			this.buffer.flush();
+			Runnable listener = this.progressListener;
+			if (listener != null) {
+				listener.run();
+			}
 		}
 
 		@Override
@@ -190,14 +248,15 @@ public final class GrpcLinkService {
 
 		@Override
 		public void onHalfClose() {
-			end();
-			this.buffer.finish(() -> this.call.close(Status.OK, new Metadata()));
+			this.queue.closed(null);
+			closeLink();
 		}
 
 		@Override
 		public void onCancel() {
-			this.buffer.close(() -> {
-			});
+			synchronized (this) {
+				this.finished = true;
+			}
 			end();
 		}
 
@@ -207,12 +266,20 @@ public final class GrpcLinkService {
 		}
 
 		private void fail(Status status, String what, @Nullable Throwable cause) {
+			if (this.ended.get()) {
+				return;
+			}
 			warn(what, this.call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), cause);
-			this.buffer.close(() -> this.call.close(status.withDescription(what), new Metadata()));
-			end();
+			close(status.withDescription(what));
+			closeLink();
 		}
 
 		private void end() {
+			this.queue.ended();
+			closeLink();
+		}
+
+		private void closeLink() {
 			if (this.ended.compareAndSet(false, true)) {
 				Link target = this.link;
 				if (target != null) {

@@ -36,4 +36,28 @@ public interface LinkHandler {
 	 */
 	void closed(@Nullable Throwable cause);
 
+	/**
+	 * Returns whether few enough answers wait to be sent that another query should be
+	 * answered. Any thread may ask.
+	 * @return whether there is room
+	 */
+	default boolean hasRoomForAnswers() {
+		return true;
+	}
+
+	/**
+	 * Sets who is told, without any lock, when the answers that had to wait are sent.
+	 * @param listener the listener
+	 */
+	default void onRoomForAnswers(Runnable listener) {
+	}
+
+	/**
+	 * Takes note of memory that the gateway keeps for this link, which may be closed for
+	 * it. Any thread may call this.
+	 * @param bytes how much more it keeps, or less if negative
+	 */
+	default void retained(long bytes) {
+	}
+
 }

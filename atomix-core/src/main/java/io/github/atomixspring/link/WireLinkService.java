@@ -20,8 +20,8 @@ import java.io.IOException;
 import java.util.List;
 
 import io.github.atomixspring.protocol.ProtocolException;
-import io.github.atomixspring.protocol.ServerFrame;
 import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.wire.BufferBudget;
 import io.github.atomixspring.wire.FrameHandler;
 import io.github.atomixspring.wire.FrameSink;
 import io.github.atomixspring.wire.Greeting;
@@ -49,16 +49,14 @@ public final class WireLinkService implements WireService {
 		if (greeting.partition() < 0 || greeting.partition() >= this.acceptors.size()) {
 			throw new IOException("there is no partition " + greeting.partition());
 		}
-		return new Inbound(this.acceptors.get(greeting.partition()).accept(new Outbound(sink)));
+		SendQueue queue = new SendQueue(sink, BufferBudget.SESSIONS, System::nanoTime);
+		return new Inbound(this.acceptors.get(greeting.partition()).accept(queue), queue);
 	}
 
-	private record Inbound(Link link) implements FrameHandler {
+	private record Inbound(Link link, SendQueue queue) implements FrameHandler {
 
 		@Override
 		public void received(byte[] frame) throws IOException {
-			if (frame.length > GrpcFrames.MAX_FRAME_BYTES) {
-				throw new ViolationException("a frame has " + frame.length + " bytes");
-			}
 			try {
 				this.link.send(Wire.CLIENT_FRAME.decode(frame));
 			}
@@ -69,21 +67,8 @@ public final class WireLinkService implements WireService {
 
 		@Override
 		public void closed(@Nullable Throwable cause) {
+			this.queue.ended();
 			this.link.close();
-		}
-
-	}
-
-	private record Outbound(FrameSink sink) implements LinkHandler {
-
-		@Override
-		public void received(ServerFrame frame) {
-			this.sink.send(Wire.SERVER_FRAME.encode(frame));
-		}
-
-		@Override
-		public void closed(@Nullable Throwable cause) {
-			this.sink.finish();
 		}
 
 	}

@@ -165,11 +165,27 @@ public sealed interface ServerFrame {
 	 * 0 below that level
 	 * @param lease for how many milliseconds the session may be relied on at most, or 0
 	 * if only its timeout counts
+	 * @param lastEvent the number of the last event that was sent before it, or 0 if that
+	 * is not known
+	 * @param overtook whether it, or its keep-alive, has overtaken commands or answers
 	 */
 	@JsonTypeName("10")
-	record Alive(long number, @Nullable List<String> members, long renewal, long lease) implements ServerFrame {
+	record Alive(long number, @Nullable List<String> members, long renewal, long lease, long lastEvent,
+			boolean overtook) implements ServerFrame {
 		public Alive {
 			members = (members != null) ? List.copyOf(members) : null;
+		}
+
+		public Alive(long number, @Nullable List<String> members, long renewal, long lease) {
+			this(number, members, renewal, lease, 0, false);
+		}
+
+		/**
+		 * Returns this frame as it is sent ahead of earlier ones.
+		 * @return the frame
+		 */
+		public Alive overtaking() {
+			return new Alive(this.number, this.members, this.renewal, this.lease, 0, true);
 		}
 
 	}

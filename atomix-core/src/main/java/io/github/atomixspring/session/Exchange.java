@@ -324,9 +324,7 @@ final class Exchange {
 		}
 		EventNumbers.Gap gap = this.events.gap(applied.events());
 		if (gap != null) {
-			logger.warn("Session {} of node '{}' misses events before {}; resuming it on a new link", this.session,
-					this.config.node(), gap.last() + 1);
-			this.uplink.fail("events " + gap.first() + " to " + gap.last() + " are missing");
+			resumeAfter(gap);
 			return true;
 		}
 		this.localReads.saw(applied.index());
@@ -342,6 +340,26 @@ final class Exchange {
 		}
 		pump();
 		return true;
+	}
+
+	/**
+	 * Checks that no event was lost on the way, and gives the link up if one was. The
+	 * last event has no later one that would show the gap.
+	 * @param last the number of the last event that the leader has sent
+	 * @return whether all are here
+	 */
+	boolean hasEventsUpTo(long last) {
+		if (last <= this.events.seen()) {
+			return true;
+		}
+		resumeAfter(new EventNumbers.Gap(this.events.seen() + 1, last));
+		return false;
+	}
+
+	private void resumeAfter(EventNumbers.Gap gap) {
+		logger.warn("Session {} of node '{}' misses events before {}; resuming it on a new link", this.session,
+				this.config.node(), gap.last() + 1);
+		this.uplink.fail("events " + gap.first() + " to " + gap.last() + " are missing");
 	}
 
 	/**
@@ -375,9 +393,7 @@ final class Exchange {
 		if (query != null) {
 			complete(query, answer);
 		}
-		else {
-			pump();
-		}
+		pump();
 	}
 
 	private void complete(PendingQuery query, ServerFrame.Answer answer) {
@@ -403,6 +419,7 @@ final class Exchange {
 					.completeExceptionally(new UnavailableException("There was no answer" + within, null)));
 			});
 		}
+		pump();
 		PendingCommand command = this.commands.oldest();
 		PendingQuery query = this.queries.oldest();
 		if (query != null && (command == null || query.deadline - command.deadline < 0)) {

@@ -125,8 +125,10 @@ final class Liveness {
 	 * Takes the answer to a keep-alive.
 	 * @param number the number of the keep-alive
 	 * @param limit for how many milliseconds the session may be relied on at most, or 0
+	 * @param overtook whether it has overtaken commands or answers, which are not lost
+	 * then
 	 */
-	void alive(long number, long limit) {
+	void alive(long number, long limit, boolean overtook) {
 		KeepAlives.Sent sent = this.keepAlives.answered(number);
 		if (sent == null || this.session == 0) {
 			return;
@@ -137,7 +139,7 @@ final class Liveness {
 		if (this.lease.isValid(now)) {
 			connected(now);
 		}
-		if (this.keepAlives.isStalled(sent, this.exchange.progress().acknowledged())) {
+		if (!overtook && this.keepAlives.isStalled(sent, this.exchange.progress().acknowledged())) {
 			logger.warn("Session {} of node '{}' gets no answers to its commands; sending them on a new link",
 					this.session, this.config.node());
 			this.uplink.fail("commands were lost on the way");

@@ -51,6 +51,11 @@ final class PendingQuery {
 	 */
 	boolean local;
 
+	/**
+	 * Whether it was sent on the current link and is not answered there.
+	 */
+	boolean onLink;
+
 	PendingQuery(long id, byte[] bytes, boolean linearizable, @Nullable PendingCommand after, long deadline,
 			CompletableFuture<Result> future) {
 		this.id = id;

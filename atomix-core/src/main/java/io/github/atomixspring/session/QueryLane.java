@@ -37,6 +37,12 @@ final class QueryLane {
 	private static final int QUERY_OVERHEAD = 64;
 
 	/**
+	 * No further query leaves while so many bytes of them are on the link: keep-alives
+	 * wait behind them, and the leader has to keep them.
+	 */
+	private static final int WINDOW_BYTES = 128 << 10;
+
+	/**
 	 * All that wait, oldest first.
 	 */
 	private final Map<Long, PendingQuery> pending = new LinkedHashMap<>();
@@ -49,6 +55,8 @@ final class QueryLane {
 	private long lastId;
 
 	private long bytes;
+
+	private long bytesOnLink;
 
 	/**
 	 * Adds a query.
@@ -88,14 +96,22 @@ final class QueryLane {
 			if (!this.pending.containsKey(head.id)) {
 				this.unsent.remove();
 			}
-			else if (!head.mayLeave()) {
+			else if (!head.mayLeave() || this.bytesOnLink >= WINDOW_BYTES) {
 				return null;
 			}
 			else {
+				setOnLink(head, true);
 				return this.unsent.remove();
 			}
 		}
 		return null;
+	}
+
+	private void setOnLink(PendingQuery query, boolean onLink) {
+		if (query.onLink != onLink) {
+			query.onLink = onLink;
+			this.bytesOnLink += (onLink) ? size(query) : -size(query);
+		}
 	}
 
 	/**
@@ -110,6 +126,7 @@ final class QueryLane {
 		}
 		if (query.after != null && !query.after.isSeenAt(answer.index())) {
 			query.early = true;
+			setOnLink(query, false);
 			this.unsent.addFirst(query);
 			return null;
 		}
@@ -127,6 +144,7 @@ final class QueryLane {
 			return false;
 		}
 		this.bytes -= size(query);
+		setOnLink(query, false);
 		return true;
 	}
 
@@ -147,6 +165,7 @@ final class QueryLane {
 	void linkLost() {
 		this.unsent.clear();
 		for (PendingQuery query : this.pending.values()) {
+			setOnLink(query, false);
 			if (!query.local) {
 				this.unsent.add(query);
 			}
@@ -168,6 +187,7 @@ final class QueryLane {
 			}
 			queries.remove();
 			this.bytes -= size(query);
+			setOnLink(query, false);
 			timedOut.add(query);
 		}
 		return timedOut;
@@ -182,6 +202,7 @@ final class QueryLane {
 		this.pending.clear();
 		this.unsent.clear();
 		this.bytes = 0;
+		this.bytesOnLink = 0;
 		return all;
 	}
 

@@ -126,7 +126,7 @@ final class SessionLink implements LinkHandler {
 		try {
 			target.send(frame);
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | Error ex) {
 			this.owner.lost(this, ex);
 		}
 	}

@@ -99,8 +99,8 @@ final class SessionProtocol {
 			this.uplink.members(alive.members());
 			this.exchange.renewed(alive.renewal());
 			this.uplink.markUseful();
-			if (this.uplink.isReady()) {
-				this.liveness.alive(alive.number(), alive.lease());
+			if (this.uplink.isReady() && this.exchange.hasEventsUpTo(alive.lastEvent())) {
+				this.liveness.alive(alive.number(), alive.lease(), alive.overtook());
 			}
 		}
 		else if (frame instanceof ServerFrame.Welcome welcome) {

@@ -468,6 +468,16 @@ public final class ReplicatedState {
 	}
 
 	/**
+	 * Returns the node that has opened a session.
+	 * @param session the id
+	 * @return the name of the node, or null if the session is not open
+	 */
+	public @Nullable String node(long session) {
+		SessionRecord state = this.sessions.get(session);
+		return (state != null) ? state.node() : null;
+	}
+
+	/**
 	 * Returns how many sessions are open.
 	 * @return the number
 	 */

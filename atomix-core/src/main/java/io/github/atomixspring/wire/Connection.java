@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * Whoever sends a frame writes it to the socket, together with its other ones if it has
  * an {@link Epilogue}.
  */
-public final class Connection implements FrameSink {
+public final class Connection implements FrameSink, Backlog {
 
 	/**
 	 * The largest frame.
@@ -65,6 +65,8 @@ public final class Connection implements FrameSink {
 
 	private volatile boolean finished;
 
+	private volatile @Nullable Runnable progressListener;
+
 	/**
 	 * Guarded by this, as is {@link #output}, which is set when frames may leave.
 	 */
@@ -73,6 +75,10 @@ public final class Connection implements FrameSink {
 	private @Nullable ByteStream output;
 
 	private @Nullable FrameHandler handler;
+
+	private FrameLimits limits = FrameLimits.OTHER;
+
+	private boolean first = true;
 
 	private long heardAt = System.nanoTime();
 
@@ -132,7 +138,7 @@ public final class Connection implements FrameSink {
 			InetSocketAddress address = new InetSocketAddress(member.host(), member.port());
 			requireAlive();
 			stream.connect(address);
-			serve(greet(stream, tls, greeting));
+			serve(stream, greet(stream, tls, greeting));
 		}
 		catch (IOException | RuntimeException | Error ex) {
 			abort(ex);
@@ -175,7 +181,7 @@ public final class Connection implements FrameSink {
 			this.handler = service.accept(greeting, this);
 			write(stream, greeting);
 			open(stream);
-			serve(reader);
+			serveWithinBudget(plain, reader, greeting.service() == Greeting.SESSION);
 		}
 		catch (IOException | RuntimeException | Error ex) {
 			abort(ex);
@@ -216,12 +222,25 @@ public final class Connection implements FrameSink {
 		flush();
 	}
 
-	private void serve(FrameReader reader) throws IOException {
+	private void serveWithinBudget(SocketStream plain, FrameReader reader, boolean session) throws IOException {
+		this.limits = (session) ? FrameLimits.SESSION : FrameLimits.OTHER;
+		BufferBudget.Account account = ((session) ? BufferBudget.SESSIONS : BufferBudget.LOG).open(plain::wake,
+				() -> abort(ViolationException.unfinishedFrame()));
+		reader.charge(account);
+		try {
+			serve(plain, reader);
+		}
+		finally {
+			account.close();
+		}
+	}
+
+	private void serve(SocketStream plain, FrameReader reader) throws IOException {
 		FrameHandler target = Objects.requireNonNull(this.handler);
 		target.opened();
 		long pingedAt = System.nanoTime();
 		for (hand(reader, target); !reader.hasEnded(); hand(reader, target)) {
-			boolean heard = reader.fill();
+			boolean heard = receive(plain, reader);
 			long now = System.nanoTime();
 			if (heard && !this.finished) {
 				this.heardAt = now;
@@ -234,10 +253,30 @@ public final class Connection implements FrameSink {
 		}
 	}
 
+	// Returns whether the other end counts as heard, which it does while it has to wait.
+	private boolean receive(SocketStream plain, FrameReader reader) throws IOException {
+		boolean heard = true;
+		if (reader.isWaiting()) {
+			plain.pause();
+		}
+		else {
+			heard = reader.fill();
+		}
+		Runnable listener = this.progressListener;
+		if (plain.takeProgress() && listener != null) {
+			try (Epilogue writes = Epilogue.open()) {
+				listener.run();
+			}
+		}
+		return heard;
+	}
+
 	private void hand(FrameReader reader, FrameHandler target) throws IOException {
 		try (Epilogue epilogue = Epilogue.openBlocking()) {
 			byte[] frame;
-			while (this.failure.get() == null && (frame = reader.next(MAX_FRAME_BYTES)) != null) {
+			while (this.failure.get() == null
+					&& (frame = reader.next((this.first) ? this.limits.first() : this.limits.later())) != null) {
+				this.first = false;
 				target.received(frame);
 			}
 		}
@@ -265,6 +304,22 @@ public final class Connection implements FrameSink {
 		add(frame.length, frame);
 	}
 
+	@Override
+	public Backlog backlog() {
+		return this;
+	}
+
+	@Override
+	public boolean isEmpty() {
+		SocketStream current = this.socket;
+		return current == null || !current.hasBacklog();
+	}
+
+	@Override
+	public void onProgress(Runnable listener) {
+		this.progressListener = listener;
+	}
+
 	// The other end closes the socket: closed here with unread input, it would be reset,
 	// and the last frames could be lost.
 	@Override
@@ -278,12 +333,37 @@ public final class Connection implements FrameSink {
 			return;
 		}
 		if (this.batch.remaining() < Integer.BYTES + frame.length) {
+			if (this.output != null && frame.length > BATCH_BYTES) {
+				writeLarge(this.output, frame);
+				return;
+			}
 			this.batch = ByteBuffer.allocate(this.batch.position() + Integer.BYTES + frame.length)
 				.put(this.batch.flip());
 		}
 		this.batch.putInt(length).put(frame);
 		if (!this.batch.hasRemaining() || !Epilogue.offer(this.flush)) {
 			flush();
+		}
+	}
+
+	// Only its beginning is copied, so that its length does not travel alone.
+	private void writeLarge(ByteStream stream, byte[] frame) {
+		if (this.batch.remaining() < Integer.BYTES) {
+			flush();
+		}
+		if (this.failure.get() != null) {
+			return;
+		}
+		int head = Math.min(frame.length, this.batch.putInt(frame.length).remaining());
+		this.batch.put(frame, 0, head);
+		flush();
+		try {
+			if (this.failure.get() == null) {
+				stream.write(ByteBuffer.wrap(frame, head, frame.length - head));
+			}
+		}
+		catch (IOException | RuntimeException | Error ex) {
+			abort(ex);
 		}
 	}
 

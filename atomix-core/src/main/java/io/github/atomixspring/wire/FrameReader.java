@@ -36,11 +36,18 @@ final class FrameReader {
 	 */
 	static final int END = -1;
 
-	private static final int BUFFER_BYTES = 16 << 10;
+	private static final int BUFFER_BYTES = Integer.BYTES + BufferBudget.SMALL_BYTES;
 
 	private final ByteStream stream;
 
-	private ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).flip();
+	private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES).flip();
+
+	/**
+	 * The frame that is arriving, if it is too large for the buffer.
+	 */
+	private @Nullable ByteBuffer large;
+
+	private BufferBudget.@Nullable Account account;
 
 	private boolean ended;
 
@@ -49,24 +56,35 @@ final class FrameReader {
 	}
 
 	/**
+	 * Has large frames wait for room in a budget from now on.
+	 * @param charged the account of the connection
+	 */
+	void charge(BufferBudget.Account charged) {
+		this.account = charged;
+	}
+
+	/**
+	 * Returns whether nothing can be read until the budget has room.
+	 * @return whether a large frame waits for its buffer
+	 */
+	boolean isWaiting() {
+		return this.buffer.remaining() == BUFFER_BYTES;
+	}
+
+	/**
 	 * Waits for more bytes for a short time.
 	 * @return whether any came
 	 * @throws IOException if the stream has ended
 	 */
 	boolean fill() throws IOException {
-		int kept = this.buffer.remaining();
-		int capacity = this.buffer.capacity();
-		if (kept == capacity || (kept == 0 && capacity > BUFFER_BYTES)) {
-			// It grows with what has arrived, not with what a length announces.
-			this.buffer = ByteBuffer.allocate(Math.max(BUFFER_BYTES, 2 * kept)).put(this.buffer);
+		if (this.large != null) {
+			boolean any = this.stream.read(this.large);
+			if (any && this.account != null) {
+				this.account.progressed();
+			}
+			return any;
 		}
-		else if (this.buffer.position() > 0) {
-			this.buffer.compact();
-		}
-		else {
-			this.buffer.limit(capacity).position(kept);
-		}
-		boolean any = this.stream.read(this.buffer);
+		boolean any = this.stream.read(this.buffer.compact());
 		this.buffer.flip();
 		return any;
 	}
@@ -78,13 +96,18 @@ final class FrameReader {
 	 * @throws IOException if it has more
 	 */
 	byte @Nullable [] next(int limit) throws IOException {
+		if (this.large != null) {
+			return (this.large.hasRemaining()) ? null : takeLarge(this.large);
+		}
 		while (!this.ended && this.buffer.remaining() >= Integer.BYTES) {
 			int length = this.buffer.mark().getInt();
 			if (length < END || length > limit) {
-				throw new ViolationException("a frame has " + Integer.toUnsignedString(length) + " bytes");
+				throw new ViolationException(
+						"a frame has " + Integer.toUnsignedString(length) + " bytes; the limit is " + limit);
 			}
 			if (length > this.buffer.remaining()) {
 				this.buffer.reset();
+				beginLarge(length);
 				return null;
 			}
 			if (length > PING) {
@@ -95,6 +118,21 @@ final class FrameReader {
 			this.ended = length == END;
 		}
 		return null;
+	}
+
+	// Only once the buffer is full: a length that nothing follows must cost nothing.
+	private void beginLarge(int length) {
+		if (isWaiting() && (this.account == null || this.account.reserve(length))) {
+			this.large = ByteBuffer.allocate(length).put(this.buffer.position(this.buffer.position() + Integer.BYTES));
+		}
+	}
+
+	private byte[] takeLarge(ByteBuffer frame) {
+		this.large = null;
+		if (this.account != null) {
+			this.account.release();
+		}
+		return frame.array();
 	}
 
 	boolean hasEnded() {

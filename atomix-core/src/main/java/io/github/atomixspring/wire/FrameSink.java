@@ -38,4 +38,13 @@ public interface FrameSink {
 	 */
 	void abort(Throwable cause);
 
+	/**
+	 * Returns what was sent and has not left yet. A sink in front of another one returns
+	 * the backlog of that.
+	 * @return the backlog
+	 */
+	default Backlog backlog() {
+		return Backlog.NONE;
+	}
+
 }

@@ -56,6 +56,12 @@ final class SocketStream implements ByteStream, AutoCloseable {
 
 	private volatile int backlogBytes;
 
+	/**
+	 * Whether some of the backlog has left since that was last asked. Only for the
+	 * reading thread.
+	 */
+	private boolean progress;
+
 	SocketStream(SocketChannel channel) throws IOException {
 		this.channel = channel;
 		channel.configureBlocking(false);
@@ -77,16 +83,43 @@ final class SocketStream implements ByteStream, AutoCloseable {
 
 	@Override
 	public boolean read(ByteBuffer target) throws IOException {
-		await((this.backlogBytes > 0) ? SelectionKey.OP_READ | SelectionKey.OP_WRITE : SelectionKey.OP_READ);
-		if (this.backlogBytes > 0) {
-			writeBacklog();
-		}
+		awaitAndWrite(SelectionKey.OP_READ);
 		int count = this.channel.read(part(target));
 		if (count < 0) {
 			throw new EOFException("the other end has closed the connection");
 		}
 		target.position(target.position() + count);
 		return count > 0;
+	}
+
+	/**
+	 * Waits for a short time like {@link #read}, but leaves what has arrived in the
+	 * socket.
+	 * @throws IOException if the stream has ended
+	 */
+	void pause() throws IOException {
+		awaitAndWrite(0);
+	}
+
+	private void awaitAndWrite(int operations) throws IOException {
+		await((hasBacklog()) ? operations | SelectionKey.OP_WRITE : operations);
+		if (hasBacklog()) {
+			writeBacklog();
+		}
+	}
+
+	boolean hasBacklog() {
+		return this.backlogBytes > 0;
+	}
+
+	/**
+	 * Returns whether some of the backlog has left since the last call.
+	 * @return whether it has
+	 */
+	boolean takeProgress() {
+		boolean any = this.progress;
+		this.progress = false;
+		return any;
 	}
 
 	private void await(int operations) throws IOException {
@@ -119,7 +152,9 @@ final class SocketStream implements ByteStream, AutoCloseable {
 
 	private synchronized void writeBacklog() throws IOException {
 		for (ByteBuffer head = this.backlog.peek(); head != null; head = this.backlog.peek()) {
+			int before = head.position();
 			transfer(head);
+			this.progress |= head.position() > before;
 			if (head.hasRemaining()) {
 				return;
 			}
@@ -149,7 +184,8 @@ final class SocketStream implements ByteStream, AutoCloseable {
 	 * Lets go of the channel, which its owner closes.
 	 */
 	@Override
-	public void close() throws IOException {
+	public synchronized void close() throws IOException {
+		this.backlog.clear();
 		this.selector.close();
 	}
 

@@ -31,4 +31,12 @@ public final class ViolationException extends IOException {
 		super(problem);
 	}
 
+	/**
+	 * Returns the exception for a peer that has stalled in the middle of a large frame.
+	 * @return the exception
+	 */
+	public static ViolationException unfinishedFrame() {
+		return new ViolationException("it does not send the rest of a frame, and others need the memory");
+	}
+
 }

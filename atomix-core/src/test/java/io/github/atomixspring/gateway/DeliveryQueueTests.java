@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class DeliveryQueueTests {
 
-	private final DeliveryQueue queue = new DeliveryQueue("own");
+	private final DeliveryQueue queue = new DeliveryQueue("own", Thread::yield);
 
 	private final List<String> done = new CopyOnWriteArrayList<>();
 

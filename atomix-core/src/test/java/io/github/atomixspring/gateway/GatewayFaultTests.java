@@ -160,7 +160,7 @@ class GatewayFaultTests {
 			while (this.values.size() < this.commands) {
 				ServerFrame frame = link.poll(20_000);
 				if (frame instanceof ServerFrame.Welcome) {
-					link.send((this.session == 0) ? new ClientFrame.Open(this.token, "c", 600_000)
+					link.send((this.session == 0) ? new ClientFrame.Open(this.token, "client", 600_000)
 							: new ClientFrame.Resume(this.session, 0));
 					continue;
 				}

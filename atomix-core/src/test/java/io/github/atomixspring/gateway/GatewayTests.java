@@ -471,6 +471,7 @@ class GatewayTests {
 		this.member.lead();
 		TestLink link = TestLink.open(this.gateway, "t");
 		TestLink reader = TestLink.open(this.gateway, "r");
+		TestLink filler = TestLink.open(this.gateway, "f");
 		this.member.hold();
 		this.member.confirmation(() -> CompletableFuture.failedFuture(new IllegalStateException()));
 		byte[] large = new byte[GatewayLink.MAX_COMMAND_BYTES];
@@ -486,9 +487,8 @@ class GatewayTests {
 		}
 		link.next(ServerFrame.Busy.class);
 		link.awaitClosed();
-		TestLink filler = TestLink.welcomed(this.gateway);
 		for (int i = 0; i < 40_000 && !filler.isClosed(); i++) {
-			filler.send(new ClientFrame.KeepAlive(1, i, 0, 0));
+			filler.submit(1);
 		}
 		filler.next(ServerFrame.Busy.class);
 		reader.ask(1, GET);
@@ -607,7 +607,7 @@ class GatewayTests {
 			}
 
 		});
-		failing.send(new ClientFrame.Hello(1, "test", null, "f", 1, true));
+		failing.send(new ClientFrame.Hello(1, "test", null, "client", 1, true));
 		failing.send(new ClientFrame.Resume(listener.session(), 0));
 		closed.join();
 		listener.awaitClosed();

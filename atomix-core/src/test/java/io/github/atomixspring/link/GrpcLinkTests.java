@@ -21,6 +21,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -36,12 +37,15 @@ import io.github.atomixspring.protocol.ClientFrame;
 import io.github.atomixspring.protocol.NumberedResult;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.ServerFrame;
+import io.github.atomixspring.protocol.Wire;
 import io.github.atomixspring.testing.TestCluster;
+import io.github.atomixspring.wire.BufferBudget;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Server;
+import org.apache.ratis.thirdparty.io.grpc.ServerStreamTracer;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
@@ -64,6 +68,8 @@ class GrpcLinkTests {
 
 	private final EchoAcceptor acceptor = new EchoAcceptor();
 
+	private final AtomicInteger closedStreams = new AtomicInteger();
+
 	@AfterEach
 	void stop() {
 		this.connectors.forEach(ClientConnector::close);
@@ -73,6 +79,22 @@ class GrpcLinkTests {
 	private Member member(GrpcLinkService service) throws IOException {
 		Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
 			.maxInboundMessageSize(64 << 20)
+			.addStreamTracerFactory(GrpcLinkService.frameLimits())
+			.addStreamTracerFactory(new ServerStreamTracer.Factory() {
+
+				@Override
+				public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
+					return new ServerStreamTracer() {
+
+						@Override
+						public void streamClosed(Status status) {
+							GrpcLinkTests.this.closedStreams.incrementAndGet();
+						}
+
+					};
+				}
+
+			})
 			.addService(service.definition())
 			.build()
 			.start();
@@ -119,10 +141,26 @@ class GrpcLinkTests {
 	void largestFrameFits() throws Exception {
 		Recorder recorder = new Recorder();
 		Link link = connector(member()).connect(recorder);
+		link.send(new ClientFrame.Hello(1, "c", null, "n1", 1, true));
+		recorder.next();
 		link.send(new ClientFrame.Ask(1, true, 0, new byte[4 << 20], false));
 		link.send(new ClientFrame.Resume(4 << 20, 0));
 		assertThat(recorder.next()).isInstanceOf(ServerFrame.Answer.class);
 		assertThat(recorder.next()).isInstanceOf(ServerFrame.Applied.class);
+	}
+
+	@Test
+	void frameThatIsTooLargeEndsTheLinkWhileItArrives() throws Exception {
+		Member member = member();
+		Recorder first = new Recorder();
+		connector(member).connect(first).send(new ClientFrame.Hello(1, "c".repeat(100_000), null, "n1", 1, true));
+		assertThat(first.nextOrClosed()).isNull();
+		Recorder later = new Recorder();
+		Link link = connector(member).connect(later);
+		link.send(new ClientFrame.Hello(1, "c", null, "n1", 1, true));
+		later.next();
+		link.send(new ClientFrame.Ask(1, true, 0, new byte[20 << 20], false));
+		assertThat(later.nextOrClosed()).isNull();
 	}
 
 	@Test
@@ -265,7 +303,8 @@ class GrpcLinkTests {
 
 	@Test
 	void peerThatDoesNotReadIsCutOff() throws Exception {
-		Member member = member(new GrpcLinkService(List.of(this.acceptor), 4 << 20, System::nanoTime));
+		BufferBudget budget = new BufferBudget(4 << 20, Duration.ofHours(1));
+		Member member = member(new GrpcLinkService(List.of(this.acceptor), budget, System::nanoTime));
 		CountDownLatch release = new CountDownLatch(1);
 		Recorder recorder = new Recorder() {
 
@@ -283,7 +322,7 @@ class GrpcLinkTests {
 		};
 		Link link = connector(member).connect(recorder);
 		try {
-			for (int i = 0; i < 40; i++) {
+			for (int i = 0; i < 60; i++) {
 				link.send(new ClientFrame.Resume(1 << 20, 0));
 			}
 			await().atMost(TestCluster.PATIENCE).until(() -> this.acceptor.closed.get() == 1);
@@ -292,7 +331,29 @@ class GrpcLinkTests {
 			release.countDown();
 		}
 		recorder.awaitClosed();
-		assertThat(recorder.cause).hasMessageContaining("RESOURCE_EXHAUSTED");
+		assertThat(budget.used()).isZero();
+	}
+
+	@Test
+	void streamThatIsCutOffIsResetAlthoughItsStatusCannotLeave() throws Exception {
+		BufferBudget budget = new BufferBudget(4 << 20, Duration.ofMillis(10));
+		Member member = member(new GrpcLinkService(List.of(this.acceptor), budget, System::nanoTime));
+		ManagedChannel channel = NettyChannelBuilder.forAddress("127.0.0.1", member.port())
+			.flowControlWindow(64 << 10)
+			.usePlaintext()
+			.build();
+		try {
+			for (int i = 0; i < 2; i++) {
+				ClientCall<byte[], byte[]> call = channel.newCall(GrpcFrames.OPEN, CallOptions.DEFAULT);
+				call.start(new ClientCall.Listener<>() {
+				}, new Metadata());
+				call.sendMessage(Wire.CLIENT_FRAME.encode(new ClientFrame.Resume(3 << 20, 0)));
+			}
+			await().atMost(TestCluster.PATIENCE).until(() -> this.closedStreams.get() == 1);
+		}
+		finally {
+			channel.shutdownNow();
+		}
 	}
 
 	/**

@@ -507,6 +507,47 @@ class SessionClientTests {
 	}
 
 	@Test
+	void lossOfTheLastEventIsNoticedWithTheNextKeepAlive() {
+		connect();
+		this.gateway.sendToAll(new ServerFrame.Alive(1, null, 0, 0, 1, false));
+		pass(Duration.ofMillis(100));
+		assertThat(this.gateway.received(ClientFrame.Resume.class)).extracting(ClientFrame.Resume::eventsSeen)
+			.containsExactly(0L);
+	}
+
+	@Test
+	void keepAlivesThatOvertakeCommandsDoNotMakeThemCountAsLost() {
+		connect();
+		this.gateway.setApplyCommands(false);
+		this.gateway.setAnswerKeepAlives(false);
+		add(1);
+		for (int i = 0; i < 4; i++) {
+			pass(TIMEOUT.dividedBy(4));
+			List<ClientFrame.KeepAlive> sent = this.gateway.received(ClientFrame.KeepAlive.class);
+			this.gateway.sendToAll(new ServerFrame.Alive(sent.get(sent.size() - 1).number(), null, 0, 0).overtaking());
+			this.gateway.settle();
+		}
+		assertThat(this.session.isLive()).isTrue();
+		assertThat(this.gateway.connections()).isEqualTo(1);
+	}
+
+	@Test
+	void queriesBeyondTheWindowLeaveWhenOthersAreAnswered() {
+		this.session = new SessionClient(SessionConfig.of("test", "n1"), this.gateway, null, () -> this.timer,
+				new Random(1));
+		connect();
+		List<CompletableFuture<Result>> answers = new ArrayList<>();
+		for (int i = 0; i < 5000; i++) {
+			answers.add(this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE));
+		}
+		this.gateway.sendToAll(new ServerFrame.Busy("full"));
+		this.gateway.settle();
+		assertThat(this.gateway.received(ClientFrame.Ask.class)).hasSizeLessThan(4000);
+		pass(Duration.ofSeconds(2));
+		assertThat(answers).allMatch((answer) -> answer.isDone() && !answer.isCompletedExceptionally());
+	}
+
+	@Test
 	void resyncIsToldToAll() {
 		connect();
 		this.log.clear();

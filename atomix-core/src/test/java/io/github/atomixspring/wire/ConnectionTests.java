@@ -25,6 +25,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.net.ssl.SSLEngine;
 
@@ -42,6 +45,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link Connection} on loopback.
@@ -112,7 +116,7 @@ class ConnectionTests {
 		Random random = new Random(1);
 		List<byte[]> frames = new ArrayList<>();
 		for (int i = 0; i < 200; i++) {
-			byte[] frame = new byte[1 + random.nextInt(1 << random.nextInt(18))];
+			byte[] frame = new byte[1 + random.nextInt(1 << random.nextInt((i > 0) ? 18 : 10))];
 			random.nextBytes(frame);
 			frames.add(frame);
 			this.connections.forEach((end) -> end.send(frame));
@@ -130,14 +134,69 @@ class ConnectionTests {
 
 	@Test
 	void whatTheSocketDidNotTakeArrivesBeforeTheEnd() throws Exception {
-		Connection connection = connect("plain");
+		connect("plain");
 		assertThat(this.near.wasAccepted()).isTrue();
-		connection.send(new byte[Connection.MAX_FRAME_BYTES]);
-		connection.send(new byte[] { 7 });
-		connection.finish();
-		assertThat(this.far.next()).hasSize(Connection.MAX_FRAME_BYTES);
-		assertThat(this.far.next()).containsExactly(7);
-		assertThat(this.far.end()).isNull();
+		Connection member = this.connections.get(1);
+		member.send(new byte[Connection.MAX_FRAME_BYTES]);
+		member.send(new byte[] { 7 });
+		member.finish();
+		assertThat(this.near.next()).hasSize(Connection.MAX_FRAME_BYTES);
+		assertThat(this.near.next()).containsExactly(7);
+		assertThat(this.near.end()).isNull();
+	}
+
+	@Test
+	void firstFrameOfASessionMustBeSmall() throws Exception {
+		connect("plain").send(new byte[FrameLimits.SESSION.first() + 1]);
+		assertThat(this.far.end()).hasMessage("a frame has 16385 bytes; the limit is 16384");
+	}
+
+	@Test
+	void laterFrameOfASessionHasItsOwnLimit() throws Exception {
+		Connection connection = connect("plain");
+		connection.send(new byte[FrameLimits.SESSION.first()]);
+		connection.send(new byte[FrameLimits.SESSION.later()]);
+		connection.send(new byte[FrameLimits.SESSION.later() + 1]);
+		assertThat(this.far.next()).hasSize(FrameLimits.SESSION.first());
+		assertThat(this.far.next()).hasSize(FrameLimits.SESSION.later());
+		assertThat(this.far.end()).hasMessage("a frame has 4259841 bytes; the limit is 4259840");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "plain", "TLSv1.3" })
+	void largeFrameWaitsUntilTheBudgetIsTakenFromAStalledConnection(String protocol) throws Exception {
+		Connection connection = connect(protocol);
+		connection.send(new byte[] { 1 });
+		assertThat(this.far.next()).containsExactly(1);
+		AtomicBoolean cutOff = new AtomicBoolean();
+		BufferBudget.Account stalled = BufferBudget.SESSIONS.open(Thread::yield, () -> cutOff.set(true));
+		try {
+			stalled.arrived(Runtime.getRuntime().maxMemory());
+			connection.send(new byte[1 << 20]);
+			assertThat(this.far.next()).hasSize(1 << 20);
+			assertThat(BufferBudget.SESSIONS.used()).isLessThan(Runtime.getRuntime().maxMemory());
+			await().untilTrue(cutOff);
+		}
+		finally {
+			stalled.close();
+		}
+	}
+
+	@Test
+	void senderIsToldWhenItsBacklogHasLeft() throws Exception {
+		Connection connection = connectToRawSocket();
+		CountDownLatch left = new CountDownLatch(1);
+		connection.onProgress(() -> {
+			if (connection.isEmpty()) {
+				left.countDown();
+			}
+		});
+		for (int i = 0; i < 3; i++) {
+			connection.send(new byte[Connection.MAX_FRAME_BYTES]);
+		}
+		assertThat(connection.isEmpty()).isFalse();
+		this.accepted.socket().getInputStream().skipNBytes(3L * Connection.MAX_FRAME_BYTES);
+		assertThat(left.await(60, TimeUnit.SECONDS)).isTrue();
 	}
 
 	@Test
