@@ -87,6 +87,8 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 
 	private final GatewayCounts counts = new GatewayCounts();
 
+	private final LegacyClients legacyClients = new LegacyClients(this);
+
 	private final Deliveries deliveries;
 
 	private final Thread thread;
@@ -154,6 +156,10 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 
 	boolean isServing() {
 		return this.reign != null;
+	}
+
+	public LegacyClients legacyClients() {
+		return this.legacyClients;
 	}
 
 	Deliveries deliveries() {
@@ -235,13 +241,14 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	/**
 	 * Appends an item of an operator.
 	 * @param <T> the type of the answer
-	 * @param item the item
+	 * @param item the item, or null to only look at the state
 	 * @param bytes about how many bytes it has
 	 * @param answer makes the answer from the state after it; must not block
 	 * @return the answer; fails with {@link UnavailableException} if nothing was done,
 	 * and with {@link UnknownOutcomeException} if that is not known
 	 */
-	public <T> CompletableFuture<T> append(LogEntry.Item item, int bytes, Function<ReplicatedState, T> answer) {
+	public <T> CompletableFuture<T> append(LogEntry.@Nullable Item item, int bytes,
+			Function<ReplicatedState, T> answer) {
 		CompletableFuture<T> result = new CompletableFuture<>();
 		Submission submission = Submission.of(item, bytes, (index, state) -> result.complete(answer.apply(state)),
 				() -> result.completeExceptionally(new UnknownOutcomeException("operation of the cluster",

@@ -25,6 +25,7 @@ import io.github.atomixspring.link.LinkHandler;
 import io.github.atomixspring.peer.Admission;
 import io.github.atomixspring.peer.ClusterNames;
 import io.github.atomixspring.protocol.ClientFrame;
+import io.github.atomixspring.protocol.ErrorCode;
 import io.github.atomixspring.protocol.LogEntry;
 import io.github.atomixspring.protocol.ProtocolException;
 import io.github.atomixspring.protocol.Query;
@@ -80,6 +81,11 @@ class GatewayLink implements Link {
 	private volatile boolean welcomed;
 
 	private volatile String node = "";
+
+	/**
+	 * Whether the node runs the first release, see {@link LegacyClients}.
+	 */
+	private volatile boolean legacy;
 
 	/**
 	 * The addresses of the members that were sent last.
@@ -194,6 +200,7 @@ class GatewayLink implements Link {
 			refuse(new ServerFrame.Rejected(objection));
 			return;
 		}
+		this.legacy = !hello.leases();
 		this.welcomed = true;
 		this.gateway.deliveries()
 			.welcome(this, new ServerFrame.Welcome(VERSION, info.clusterId(), changedMembers(), info.partitions(),
@@ -278,7 +285,8 @@ class GatewayLink implements Link {
 		LogEntry.Batch batch = new LogEntry.Batch(submit.session(), submit.acknowledged(), submit.eventsSeen(),
 				commands);
 		Admission admission = this.gateway.info().admission();
-		if (!admission.isRestricted()) {
+		boolean restricted = isRestricted();
+		if (!admission.isRestricted() && !restricted) {
 			queue(Submission.of(batch, bytes));
 		}
 		else if (admission.isClosed()) {
@@ -286,12 +294,16 @@ class GatewayLink implements Link {
 			refuse(new ServerFrame.Busy(admission.reason()));
 		}
 		else {
-			Refusals.Divided divided = Refusals.divide(batch, admission);
+			Refusals.Divided divided = Refusals.divide(batch, admission, restricted);
 			this.gateway.refused(divided.refused());
 			for (LogEntry.Item item : divided.items()) {
 				queue(Submission.of(item, bytes));
 			}
 		}
+	}
+
+	private boolean isRestricted() {
+		return this.legacy && this.gateway.legacyClients().areRestricted();
 	}
 
 	private void resume(long resumed, long eventsSeen) {
@@ -324,6 +336,10 @@ class GatewayLink implements Link {
 		}
 		catch (ProtocolException ex) {
 			this.answers.send(ask.id(), 0, ex.code().failure(String.valueOf(ex.getMessage())));
+			return;
+		}
+		if (isRestricted() && !LegacyClients.isSafe(query)) {
+			this.answers.send(ask.id(), 0, ErrorCode.UNSUPPORTED.failure(LegacyClients.REFUSAL));
 			return;
 		}
 		PendingRead read = new PendingRead(this, ask, query);
@@ -380,6 +396,7 @@ class GatewayLink implements Link {
 	}
 
 	void bind(long boundSession) {
+		this.gateway.legacyClients().bound(boundSession, this.legacy);
 		if (this.session != boundSession) {
 			// The numbers of another session begin again.
 			this.submitted = 0;

@@ -20,15 +20,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.atomixspring.peer.Admission;
+import io.github.atomixspring.protocol.Command;
+import io.github.atomixspring.protocol.ErrorCode;
 import io.github.atomixspring.protocol.LogEntry;
 import io.github.atomixspring.protocol.ProtocolException;
+import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Sequenced;
 import io.github.atomixspring.protocol.Wire;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tells commands that are taken while there is too little room or memory from those that
- * are not. The latter get an answer through the log, too: the numbers of commands have no
- * gaps, and only the log tells whether one took effect before, over another link.
+ * Tells commands that are taken from those that are not, because there is too little room
+ * or memory, or because their client is too old for them. The latter get an answer
+ * through the log, too: the numbers of commands have no gaps, and only the log tells
+ * whether one took effect before, over another link.
  */
 final class Refusals {
 
@@ -40,13 +45,18 @@ final class Refusals {
 
 	private final List<Sequenced> taken = new ArrayList<>();
 
+	private final boolean legacy;
+
+	private Result.@Nullable Failure failure;
+
 	private long first;
 
 	private long last;
 
 	private int refused;
 
-	private Refusals(LogEntry.Batch batch, Admission admission) {
+	private Refusals(LogEntry.Batch batch, Admission admission, boolean legacy) {
+		this.legacy = legacy;
 		this.batch = batch;
 		this.admission = admission;
 	}
@@ -55,10 +65,11 @@ final class Refusals {
 	 * Divides a batch.
 	 * @param batch the batch
 	 * @param admission what of it is taken
+	 * @param legacy whether its client is restricted, see {@link LegacyClients}
 	 * @return what is to be appended in its place, and how many commands that refuses
 	 */
-	static Divided divide(LogEntry.Batch batch, Admission admission) {
-		Refusals refusals = new Refusals(batch, admission);
+	static Divided divide(LogEntry.Batch batch, Admission admission, boolean legacy) {
+		Refusals refusals = new Refusals(batch, admission, legacy);
 		batch.commands().forEach(refusals::add);
 		refusals.endRefusal();
 		refusals.endBatch();
@@ -66,37 +77,44 @@ final class Refusals {
 	}
 
 	private void add(Sequenced command) {
-		if (isTaken(command)) {
+		Result.Failure objection = objection(command);
+		if (objection == null) {
 			endRefusal();
 			this.taken.add(command);
 			return;
 		}
 		endBatch();
-		boolean continued = this.first > 0 && command.sequence() == this.last + 1
+		boolean continued = objection.equals(this.failure) && command.sequence() == this.last + 1
 				&& this.last - this.first + 1 < LogEntry.Refusal.MAX_COMMANDS;
 		if (!continued) {
 			endRefusal();
+			this.failure = objection;
 			this.first = command.sequence();
 		}
 		this.last = command.sequence();
 		this.refused++;
 	}
 
-	private boolean isTaken(Sequenced command) {
+	private Result.@Nullable Failure objection(Sequenced sequenced) {
+		Result.Failure shortage = this.admission.code().failure(this.admission.reason());
 		try {
-			return this.admission.takes(Wire.COMMAND.decode(command.command()));
+			Command command = Wire.COMMAND.decode(sequenced.command());
+			if (this.legacy && !LegacyClients.isSafe(command)) {
+				return ErrorCode.UNSUPPORTED.failure(LegacyClients.REFUSAL);
+			}
+			return (this.admission.takes(command)) ? null : shortage;
 		}
 		catch (ProtocolException ex) {
-			return false;
+			// If it is taken, the state machine says what is wrong with it.
+			return (this.admission.isRestricted()) ? shortage : null;
 		}
 	}
 
 	private void endRefusal() {
-		if (this.first > 0) {
-			this.items
-				.add(new LogEntry.Refusal(this.batch.session(), this.batch.acknowledged(), this.batch.eventsSeen(),
-						this.first, this.last, this.admission.code().code(), this.admission.reason()));
-			this.first = 0;
+		if (this.failure != null) {
+			this.items.add(new LogEntry.Refusal(this.batch.session(), this.batch.acknowledged(),
+					this.batch.eventsSeen(), this.first, this.last, this.failure.code(), this.failure.message()));
+			this.failure = null;
 		}
 	}
 

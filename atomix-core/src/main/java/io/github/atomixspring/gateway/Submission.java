@@ -46,7 +46,7 @@ record Submission(LogEntry.@Nullable Item item, int bytes, Completion completion
 		});
 	}
 
-	static Submission of(LogEntry.Item item, int bytes, Completion completion, Runnable abandonment) {
+	static Submission of(LogEntry.@Nullable Item item, int bytes, Completion completion, Runnable abandonment) {
 		return new Submission(item, OVERHEAD + bytes, completion, abandonment, Urgency.IN_ORDER);
 	}
 

@@ -200,7 +200,17 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 
 	@Override
 	public CompletableFuture<Integer> raise(int next) {
-		return this.gateway.append(new LogEntry.Raise(next), Integer.BYTES, ReplicatedState::level);
+		CompletableFuture<@Nullable String> holdouts = (next == FeatureLevel.RENEWAL)
+				? this.gateway.legacyClients().prepareRaise() : CompletableFuture.completedFuture(null);
+		return holdouts.thenCompose(
+				(found) -> (found != null) ? CompletableFuture.failedFuture(new UnavailableException(found, null))
+						: this.gateway.append(new LogEntry.Raise(next), Integer.BYTES, ReplicatedState::level));
+	}
+
+	@Override
+	public CompletableFuture<@Nullable String> findOldClients() {
+		return (level() + 1 == FeatureLevel.RENEWAL) ? this.gateway.legacyClients().findHoldouts()
+				: CompletableFuture.completedFuture(null);
 	}
 
 	@Override

@@ -140,8 +140,15 @@ public interface ReplicaEngine {
 	int level();
 
 	/**
-	 * Raises the feature level. This member must lead, and all members must know the
-	 * level.
+	 * Finds the clients that would get wrong answers at the next feature level. This
+	 * member must lead.
+	 * @return completes with null if there is none, or else with a text that names them
+	 */
+	CompletableFuture<@Nullable String> findOldClients();
+
+	/**
+	 * Raises the feature level, unless there are {@linkplain #findOldClients() old
+	 * clients}. This member must lead, and all members must know the level.
 	 * @param next the level after the present one
 	 * @return the level afterwards; fails if that is not known
 	 */

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -48,8 +49,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raises the {@link FeatureLevel} of the cluster when all its members know the next one,
- * and keeps members out that do not know the present one. May be used by any thread.
+ * Raises the {@link FeatureLevel} of the cluster when all its members know the next one
+ * and no client is too old for it, and keeps members out that do not know the present
+ * one. May be used by any thread.
  * <p>
  * A level is raised in three steps. All members, listeners among them, must describe
  * themselves and announce that they know it. Then all must mark their directories, which
@@ -97,6 +99,9 @@ final class Levels {
 
 	private final AtomicBoolean busy = new AtomicBoolean();
 
+	private final AtomicReference<CompletableFuture<Void>> lastPreparation = new AtomicReference<>(
+			CompletableFuture.completedFuture(null));
+
 	private final Warnings warnings = new Warnings(TimeUnit.MINUTES.toNanos(10));
 
 	Levels(MemberContext context) {
@@ -132,7 +137,13 @@ final class Levels {
 			this.ripe = false;
 			return;
 		}
-		whoLacks(Math.min(next, knownLevel())).thenCompose((lack) -> {
+		CompletableFuture<@Nullable String> lacking = whoLacks(Math.min(next, knownLevel()));
+		for (int partition : own) {
+			// An old member has an old session, too, and is to be named as a member.
+			lacking = lacking.thenCombine(this.engines.get(partition).findOldClients(),
+					(member, client) -> (member != null) ? member : client);
+		}
+		lacking.thenCompose((lack) -> {
 			if (lack != null) {
 				this.ripe = false;
 				return this.<Void>failed(lack);
@@ -196,8 +207,8 @@ final class Levels {
 			return failed("members are being changed");
 		}
 		List<PeerInfo> peers = PeerInfo.listOf(configuration);
-		return all(peers, (peer) -> announces(peer, level))
-			.thenCompose((known) -> all(peers, (peer) -> marks(peer, level)))
+		return all(peers, (peer) -> announces(peer, level)).thenCompose((known) -> engine.findOldClients())
+			.thenCompose((clients) -> (clients != null) ? failed(clients) : all(peers, (peer) -> marks(peer, level)))
 			.thenCompose((marked) -> {
 				RaftConfiguration now = division.getRaftConf();
 				if (PeerInfo.isChanging(now) || !PeerInfo.listOf(now).equals(peers)) {
@@ -219,6 +230,14 @@ final class Levels {
 	 * does not answer
 	 */
 	CompletableFuture<Integer> prepare(int partition) {
+		// A member that leads several new partitions must not exclude itself.
+		CompletableFuture<Void> done = new CompletableFuture<>();
+		return this.lastPreparation.getAndSet(done)
+			.thenCompose((turn) -> prepareNow(partition))
+			.whenComplete((level, failure) -> done.complete(null));
+	}
+
+	private CompletableFuture<Integer> prepareNow(int partition) {
 		int level = knownLevel();
 		RaftServer.Division division = this.view.division(partition);
 		List<PeerInfo> peers = (division != null) ? PeerInfo.listOf(division.getRaftConf()) : List.of();
@@ -352,10 +371,13 @@ final class Levels {
 			outcome = CompletableFuture.failedFuture(ex);
 		}
 		// Whatever comes of it: the next one looks at the configuration again.
-		outcome.copy()
+		CompletableFuture<Void> released = outcome.copy()
 			.orTimeout(CHANGE_SECONDS, TimeUnit.SECONDS)
-			.whenComplete((done, failure) -> this.busy.set(false));
-		return outcome;
+			.handle((done, failure) -> false)
+			.thenAccept(this.busy::set);
+		// Whoever hears of the outcome may begin the next change at once.
+		CompletableFuture<T> result = outcome;
+		return released.thenCompose((free) -> result);
 	}
 
 	private boolean isSelf(PeerInfo peer) {

@@ -75,7 +75,7 @@ class RefusalsTests {
 	@Test
 	void commandsKeepTheirOrder() {
 		Refusals.Divided divided = Refusals.divide(batch(5, ADD, ADD, RELEASE, DESTROY, new byte[] { 1 }, ADD, RELEASE),
-				FULL);
+				FULL, false);
 		assertThat(divided.refused()).isEqualTo(4);
 		assertThat(divided.items()).hasSize(4);
 		assertThat(divided.items().get(0)).isEqualTo(refusal(5, 6));
@@ -96,27 +96,27 @@ class RefusalsTests {
 	@Test
 	void removalsAreTakenWhileThereIsRoomOnTheDisks() {
 		Admission removals = new Admission(Admission.Level.REMOVALS, "much");
-		Refusals.Divided divided = Refusals.divide(batch(1, PUT, REMOVE, RELEASE, ADD), removals);
+		Refusals.Divided divided = Refusals.divide(batch(1, PUT, REMOVE, RELEASE, ADD), removals, false);
 		assertThat(divided.items()).hasSize(3);
 		assertThat(divided.items().get(0))
 			.isEqualTo(new LogEntry.Refusal(9, 3, 4, 1, 1, ErrorCode.MEMORY.code(), "much"));
 		assertBatch(divided.items().get(1), 2L, 3L);
 		assertThat(divided.items().get(2))
 			.isEqualTo(new LogEntry.Refusal(9, 3, 4, 4, 4, ErrorCode.MEMORY.code(), "much"));
-		assertThat(Refusals.divide(batch(1, PUT, REMOVE), FULL).items()).containsExactly(refusal(1, 2));
+		assertThat(Refusals.divide(batch(1, PUT, REMOVE), FULL, false).items()).containsExactly(refusal(1, 2));
 	}
 
 	@Test
 	void aGapIsKept() {
 		LogEntry.Batch batch = new LogEntry.Batch(9, 3, 4, List.of(new Sequenced(5, ADD), new Sequenced(7, ADD)));
-		assertThat(Refusals.divide(batch, FULL).items()).containsExactly(refusal(5, 5), refusal(7, 7));
+		assertThat(Refusals.divide(batch, FULL, false).items()).containsExactly(refusal(5, 5), refusal(7, 7));
 	}
 
 	@Test
 	void manyCommandsAreDivided() {
 		byte[][] commands = new byte[LogEntry.Refusal.MAX_COMMANDS + 1][];
 		Arrays.fill(commands, ADD);
-		assertThat(Refusals.divide(batch(1, commands), FULL).items()).containsExactly(
+		assertThat(Refusals.divide(batch(1, commands), FULL, false).items()).containsExactly(
 				refusal(1, LogEntry.Refusal.MAX_COMMANDS),
 				refusal(LogEntry.Refusal.MAX_COMMANDS + 1, LogEntry.Refusal.MAX_COMMANDS + 1));
 	}

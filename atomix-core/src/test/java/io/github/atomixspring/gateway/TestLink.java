@@ -67,7 +67,11 @@ class TestLink implements LinkHandler {
 	}
 
 	long open(String token, long timeout) {
-		send(new ClientFrame.Open(token, "client", timeout));
+		return open(token, "client", timeout);
+	}
+
+	long open(String token, String node, long timeout) {
+		send(new ClientFrame.Open(token, node, timeout));
 		this.session = next(ServerFrame.Opened.class).session();
 		return this.session;
 	}

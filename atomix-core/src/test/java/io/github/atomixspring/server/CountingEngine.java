@@ -112,6 +112,11 @@ final class CountingEngine implements ReplicaEngine {
 	}
 
 	@Override
+	public CompletableFuture<String> findOldClients() {
+		return CompletableFuture.completedFuture(null);
+	}
+
+	@Override
 	public void stop() {
 		this.division = null;
 	}

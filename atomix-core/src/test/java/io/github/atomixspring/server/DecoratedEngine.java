@@ -71,6 +71,11 @@ final class DecoratedEngine implements ReplicaEngine {
 	}
 
 	@Override
+	public CompletableFuture<String> findOldClients() {
+		return this.engine.findOldClients();
+	}
+
+	@Override
 	public void stop() {
 		this.engine.stop();
 	}
