@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.registry.ClusterRegistry;
@@ -42,6 +43,16 @@ final class RecordStore {
 
 	private static final long RETRY = TimeUnit.MILLISECONDS.toNanos(500);
 
+	/**
+	 * How old a reading may get while writes have a problem.
+	 */
+	private static final long WRITE_PROBLEM_MAX_AGE = 2 * RETRY;
+
+	/**
+	 * A node that has not repeated a write for this long no longer needs it.
+	 */
+	private static final long WRITER_IDLE = 4 * RETRY;
+
 	private static final Duration MAX_AGE = Duration.ofDays(1);
 
 	private final RegistryCalls calls;
@@ -51,6 +62,8 @@ final class RecordStore {
 	private volatile CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
 	private volatile @Nullable Reading reading;
+
+	private volatile @Nullable WriteAttempt lastWrite;
 
 	RecordStore(RegistryCalls calls, String cluster) {
 		this.calls = calls;
@@ -87,19 +100,45 @@ final class RecordStore {
 	 * @return whether the last call was answered and no other is under way
 	 */
 	boolean isReady() {
-		return this.last.isDone() && this.calls.problem() == null;
+		return this.last.isDone() && !this.calls.hasLastCallFailed();
 	}
 
 	/**
 	 * Begins to read the record if what is known is too old, or if the last call failed.
+	 * Also finds out whether the problem of an earlier write has ended.
 	 * @param maxAge the age in nanoseconds
 	 */
 	synchronized void refresh(long maxAge) {
+		if (!this.last.isDone() || this.calls.hasFailedWithin(RETRY)) {
+			return;
+		}
 		Reading known = this.reading;
-		boolean due = known == null || this.calls.problem() != null || System.nanoTime() - known.askedAt() >= maxAge;
-		if (due && this.last.isDone() && !this.calls.hasFailedWithin(RETRY)) {
+		long limit = (this.calls.hasWriteProblem()) ? Math.min(maxAge, WRITE_PROBLEM_MAX_AGE) : maxAge;
+		if (known == null || this.calls.hasLastCallFailed()) {
 			enqueue(this::read);
 		}
+		else if (!probe(known) && System.nanoTime() - known.askedAt() >= limit) {
+			enqueue(this::read);
+		}
+	}
+
+	/**
+	 * Ends the problem of a write on a node that has nothing more to write, such as a
+	 * follower that stood in for its leader. The entry must have changed, which shows
+	 * that the registry takes writes. Whether it takes those of this node shows in a
+	 * compare-and-set with the version from before: a real write would extend the lease.
+	 * @param known the latest reading
+	 * @return whether a call was begun
+	 */
+	private boolean probe(Reading known) {
+		WriteAttempt attempt = this.lastWrite;
+		RecordText text = known.text();
+		if (!this.calls.hasWriteProblem() || attempt == null || text == null || known.version() == null
+				|| known.version().equals(attempt.version()) || known.askedAt() - attempt.endedAt() < WRITER_IDLE) {
+			return false;
+		}
+		enqueue(() -> remember(this.calls.probe(compareAndSet(attempt.version(), text)), known.version()));
+		return true;
 	}
 
 	/**
@@ -111,9 +150,7 @@ final class RecordStore {
 	CompletableFuture<Boolean> write(Reading basis, RecordText text) {
 		return enqueue(() -> {
 			long askedAt = System.nanoTime();
-			return this.calls
-				.call((registry) -> Optional
-					.ofNullable(registry.compareAndSet(this.cluster, basis.version(), text.content())))
+			return remember(this.calls.write(compareAndSet(basis.version(), text)), basis.version())
 				.thenCompose((version) -> {
 					if (version.isEmpty()) {
 						return read().thenApply((done) -> false);
@@ -124,6 +161,15 @@ final class RecordStore {
 		});
 	}
 
+	private Function<ClusterRegistry, Optional<String>> compareAndSet(@Nullable String expectedVersion,
+			RecordText text) {
+		return (registry) -> Optional.ofNullable(registry.compareAndSet(this.cluster, expectedVersion, text.content()));
+	}
+
+	private <T> CompletableFuture<T> remember(CompletableFuture<T> write, @Nullable String version) {
+		return write.whenComplete((answer, failure) -> this.lastWrite = new WriteAttempt(version, System.nanoTime()));
+	}
+
 	private synchronized <T> CompletableFuture<T> enqueue(Supplier<CompletableFuture<T>> call) {
 		CompletableFuture<T> next = this.last.handle((answer, failure) -> call).thenCompose(Supplier::get);
 		this.last = next;
@@ -131,7 +177,7 @@ final class RecordStore {
 	}
 
 	private CompletableFuture<Void> read() {
-		return this.calls.call(this::read).thenAccept((found) -> this.reading = merge(this.reading, found));
+		return this.calls.read(this::read).thenAccept((found) -> this.reading = merge(this.reading, found));
 	}
 
 	private Reading read(ClusterRegistry registry) {
@@ -165,6 +211,15 @@ final class RecordStore {
 		// If it seems older than the last reading, the clock of the registry has jumped.
 		return (found.writtenBy() - known.askedAt() >= 0) ? found
 				: new Reading(found.text(), found.version(), found.askedAt(), System.nanoTime());
+	}
+
+	/**
+	 * The last write that this node has tried.
+	 *
+	 * @param version the version that the entry was known to have
+	 * @param endedAt when the call ended
+	 */
+	private record WriteAttempt(@Nullable String version, long endedAt) {
 	}
 
 }

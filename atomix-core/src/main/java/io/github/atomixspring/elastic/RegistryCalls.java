@@ -18,6 +18,7 @@ package io.github.atomixspring.elastic;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -27,6 +28,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.primitive.AtomixException;
@@ -38,7 +40,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls a registry so that nobody blocks on it, and keeps track of whether it answers.
+ * Calls a registry so that nobody blocks on it, and keeps track of whether it works. A
+ * registry that is read-only, locked or full still answers reads, so only a write ends
+ * the problem of a write.
  */
 final class RegistryCalls implements AutoCloseable {
 
@@ -63,6 +67,10 @@ final class RegistryCalls implements AutoCloseable {
 
 	private volatile @Nullable String problem;
 
+	private volatile @Nullable String writeProblem;
+
+	private volatile boolean lastCallFailed;
+
 	private volatile long failedAt;
 
 	RegistryCalls(ClusterRegistry registry, String node) {
@@ -76,29 +84,58 @@ final class RegistryCalls implements AutoCloseable {
 				});
 	}
 
-	<T> CompletableFuture<T> call(Function<ClusterRegistry, T> call) {
+	<T> CompletableFuture<T> read(Function<ClusterRegistry, T> read) {
+		return call(read, false, (answer) -> false);
+	}
+
+	/**
+	 * Calls a compare-and-set.
+	 * @param write the call, which returns the new version if it has written
+	 * @return the new version, or nothing if the entry had another one than expected
+	 */
+	CompletableFuture<Optional<String>> write(Function<ClusterRegistry, Optional<String>> write) {
+		return call(write, true, Optional::isPresent);
+	}
+
+	/**
+	 * Calls a compare-and-set that expects an outdated version. Any answer ends the
+	 * problem of a write.
+	 * @param write the call
+	 * @return completes with its answer
+	 */
+	CompletableFuture<Optional<String>> probe(Function<ClusterRegistry, Optional<String>> write) {
+		return call(write, true, (answer) -> true);
+	}
+
+	private <T> CompletableFuture<T> call(Function<ClusterRegistry, T> call, boolean write,
+			Predicate<T> showsWritable) {
 		this.calls.incrementAndGet();
 		return CompletableFuture.completedFuture(this.registry)
 			.thenApplyAsync(call, this.executor)
 			.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
 			.whenComplete((answer, failure) -> {
 				if (failure == null) {
-					answered();
+					answered(showsWritable.test(answer));
 				}
 				else if (!this.executor.isShutdown()) {
-					failed(AtomixException.unwrap(failure));
+					failed(AtomixException.unwrap(failure), write);
 				}
 			});
 	}
 
-	private void answered() {
-		if (this.problem != null) {
-			this.problem = null;
+	private void answered(boolean writable) {
+		if (writable) {
+			this.writeProblem = null;
+		}
+		boolean recovered = this.problem != null && this.writeProblem == null;
+		this.problem = this.writeProblem;
+		this.lastCallFailed = false;
+		if (recovered) {
 			logger.info("Node '{}' reaches its registry again", this.node);
 		}
 	}
 
-	private void failed(Throwable failure) {
+	private void failed(Throwable failure, boolean write) {
 		String text = (failure instanceof RegistryException) ? failure.getMessage() : failure.toString();
 		if (failure instanceof TimeoutException || failure instanceof RejectedExecutionException) {
 			text = "There was no answer within " + TIMEOUT_SECONDS + " s";
@@ -109,13 +146,30 @@ final class RegistryCalls implements AutoCloseable {
 		}
 		this.failedAt = System.nanoTime();
 		this.failures.incrementAndGet();
+		this.lastCallFailed = true;
+		if (write) {
+			this.writeProblem = text;
+		}
 		this.problem = text;
+	}
+
+	boolean hasLastCallFailed() {
+		return this.lastCallFailed;
+	}
+
+	boolean hasWriteProblem() {
+		return this.writeProblem != null;
 	}
 
 	boolean hasFailedWithin(long nanos) {
 		return this.failures.get() > 0 && System.nanoTime() - this.failedAt < nanos;
 	}
 
+	/**
+	 * Returns why this node cannot use the registry.
+	 * @return the failure of the last call, or that of a write after which none has
+	 * succeeded, or null
+	 */
 	@Nullable String problem() {
 		return this.problem;
 	}
