@@ -21,6 +21,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
+import java.sql.SQLWarning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -41,6 +42,11 @@ import org.jspecify.annotations.Nullable;
  * up after five seconds, with a network timeout of ten. The data source must lead to the
  * primary, limit the wait for a connection, and not hand out one that is part of a
  * transaction of the application.
+ * <p>
+ * A read fails on a standby, whose data may be stale. A write fails if the database
+ * confirms it after the timeout, or PostgreSQL with a warning, since a synchronous
+ * standby may not have it. After a failed statement the connection is evicted from its
+ * pool, so that the next call finds the new primary after a switchover.
  *
  * @since 0.1.0
  */
@@ -53,7 +59,9 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 
 	private static final Pattern TABLE = Pattern.compile("[A-Za-z_][\\w$]*(\\.[A-Za-z_][\\w$]*){0,2}");
 
-	private static final String SELECT = "SELECT VERSION, CONTENT, %2$s - WRITTEN_AT FROM %1$s WHERE NAME = ?";
+	// The join tells of a standby even if that has no entry yet.
+	private static final String SELECT = "SELECT E.VERSION, E.CONTENT, %2$s - E.WRITTEN_AT, S.IS_STANDBY"
+			+ " FROM (%3$s) S LEFT JOIN %1$s E ON E.NAME = ?";
 
 	private static final String INSERT = "INSERT INTO %s (VERSION, CONTENT, NAME, WRITTEN_AT) VALUES (?, ?, ?, %s)";
 
@@ -62,11 +70,18 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 
 	private static final int QUERY_TIMEOUT_SECONDS = 5;
 
+	/**
+	 * A little less than the timeout, which drivers measure with coarser clocks.
+	 */
+	private static final long LATE_NANOS = Duration.ofSeconds(QUERY_TIMEOUT_SECONDS).minusMillis(50).toNanos();
+
 	private static final int NETWORK_TIMEOUT_MILLIS = 10_000;
 
 	private static final int ATTEMPTS = 3;
 
 	private final DataSource dataSource;
+
+	private final ConnectionEviction eviction;
 
 	private final String table;
 
@@ -87,6 +102,7 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 	 */
 	public JdbcClusterRegistry(DataSource dataSource, String table) {
 		this.dataSource = Objects.requireNonNull(dataSource, "'dataSource' must not be null");
+		this.eviction = new ConnectionEviction(dataSource);
 		this.table = Objects.requireNonNull(table, "'table' must not be null");
 		if (!TABLE.matcher(table).matches()) {
 			throw new IllegalArgumentException("'table' must be a name of letters, digits and underscores, such as "
@@ -96,19 +112,24 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 
 	@Override
 	public @Nullable RegistryEntry read(String cluster) {
-		return call("read", SELECT, List.of(EntryName.of(cluster)), JdbcClusterRegistry::entry).orElse(null);
+		return call("read", SELECT, List.of(EntryName.of(cluster)), (select, dialect) -> entry(select)).orElse(null);
 	}
 
 	private static Optional<RegistryEntry> entry(PreparedStatement select) throws SQLException {
 		try (ResultSet row = select.executeQuery()) {
-			if (!row.next()) {
+			if (!row.next() || row.getInt(4) != 0) {
+				throw new SQLException("the connection leads to a read-only standby, whose data may be stale."
+						+ " Unless a switchover is under way, point the DataSource at the primary");
+			}
+			String version = row.getString(1);
+			if (version == null) {
 				return Optional.empty();
 			}
 			// Both times are rounded down, which can add almost a millisecond.
 			Duration age = Duration.ofMillis(Math.max(0, row.getLong(3) - 1));
 			// Oracle keeps an empty text as null.
 			String content = Objects.requireNonNullElse(row.getString(2), "");
-			return Optional.of(new RegistryEntry(row.getString(1), content, age));
+			return Optional.of(new RegistryEntry(version, content, age));
 		}
 	}
 
@@ -117,7 +138,7 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 		// A counter would repeat itself after the row was deleted or restored.
 		String version = UUID.randomUUID().toString();
 		String name = EntryName.of(cluster);
-		Execution<String> write = (statement) -> (statement.executeUpdate() > 0) ? Optional.of(version)
+		Execution<String> write = (statement, dialect) -> (update(statement, dialect)) ? Optional.of(version)
 				: Optional.empty();
 		if (expectedVersion == null) {
 			return call("write", INSERT, List.of(version, content, name), write).orElse(null);
@@ -125,28 +146,38 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 		return call("write", UPDATE, List.of(version, content, name, expectedVersion), write).orElse(null);
 	}
 
+	private static boolean update(PreparedStatement statement, SqlDialect dialect) throws SQLException {
+		long start = System.nanoTime();
+		if (statement.executeUpdate() <= 0) {
+			return false;
+		}
+		for (SQLWarning warning = statement.getWarnings(); warning != null; warning = warning.getNextWarning()) {
+			if (dialect.castsDoubt(warning)) {
+				throw new SQLException("the database has confirmed the write only with a warning, so a failover may"
+						+ " lose it: " + warning.getMessage(), warning);
+			}
+		}
+		// The timeout cancels the wait for a standby, and a session may hide warnings.
+		if (System.nanoTime() - start >= LATE_NANOS) {
+			throw new SQLException("the database has confirmed the write only after the timeout of "
+					+ QUERY_TIMEOUT_SECONDS + " s, so a failover may lose it. Check its synchronous standby");
+		}
+		return true;
+	}
+
 	private <T> Optional<T> call(String verb, String sql, List<String> values, Execution<T> execution) {
 		String problem = "Cannot " + verb + " the registry in the table " + this.table + ": ";
-		try (Connection connection = this.dataSource.getConnection();
-				ConnectionSettings settings = new ConnectionSettings(connection)) {
-			SqlDialect dialect = SqlDialect.of(connection.getMetaData().getDatabaseProductName());
-			settings.apply(dialect, NETWORK_TIMEOUT_MILLIS);
-			for (int attempt = 1;; attempt++) {
-				try {
-					return execute(connection, sql.formatted(this.table, dialect.now()), values, execution);
-				}
-				catch (SQLException ex) {
-					if (dialect.isDuplicateKey(ex)) {
-						return Optional.empty();
-					}
-					if (dialect.isNotSetUp(ex)) {
-						throw new RegistrySetupException(problem + describe(ex), setUp(dialect), ex);
-					}
-					// A rollback does not tell whether the expectation is met.
-					if (!dialect.isConflict(ex) || attempt == ATTEMPTS) {
-						throw ex;
-					}
-				}
+		try (Connection connection = this.dataSource.getConnection()) {
+			try (ConnectionSettings settings = new ConnectionSettings(connection)) {
+				SqlDialect dialect = SqlDialect.of(connection.getMetaData().getDatabaseProductName());
+				settings.apply(dialect, NETWORK_TIMEOUT_MILLIS);
+				String text = sql.formatted(this.table, dialect.now(), dialect.selectStandby());
+				return retryConflicts(problem, dialect, () -> execute(connection, dialect, text, values, execution));
+			}
+			catch (SQLException ex) {
+				// Databases and their proxies have many errors for a former primary.
+				this.eviction.evict(connection, ex);
+				throw ex;
 			}
 		}
 		catch (SQLException ex) {
@@ -158,7 +189,27 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 		}
 	}
 
-	private static <T> Optional<T> execute(Connection connection, String sql, List<String> values,
+	private <T> Optional<T> retryConflicts(String problem, SqlDialect dialect, Attempt<T> attempt) throws SQLException {
+		for (int count = 1;; count++) {
+			try {
+				return attempt.run();
+			}
+			catch (SQLException ex) {
+				if (dialect.isDuplicateKey(ex)) {
+					return Optional.empty();
+				}
+				if (dialect.isNotSetUp(ex)) {
+					throw new RegistrySetupException(problem + describe(ex), setUp(dialect), ex);
+				}
+				// A rollback does not tell whether the expectation is met.
+				if (!dialect.isConflict(ex) || count == ATTEMPTS) {
+					throw ex;
+				}
+			}
+		}
+	}
+
+	private static <T> Optional<T> execute(Connection connection, SqlDialect dialect, String sql, List<String> values,
 			Execution<T> execution) throws SQLException {
 		try (PreparedStatement statement = connection.prepareStatement(sql)) {
 			for (int i = 0; i < values.size(); i++) {
@@ -167,7 +218,7 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 			int timeout = statement.getQueryTimeout();
 			statement.setQueryTimeout(QUERY_TIMEOUT_SECONDS);
 			try {
-				return execution.run(statement);
+				return execution.run(statement, dialect);
 			}
 			finally {
 				// H2 keeps the timeout for all later statements of the connection.
@@ -204,7 +255,16 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 	 */
 	private interface Execution<T> {
 
-		Optional<T> run(PreparedStatement statement) throws SQLException;
+		Optional<T> run(PreparedStatement statement, SqlDialect dialect) throws SQLException;
+
+	}
+
+	/**
+	 * Prepares and runs a statement once.
+	 */
+	private interface Attempt<T> {
+
+		Optional<T> run() throws SQLException;
 
 	}
 

@@ -17,11 +17,13 @@
 package io.github.atomixspring.registry;
 
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.util.Locale;
 import java.util.Set;
 
 /**
- * What differs between databases: how to read their clock, and what their errors mean.
+ * What differs between databases: how to read their clock and their role, and what their
+ * errors and warnings mean.
  */
 enum SqlDialect {
 
@@ -63,6 +65,36 @@ enum SqlDialect {
 			case SQLSERVER -> "DATEDIFF_BIG(MILLISECOND, CAST('19700101' AS DATETIME2), SYSUTCDATETIME())";
 			case H2 -> "CAST(FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000) AS BIGINT)";
 		};
+	}
+
+	/**
+	 * Returns a query for one row whose column {@code IS_STANDBY} is 1 on a server that
+	 * may lag behind the primary, and 0 otherwise.
+	 * @return the query
+	 */
+	String selectStandby() {
+		String condition = switch (this) {
+			case POSTGRESQL -> "PG_IS_IN_RECOVERY()";
+			// These are numbers in most versions, and words in some.
+			case MYSQL, MARIADB ->
+				"CONCAT(@@GLOBAL.READ_ONLY) NOT IN ('0', 'OFF') OR CONCAT(@@GLOBAL.INNODB_READ_ONLY) NOT IN ('0', 'OFF')";
+			case ORACLE -> "SYS_CONTEXT('USERENV', 'DATABASE_ROLE') LIKE '%STANDBY'";
+			case SQLSERVER -> "CAST(DATABASEPROPERTYEX(DB_NAME(), 'Updateability') AS VARCHAR(20)) = 'READ_ONLY'";
+			case H2 -> "READONLY()";
+		};
+		return "SELECT CASE WHEN " + condition + " THEN 1 ELSE 0 END AS IS_STANDBY"
+				+ ((this == ORACLE) ? " FROM DUAL" : "");
+	}
+
+	/**
+	 * Returns whether a warning may mean that a write is not durable. PostgreSQL reports
+	 * success with a warning when its wait for a synchronous standby is canceled. That
+	 * warning has no state of its own, and its text is translated.
+	 * @param warning a warning of a statement that has succeeded
+	 * @return whether it may
+	 */
+	boolean castsDoubt(SQLWarning warning) {
+		return this == POSTGRESQL && hasState(warning, "01000");
 	}
 
 	boolean canReadUncommitted() {

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.fencing;
 
+import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 

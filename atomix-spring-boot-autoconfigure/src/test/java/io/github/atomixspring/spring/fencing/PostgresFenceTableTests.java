@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.fencing;
 
 import java.time.Duration;
 
+import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

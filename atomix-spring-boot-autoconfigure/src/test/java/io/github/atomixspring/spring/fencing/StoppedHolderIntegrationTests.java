@@ -29,6 +29,7 @@ import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.testing.ChildJvm;
+import io.github.atomixspring.spring.testing.DatabaseServer;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -16,15 +16,19 @@
 
 package io.github.atomixspring.boot.autoconfigure.jdbc;
 
+import java.sql.Connection;
+
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.aot.hint.TypeReference;
 
 /**
- * Makes known the scripts that create the table, and the fields by which a pool is
- * copied.
+ * Makes known the scripts that create the table, the fields by which a pool is copied,
+ * and the method by which it evicts a connection.
  */
 class JdbcRegistryRuntimeHints implements RuntimeHintsRegistrar {
 
@@ -32,8 +36,9 @@ class JdbcRegistryRuntimeHints implements RuntimeHintsRegistrar {
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		hints.resources().registerPattern("io/github/atomixspring/registry/schema-*.sql");
 		hints.reflection()
-			.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariConfig",
-					MemberCategory.ACCESS_DECLARED_FIELDS);
+			.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariConfig", MemberCategory.ACCESS_DECLARED_FIELDS)
+			.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariDataSource", (type) -> type
+				.withMethod("evictConnection", TypeReference.listOf(Connection.class), ExecutableMode.INVOKE));
 	}
 
 }

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.fencing;
+package io.github.atomixspring.spring.testing;
 
 import java.io.File;
 import java.io.IOException;
@@ -40,7 +40,7 @@ import static org.awaitility.Awaitility.await;
  * A database on loopback with its own data, from Debian's packages. Where they are
  * missing, the test is skipped.
  */
-final class DatabaseServer implements AutoCloseable {
+public final class DatabaseServer implements AutoCloseable {
 
 	private static final boolean ROOT = "root".equals(System.getProperty("user.name"));
 
@@ -48,27 +48,49 @@ final class DatabaseServer implements AutoCloseable {
 
 	private final Deque<AutoCloseable> cleanups = new ArrayDeque<>();
 
-	String h2() throws Exception {
+	public String h2() throws Exception {
 		System.setProperty("h2.bindAddress", "127.0.0.1");
 		this.cleanups.push(DriverManager.getConnection("jdbc:h2:mem:" + this.port));
 		this.cleanups.push(Server.createTcpServer("-tcpPort", this.port).start()::stop);
 		return "jdbc:h2:tcp://127.0.0.1:" + this.port + "/mem:" + this.port + ";LOCK_TIMEOUT=60000";
 	}
 
-	String postgres() throws Exception {
-		File[] versions = new File("/usr/lib/postgresql")
-			.listFiles((version) -> new File(version, "bin/initdb").exists());
-		Assumptions.assumeTrue(versions != null && versions.length > 0, "PostgreSQL is not installed");
+	public String postgres() throws Exception {
+		String initdb = postgresTool("initdb");
 		String data = directory("postgres");
-		assertThat(start("postgres", versions[0] + "/bin/initdb", "--no-sync", "--no-locale", "-A", "trust", "-E",
-				"UTF8", "-U", "postgres", data)
+		assertThat(start("postgres", initdb, "--no-sync", "--no-locale", "-A", "trust", "-E", "UTF8", "-U", "postgres",
+				data)
 			.waitFor()).isZero();
-		start("postgres", versions[0] + "/bin/postgres", "-F", "-D", data, "-k", data, "-h", "127.0.0.1", "-p",
-				this.port);
+		return startPostgres(data);
+	}
+
+	/**
+	 * Starts PostgreSQL as a hot standby.
+	 * @param primary the server whose changes it follows
+	 * @return the URL of the standby
+	 * @throws Exception if it cannot be started
+	 */
+	public String postgresStandby(DatabaseServer primary) throws Exception {
+		String data = directory("postgres");
+		assertThat(start("postgres", postgresTool("pg_basebackup"), "-h", "127.0.0.1", "-p", primary.port, "-U",
+				"postgres", "-D", data, "--write-recovery-conf", "--checkpoint=fast", "--no-sync")
+			.waitFor()).isZero();
+		return startPostgres(data);
+	}
+
+	private String startPostgres(String data) throws IOException {
+		start("postgres", postgresTool("postgres"), "-F", "-D", data, "-k", data, "-h", "127.0.0.1", "-p", this.port);
 		return awaitConnection("jdbc:postgresql://127.0.0.1:" + this.port + "/postgres?user=postgres");
 	}
 
-	String mariaDb() throws Exception {
+	private static String postgresTool(String name) {
+		File[] versions = new File("/usr/lib/postgresql")
+			.listFiles((version) -> new File(version, "bin/initdb").exists());
+		Assumptions.assumeTrue(versions != null && versions.length > 0, "PostgreSQL is not installed");
+		return versions[0] + "/bin/" + name;
+	}
+
+	public String mariaDb() throws Exception {
 		Assumptions.assumeTrue(new File("/usr/sbin/mariadbd").exists(), "MariaDB is not installed");
 		String data = directory("nobody");
 		start("nobody", "/usr/sbin/mariadbd", "--no-defaults", "--skip-grant-tables", "--datadir=" + data,
