@@ -121,8 +121,8 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 
 	@Override
 	public StateMachine newStateMachine(FailureListener failures, Headroom headroom) {
-		RatisStateMachine created = create(new SnapshotStore(this.node, headroom::require, this.snapshotCounts),
-				this.gateway, failures, this.known);
+		RatisStateMachine created = create(new SnapshotStore(this.node, headroom, this.snapshotCounts), this.gateway,
+				failures, this.known);
 		this.headroom = headroom;
 		this.stateMachine = created;
 		return created;

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -34,6 +35,7 @@ import io.github.atomixspring.peer.PeerInfo;
 import io.github.atomixspring.peer.StartFailures;
 import io.github.atomixspring.storage.DurableFiles;
 import io.github.atomixspring.storage.SnapshotFile;
+import io.github.atomixspring.storage.SpaceProbe;
 import io.github.atomixspring.storage.StorageDirectory;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
@@ -50,6 +52,12 @@ public final class GroupDirectory {
 	private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d{1,18})(?:-\\d+)?");
 
 	private static final Pattern SEGMENT_END = Pattern.compile("log_\\d+-(\\d{1,18})");
+
+	/**
+	 * With less free space than this, a server could not run until it has compacted its
+	 * log.
+	 */
+	private static final long FULL_BYTES = 16 << 20;
 
 	private static final Logger logger = LoggerFactory.getLogger(GroupDirectory.class);
 
@@ -108,6 +116,9 @@ public final class GroupDirectory {
 		}
 		try {
 			SnapshotLeftovers.putBack(this.path);
+			if (SpaceProbe.FILE_STORE.free(this.path) < FULL_BYTES) {
+				makeRoom();
+			}
 			SnapshotLeftovers.clear(this.snapshots);
 			checkBegin();
 			SnapshotLeftovers.clearInstallations(this.path);
@@ -227,6 +238,35 @@ public final class GroupDirectory {
 		if (begin >= 0 && SnapshotLeftovers.isWhole(this.snapshots, snapshot)) {
 			deleteSegmentsBefore(begin);
 			logger.info("The log in {} had a gap that its snapshot covers, and now begins at {}", this.log, begin);
+		}
+	}
+
+	/**
+	 * Deletes the segments and the snapshots that the last snapshot covers, if that is
+	 * whole.
+	 * @throws IOException if they cannot be deleted
+	 */
+	void makeRoom() throws IOException {
+		long snapshot = lastSnapshot();
+		List<Path> covered = new ArrayList<>();
+		Segment.list(this.log)
+			.stream()
+			.filter((segment) -> segment.last() <= snapshot)
+			.forEach((segment) -> covered.add(segment.file()));
+		if (snapshot >= 0) {
+			try (Stream<Path> files = Files.list(this.snapshots)) {
+				files.filter((file) -> {
+					Matcher name = SnapshotLeftovers.SNAPSHOT.matcher(file.getFileName().toString());
+					return name.lookingAt() && Long.parseLong(name.group(1)) < snapshot;
+				}).forEach(covered::add);
+			}
+		}
+		if (!covered.isEmpty() && SnapshotLeftovers.isWhole(this.snapshots, snapshot)) {
+			for (Path file : covered) {
+				Files.delete(file);
+			}
+			logger.info("The disk of {} is full: {} files that the snapshot at {} covers were deleted", this.path,
+					covered.size(), snapshot);
 		}
 	}
 

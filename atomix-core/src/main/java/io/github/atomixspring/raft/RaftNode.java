@@ -323,6 +323,18 @@ public final class RaftNode {
 	}
 
 	/**
+	 * Has the logs compacted where that is due. To be called about once a second; does
+	 * not block.
+	 */
+	public void compactLogs() {
+		for (RaftServer.Division division : divisions()) {
+			if (division.getStateMachine() instanceof RatisStateMachine stateMachine) {
+				stateMachine.compact();
+			}
+		}
+	}
+
+	/**
 	 * Returns what confirms the leadership of a division.
 	 * @param division the division
 	 * @param client asks members that the leader has no wire to

@@ -49,6 +49,8 @@ final class RaftSettings {
 		setElection(properties, config.effectiveElectionTimeout());
 		setLog(properties);
 		setLimits(properties);
+		setShares(properties, config.partitions());
+		LogLimits.describe(properties, config);
 		setSnapshots(properties, config.snapshotThreshold());
 		config.raftProperties().forEach(properties::set);
 		return properties;
@@ -97,10 +99,8 @@ final class RaftSettings {
 
 	private static void setLog(RaftProperties properties) {
 		properties.set("raft.server.log.use.memory", "false");
-		properties.set("raft.server.log.segment.size.max", "8MB");
 		properties.set("raft.server.log.preallocated.size", "1MB");
 		properties.set("raft.server.log.segment.cache.num.max", "2");
-		properties.set("raft.server.log.segment.cache.size.max", "16MB");
 		properties.set("raft.server.log.force.sync.num", "128");
 		properties.set("raft.server.log.unsafe-flush.enabled", "false");
 		properties.set("raft.server.log.async-flush.enabled", "false");
@@ -127,16 +127,27 @@ final class RaftSettings {
 		properties.set("raft.server.log.appender.buffer.byte-limit", "4MB");
 		properties.set("raft.server.log.appender.buffer.element-limit", "0");
 		properties.set("raft.server.log.write.buffer.size", "4160KB");
-		properties.set("raft.server.log.queue.byte-limit", "16MB");
 		properties.set("raft.server.log.queue.element-limit", "4096");
 		properties.set("raft.server.write.byte-limit", "16MB");
 		properties.set("raft.server.write.element-limit", "4096");
-		// Commands are made unique by the sessions; this cache only costs memory.
-		properties.set("raft.server.retrycache.expirytime", "15s");
+		// Commands are made unique by the sessions; this cache only costs memory, for
+		// each
+		// entry that is applied, also while a long log is replayed.
+		properties.set("raft.server.retrycache.expirytime", "500ms");
 		// Reads do not go through Ratis: its linearizable reads can be stale. Needed up
 		// to Ratis 3.3.0.
 		properties.set("raft.server.read.option", "LINEARIZABLE");
 		properties.set("raft.server.read.leader.lease.enabled", "false");
+	}
+
+	// Ratis applies these limits to each partition, and all of them share one heap.
+	private static void setShares(RaftProperties properties, int partitions) {
+		String segment = Math.max(1024, 8192 / partitions) + "KB";
+		properties.set("raft.server.log.segment.size.max", segment);
+		// The open segment and the one before it are cached in any case.
+		properties.set("raft.server.log.segment.cache.size.max", segment);
+		// The largest entry must fit.
+		properties.set("raft.server.log.queue.byte-limit", Math.max(4, 16 / partitions) + "MB");
 	}
 
 	private static void setSnapshots(RaftProperties properties, long threshold) {

@@ -83,6 +83,8 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 
 	private volatile @Nullable TermMark leaderships;
 
+	private volatile @Nullable LogCompaction compaction;
+
 	private ReplicatedState state;
 
 	/**
@@ -102,6 +104,11 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 	 */
 	private boolean broken;
 
+	/**
+	 * Whether the division is closed. Guarded by the lock.
+	 */
+	private boolean closed;
+
 	RatisStateMachine(SnapshotStore snapshots, DivisionListener listener, FailureListener failures, int known) {
 		this.known = known;
 		this.state = new ReplicatedState(known);
@@ -118,6 +125,10 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 		super.initialize(server, groupId, storage);
 		this.leaderships = TermMark.ofLeaderships(storage.getStorageDir().getRoot().toPath());
 		this.snapshots.open(storage);
+		LogCompaction created = new LogCompaction(LogLimits.of(server.getProperties()),
+				storage.getStorageDir().getCurrentDir().toPath(), this.snapshots, this::division, this::beginSnapshot);
+		this.snapshots.afterEach(created::snapshotWritten);
+		this.compaction = created;
 		load();
 	}
 
@@ -165,6 +176,17 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 		catch (IOException ex) {
 			// The leader sends its snapshot again.
 			throw new UncheckedIOException(ex);
+		}
+	}
+
+	private RaftServer.@Nullable Division division() {
+		try {
+			RaftServer.Division division = getServer().join().getDivision(getGroupId());
+			return (division.getStateMachine() == this) ? division : null;
+		}
+		catch (IOException ex) {
+			// Only while it is being closed.
+			return null;
 		}
 	}
 
@@ -222,7 +244,10 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 		try (Epilogue deliveries = Epilogue.open()) {
 			apply(transaction);
 		}
-		this.snapshots.applied();
+		LogCompaction current = this.compaction;
+		if (current != null) {
+			current.applied(transaction.getLogEntry().getStateMachineLogEntry().getLogData().size());
+		}
 		return CompletableFuture.completedFuture(Message.EMPTY);
 	}
 
@@ -376,22 +401,43 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 	CompletableFuture<Long> snapshotNow() {
 		this.lock.lock();
 		try {
-			if (this.broken) {
-				return CompletableFuture.failedFuture(new UnavailableException("This member has failed", null));
+			if (this.broken || this.closed) {
+				return CompletableFuture.failedFuture(new UnavailableException(
+						(this.broken) ? "This member has failed" : "This member is not running", null));
 			}
 			CompletableFuture<Long> before = this.snapshots.lastWrite();
 			if (this.snapshots.isWriting() && !before.isDone()) {
 				// It is of an earlier state.
 				return before.handle((index, failure) -> index).thenCompose((index) -> snapshotNow());
 			}
-			this.snapshots.takeNow(getLastAppliedTermIndex(), this.level, this.state::capture);
-			return this.snapshots.lastWrite().thenApply((index) -> {
-				this.snapshots.deleteOld();
-				return this.snapshots.durableIndex();
-			});
+			this.snapshots.forgetSize();
+			beginSnapshot();
+			return this.snapshots.lastWrite().thenApply((index) -> this.snapshots.durableIndex());
 		}
 		finally {
 			this.lock.unlock();
+		}
+	}
+
+	private void beginSnapshot() {
+		this.lock.lock();
+		try {
+			if (!this.broken && !this.closed) {
+				this.snapshots.takeNow(getLastAppliedTermIndex(), this.level, this.state::capture);
+			}
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	/**
+	 * Has the log compacted if that is due. Does not block.
+	 */
+	void compact() {
+		LogCompaction current = this.compaction;
+		if (current != null) {
+			current.check();
 		}
 	}
 
@@ -462,6 +508,7 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 		Queue<Waiting> left;
 		this.lock.lock();
 		try {
+			this.closed = true;
 			left = new ArrayDeque<>(this.waiting);
 			this.waiting.clear();
 		}

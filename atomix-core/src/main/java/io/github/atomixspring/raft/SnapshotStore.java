@@ -25,7 +25,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -62,14 +64,15 @@ class SnapshotStore {
 
 	private static final Logger logger = LoggerFactory.getLogger(SnapshotStore.class);
 
-	private static final SnapshotRetentionPolicy RETENTION = new SnapshotRetentionPolicy() {
+	/**
+	 * How many snapshots are kept while there is room.
+	 */
+	static final int RETAINED = 2;
 
-		@Override
-		public int getNumSnapshotsRetained() {
-			return 2;
-		}
-
-	};
+	/**
+	 * How much log a snapshot must free to be written into the reserve of the disk.
+	 */
+	private static final long WORTH_THE_RESERVE = 8 << 20;
 
 	private static final long PAUSE = TimeUnit.SECONDS.toNanos(5);
 
@@ -99,6 +102,23 @@ class SnapshotStore {
 	private long reportedIndex = RaftLog.INVALID_LOG_INDEX;
 
 	private volatile boolean writing;
+
+	private volatile boolean sizeUnknown;
+
+	private final AtomicLong appliedBytes = new AtomicLong();
+
+	/**
+	 * What was applied when the last snapshot was begun.
+	 */
+	private volatile long begunBytes;
+
+	/**
+	 * What was applied when the last durable snapshot was begun.
+	 */
+	private volatile long coveredBytes;
+
+	private volatile Runnable afterEach = () -> {
+	};
 
 	/**
 	 * Until when no other is tried after one has failed: what fails would fail again, at
@@ -173,7 +193,7 @@ class SnapshotStore {
 			return null;
 		}
 		ReplicatedState state = SnapshotFile.read(info.getFile().getPath(), known);
-		advance(info.getIndex());
+		advance(info.getIndex(), this.appliedBytes.get());
 		this.counts.loaded(Files.size(info.getFile().getPath()));
 		return new Loaded(state, info.getTermIndex());
 	}
@@ -190,8 +210,7 @@ class SnapshotStore {
 		long durable = this.durableIndex;
 		// Ratis asks until it is told of a snapshot, and then knows whether one is due.
 		boolean news = durable > this.reportedIndex;
-		boolean pausing = this.problem != null && System.nanoTime() - this.pauseEnd < 0;
-		this.reportedIndex = (news || pausing) ? durable : takeNow(termIndex, level, capture);
+		this.reportedIndex = (news || isPausing()) ? durable : takeNow(termIndex, level, capture);
 		return this.reportedIndex;
 	}
 
@@ -206,6 +225,7 @@ class SnapshotStore {
 		long durable = this.durableIndex;
 		if (!this.writing && termIndex.getIndex() > durable) {
 			this.writing = true;
+			this.begunBytes = this.appliedBytes.get();
 			Iterator<SnapshotPart> parts = this.pace.walk(capture.get());
 			CompletableFuture<Long> written = new CompletableFuture<>();
 			this.lastWrite = written;
@@ -220,16 +240,22 @@ class SnapshotStore {
 		Path target = file.toPath();
 		boolean whole = false;
 		try {
-			this.room.require(this.counts.bytes());
-			MD5Hash md5 = MD5Hash.newInstance(SnapshotFile.write(target, level, parts, this.room));
+			// The reserve is there for this: without the snapshot, the log stays for
+			// good.
+			boolean unknown = this.sizeUnknown;
+			this.sizeUnknown = false;
+			Room available = (uncoveredBytes() >= WORTH_THE_RESERVE) ? this.room.withReserve() : this.room;
+			available.require((unknown) ? 0 : this.counts.bytes());
+			MD5Hash md5 = MD5Hash.newInstance(SnapshotFile.write(target, level, parts, available));
 			MD5FileUtil.saveMD5File(file, md5);
 			whole = true;
 			DurableFiles.forceDirectoryOf(target);
 			this.storage.updateLatestSnapshot(
 					new SingleFileSnapshotInfo(new FileInfo(target, md5), termIndex.getTerm(), termIndex.getIndex()));
-			advance(termIndex.getIndex());
+			advance(termIndex.getIndex(), this.begunBytes);
 			this.counts.written(System.nanoTime() - begin, Files.size(target));
 			this.problem = null;
+			this.afterEach.run();
 		}
 		catch (IOException | RuntimeException ex) {
 			this.counts.failed();
@@ -253,18 +279,93 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Takes note that an entry was applied: work in the background leaves time for more.
+	 * Takes note that an entry was applied. Called by the apply thread.
+	 * @param bytes what it counts for
+	 * @param hurry whether work in the background is not to leave time for more entries
 	 */
-	void applied() {
-		this.pace.applied();
+	void applied(long bytes, boolean hurry) {
+		this.appliedBytes.addAndGet(bytes);
+		if (!hurry) {
+			this.pace.applied();
+		}
+	}
+
+	/**
+	 * Returns how much was applied after the last durable snapshot.
+	 * @return the bytes
+	 */
+	long uncoveredBytes() {
+		return this.appliedBytes.get() - this.coveredBytes;
+	}
+
+	/**
+	 * Returns how much was applied since the last snapshot was begun.
+	 * @return the bytes
+	 */
+	long bytesSinceBegin() {
+		return this.appliedBytes.get() - this.begunBytes;
+	}
+
+	/**
+	 * Returns the size of the last snapshot.
+	 * @return the bytes, 0 if there is none
+	 */
+	long lastBytes() {
+		return this.counts.bytes();
+	}
+
+	/**
+	 * Has the next snapshot tried even if one as large as the last does not fit.
+	 */
+	void forgetSize() {
+		this.sizeUnknown = true;
+	}
+
+	/**
+	 * Measures the room on the disk.
+	 * @return the bytes above the reserve; negative if it is broken into
+	 */
+	long spare() {
+		return this.room.spare();
+	}
+
+	/**
+	 * Returns whether a snapshot has failed just now.
+	 * @return whether one has
+	 */
+	boolean isPausing() {
+		return this.problem != null && System.nanoTime() - this.pauseEnd < 0;
+	}
+
+	/**
+	 * Sets what is done when a snapshot is durable, before anybody is told of it.
+	 * @param task the task, which runs on the thread that writes snapshots
+	 */
+	void afterEach(Runnable task) {
+		this.afterEach = task;
+	}
+
+	/**
+	 * Runs a task between two snapshots, unless the store is closed.
+	 * @param task the task
+	 */
+	void execute(Runnable task) {
+		try {
+			this.executor.execute(task);
+		}
+		catch (RejectedExecutionException ex) {
+			logger.trace("The division is closed", ex);
+		}
 	}
 
 	/**
 	 * Takes note of a durable snapshot. One that was begun before another was installed
 	 * may end after that; Ratis closes a division that goes back.
 	 * @param index its index
+	 * @param bytes what was applied up to there
 	 */
-	private synchronized void advance(long index) {
+	private synchronized void advance(long index, long bytes) {
+		this.coveredBytes = Math.max(this.coveredBytes, bytes);
 		this.durableIndex = Math.max(this.durableIndex, index);
 	}
 
@@ -299,11 +400,19 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Deletes all snapshots but the last two. Ratis does so only for those it asked for.
+	 * Deletes all snapshots but the last ones. Ratis does so only for those it asked for.
+	 * @param retained how many to keep
 	 */
-	void deleteOld() {
+	void deleteOld(int retained) {
 		try {
-			this.storage.cleanupOldSnapshots(RETENTION);
+			this.storage.cleanupOldSnapshots(new SnapshotRetentionPolicy() {
+
+				@Override
+				public int getNumSnapshotsRetained() {
+					return retained;
+				}
+
+			});
 		}
 		catch (IOException ex) {
 			logger.warn("Old snapshots could not be deleted", ex);
@@ -353,6 +462,8 @@ class SnapshotStore {
 
 		private volatile @Nullable SingleFileSnapshotInfo cleanedBehind;
 
+		private volatile int cleanedTo;
+
 		@Override
 		public synchronized @Nullable SingleFileSnapshotInfo updateLatestSnapshot(
 				@Nullable SingleFileSnapshotInfo info) {
@@ -372,8 +483,9 @@ class SnapshotStore {
 		@Override
 		public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
 			SingleFileSnapshotInfo current = this.latest;
-			if (current != this.cleanedBehind) {
+			if (current != this.cleanedBehind || policy.getNumSnapshotsRetained() < this.cleanedTo) {
 				super.cleanupOldSnapshots(policy);
+				this.cleanedTo = policy.getNumSnapshotsRetained();
 				this.cleanedBehind = current;
 			}
 		}

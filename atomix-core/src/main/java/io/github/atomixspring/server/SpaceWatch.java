@@ -86,6 +86,7 @@ final class SpaceWatch {
 		if (!this.timer.isDue()) {
 			return;
 		}
+		node.compactLogs();
 		List<Integer> led = IntStream.range(0, partitions)
 			.filter((partition) -> leads(node, partition))
 			.boxed()

@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * others, and what it takes accordingly. It is measured again and again by one thread and
  * may be asked by any.
  */
-public final class Headroom {
+public final class Headroom implements Room {
 
 	private static final Logger logger = LoggerFactory.getLogger(Headroom.class);
 
@@ -123,8 +123,19 @@ public final class Headroom {
 	 * @param bytes about how many bytes it still has
 	 * @throws IOException if it would take more than half of what is required to be free
 	 */
+	@Override
 	public void require(long bytes) throws IOException {
 		this.disk.require(bytes);
+	}
+
+	@Override
+	public long spare() {
+		return this.disk.spare();
+	}
+
+	@Override
+	public Room withReserve() {
+		return this.disk::requireOfReserve;
 	}
 
 }

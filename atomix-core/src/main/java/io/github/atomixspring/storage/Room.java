@@ -37,4 +37,22 @@ public interface Room {
 	 */
 	void require(long bytes) throws IOException;
 
+	/**
+	 * Measures how much can be written before writes are refused.
+	 * @return the bytes; negative while they are refused, {@link Long#MAX_VALUE} if that
+	 * is not known
+	 */
+	default long spare() {
+		return Long.MAX_VALUE;
+	}
+
+	/**
+	 * Returns the room for a snapshot that frees the disk, and may use most of the
+	 * reserve for that.
+	 * @return the room
+	 */
+	default Room withReserve() {
+		return this;
+	}
+
 }

@@ -40,6 +40,11 @@ class StorageGuard {
 
 	private static final long UNKNOWN = -1;
 
+	/**
+	 * What a Raft server needs to start.
+	 */
+	private static final long LAST_RESERVE = 4 << 20;
+
 	private final String node;
 
 	private final Path directory;
@@ -144,8 +149,37 @@ class StorageGuard {
 	 * @throws IOException if it would take more than half of what is required to be free
 	 */
 	void require(long bytes) throws IOException {
+		require(bytes, this.required / 2);
+	}
+
+	/**
+	 * Checks that there is room for a file after which more is deleted.
+	 * @param bytes about how many bytes it still has
+	 * @throws IOException if it would leave too little for the log to go on
+	 */
+	void requireOfReserve(long bytes) throws IOException {
+		require(bytes, Math.min(this.required / 2, LAST_RESERVE));
+	}
+
+	/**
+	 * Measures how much can be written before writes are refused, or is missing until
+	 * they are taken again. May be called by any thread.
+	 * @return the bytes, or {@link Long#MAX_VALUE} if that is not known
+	 */
+	long spare() {
+		try {
+			return this.probe.free(this.directory) - this.required
+					- ((this.own.isRestricted()) ? this.required / 4 : 0);
+		}
+		catch (IOException ex) {
+			logger.debug("The free space of {} is not known", this.directory, ex);
+			return Long.MAX_VALUE;
+		}
+	}
+
+	private void require(long bytes, long left) throws IOException {
 		long free = this.probe.free(this.directory);
-		if (free - bytes < this.required / 2) {
+		if (free - bytes < left) {
 			throw new IOException("only " + megabytes(free) + " are free in " + this.directory);
 		}
 	}

@@ -90,6 +90,25 @@ class GroupDirectoryTests {
 		assertThat(log.toFile().list()).containsExactlyInAnyOrder("raft-meta", "log_200-203", "log_204-212");
 	}
 
+	@Test
+	void roomIsMadeByDeletingWhatAWholeSnapshotCovers() throws IOException {
+		Path log = Files.createDirectories(this.directory.resolve("current"));
+		Path snapshots = Files.createDirectories(this.directory.resolve("sm"));
+		for (String segment : List.of("log_0-9", "log_10-19", "log_20-29", "log_inprogress_30")) {
+			Files.createFile(log.resolve(segment));
+		}
+		writeSnapshot(snapshots.resolve("snapshot.1_5"));
+		Files.writeString(snapshots.resolve("snapshot.1_25"), "damaged");
+		GroupDirectory group = new GroupDirectory(this.directory);
+		group.makeRoom();
+		assertThat(log.toFile().list()).hasSize(4);
+		assertThat(snapshots.toFile().list()).hasSize(2);
+		writeSnapshot(snapshots.resolve("snapshot.1_25"));
+		group.makeRoom();
+		assertThat(log.toFile().list()).containsExactlyInAnyOrder("log_20-29", "log_inprogress_30");
+		assertThat(snapshots.toFile().list()).containsExactly("snapshot.1_25");
+	}
+
 	private static void writeSnapshot(Path file) throws IOException {
 		SnapshotFile.write(file, FeatureLevel.BASE, new ReplicatedState().capture(), Room.ENOUGH);
 	}

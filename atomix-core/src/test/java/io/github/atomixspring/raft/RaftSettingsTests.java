@@ -98,7 +98,7 @@ class RaftSettingsTests {
 		assertThat(RaftServerConfigKeys.Log.segmentSizeMax(this.properties).getSize()).isEqualTo(8 * MIB);
 		assertThat(RaftServerConfigKeys.Log.preallocatedSize(this.properties).getSize()).isEqualTo(MIB);
 		assertThat(RaftServerConfigKeys.Log.segmentCacheNumMax(this.properties)).isEqualTo(2);
-		assertThat(RaftServerConfigKeys.Log.segmentCacheSizeMax(this.properties).getSize()).isEqualTo(16 * MIB);
+		assertThat(RaftServerConfigKeys.Log.segmentCacheSizeMax(this.properties).getSize()).isEqualTo(8 * MIB);
 		assertThat(RaftServerConfigKeys.Log.purgeUptoSnapshotIndex(this.properties)).isTrue();
 		assertThat(RaftServerConfigKeys.Log.purgePreservationLogNum(this.properties)).isEqualTo(20_000);
 		assertThat(RaftServerConfigKeys.Log.purgeGap(this.properties)).isEqualTo(1024);
@@ -118,7 +118,7 @@ class RaftSettingsTests {
 		assertThat(RaftServerConfigKeys.Log.queueByteLimit(this.properties).getSize()).isEqualTo(16 * MIB);
 		assertThat(RaftServerConfigKeys.Write.byteLimit(this.properties).getSize()).isEqualTo(16 * MIB);
 		assertThat(RaftServerConfigKeys.Write.elementLimit(this.properties)).isEqualTo(4096);
-		assertMillis(RaftServerConfigKeys.RetryCache.expiryTime(this.properties), 15_000);
+		assertMillis(RaftServerConfigKeys.RetryCache.expiryTime(this.properties), 500);
 	}
 
 	@Test

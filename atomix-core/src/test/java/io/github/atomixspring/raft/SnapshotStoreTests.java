@@ -139,7 +139,7 @@ class SnapshotStoreTests {
 	void snapshotThatIsBeingWrittenIsNotTakenForDamaged() throws IOException {
 		Files.createFile(this.directory.resolve("snapshot.1_7"));
 		try (LogWatch log = new LogWatch()) {
-			this.store.deleteOld();
+			this.store.deleteOld(SnapshotStore.RETAINED);
 			assertThat(log.lines()).noneMatch((line) -> line.contains("MD5"));
 		}
 	}
