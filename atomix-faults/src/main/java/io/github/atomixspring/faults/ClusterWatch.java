@@ -21,6 +21,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.faults.node.NodeView;
 
@@ -42,16 +43,9 @@ final class ClusterWatch implements AutoCloseable {
 		return thread;
 	});
 
-	private final List<Long> losses = new CopyOnWriteArrayList<>();
+	private final Histories histories = new Histories();
 
 	private final Cluster cluster;
-
-	private long history;
-
-	/**
-	 * Until when no member knew of a later history.
-	 */
-	private long confirmed;
 
 	private long epoch;
 
@@ -77,16 +71,20 @@ final class ClusterWatch implements AutoCloseable {
 	}
 
 	private void noteHistory(List<NodeView> present) {
-		long latest = present.stream().mapToLong(NodeView::history).max().orElse(0);
-		if (this.history != 0 && latest > this.history) {
-			this.losses.add(this.confirmed);
-		}
-		this.history = Math.max(this.history, latest);
-		this.confirmed = present.stream().mapToLong(NodeView::time).min().orElse(this.confirmed);
+		present.stream()
+			.mapToLong(NodeView::time)
+			.min()
+			.ifPresent((time) -> this.histories
+				.note(present.stream().flatMap((view) -> Stream.ofNullable(view.registry())).toList(), time));
 	}
 
-	List<Long> losses() {
-		return List.copyOf(this.losses);
+	/**
+	 * Returns the histories of the cluster, with what the members say now.
+	 * @return the histories
+	 */
+	Histories histories() {
+		noteHistory(this.cluster.present());
+		return this.histories;
 	}
 
 	List<LeaderChange> changes() {

@@ -75,8 +75,7 @@ final class Kills {
 	private static void allBut(Stage stage, String role, Predicate<NodeView> survivor) throws IOException {
 		String fault = "kill all but " + role;
 		stage.strike(fault, (strike) -> {
-			List<Host> victims = stage.pods().except(stage.pods().awaitOne("a node is " + role, survivor));
-			long begin = lose(stage, strike, victims);
+			long begin = killAllBut(stage, strike, stage.pods().awaitOne("a node is " + role, survivor));
 			stage.figures().time(fault + ", time to go on", stage.awaitWrites(begin), Stage.LOSSY_TAKEOVER);
 		});
 		stage.pods().awaitHolder();
@@ -86,7 +85,9 @@ final class Kills {
 	static void all(Stage stage) throws IOException {
 		stage.strike("kill all", (strike) -> {
 			long before = token(stage);
-			long begin = lose(stage, strike, strike.shuffled());
+			stage.expectLossOfAll(strike);
+			long begin = System.nanoTime();
+			stage.pods().kill(strike, strike.shuffled());
 			stage.pods().start(3);
 			stage.figures().time("time to go on", stage.awaitWrites(begin));
 			long after = token(stage);
@@ -104,7 +105,7 @@ final class Kills {
 		stage.strike("kill all but one", (strike) -> {
 			Host survivor = strike.shuffled().get(0);
 			long epoch = Cluster.epoch(survivor);
-			lose(stage, strike, stage.pods().except(survivor));
+			killAllBut(stage, strike, survivor);
 			long dead = System.nanoTime();
 			Clock.pass(Stage.LOSSY_TAKEOVER.toMillis());
 			strike.promises()
@@ -118,11 +119,10 @@ final class Kills {
 		stage.pods().start(1);
 	}
 
-	private static long lose(Stage stage, Strike strike, List<Host> victims) throws IOException {
-		strike.noMajority();
-		stage.play().expectLoss();
+	private static long killAllBut(Stage stage, Strike strike, Host survivor) throws IOException {
+		stage.expectLoss(strike, survivor);
 		long begin = System.nanoTime();
-		stage.pods().kill(strike, victims);
+		stage.pods().kill(strike, stage.pods().except(survivor));
 		return begin;
 	}
 

@@ -30,6 +30,7 @@ import io.github.atomixspring.faults.host.Host;
 import io.github.atomixspring.faults.node.RunOrder;
 import io.github.atomixspring.faults.workload.Journals;
 import io.github.atomixspring.faults.workload.Judgment;
+import io.github.atomixspring.faults.workload.Loss;
 import io.github.atomixspring.faults.workload.Tenure;
 import io.github.atomixspring.faults.workload.Workload;
 import io.github.atomixspring.faults.workload.Writes;
@@ -63,8 +64,6 @@ final class Play implements AutoCloseable {
 
 	private long begin;
 
-	private int expectedLosses;
-
 	Play(Row row, Cluster cluster, int slack) {
 		this.row = row;
 		this.cluster = cluster;
@@ -84,16 +83,18 @@ final class Play implements AutoCloseable {
 		strike.begin(action);
 		Band band = strike.end();
 		this.bands.add(band);
+		this.watch.histories().faultIsOver();
 		System.out.printf("    %6.1f s  %s %s: %s%n",
 				(double) (band.begin() - this.begin) / TimeUnit.SECONDS.toNanos(1), fault, band.victims(),
 				band.evidence());
 	}
 
 	/**
-	 * Notes that one more history has to begin. Any other fails the row.
+	 * Notes that one new history has to begin during this fault. Any other fails the row.
+	 * @param safeUntil see {@link Loss#safeUntil()}
 	 */
-	void expectLoss() {
-		this.expectedLosses++;
+	void expectLoss(long safeUntil) {
+		this.watch.histories().expectLoss(safeUntil);
 	}
 
 	/**
@@ -112,7 +113,7 @@ final class Play implements AutoCloseable {
 		Digests digests = Digests.compare(this.cluster, healed, this.slack);
 		settle();
 		this.cluster.close();
-		Journals journals = new Journals(this.cluster.directory(), this.watch.losses());
+		Journals journals = new Journals(this.cluster.directory(), this.watch.histories().losses());
 		common.addAll(failures(journals, digests));
 		List<Cell> cells = new ArrayList<>();
 		for (Workload workload : this.row.workloads()) {
@@ -128,10 +129,7 @@ final class Play implements AutoCloseable {
 		List<String> failures = new ArrayList<>(journals.problems());
 		failures.addAll(new Writes(journals).mistakes());
 		failures.addAll(Tenure.mistakes(journals));
-		if (journals.losses().size() != this.expectedLosses) {
-			failures
-				.add("a new history began %d times, not %d".formatted(journals.losses().size(), this.expectedLosses));
-		}
+		failures.addAll(this.watch.histories().mistakes());
 		for (Band band : this.bands) {
 			if (!band.hit()) {
 				failures.add("%s did not hit: %s".formatted(band.fault(), band.evidence()));

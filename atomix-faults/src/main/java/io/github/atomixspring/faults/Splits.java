@@ -100,8 +100,7 @@ final class Splits {
 			Host minority = strike.followers().stream().filter((host) -> host != holder).findFirst().orElseThrow();
 			List<Host> majority = stage.pods().except(minority);
 			long epoch = Cluster.epoch(strike.leader());
-			strike.noMajority();
-			stage.play().expectLoss();
+			stage.expectLoss(strike, minority);
 			Set<Direction> directions = new LinkedHashSet<>(Outages.silence(majority));
 			directions.addAll(Fault.between(majority, List.of(minority)));
 			long begin = System.nanoTime();

@@ -23,7 +23,9 @@ import java.util.Random;
 
 import io.github.atomixspring.faults.host.Host;
 import io.github.atomixspring.faults.host.Postgres;
+import io.github.atomixspring.faults.node.NodeView;
 import io.github.atomixspring.faults.workload.Journals;
+import io.github.atomixspring.faults.workload.Loss;
 import io.github.atomixspring.faults.workload.Writes;
 import io.github.atomixspring.registry.RegistryOptions;
 
@@ -66,6 +68,31 @@ record Stage(Play play, Cluster cluster, Pods pods, Postgres database, Figures f
 		awaitWrites(System.nanoTime());
 	}
 
+	/**
+	 * Announces that most voters are about to be lost, and with them at most what has not
+	 * reached the survivor. Waits until the survivor has all that was answered so far.
+	 * @param strike the fault
+	 * @param survivor the node that will be left
+	 * @throws IOException if a voter does not catch up
+	 */
+	void expectLoss(Strike strike, Host survivor) throws IOException {
+		if (Pods.says(survivor, NodeView::isSpare)) {
+			expectLossOfAll(strike);
+			return;
+		}
+		long now = System.nanoTime();
+		long index = strike.awaitNews(strike.leader()).lastIndex();
+		this.pods.await(survivor + " has entry " + index,
+				() -> Pods.says(survivor, (view) -> view.appliedIndex() >= index));
+		strike.noMajority();
+		this.play.expectLoss(now);
+	}
+
+	void expectLossOfAll(Strike strike) {
+		strike.noMajority();
+		this.play.expectLoss(Loss.NO_SURVIVOR);
+	}
+
 	Duration awaitWrites(long begin) throws IOException {
 		return awaitWrites(this.cluster.all(), begin);
 	}
@@ -87,7 +114,7 @@ record Stage(Play play, Cluster cluster, Pods pods, Postgres database, Figures f
 		this.figures.time("longest pause of a node", writes().longestPause(since), PAUSE);
 	}
 
-	private Writes writes() {
+	Writes writes() {
 		return new Writes(new Journals(this.cluster.directory()));
 	}
 

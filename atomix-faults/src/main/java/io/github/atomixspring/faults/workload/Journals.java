@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.linearizability.History;
@@ -37,10 +36,9 @@ import org.jspecify.annotations.Nullable;
  * do it: a process that is killed leaves them behind.
  *
  * @param directory where they are
- * @param losses the times at which one history ended and the next began, without all that
- * was answered
+ * @param losses the losses that are excused, in the order of their times
  */
-public record Journals(Path directory, List<Long> losses) {
+public record Journals(Path directory, List<Loss> losses) {
 
 	static final String PROBLEMS = "problems";
 
@@ -58,25 +56,39 @@ public record Journals(Path directory, List<Long> losses) {
 	 * @return the number of losses before
 	 */
 	long history(long time) {
-		return this.losses.stream().filter((loss) -> loss < time).count();
+		return this.losses.stream().filter((loss) -> loss.time() < time).count();
 	}
 
 	/**
-	 * Leaves each key to the history that answered for it first, since nobody knows what
-	 * a later one has of it. Workloads take new keys every few seconds.
+	 * Returns these journals as if no write had reached a survivor.
+	 * @return journals in which each loss excuses everything before it
+	 */
+	Journals withoutSurvivors() {
+		return new Journals(this.directory,
+				this.losses.stream().map((loss) -> new Loss(loss.time(), Loss.NO_SURVIVOR)).toList());
+	}
+
+	/**
+	 * Ends the history of each key at the first loss that excuses one of its calls, since
+	 * nobody knows what is left of the key. All other keys are judged across the loss.
+	 * Workloads take new keys every few seconds.
 	 * @param <I> the type of inputs
 	 * @param <O> the type of outputs
 	 * @param calls all calls
 	 * @param model knows their keys
-	 * @return the calls without the answers of later histories
+	 * @return the calls without the answers that cannot be judged
 	 */
 	<I, O> List<Operation<I, O>> perHistory(History<I, O> calls, Model<?, I, O> model) {
 		List<Operation<I, O>> operations = calls.operations();
-		Map<@Nullable Object, Long> first = new HashMap<>();
-		operations.forEach((call) -> first.merge(model.partition(call.input()), history(call.returned()), Math::min));
+		Map<@Nullable Object, Long> ends = new HashMap<>();
+		for (Operation<I, O> call : operations) {
+			this.losses.stream()
+				.filter((loss) -> !call.isUnknown() && loss.excuses(call.returned()))
+				.forEach((loss) -> ends.merge(model.partition(call.input()), loss.time(), Math::min));
+		}
 		return operations.stream()
 			.filter((call) -> call.isUnknown()
-					|| Objects.equals(first.get(model.partition(call.input())), history(call.returned())))
+					|| call.returned() <= ends.getOrDefault(model.partition(call.input()), Long.MAX_VALUE))
 			.toList();
 	}
 

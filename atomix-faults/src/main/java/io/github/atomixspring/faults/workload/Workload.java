@@ -100,7 +100,9 @@ public enum Workload {
 				.filter((completion) -> completion.outcome() == Outcome.OK)
 				.map(Completion::ended)
 				.toList();
-			List<String> mistakes = TimeToLiveLoad.mistakes(journals.perHistory(living, new MapModel()), successes);
+			// An expiry is a write that no call shows, so a loss may undo it for any key.
+			List<String> mistakes = TimeToLiveLoad
+				.mistakes(journals.withoutSurvivors().perHistory(living, new MapModel()), successes);
 			return (mistakes.isEmpty()) ? new Judgment(entries.verdict(), all)
 					: new Judgment(verdict(living.operations().size(), mistakes), all);
 		}

@@ -19,6 +19,10 @@ package io.github.atomixspring.faults.workload;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import io.github.atomixspring.Atomix;
 
 /**
  * The answered writes of the {@link Pulse}. All go to one counter for a whole round, so
@@ -77,13 +81,48 @@ public final class Writes {
 	}
 
 	/**
-	 * Looks for a write that did not count one which was answered in the same history.
-	 * @return what was wrong, one text or none
+	 * Returns the value that the counter is known to have reached.
+	 * @param until the time after which answers are left out
+	 * @return the greatest answer, or 0 if there is none
+	 */
+	public long highest(long until) {
+		return all().filter((write) -> write.returned() <= until).mapToLong(Write::value).max().orElse(0);
+	}
+
+	/**
+	 * Reads the counter.
+	 * @param atomix a node of any cluster
+	 * @return the number of writes that this cluster has
+	 */
+	public static long count(Atomix atomix) {
+		return atomix.atomicLong(Pulse.NAME).get();
+	}
+
+	/**
+	 * Looks for answered writes that were lost without an excuse.
+	 * @return what was wrong
 	 */
 	public List<String> mistakes() {
-		List<Write> writes = this.processes.stream()
-			.flatMap(List::stream)
-			.sorted(Comparator.comparingLong(this::history).thenComparingLong(Write::value))
+		return Stream
+			.concat(lostWithinHistory().stream(),
+					this.journals.losses().stream().flatMap((loss) -> lostAlthoughSafe(loss).stream()))
+			.toList();
+	}
+
+	private Optional<String> lostAlthoughSafe(Loss loss) {
+		long history = this.journals.history(loss.time());
+		long safe = all().filter((write) -> history(write) == history && !loss.excuses(write.returned()))
+			.mapToLong(Write::value)
+			.max()
+			.orElse(0);
+		return all().filter((write) -> history(write) == history + 1 && write.value() <= safe)
+			.min(Comparator.comparingLong(Write::value))
+			.map((write) -> "writes that had reached the survivor were lost: the counter fell from %d to %d"
+				.formatted(safe, write.value() - 1));
+	}
+
+	private List<String> lostWithinHistory() {
+		List<Write> writes = all().sorted(Comparator.comparingLong(this::history).thenComparingLong(Write::value))
 			.toList();
 		Write latest = null;
 		for (int i = 0; i < writes.size(); i++) {
@@ -100,6 +139,10 @@ public final class Writes {
 			}
 		}
 		return List.of();
+	}
+
+	private Stream<Write> all() {
+		return this.processes.stream().flatMap(List::stream);
 	}
 
 	private long history(Write write) {

@@ -17,6 +17,7 @@
 package io.github.atomixspring.faults.workload;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -210,6 +211,39 @@ class WorkloadTests {
 	}
 
 	@Test
+	void aLossExcusesOnlyWhatHadNotReachedTheSurvivor() {
+		call("register", "n1-1", RegisterLoad.FORMAT, RegisterModel.Input.write("old", "v"), NOTHING);
+		long safeUntil = now();
+		call("register", "n1-2", RegisterLoad.FORMAT, RegisterModel.Input.write("recent", "v"), NOTHING);
+		lose(safeUntil);
+		call("register", "n2-1", RegisterLoad.FORMAT, RegisterModel.Input.read("recent"), NOTHING);
+		assertThat(judge(Workload.REGISTER)).isEqualTo(Status.VALID);
+		call("register", "n2-2", RegisterLoad.FORMAT, RegisterModel.Input.read("old"), NOTHING);
+		assertThat(judge(Workload.REGISTER)).isEqualTo(Status.INVALID);
+	}
+
+	@Test
+	void aSecondLossDoesNotExcuseWhatSurvivedTheFirst() {
+		call("queue", "n1-1", QueueLoad.FORMAT, QueueModel.Input.offer("q", "a"), YES);
+		lose(now());
+		lose(now());
+		call("queue", "c1-1", QueueLoad.FORMAT, QueueModel.Input.poll("q"), NOTHING);
+		assertThat(judge(Workload.QUEUE)).isEqualTo(Status.INVALID);
+	}
+
+	@Test
+	void theCounterMayOnlyFallToWhatHadReachedTheSurvivor() {
+		Journals lossy = new Journals(this.directory, List.of(new Loss(50, 25)));
+		note(Pulse.NAME, "n1-1", "1 10 1", "11 20 2", "21 30 3", "31 40 4");
+		note(Pulse.NAME, "n2-1", "60 70 3");
+		assertThat(new Writes(lossy).mistakes()).isEmpty();
+		note(Pulse.NAME, "n2-1", "60 70 2", "71 80 3");
+		assertThat(new Writes(lossy).mistakes())
+			.containsExactly("writes that had reached the survivor were lost: the counter fell from 2 to 1");
+		assertThat(new Writes(lossy.withoutSurvivors()).mistakes()).isEmpty();
+	}
+
+	@Test
 	void aLossDoesNotExcuseASmallerToken() {
 		acquire("n1-1", "s1", 5);
 		lose();
@@ -237,7 +271,8 @@ class WorkloadTests {
 		assertThat(new Writes(this.journals).mistakes()).hasSize(1);
 		note(Pulse.NAME, "n2-1", "30 40 4");
 		assertThat(new Writes(this.journals).mistakes()).hasSize(1);
-		assertThat(new Writes(new Journals(this.directory, List.of(25L))).mistakes()).isEmpty();
+		assertThat(new Writes(new Journals(this.directory, List.of(new Loss(25, Loss.NO_SURVIVOR)))).mistakes())
+			.isEmpty();
 	}
 
 	@Test
@@ -251,7 +286,13 @@ class WorkloadTests {
 	}
 
 	private void lose() {
-		this.journals = new Journals(this.directory, List.of(now()));
+		lose(Loss.NO_SURVIVOR);
+	}
+
+	private void lose(long safeUntil) {
+		List<Loss> losses = new ArrayList<>(this.journals.losses());
+		losses.add(new Loss(now(), safeUntil));
+		this.journals = new Journals(this.directory, losses);
 	}
 
 	private void note(String kind, String process, String... lines) {
