@@ -7,6 +7,8 @@
 			<pattern>%d %-5level %logger{30} [%thread] %msg%n</pattern>
 		</encoder>
 	</appender>
+	<!-- Few lines, which tell who took over, who joined, and when the registry was back. -->
+	<logger name="io.github.atomixspring.elastic" level="INFO" />
 	<root level="WARN">
 		<appender-ref ref="error" />
 	</root>

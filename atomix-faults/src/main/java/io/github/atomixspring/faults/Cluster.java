@@ -29,11 +29,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.faults.host.Direction;
 import io.github.atomixspring.faults.host.Disk;
 import io.github.atomixspring.faults.host.Host;
 import io.github.atomixspring.faults.host.Network;
+import io.github.atomixspring.faults.node.Ballast;
 import io.github.atomixspring.faults.node.NodeConfig;
 import io.github.atomixspring.faults.node.NodeView;
 import io.github.atomixspring.faults.node.RunOrder;
@@ -43,6 +45,16 @@ import org.jspecify.annotations.Nullable;
  * The hosts of a round: members and one client.
  */
 final class Cluster implements AutoCloseable {
+
+	/**
+	 * The place of a process with further clients, which takes no part in the workloads.
+	 */
+	static final String GUEST = "c2";
+
+	/**
+	 * Far more than it takes to move gigabytes. Each call has its own timeout.
+	 */
+	static final Duration BULK = Duration.ofMinutes(30);
 
 	private static final String CLIENT = "c1";
 
@@ -87,6 +99,11 @@ final class Cluster implements AutoCloseable {
 
 	Host host(String name, @Nullable Disk disk) {
 		return new Host(name, this.network, disk, this.directory, this.javaOptions);
+	}
+
+	Host guest(String javaOption) {
+		return new Host(GUEST, this.network, null, this.directory,
+				Stream.concat(this.javaOptions.stream(), Stream.of(javaOption)).toList());
 	}
 
 	void add(Host member) {
@@ -134,6 +151,10 @@ final class Cluster implements AutoCloseable {
 		return all;
 	}
 
+	List<Host> allBut(Host host) {
+		return all().stream().filter((other) -> other != host).toList();
+	}
+
 	Network network() {
 		return this.network;
 	}
@@ -153,7 +174,11 @@ final class Cluster implements AutoCloseable {
 	}
 
 	void launch(Host host) throws IOException {
-		host.start(this.configs.apply(host.id()));
+		host.start(config(host));
+	}
+
+	NodeConfig config(Host host) {
+		return this.configs.apply(host.id());
 	}
 
 	/**
@@ -201,6 +226,15 @@ final class Cluster implements AutoCloseable {
 		for (Host host : hosts) {
 			employ(host);
 		}
+	}
+
+	/**
+	 * Lets the client write much data.
+	 * @param ballast the data
+	 * @throws IOException if a write fails
+	 */
+	void write(Ballast ballast) throws IOException {
+		this.client.ask("write", ballast, BULK);
 	}
 
 	void block(Collection<Direction> directions) throws IOException {

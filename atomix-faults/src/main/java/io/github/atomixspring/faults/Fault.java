@@ -449,6 +449,36 @@ enum Fault {
 	},
 
 	/**
+	 * Many clients subscribe, ask for large values, and stop reading.
+	 */
+	STALLED_CLIENTS(0, Need.DISKS, Need.LITTLE_ROOM, Need.USUAL_SESSIONS) {
+		@Override
+		void begin(Strike strike) throws IOException {
+			Floods.stalledClients(strike);
+		}
+	},
+
+	/**
+	 * A follower comes back after more was written than its heap or its disk holds.
+	 */
+	RETURNING_FOLLOWER(0, Need.DISKS, Need.LITTLE_ROOM, Need.USUAL_SESSIONS) {
+		@Override
+		void begin(Strike strike) throws IOException {
+			Floods.returningFollower(strike);
+		}
+	},
+
+	/**
+	 * Large values are overwritten until the disks would have been full many times.
+	 */
+	OVERWRITES(0, Need.DISKS, Need.LITTLE_ROOM, Need.USUAL_SESSIONS) {
+		@Override
+		void begin(Strike strike) throws IOException {
+			Floods.overwrites(strike);
+		}
+	},
+
+	/**
 	 * A member comes back with an older copy of its data, and must not start. With an
 	 * empty directory it comes back.
 	 */
@@ -633,6 +663,11 @@ enum Fault {
 		 * A disk of its own for each member.
 		 */
 		DISKS,
+
+		/**
+		 * Small heaps, and disks of a size that users may have. The fault happens once.
+		 */
+		LITTLE_ROOM,
 
 		/**
 		 * A network that can lose some packets and deliver others.

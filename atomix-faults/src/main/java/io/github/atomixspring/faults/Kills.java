@@ -21,12 +21,21 @@ import java.util.List;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.faults.host.Host;
+import io.github.atomixspring.faults.host.SlowLink;
+import io.github.atomixspring.faults.node.Ballast;
 import io.github.atomixspring.faults.node.NodeView;
 
 /**
  * Scenarios in which nodes end without a word and never come back.
  */
 final class Kills {
+
+	/**
+	 * Less than the time after which the leader takes a silent node for dead.
+	 */
+	private static final long AFTER_NEWCOMER_MILLIS = 3_000;
+
+	private static final long POLL_MILLIS = 200;
 
 	private Kills() {
 	}
@@ -58,6 +67,53 @@ final class Kills {
 			stage.pods().awaitVoters();
 			stage.figures().time(fault + ", time to the right voters", Clock.since(begin));
 		});
+	}
+
+	static void oneOfTwoWithData(Stage stage) throws IOException {
+		Ballast ballast = Ballast.ofMegabytes(100);
+		stage.cluster().write(ballast);
+		stage.strike("kill the leader of 2", (strike) -> killWithoutLoss(stage, strike, strike.leader(), ballast));
+		stage.pods().start(1);
+		stage.strike("kill the follower of 2",
+				(strike) -> killWithoutLoss(stage, strike, strike.followers().get(0), ballast));
+	}
+
+	static void newcomerAndOneOfTwo(Stage stage) throws IOException {
+		Ballast ballast = Ballast.ofMegabytes(40);
+		stage.cluster().write(ballast);
+		stage.strike("kill a newcomer and the leader", (strike) -> {
+			killNewcomer(stage, strike, ballast);
+			killWithoutLoss(stage, strike, strike.leader(), ballast);
+		});
+		stage.pods().start(1);
+		stage.strike("kill a newcomer and the follower", (strike) -> {
+			killNewcomer(stage, strike, ballast);
+			killWithoutLoss(stage, strike, strike.followers().get(0), ballast);
+		});
+	}
+
+	// The slow link makes sure that it dies in the middle of the transfer.
+	private static void killNewcomer(Stage stage, Strike strike, Ballast ballast) throws IOException {
+		Host newcomer = stage.pods().launch(1).get(0);
+		try (SlowLink link = stage.throttle(newcomer)) {
+			long begin = System.nanoTime();
+			while (link.bytes() < ballast.totalBytes() / 10 && Clock.since(begin).compareTo(Pods.PATIENCE) < 0) {
+				Clock.pass(POLL_MILLIS);
+			}
+			stage.pods().kill(strike, List.of(newcomer));
+			long bytes = link.bytes();
+			strike.prove(bytes >= ballast.totalBytes() / 10 && bytes < ballast.totalBytes(),
+					"%s had received %d of %d bytes".formatted(newcomer, bytes, ballast.totalBytes()));
+		}
+		Clock.pass(AFTER_NEWCOMER_MILLIS);
+	}
+
+	private static void killWithoutLoss(Stage stage, Strike strike, Host victim, Ballast ballast) throws IOException {
+		strike.promises().locksStay(stage.cluster().allBut(victim));
+		long begin = System.nanoTime();
+		stage.pods().kill(strike, List.of(victim));
+		stage.figures().time("time to go on", stage.awaitWrites(begin), Stage.TAKEOVER);
+		strike.promises().has(ballast);
 	}
 
 	static void allButLeader(Stage stage) throws IOException {

@@ -18,6 +18,7 @@ package io.github.atomixspring.faults;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -36,6 +37,12 @@ final class Outages {
 	private static final Duration BRIEF = Duration.ofSeconds(20);
 
 	private static final Duration LONG = Duration.ofMinutes(2);
+
+	private static final Duration NO_WRITES = Duration.ofSeconds(40);
+
+	private static final long SETTLE_MILLIS = 1_000;
+
+	private static final long POLL_MILLIS = 100;
 
 	private Outages() {
 	}
@@ -94,6 +101,43 @@ final class Outages {
 			long back = System.nanoTime();
 			stage.figures().time("time to go on after the outage", stage.awaitWrites(back));
 			awaitWell(stage, back);
+		});
+	}
+
+	static void readOnly(Stage stage) throws IOException {
+		withoutWrites(stage, "database read-only", (strike) -> stage.database().readOnly(true),
+				(strike) -> stage.database().readOnly(false));
+	}
+
+	static void lockedRow(Stage stage) throws IOException {
+		withoutWrites(stage, "row locked", (strike) -> stage.database().lockRows(),
+				(strike) -> stage.database().unlockRows());
+	}
+
+	private static void withoutWrites(Stage stage, String fault, Strike.Action refuse, Strike.Action accept)
+			throws IOException {
+		stage.strike(fault, (strike) -> {
+			strike.noMajority();
+			List<RegistryAlarm> alarms = new ArrayList<>();
+			for (Host host : stage.cluster().members()) {
+				alarms.add(new RegistryAlarm(host));
+			}
+			long begin = System.nanoTime();
+			refuse.perform(strike);
+			// The server reloads its settings, and a write may be under way.
+			Clock.pass(SETTLE_MILLIS);
+			String version = stage.database().version();
+			while (Clock.since(begin).compareTo(NO_WRITES) < 0) {
+				alarms.forEach(RegistryAlarm::look);
+				Clock.pass(POLL_MILLIS);
+			}
+			strike.prove(version.equals(stage.database().version()),
+					"the entry could be read and did not change for %d s".formatted(NO_WRITES.toSeconds()));
+			for (RegistryAlarm alarm : alarms) {
+				alarm.judge(strike.promises(), stage.figures(), begin);
+			}
+			accept.perform(strike);
+			awaitWell(stage, System.nanoTime());
 		});
 	}
 

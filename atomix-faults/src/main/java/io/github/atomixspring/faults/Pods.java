@@ -112,11 +112,28 @@ final class Pods {
 	 */
 	void stop(Strike strike, int count) throws IOException {
 		List<Host> hosts = this.cluster.members().subList(0, count);
+		halt(hosts);
+		strike.stop(hosts);
+		forget(hosts);
+	}
+
+	/**
+	 * Lets some finish their calls, so that they begin to leave as soon as they are told.
+	 * @param hosts the nodes
+	 * @throws IOException if they do not finish
+	 */
+	void prepareToLeave(List<Host> hosts) throws IOException {
+		halt(hosts);
+		// Without a leader this would wait, and the node would leave after the fault.
+		for (Host host : hosts) {
+			host.ask("close-reader", null, PATIENCE);
+		}
+	}
+
+	private void halt(List<Host> hosts) throws IOException {
 		List<CompletableFuture<JsonNode>> halts = hosts.stream().map((host) -> host.ask("halt", null)).toList();
 		await(hosts + " have finished their calls",
 				() -> halts.stream().allMatch((halt) -> halt.isDone() && !halt.isCompletedExceptionally()));
-		strike.stop(hosts);
-		forget(hosts);
 	}
 
 	void kill(Strike strike, List<Host> hosts) throws IOException {
@@ -124,7 +141,7 @@ final class Pods {
 		forget(hosts);
 	}
 
-	private void forget(List<Host> hosts) {
+	void forget(List<Host> hosts) {
 		this.cluster.remove(hosts);
 		this.free.addAll(hosts);
 	}

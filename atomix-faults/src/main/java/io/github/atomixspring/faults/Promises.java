@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 
 import io.github.atomixspring.faults.host.Host;
+import io.github.atomixspring.faults.node.Ballast;
 import io.github.atomixspring.faults.node.NodeView;
 
 /**
@@ -43,6 +44,8 @@ final class Promises {
 
 	private final List<String> broken = new ArrayList<>();
 
+	private final List<Host> holders = new ArrayList<>();
+
 	private long suspensionsBefore = -1;
 
 	/**
@@ -60,6 +63,28 @@ final class Promises {
 	 */
 	void sessionsStay() {
 		this.suspensionsBefore = suspensions();
+	}
+
+	/**
+	 * Each of some nodes takes a lock now, and still holds it when the fault is over.
+	 * @param hosts the nodes
+	 * @throws IOException if one does not get its lock
+	 */
+	void locksStay(List<Host> hosts) throws IOException {
+		for (Host host : hosts) {
+			host.ask("lock", null, ANSWER);
+			this.holders.add(host);
+		}
+	}
+
+	/**
+	 * The cluster has the last value of each key.
+	 * @param ballast what was written
+	 * @throws IOException if it cannot be read
+	 */
+	void has(Ballast ballast) throws IOException {
+		long missing = this.cluster.client().ask("count-missing", ballast, Cluster.BULK).asLong();
+		check(missing == 0, "%d of %d values are missing".formatted(missing, ballast.keys()));
 	}
 
 	private long suspensions() {
@@ -119,8 +144,13 @@ final class Promises {
 	/**
 	 * Returns what was not kept until now.
 	 * @return what is to be said of it
+	 * @throws IOException if the holder of a lock does not answer
 	 */
-	List<String> broken() {
+	List<String> broken() throws IOException {
+		for (Host host : this.holders) {
+			check(host.ask("unlock", null, ANSWER).asBoolean(), host + " lost its lock");
+		}
+		this.holders.clear();
 		if (this.suspensionsBefore >= 0) {
 			long suspensions = suspensions() - this.suspensionsBefore;
 			this.suspensionsBefore = -1;

@@ -19,6 +19,7 @@ package io.github.atomixspring.faults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -77,6 +78,10 @@ record RegistryRound(Scenario scenario, List<Workload> workloads, int repeats, l
 			return (loopback) ? "the database cannot be cut off on the loopback interface"
 					: NamespaceNetwork.obstacle();
 		}
+		if (obstacle.isEmpty() && this.scenario.has(Scenario.Trait.SLOW_LINK)) {
+			return (loopback) ? "no link can be slowed down on the loopback interface"
+					: NamespaceNetwork.largePacketsObstacle();
+		}
 		return obstacle;
 	}
 
@@ -112,8 +117,12 @@ record RegistryRound(Scenario scenario, List<Workload> workloads, int repeats, l
 	}
 
 	private List<String> javaOptions(Path directory, List<String> others) throws IOException {
-		return this.scenario.has(Scenario.Trait.PLAIN_START) ? others
-				: ClassArchive.options(directory.resolveSibling("classes"), others);
+		List<String> options = new ArrayList<>(this.scenario.has(Scenario.Trait.PLAIN_START) ? others
+				: ClassArchive.options(directory.resolveSibling("classes"), others));
+		if (this.scenario.has(Scenario.Trait.LARGE_HEAP)) {
+			options.add("-Xmx512m");
+		}
+		return options;
 	}
 
 	private RegistryOptions options() {
@@ -123,7 +132,8 @@ record RegistryRound(Scenario scenario, List<Workload> workloads, int repeats, l
 	}
 
 	private NodeConfig config(Member node, Postgres database, Path directory) {
-		RegistryConfig registry = new RegistryConfig(database.url(), options().withHost(node.host()),
+		int port = this.scenario.has(Scenario.Trait.FIXED_PORTS) ? node.port() : 0;
+		RegistryConfig registry = new RegistryConfig(database.url(), options().withHost(node.host()).withPort(port),
 				this.scenario.has(Scenario.Trait.QUICK_ELECTIONS) ? QUICK_ELECTION : null);
 		return new NodeConfig(node.id(), 0, null, List.of(), directory.toString(), Round.USUAL_SESSION.toMillis(),
 				LogSize.USUAL, null, registry);

@@ -19,10 +19,12 @@ package io.github.atomixspring.faults;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.faults.host.DirectoryDisk;
@@ -63,15 +65,27 @@ record Round(String name, List<Workload> workloads, List<Fault> faults, int memb
 	 */
 	private static final long PACE_MILLIS = 15;
 
+	/**
+	 * Enough for the free space that members want by default and for what a round writes.
+	 */
+	private static final int DISK_MEGABYTES = 192;
+
+	private static final int FLOODED_DISK_MEGABYTES = 300;
+
+	/**
+	 * Java ends the process and says why, also if the error would have been caught.
+	 */
+	private static final List<String> SMALL_HEAP = List.of("-Xmx128m", "-XX:+ExitOnOutOfMemoryError",
+			"-XX:+DisplayVMOutputToStderr");
+
 	@Override
 	public List<String> nodes() {
-		return Cluster.names(this.members);
+		return Stream.concat(Cluster.names(this.members).stream(), Stream.of(Cluster.GUEST)).toList();
 	}
 
 	@Override
 	public RoundResult play(Network network, Path directory, List<String> options) throws IOException {
-		try (Cluster cluster = new Cluster(network, directory,
-				ClassArchive.options(directory.resolveSibling("classes"), options),
+		try (Cluster cluster = new Cluster(network, directory, javaOptions(directory, options),
 				(node) -> config(node, network, directory))) {
 			for (String node : Cluster.memberNames(this.members)) {
 				cluster.add(cluster.host(node, disk(directory.resolve(node))));
@@ -85,8 +99,20 @@ record Round(String name, List<Workload> workloads, List<Fault> faults, int memb
 		}
 	}
 
+	private List<String> javaOptions(Path directory, List<String> others) throws IOException {
+		List<String> options = new ArrayList<>(ClassArchive.options(directory.resolveSibling("classes"), others));
+		if (needs().contains(Fault.Need.LITTLE_ROOM)) {
+			options.addAll(SMALL_HEAP);
+		}
+		return options;
+	}
+
 	private Disk disk(Path place) throws IOException {
-		return (needs().contains(Fault.Need.DISKS)) ? new MountedDisk(place) : new DirectoryDisk(place);
+		if (!needs().contains(Fault.Need.DISKS)) {
+			return new DirectoryDisk(place);
+		}
+		return new MountedDisk(place,
+				(needs().contains(Fault.Need.LITTLE_ROOM)) ? FLOODED_DISK_MEGABYTES : DISK_MEGABYTES);
 	}
 
 	private NodeConfig config(String node, Network network, Path directory) {
@@ -123,7 +149,8 @@ record Round(String name, List<Workload> workloads, List<Fault> faults, int memb
 
 	// Another fault would take as long as those before: the nearer end is the better one.
 	private boolean isOver(long elapsed, int faultsBefore) {
-		return elapsed + elapsed / faultsBefore / 2 > this.duration.toNanos();
+		return needs().contains(Fault.Need.LITTLE_ROOM)
+				|| elapsed + elapsed / faultsBefore / 2 > this.duration.toNanos();
 	}
 
 	private Set<Fault.Need> needs() {

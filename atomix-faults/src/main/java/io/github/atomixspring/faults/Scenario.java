@@ -46,9 +46,44 @@ enum Scenario {
 	SCALE(3, Rollouts::scale, Trait.LIGHT_LOAD),
 
 	/**
+	 * One of two shuts down while the other is frozen.
+	 */
+	LEAVE_ONE_FROZEN(2, Departures::oneOfTwoWhileFrozen),
+
+	/**
+	 * Two of three shut down while the third is frozen.
+	 */
+	LEAVE_TWO_FROZEN(3, Departures::twoOfThreeWhileFrozen),
+
+	/**
+	 * One of two shuts down and does not reach the other.
+	 */
+	LEAVE_CUT_OFF(2, Departures::oneOfTwoWhileCutOff, Trait.NAMESPACES),
+
+	/**
+	 * All voters shut down, and their data has to pass a slow link to a spare.
+	 */
+	SLOW_HANDOVER(4, Departures::slowHandover, Trait.SLOW_LINK, Trait.LARGE_HEAP, Trait.LIGHT_LOAD),
+
+	/**
 	 * A leader and a follower are killed, of three and of two.
 	 */
 	KILL_ONE(3, Kills::one),
+
+	/**
+	 * One of two is killed, and the state is large.
+	 */
+	KILL_WITH_DATA(2, Kills::oneOfTwoWithData, Trait.LARGE_HEAP),
+
+	/**
+	 * A third node is killed while it gets the data, and then one of the two voters.
+	 */
+	KILL_NEWCOMER(2, Kills::newcomerAndOneOfTwo, Trait.SLOW_LINK, Trait.LARGE_HEAP),
+
+	/**
+	 * Another cluster with the same name gets the address of a killed leader.
+	 */
+	REUSED_ADDRESS(2, ReusedAddress::play, Trait.FIXED_PORTS),
 
 	/**
 	 * One leader after the other is killed, down to the last node.
@@ -99,6 +134,11 @@ enum Scenario {
 	CUT_OFF_MAJORITY(3, Splits::majority, Trait.NAMESPACES),
 
 	/**
+	 * All voters reach neither a spare nor the registry, and the spare replaces them.
+	 */
+	CUT_OFF_VOTERS(4, Splits::allVoters, Trait.NAMESPACES),
+
+	/**
 	 * The database is stopped for less than the lease.
 	 */
 	OUTAGE_BRIEF(4, Outages::brief, Trait.UNNOTICED),
@@ -117,6 +157,16 @@ enum Scenario {
 	 * The database is stopped for several leases, and the cluster has to go on.
 	 */
 	OUTAGE_CONTINUE(4, Outages::continuing, Trait.UNNOTICED, Trait.CONTINUE),
+
+	/**
+	 * The database answers reads and refuses writes.
+	 */
+	OUTAGE_READ_ONLY(3, Outages::readOnly),
+
+	/**
+	 * The database answers reads and lets writes wait.
+	 */
+	OUTAGE_LOCKED_ROW(3, Outages::lockedRow),
 
 	/**
 	 * Nothing goes wrong; statements, starts and memory are measured.
@@ -195,6 +245,21 @@ enum Scenario {
 		 * The network must be able to cut off the database.
 		 */
 		NAMESPACES,
+
+		/**
+		 * The network must be able to limit the bandwidth of a node.
+		 */
+		SLOW_LINK,
+
+		/**
+		 * The nodes have room for much data.
+		 */
+		LARGE_HEAP,
+
+		/**
+		 * A new node has the port of the one that was in its place before.
+		 */
+		FIXED_PORTS,
 
 		/**
 		 * Each call must succeed.

@@ -24,6 +24,7 @@ import java.util.Set;
 
 import io.github.atomixspring.faults.host.Direction;
 import io.github.atomixspring.faults.host.Host;
+import io.github.atomixspring.faults.node.Ballast;
 import io.github.atomixspring.faults.node.NodeView;
 
 /**
@@ -120,6 +121,38 @@ final class Splits {
 			strike.promises().check(Pods.all(majority, (view) -> view.answered() < taken), "both sides wrote");
 			strike.unblock();
 			rejoin(stage, strike, epoch);
+		});
+	}
+
+	static void allVoters(Stage stage) throws IOException {
+		Ballast ballast = Ballast.ofMegabytes(1);
+		stage.cluster().write(ballast);
+		stage.strike("cut off all voters", (strike) -> {
+			Host spare = stage.pods().awaitOne("a node is a spare", NodeView::isSpare);
+			List<Host> voters = stage.pods().except(spare);
+			long epoch = Cluster.epoch(strike.leader());
+			stage.expectLossOfAll(strike);
+			Set<Direction> directions = new LinkedHashSet<>(Outages.silence(voters));
+			directions.addAll(Fault.between(voters, List.of(spare, stage.cluster().client())));
+			long begin = System.nanoTime();
+			strike.block(voters, directions);
+			stage.pods().await(spare + " begins an epoch", () -> Cluster.epoch(spare) > epoch);
+			long taken = System.nanoTime();
+			stage.pods()
+				.await(spare + " holds the lock",
+						() -> Pods.says(spare, (view) -> view.token() != 0 && view.answered() > taken));
+			stage.figures().time("time until the spare holds the lock", Clock.since(begin));
+			Clock.pass(WATCH_MILLIS);
+			strike.promises().check(Pods.all(voters, (view) -> view.answered() < taken), "both sides wrote");
+			strike.unblock();
+			stage.pods()
+				.await(voters + " have joined",
+						() -> Pods.all(voters, (view) -> view.epoch() > epoch && view.answered() > taken));
+			rejoin(stage, strike, epoch);
+			long answered = stage.writes().highest(taken);
+			for (Host voter : voters) {
+				LastBackup.verify(strike, voter, answered, ballast);
+			}
 		});
 	}
 

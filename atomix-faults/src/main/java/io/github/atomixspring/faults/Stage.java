@@ -23,6 +23,7 @@ import java.util.Random;
 
 import io.github.atomixspring.faults.host.Host;
 import io.github.atomixspring.faults.host.Postgres;
+import io.github.atomixspring.faults.host.SlowLink;
 import io.github.atomixspring.faults.node.NodeView;
 import io.github.atomixspring.faults.workload.Journals;
 import io.github.atomixspring.faults.workload.Loss;
@@ -53,6 +54,8 @@ record Stage(Play play, Cluster cluster, Pods pods, Postgres database, Figures f
 	 * The limit for going on when fewer are left.
 	 */
 	static final Duration LOSSY_TAKEOVER = LEASE.plusSeconds(5);
+
+	private static final int SLOW_MEGABITS = 15;
 
 	private static final Duration PAUSE = Duration.ofSeconds(2);
 
@@ -91,6 +94,10 @@ record Stage(Play play, Cluster cluster, Pods pods, Postgres database, Figures f
 	void expectLossOfAll(Strike strike) {
 		strike.noMajority();
 		this.play.expectLoss(Loss.NO_SURVIVOR);
+	}
+
+	SlowLink throttle(Host host) throws IOException {
+		return this.cluster.network().throttle(host.id(), SLOW_MEGABITS);
 	}
 
 	Duration awaitWrites(long begin) throws IOException {

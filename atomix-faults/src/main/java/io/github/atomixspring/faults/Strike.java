@@ -207,8 +207,13 @@ final class Strike {
 
 	void stop(Collection<Host> hosts) throws IOException {
 		hosts.forEach(Host::stop);
+		awaitEnd(hosts, STOP);
+	}
+
+	void awaitEnd(Collection<Host> hosts, Duration timeout) throws IOException {
+		long told = System.nanoTime();
 		for (Host host : hosts) {
-			int code = host.awaitEnd(STOP);
+			int code = host.awaitEnd(timeout.minus(Clock.since(told)));
 			this.victims.add(host);
 			this.dead.add(host);
 			prove(code == 0, "process %d of %s ended by itself with %d".formatted(host.pid(), host, code));

@@ -87,6 +87,11 @@ public final class LoopbackNetwork implements Network {
 	}
 
 	@Override
+	public SlowLink throttle(String node, int megabits) {
+		throw new UnsupportedOperationException("The nodes share the loopback interface");
+	}
+
+	@Override
 	public void heal() {
 		this.blocked.clear();
 	}

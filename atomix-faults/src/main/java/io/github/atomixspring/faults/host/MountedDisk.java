@@ -29,11 +29,6 @@ import io.github.atomixspring.faulttolerance.SmallDisk;
  */
 public final class MountedDisk implements Disk {
 
-	/**
-	 * Enough for the free space that members want by default and for what a round writes.
-	 */
-	private static final int MEGABYTES = 192;
-
 	private final SmallDisk disk;
 
 	private int generation;
@@ -44,10 +39,11 @@ public final class MountedDisk implements Disk {
 	 * Makes a disk and mounts it.
 	 * @param directory where it is mounted, created if it is not there; beside it is the
 	 * file that holds what is on the disk
+	 * @param megabytes its size
 	 * @throws IOException if it cannot be made
 	 */
-	public MountedDisk(Path directory) throws IOException {
-		this.disk = SmallDisk.ofImage(directory, MEGABYTES);
+	public MountedDisk(Path directory, int megabytes) throws IOException {
+		this.disk = SmallDisk.ofImage(directory, megabytes);
 	}
 
 	/**

@@ -274,6 +274,12 @@ public final class NamespaceNetwork implements Network {
 	}
 
 	@Override
+	public SlowLink throttle(String node, int megabits) throws IOException {
+		// The device at the bridge has the name of the namespace that it leads to.
+		return new SlowLink(namespace(node), megabits);
+	}
+
+	@Override
 	public void heal() throws IOException {
 		for (String node : List.copyOf(this.narrow)) {
 			tc(namespace(node), "qdisc delete dev eth0 root");

@@ -78,6 +78,15 @@ public interface Network extends AutoCloseable {
 	void blockLarge(Collection<Direction> directions) throws IOException;
 
 	/**
+	 * Limits the bandwidth of all that is sent to a node.
+	 * @param node the name of a node that the network was made for
+	 * @param megabits the limit, per second
+	 * @return the limit, which is lifted by closing it
+	 * @throws IOException if it cannot be done
+	 */
+	SlowLink throttle(String node, int megabits) throws IOException;
+
+	/**
 	 * Loses nothing any more.
 	 * @throws IOException if it cannot be done
 	 */

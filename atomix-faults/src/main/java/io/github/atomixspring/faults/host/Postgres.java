@@ -49,6 +49,8 @@ public final class Postgres implements AutoCloseable {
 
 	private static final String USER = "postgres";
 
+	private static final String DATABASE = "postgres";
+
 	private static final long SECONDS = 60;
 
 	private final String password = UUID.randomUUID().toString();
@@ -102,13 +104,69 @@ public final class Postgres implements AutoCloseable {
 		Files.writeString(this.data.resolve("pg_hba.conf"),
 				"local all all trust\nhost all all samenet scram-sha-256\n");
 		start();
-		Path script = this.data.resolve("setup.sql");
+		execute(DATABASE, "set log_statement = none", "alter user %s password '%s'".formatted(USER, this.password),
+				schema());
+	}
+
+	/**
+	 * Creates another database with a registry of its own.
+	 * @param name its name
+	 * @return its URL for JDBC
+	 * @throws IOException if that fails
+	 */
+	public String createDatabase(String name) throws IOException {
+		execute(DATABASE, "create database " + name);
+		execute(name, schema());
+		return url(name);
+	}
+
+	private static String schema() throws IOException {
 		try (InputStream schema = ClusterRegistry.class.getResourceAsStream("schema-postgresql.sql")) {
-			Files.writeString(script, "set log_statement = none; alter user %s password '%s';%n%s".formatted(USER,
-					this.password, new String(Objects.requireNonNull(schema).readAllBytes(), StandardCharsets.UTF_8)));
+			return new String(Objects.requireNonNull(schema).readAllBytes(), StandardCharsets.UTF_8);
 		}
-		run("psql", "-X", "-h", this.data.toString(), "-p", port(), "-U", USER, "-v", "ON_ERROR_STOP=1", "-f",
-				script.toString());
+	}
+
+	/**
+	 * Has all connections refuse writes, as a standby does, or take them again.
+	 * @param readOnly whether writes are refused
+	 * @throws IOException if that fails
+	 */
+	public void readOnly(boolean readOnly) throws IOException {
+		execute(DATABASE, "set default_transaction_read_only = off",
+				"alter system set default_transaction_read_only = " + readOnly, "select pg_reload_conf()");
+	}
+
+	/**
+	 * Locks the rows of the registry, so that writes wait and reads do not.
+	 * @throws IOException if that fails
+	 */
+	public void lockRows() throws IOException {
+		// A prepared transaction keeps its locks without a connection.
+		execute(DATABASE, "begin", "select name from atomix_cluster for update", "prepare transaction 'lock'");
+	}
+
+	/**
+	 * Ends what {@link #lockRows()} has begun.
+	 * @throws IOException if the rows are not locked
+	 */
+	public void unlockRows() throws IOException {
+		execute(DATABASE, "rollback prepared 'lock'");
+	}
+
+	/**
+	 * Reads the version of the entry, which each write changes.
+	 * @return the version
+	 * @throws IOException if the server does not answer reads
+	 */
+	public String version() throws IOException {
+		return execute(DATABASE, "select version from atomix_cluster").strip();
+	}
+
+	// By a file, since all users of the machine can read the arguments of a process.
+	private String execute(String database, String... statements) throws IOException {
+		Path script = Files.writeString(this.data.resolve("script.sql"), String.join(";\n", statements));
+		return run("psql", "-X", "-A", "-t", "-h", this.data.toString(), "-p", port(), "-U", USER, "-d", database, "-v",
+				"ON_ERROR_STOP=1", "-f", script.toString());
 	}
 
 	/**
@@ -118,7 +176,7 @@ public final class Postgres implements AutoCloseable {
 	public void start() throws IOException {
 		List<String> command = new ArrayList<>(this.network.launcher(NODE));
 		command.addAll(command("postgres", "-D", this.data.toString(), "-k", this.data.toString(), "-h",
-				this.address.host(), "-p", port(), "-c", "log_statement=all"));
+				this.address.host(), "-p", port(), "-c", "log_statement=all", "-c", "max_prepared_transactions=1"));
 		Process started = new ProcessBuilder(command).redirectErrorStream(true)
 			.redirectOutput(ProcessBuilder.Redirect.appendTo(this.log.toFile()))
 			.start();
@@ -157,7 +215,11 @@ public final class Postgres implements AutoCloseable {
 	 * @return the URL for JDBC
 	 */
 	public String url() {
-		return "jdbc:postgresql://%s:%s/postgres?user=%s&password=%s".formatted(this.address.host(), port(), USER,
+		return url(DATABASE);
+	}
+
+	private String url(String database) {
+		return "jdbc:postgresql://%s:%s/%s?user=%s&password=%s".formatted(this.address.host(), port(), database, USER,
 				this.password);
 	}
 
@@ -176,8 +238,8 @@ public final class Postgres implements AutoCloseable {
 		return Integer.toString(this.address.port());
 	}
 
-	private static void run(String program, String... arguments) throws IOException {
-		Shell.run(command(program, arguments).toArray(String[]::new));
+	private static String run(String program, String... arguments) throws IOException {
+		return Shell.run(command(program, arguments).toArray(String[]::new));
 	}
 
 	// PostgreSQL refuses to run as root, and must not outlive a suite that is killed.

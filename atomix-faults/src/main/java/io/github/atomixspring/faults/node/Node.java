@@ -60,6 +60,8 @@ final class Node implements AutoCloseable {
 
 	private final AtomicLong suspensions = new AtomicLong();
 
+	private final NodeConfig config;
+
 	private final @Nullable ClusterRegistry registry;
 
 	private final Atomix atomix;
@@ -69,10 +71,10 @@ final class Node implements AutoCloseable {
 	private @Nullable RaftMember member;
 
 	private Node(NodeConfig config) {
+		this.config = config;
 		this.registry = (config.registry() != null) ? config.registry().open() : null;
-		this.atomix = (config.data() != null) ? replica(config, config.data())
-				: client(config, config.id(), session(config));
-		this.reader = client(config, config.id() + "-reader", patience(config));
+		this.atomix = (config.data() != null) ? replica(config, config.data()) : client(config.id(), session(config));
+		this.reader = client(config.id() + "-reader", patience(config));
 	}
 
 	/**
@@ -102,14 +104,21 @@ final class Node implements AutoCloseable {
 		return Duration.ofMillis(config.sessionMillis());
 	}
 
-	private Atomix client(NodeConfig config, String id, Duration sessionTimeout) {
+	/**
+	 * Builds a client of the same cluster, and does not start it.
+	 * @param id its name
+	 * @param sessionTimeout its session timeout
+	 * @return the client
+	 */
+	Atomix client(String id, Duration sessionTimeout) {
 		AtomixClient.Builder builder = AtomixClient.builder()
 			.clusterName(CLUSTER)
 			.nodeId(id)
 			.sessionTimeout(sessionTimeout)
 			.operationTimeout(OPERATION);
 		SharedCertificate.tls().ifPresent(builder::tls);
-		return ((this.registry != null) ? builder.registry(this.registry) : builder.members(config.members())).build();
+		return ((this.registry != null) ? builder.registry(this.registry) : builder.members(this.config.members()))
+			.build();
 	}
 
 	private Atomix replica(NodeConfig config, String data) {

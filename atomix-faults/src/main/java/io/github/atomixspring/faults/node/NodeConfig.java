@@ -17,6 +17,7 @@
 package io.github.atomixspring.faults.node;
 
 import java.util.List;
+import java.util.Objects;
 
 import io.github.atomixspring.cluster.Member;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,18 @@ public record NodeConfig(String id, int incarnation, @Nullable String data, List
 	public NodeConfig of(int newIncarnation, @Nullable String newData) {
 		return new NodeConfig(this.id, newIncarnation, newData, this.members, this.journals, this.sessionMillis,
 				this.logSize, this.bug, this.registry);
+	}
+
+	/**
+	 * Returns the configuration of a node of another cluster with the same name.
+	 * @param newId the name of that node
+	 * @param url the database of its registry
+	 * @return the configuration, with the same address
+	 */
+	public NodeConfig inOtherCluster(String newId, String url) {
+		RegistryConfig own = Objects.requireNonNull(this.registry);
+		return new NodeConfig(newId, this.incarnation, this.data, this.members, this.journals, this.sessionMillis,
+				this.logSize, this.bug, new RegistryConfig(url, own.options(), own.electionTimeout()));
 	}
 
 }

@@ -29,6 +29,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.SessionInfo;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.faults.host.Direction;
 import io.github.atomixspring.faults.workload.Loads;
@@ -53,10 +54,13 @@ public final class NodeProcess {
 
 	private final Loads loads;
 
+	private final OwnLock lock;
+
 	private NodeProcess(PrintStream out, NodeConfig config) {
 		this.out = out;
 		this.node = Node.start(config);
 		this.loads = new Loads(this.node.atomix(), this.node.reader(), config);
+		this.lock = new OwnLock(this.node.atomix(), config.id() + "-" + config.incarnation());
 	}
 
 	/**
@@ -147,6 +151,21 @@ public final class NodeProcess {
 			case "heap" -> done(liveHeap());
 			case "add" -> this.node.add(this.lines.value(request.argument(), Member.class));
 			case "remove" -> this.node.remove(this.lines.value(request.argument(), String.class));
+			case "close-reader" -> {
+				this.node.reader().close();
+				yield done(null);
+			}
+			case "sessions" -> done(this.node.atomix().sessions().stream().map(SessionInfo::node).toList());
+			case "lock" -> this.lock.acquire();
+			case "unlock" -> this.lock.release();
+			case "write" -> this.lines.value(request.argument(), Ballast.class).write(this.node.atomix());
+			case "count-missing" ->
+				done(this.lines.value(request.argument(), Ballast.class).missing(this.node.atomix()));
+			case "start-readers" -> done(Readers.start(this.node, this.lines.value(request.argument(), Integer.class)));
+			case "publish" -> {
+				Readers.publish(this.node.atomix(), this.lines.value(request.argument(), Integer.class));
+				yield done(null);
+			}
 			default -> throw new IllegalArgumentException("Unknown command '" + request.command() + "'");
 		};
 	}
