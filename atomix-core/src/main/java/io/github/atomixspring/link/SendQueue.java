@@ -86,7 +86,7 @@ final class SendQueue implements LinkHandler {
 		this.sink = sink;
 		this.backlog = sink.backlog();
 		this.nanoClock = nanoClock;
-		this.account = budget.open(this::resume, () -> abort(new ViolationException(NOT_READING)));
+		this.account = budget.openSending(this::resume, () -> abort(new ViolationException(NOT_READING)));
 		this.backlog.onProgress(() -> {
 			this.account.progressed();
 			resume();

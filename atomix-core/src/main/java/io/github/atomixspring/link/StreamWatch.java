@@ -53,7 +53,7 @@ final class StreamWatch extends ServerStreamTracer {
 	 * @param abort ends the call
 	 */
 	void start(BufferBudget budget, Consumer<Throwable> abort) {
-		this.limits = new Limits(budget.open(() -> {
+		this.limits = new Limits(budget.openReceiving(() -> {
 		}, () -> abort.accept(ViolationException.unfinishedFrame())), abort);
 	}
 

@@ -17,8 +17,10 @@
 package io.github.atomixspring.wire;
 
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -32,6 +34,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>
  * A <em>buffer</em> holds one large frame while it is sent or received. Connections wait
  * in turn for room, and while they do, those whose buffers make no progress are cut off.
+ * Neither direction may take more than two thirds, so that clients that do not read never
+ * hold up the commands and keep-alives of others.
+ * <p>
  * <em>Queues</em> cannot wait. If they take more than half of the budget, the connection
  * with the largest one is cut off.
  * <p>
@@ -47,7 +52,7 @@ public final class BufferBudget {
 
 	private static final long HEAP_SHARE = Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8);
 
-	private static final Duration STALL = Duration.ofSeconds(2);
+	private static final Duration STALL = Duration.ofSeconds(1);
 
 	/**
 	 * The budget of all links that the members in this process serve.
@@ -63,21 +68,21 @@ public final class BufferBudget {
 	 * A buffer that makes progress may be kept this many times as long as one that makes
 	 * none.
 	 */
-	private static final int SLOW_FACTOR = 5;
+	private static final int SLOW_FACTOR = 10;
 
 	private static final int REVIEWS_PER_STALL = 8;
 
 	private final Set<Account> holders = new LinkedHashSet<>();
 
-	private final Set<Account> waiting = new LinkedHashSet<>();
+	private final Direction sending = new Direction();
+
+	private final Direction receiving = new Direction();
 
 	private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(1, BufferBudget::newThread);
 
 	private final long limit;
 
 	private final long stallNanos;
-
-	private long bufferBytes;
 
 	private long queueBytes;
 
@@ -102,13 +107,23 @@ public final class BufferBudget {
 	}
 
 	/**
-	 * Opens the account of one direction of a connection.
+	 * Opens the account for what a connection sends.
 	 * @param granted is told when a buffer that had to wait is reserved
 	 * @param cutOff must end the connection; the account is closed by then
 	 * @return the account
 	 */
-	public Account open(Runnable granted, Runnable cutOff) {
-		return new Account(granted, cutOff);
+	public Account openSending(Runnable granted, Runnable cutOff) {
+		return new Account(this.sending, granted, cutOff);
+	}
+
+	/**
+	 * Opens the account for what a connection receives.
+	 * @param granted is told when a buffer that had to wait is reserved
+	 * @param cutOff must end the connection; the account is closed by then
+	 * @return the account
+	 */
+	public Account openReceiving(Runnable granted, Runnable cutOff) {
+		return new Account(this.receiving, granted, cutOff);
 	}
 
 	/**
@@ -116,27 +131,11 @@ public final class BufferBudget {
 	 * @return the bytes of all buffers and queues
 	 */
 	public synchronized long used() {
-		return this.bufferBytes + this.queueBytes;
-	}
-
-	private boolean fits(long bytes) {
-		return this.bufferBytes == 0 || used() + bytes <= this.limit;
-	}
-
-	private void grantWaiting() {
-		while (!this.waiting.isEmpty()) {
-			Account next = this.waiting.iterator().next();
-			if (!fits(next.wanted)) {
-				return;
-			}
-			this.waiting.remove(next);
-			next.enlarge(next.wanted);
-			this.thread.execute(next.granted);
-		}
+		return this.sending.bytes + this.receiving.bytes + this.queueBytes;
 	}
 
 	private boolean isShort() {
-		return !this.waiting.isEmpty() || used() > this.limit;
+		return !this.sending.waiting.isEmpty() || !this.receiving.waiting.isEmpty() || used() > this.limit;
 	}
 
 	private void reviewIfShort() {
@@ -170,10 +169,46 @@ public final class BufferBudget {
 	}
 
 	/**
+	 * The buffers of all connections in one direction, and the accounts that wait for
+	 * one.
+	 */
+	private final class Direction {
+
+		private final Deque<Account> waiting = new ArrayDeque<>();
+
+		private long bytes;
+
+		private boolean newestNext;
+
+		boolean fits(long more) {
+			long all = BufferBudget.this.limit;
+			return this.bytes == 0 || (this.bytes + more <= all - all / 3 && used() + more <= all);
+		}
+
+		// The oldest and the newest take turns. So nobody starves, and a connection that
+		// comes after a crowd of stalled ones need not wait until all are cut off.
+		void grant() {
+			while (!this.waiting.isEmpty()) {
+				Account next = (this.newestNext) ? this.waiting.getLast() : this.waiting.getFirst();
+				if (!fits(next.wanted)) {
+					return;
+				}
+				this.waiting.remove(next);
+				this.newestNext = !this.newestNext;
+				next.enlarge(next.wanted);
+				BufferBudget.this.thread.execute(next.granted);
+			}
+		}
+
+	}
+
+	/**
 	 * What one direction of a connection has of the budget: at most one buffer, and a
 	 * queue. No method blocks.
 	 */
 	public final class Account {
+
+		private final Direction direction;
 
 		private final Runnable granted;
 
@@ -201,7 +236,8 @@ public final class BufferBudget {
 
 		private boolean closed;
 
-		private Account(Runnable granted, Runnable cutOff) {
+		private Account(Direction direction, Runnable granted, Runnable cutOff) {
+			this.direction = direction;
 			this.granted = granted;
 			this.cutOff = cutOff;
 		}
@@ -216,11 +252,12 @@ public final class BufferBudget {
 				if (!this.closed && !this.active) {
 					this.active = true;
 					this.wanted = bytes;
-					if (BufferBudget.this.waiting.isEmpty() && fits(bytes)) {
+					if (this.direction.waiting.isEmpty() && this.direction.fits(bytes)) {
 						enlarge(bytes);
 					}
 					else {
-						BufferBudget.this.waiting.add(this);
+						this.direction.waiting.add(this);
+						this.direction.grant();
 						reviewIfShort();
 					}
 				}
@@ -248,7 +285,7 @@ public final class BufferBudget {
 				this.reservedAt = this.progressAt;
 			}
 			this.buffer += bytes;
-			BufferBudget.this.bufferBytes += bytes;
+			this.direction.bytes += bytes;
 			BufferBudget.this.holders.add(this);
 		}
 
@@ -273,8 +310,8 @@ public final class BufferBudget {
 			}
 			synchronized (BufferBudget.this) {
 				this.active = false;
-				BufferBudget.this.waiting.remove(this);
-				BufferBudget.this.bufferBytes -= this.buffer;
+				this.direction.waiting.remove(this);
+				this.direction.bytes -= this.buffer;
 				this.buffer = 0;
 				changed();
 			}
@@ -308,7 +345,8 @@ public final class BufferBudget {
 			else {
 				BufferBudget.this.holders.remove(this);
 			}
-			grantWaiting();
+			BufferBudget.this.receiving.grant();
+			BufferBudget.this.sending.grant();
 		}
 
 		/**

@@ -224,7 +224,7 @@ public final class Connection implements FrameSink, Backlog {
 
 	private void serveWithinBudget(SocketStream plain, FrameReader reader, boolean session) throws IOException {
 		this.limits = (session) ? FrameLimits.SESSION : FrameLimits.OTHER;
-		BufferBudget.Account account = ((session) ? BufferBudget.SESSIONS : BufferBudget.LOG).open(plain::wake,
+		BufferBudget.Account account = ((session) ? BufferBudget.SESSIONS : BufferBudget.LOG).openReceiving(plain::wake,
 				() -> abort(ViolationException.unfinishedFrame()));
 		reader.charge(account);
 		try {

@@ -48,6 +48,12 @@ final class SocketStream implements ByteStream, AutoCloseable {
 
 	private static final long WAIT_MILLIS = 2000;
 
+	/**
+	 * The kernel only reports a socket as writable when much of its buffer is free. A
+	 * slow peer would look like one that does not read at all.
+	 */
+	private static final long BACKLOG_WAIT_MILLIS = 250;
+
 	private final Queue<ByteBuffer> backlog = new ArrayDeque<>();
 
 	private final SocketChannel channel;
@@ -125,7 +131,7 @@ final class SocketStream implements ByteStream, AutoCloseable {
 	private void await(int operations) throws IOException {
 		this.channel.register(this.selector, operations);
 		this.selector.select((key) -> {
-		}, WAIT_MILLIS);
+		}, (hasBacklog()) ? BACKLOG_WAIT_MILLIS : WAIT_MILLIS);
 		if (Thread.currentThread().isInterrupted()) {
 			throw new InterruptedIOException("the thread of the connection was interrupted");
 		}

@@ -19,6 +19,7 @@ package io.github.atomixspring.link;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
@@ -97,7 +98,7 @@ class SendQueueTests {
 
 	@Test
 	void smallFrameIsWrittenByItsThreadAlsoWhenTheBudgetIsUsedUp() throws Exception {
-		assertThat(this.budget.open(Thread::yield, Thread::yield).reserve(LIMIT)).isTrue();
+		assertThat(this.budget.openSending(Thread::yield, Thread::yield).reserve(LIMIT)).isTrue();
 		this.queue.received(result(1));
 		assertThat(this.sink.isEmpty()).isFalse();
 	}
@@ -148,7 +149,12 @@ class SendQueueTests {
 	@Test
 	void linksThatReadTakeTurnsWithinTheBudget() throws Exception {
 		List<SlowSink> sinks = sendToFifty(this.budget);
-		for (SlowSink next : sinks) {
+		for (int i = 0; i < sinks.size(); i++) {
+			SlowSink next = await().pollDelay(Duration.ZERO)
+				.pollInterval(Duration.ofMillis(1))
+				.atMost(TestCluster.PATIENCE)
+				.until(() -> sinks.stream().filter((one) -> !one.isEmpty()).findFirst(), Optional::isPresent)
+				.get();
 			assertThat(sinks.stream().mapToInt(SlowSink::bytes).sum()).isLessThanOrEqualTo(LIMIT);
 			assertThat(describe(next.take())).isEqualTo("Published 1");
 		}
@@ -165,10 +171,25 @@ class SendQueueTests {
 	void linksThatDoNotReadAreCutOffWhileOthersWait() {
 		BufferBudget impatient = new BufferBudget(LIMIT, Duration.ofMillis(10));
 		List<SlowSink> sinks = sendToFifty(impatient);
-		await().atMost(TestCluster.PATIENCE).until(() -> !sinks.get(49).isEmpty());
-		assertThat(sinks.subList(0, 46))
-			.allSatisfy((cut) -> assertThat(cut.failure()).hasMessage("it does not read what it is sent"));
+		await().atMost(TestCluster.PATIENCE)
+			.until(() -> sinks.stream().filter((one) -> one.failure() != null).count() == 48);
+		assertThat(sinks.get(0).failure()).hasMessage("it does not read what it is sent");
 		assertThat(impatient.used()).isLessThanOrEqualTo(LIMIT);
+	}
+
+	@Test
+	void linksThatDoNotReadLeaveRoomForWhatOthersSend() {
+		sendToFifty(this.budget);
+		assertThat(this.budget.openReceiving(Thread::yield, Thread::yield).reserve(MEGABYTE.length)).isTrue();
+	}
+
+	@Test
+	void linkThatComesAfterACrowdDoesNotWaitForAllOfIt() throws Exception {
+		List<SlowSink> crowd = sendToFifty(this.budget);
+		this.queue.received(message(1, MEGABYTE));
+		crowd.get(0).take();
+		crowd.get(1).take();
+		assertThat(take(1)).containsExactly("Published 1");
 	}
 
 	@Test

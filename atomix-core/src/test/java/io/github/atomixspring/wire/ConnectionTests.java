@@ -169,7 +169,7 @@ class ConnectionTests {
 		connection.send(new byte[] { 1 });
 		assertThat(this.far.next()).containsExactly(1);
 		AtomicBoolean cutOff = new AtomicBoolean();
-		BufferBudget.Account stalled = BufferBudget.SESSIONS.open(Thread::yield, () -> cutOff.set(true));
+		BufferBudget.Account stalled = BufferBudget.SESSIONS.openReceiving(Thread::yield, () -> cutOff.set(true));
 		try {
 			stalled.arrived(Runtime.getRuntime().maxMemory());
 			connection.send(new byte[1 << 20]);
