@@ -28,8 +28,8 @@ import io.github.atomixspring.cluster.TlsConfig;
 
 /**
  * Checks certificates by the present credentials of a node, as Ratis makes its contexts
- * only once. Where members may be at any host, a server needs a name of members instead
- * of its host.
+ * only once. If names of members are configured, a server needs one of them: beside its
+ * host or, where members may be at any host, instead of it.
  */
 public final class CurrentTrust extends X509ExtendedTrustManager {
 
@@ -84,7 +84,7 @@ public final class CurrentTrust extends X509ExtendedTrustManager {
 	}
 
 	private void checkName(X509Certificate server) throws CertificateException {
-		if (!this.tls.anyHost()) {
+		if (this.tls.members().isEmpty()) {
 			return;
 		}
 		CertificateNames names = CertificateNames.of(server);

@@ -78,8 +78,16 @@ class CurrentTrustTests {
 
 	@Test
 	void fixedMemberIsKnownByItsHost() throws Exception {
-		assertThat(call(this.named, this.authority.issue("n1", "127.0.0.1"))).isEqualTo(ACCEPTED);
+		assertThat(call(this.named.withMembers(List.of()), this.authority.issue("n1", "127.0.0.1")))
+			.isEqualTo(ACCEPTED);
 		assertThat(call(this.named, this.authority.issue("n1", NAME))).contains("No subject alternative names");
+	}
+
+	@Test
+	void clientOnTheHostOfAFixedMemberCannotStandInForIt() throws Exception {
+		assertThat(call(this.named, this.authority.issue("n1", "127.0.0.1", NAME))).isEqualTo(ACCEPTED);
+		assertThat(call(this.named, this.authority.issue("client", "127.0.0.1")))
+			.contains("has none of the names of members [members.shop]");
 	}
 
 	@Test
