@@ -23,6 +23,9 @@ package io.github.atomixspring.cluster;
  * Messages that do not pass vanish without an error, as packets do, and so do the answers
  * to them. A call that has lost a message is broken off soon after its messages pass
  * again, since what follows a lost message must not arrive.
+ * <p>
+ * The messages of Raft that pass can also be delayed, reordered and repeated, see
+ * {@link #deliver}.
  *
  * @since 0.1.0
  */
@@ -37,5 +40,64 @@ public interface NetworkFilter {
 	 * @return whether requests and the answers to them pass
 	 */
 	boolean passes(String from, String to);
+
+	/**
+	 * Decides when and how often a message of Raft arrives; by default at once. Called
+	 * for each request and each reply at the member that receives the request, by many
+	 * threads; must not block.
+	 * <p>
+	 * A message that is delivered later is overtaken by those behind it. A request also
+	 * arrives if its connection has ended meanwhile, and only its reply is lost.
+	 * @param message the message
+	 * @param delivery hands the message to its receiver each time it is run, on any
+	 * thread, and may block while the receiver handles it
+	 */
+	default void deliver(Message message, Runnable delivery) {
+		delivery.run();
+	}
+
+	/**
+	 * A message of Raft between two members.
+	 *
+	 * @param from the id of the member that sends the request, also for its reply
+	 * @param to the id of the member that receives the request
+	 * @param type the type of the request
+	 * @param reply whether this is the reply to the request
+	 */
+	record Message(String from, String to, Type type, boolean reply) {
+
+		/**
+		 * The types of requests.
+		 */
+		public enum Type {
+
+			/**
+			 * A candidate asks whether it would get a vote.
+			 */
+			PRE_VOTE,
+
+			/**
+			 * A candidate asks for a vote.
+			 */
+			VOTE,
+
+			/**
+			 * A leader sends entries of the log.
+			 */
+			APPEND,
+
+			/**
+			 * A leader sends a heartbeat.
+			 */
+			HEARTBEAT,
+
+			/**
+			 * A leader sends a piece of a snapshot.
+			 */
+			SNAPSHOT
+
+		}
+
+	}
 
 }

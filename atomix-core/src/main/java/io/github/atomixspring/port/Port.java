@@ -61,6 +61,8 @@ public final class Port {
 
 	private final @Nullable NetworkGuard guard;
 
+	private final @Nullable MessageDelays delays;
+
 	private final WirePort wire;
 
 	private final EventLoopGroup threads;
@@ -73,13 +75,15 @@ public final class Port {
 	 * @param log takes what leaders send over the wire
 	 * @throws ClusterConfigurationException if its TLS cannot be used
 	 */
-	public Port(MemberConfig config, Supplier<List<String>> joined, PortServices services, WireService log) {
+	public Port(MemberConfig config, Supplier<List<String>> joined, PortServices services, LogService log) {
 		String node = config.self().id();
 		this.services = services;
 		this.security = new PortSecurity(config, joined);
 		this.guard = (services.filter() != null) ? new NetworkGuard(node, services.filter()) : null;
-		this.wire = this.security.newWirePort(Map.of(Greeting.SESSION,
-				guarded(new WireLinkService(services.gateways())), Greeting.LOG, guarded(log)));
+		this.delays = (services.filter() != null) ? new MessageDelays(node, services.filter()) : null;
+		this.wire = this.security
+			.newWirePort(Map.of(Greeting.SESSION, guarded(new WireLinkService(services.gateways())), Greeting.LOG,
+					guarded((this.delays != null) ? this.delays.delay(log) : log)));
 		this.threads = new NioEventLoopGroup(THREADS, new DefaultThreadFactory("atomix-port-" + node, true));
 	}
 
@@ -111,6 +115,9 @@ public final class Port {
 		if (main) {
 			builder.addService(new GrpcLinkService(this.services.gateways()).definition());
 			this.services.services().forEach(builder::addService);
+		}
+		if (this.delays != null) {
+			builder.intercept(this.delays);
 		}
 		if (this.guard != null) {
 			builder.intercept(this.guard);

@@ -23,12 +23,13 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.port.LogService;
 import io.github.atomixspring.wire.FrameHandler;
 import io.github.atomixspring.wire.FrameSink;
 import io.github.atomixspring.wire.Greeting;
-import io.github.atomixspring.wire.WireService;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.DivisionInfo;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * Hands what leaders send over the wire to Ratis, on the threads of the connections. A
  * request that fails ends its connection, and the leader opens another.
  */
-public final class FollowerService implements WireService {
+public final class FollowerService implements LogService {
 
 	private final Map<RaftServer.Division, DurableAppends> appends = Collections.synchronizedMap(new WeakHashMap<>());
 
@@ -58,6 +59,17 @@ public final class FollowerService implements WireService {
 	@Override
 	public FrameHandler accept(Greeting greeting, FrameSink sink) {
 		return new Requests(this.servers.get(), sink);
+	}
+
+	@Override
+	public @Nullable Object decode(byte[] frame, boolean reply) throws IOException {
+		return switch (frame[0]) {
+			case LogFrames.APPEND -> (reply) ? LogFrames.decode(frame, AppendEntriesReplyProto.parser())
+					: LogFrames.decode(frame, AppendEntriesRequestProto.parser());
+			case LogFrames.SNAPSHOT -> (reply) ? LogFrames.decode(frame, InstallSnapshotReplyProto.parser())
+					: LogFrames.decode(frame, InstallSnapshotRequestProto.parser());
+			default -> null;
+		};
 	}
 
 	/**

@@ -234,6 +234,19 @@ public final class AtomixTestCluster
 	}
 
 	/**
+	 * Delays each message of Raft from and to a member by a random time, so that they
+	 * overtake each other, and repeats some of them, until the member is healed. The
+	 * messages of sessions are not delayed.
+	 * @param member the id of the member
+	 * @param maxDelay the longest delay
+	 */
+	public void delay(String member, Duration maxDelay) {
+		Assert.isTrue(maxDelay.compareTo(Duration.ZERO) > 0, () -> "'maxDelay' must be positive, not " + maxDelay);
+		member(member);
+		running().network().delay(member, maxDelay);
+	}
+
+	/**
 	 * Connects a node to all others again.
 	 * @param node the id of a member or the name of a client
 	 */

@@ -16,19 +16,28 @@
 
 package io.github.atomixspring.boot.test;
 
+import java.time.Duration;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.NetworkFilter;
 
 /**
- * The network of a test cluster: who is cut off from whom.
+ * The network of a test cluster: who is cut off from whom, and whose messages are late.
  */
 final class TestNetwork implements NetworkFilter {
+
+	private static final int REPEAT_ONE_IN = 10;
 
 	private final Set<String> isolated = ConcurrentHashMap.newKeySet();
 
 	private final Set<Set<String>> disconnected = ConcurrentHashMap.newKeySet();
+
+	private final Map<String, Duration> delays = new ConcurrentHashMap<>();
 
 	/**
 	 * Cuts a node off from all others.
@@ -52,17 +61,50 @@ final class TestNetwork implements NetworkFilter {
 	}
 
 	/**
+	 * Delays, reorders and repeats the messages of Raft from and to a member.
+	 * @param member the id of the member
+	 * @param maxDelay the longest delay
+	 */
+	void delay(String member, Duration maxDelay) {
+		this.delays.put(member, maxDelay);
+	}
+
+	/**
 	 * Connects a node to all others.
 	 * @param node the name of the node
 	 */
 	void heal(String node) {
 		this.isolated.remove(node);
+		this.delays.remove(node);
 		this.disconnected.removeIf((pair) -> pair.contains(node));
 	}
 
 	void heal() {
 		this.isolated.clear();
+		this.delays.clear();
 		this.disconnected.clear();
+	}
+
+	@Override
+	public void deliver(Message message, Runnable delivery) {
+		long maxNanos = Math.max(this.delays.getOrDefault(message.from(), Duration.ZERO).toNanos(),
+				this.delays.getOrDefault(message.to(), Duration.ZERO).toNanos());
+		if (maxNanos == 0) {
+			delivery.run();
+			return;
+		}
+		ThreadLocalRandom random = ThreadLocalRandom.current();
+		for (int copies = (random.nextInt(REPEAT_ONE_IN) == 0) ? 2 : 1; copies > 0; copies--) {
+			CompletableFuture.delayedExecutor(random.nextLong(maxNanos), TimeUnit.NANOSECONDS, TestNetwork::start)
+				.execute(delivery);
+		}
+	}
+
+	// A delivery may block, which a shared pool must not.
+	private static void start(Runnable delivery) {
+		Thread thread = new Thread(delivery, "atomix-test-network");
+		thread.setDaemon(true);
+		thread.start();
 	}
 
 	@Override

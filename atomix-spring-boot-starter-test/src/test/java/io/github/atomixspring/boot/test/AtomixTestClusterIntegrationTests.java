@@ -155,6 +155,17 @@ class AtomixTestClusterIntegrationTests {
 		patiently().until(() -> cluster.member("n2").status().state() == NodeState.RUNNING);
 	}
 
+	@Test
+	@Order(9)
+	void writesWaitForDelayedMembers() {
+		cluster.ids().forEach((id) -> cluster.delay(id, Duration.ofMillis(100)));
+		long begin = System.nanoTime();
+		for (int i = 1; i <= 10; i++) {
+			assertThat(cluster.client().atomicLong("delayed").incrementAndGet()).isEqualTo(i);
+		}
+		assertThat(Duration.ofNanos(System.nanoTime() - begin)).isGreaterThan(Duration.ofMillis(200));
+	}
+
 	private static ConditionFactory patiently() {
 		// Locks belong to threads.
 		return Awaitility.await().pollInSameThread().atMost(Duration.ofMinutes(2)).pollInterval(Duration.ofMillis(50));
