@@ -114,8 +114,25 @@ final class AppendRequests {
 	}
 
 	private AppendEntriesRequestProto request(List<LogEntryProto> entries, @Nullable TermIndex previous) {
-		return this.appender.getLeaderState()
-			.newAppendEntriesRequestProto(this.appender.getFollower(), entries, previous, callIds.getAndIncrement());
+		return withCommitOfMatchedEntries(this.appender.getLeaderState()
+			.newAppendEntriesRequestProto(this.appender.getFollower(), entries, previous, callIds.getAndIncrement()));
+	}
+
+	/**
+	 * Limits the commit index of a request to the entries that it shows to be the same in
+	 * both logs. Ratis takes a missing previous entry for index 0 instead of -1, and
+	 * would commit one entry more, whoever wrote it. Leader and follower both do this, as
+	 * either may be of an earlier release. Needed up to Ratis 3.3.0.
+	 * @param request the request
+	 * @return the request to send or to take
+	 */
+	static AppendEntriesRequestProto withCommitOfMatchedEntries(AppendEntriesRequestProto request) {
+		if (request.hasPreviousLog()) {
+			return request;
+		}
+		int count = request.getEntriesCount();
+		long matched = (count > 0) ? request.getEntries(count - 1).getIndex() : RaftLog.INVALID_LOG_INDEX;
+		return request.toBuilder().setLeaderCommit(Math.min(request.getLeaderCommit(), matched)).build();
 	}
 
 }

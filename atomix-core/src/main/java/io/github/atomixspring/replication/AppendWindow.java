@@ -18,7 +18,6 @@ package io.github.atomixspring.replication;
 
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.OptionalLong;
 import java.util.TreeMap;
 
 import org.apache.ratis.grpc.metrics.GrpcServerMetrics;
@@ -54,7 +53,7 @@ final class AppendWindow {
 		this.metrics.onRequestCreate(heartbeat);
 		requests(heartbeat).put(request.getServerRequest().getCallId(),
 				new Sent((heartbeat) ? RaftLog.INVALID_LOG_INDEX : request.getEntries(0).getIndex(),
-						Timestamp.currentTime(),
+						request.getSerializedSize(), Timestamp.currentTime(),
 						this.metrics.getGrpcLogAppenderLatencyTimer(this.follower, heartbeat).time()));
 	}
 
@@ -83,6 +82,10 @@ final class AppendWindow {
 		return this.appends.size();
 	}
 
+	long bytes() {
+		return this.appends.values().stream().mapToLong(Sent::bytes).sum();
+	}
+
 	boolean isOverdue(boolean heartbeat, long millis) {
 		Map.Entry<Long, Sent> oldest = requests(heartbeat).firstEntry();
 		boolean overdue = oldest != null && oldest.getValue().time().elapsedTimeMs() > millis;
@@ -94,13 +97,10 @@ final class AppendWindow {
 
 	/**
 	 * Gives up all requests.
-	 * @return the first entry in them, if they have any
 	 */
-	OptionalLong clear() {
-		OptionalLong first = this.appends.values().stream().mapToLong(Sent::first).min();
+	void clear() {
 		this.appends.clear();
 		this.heartbeats.clear();
-		return first;
 	}
 
 	private NavigableMap<Long, Sent> requests(boolean heartbeat) {
@@ -111,10 +111,11 @@ final class AppendWindow {
 	 * A request.
 	 *
 	 * @param first the index of its first entry
+	 * @param bytes its size
 	 * @param time when it was sent
 	 * @param timer measures until its answer
 	 */
-	record Sent(long first, Timestamp time, Timekeeper.Context timer) {
+	record Sent(long first, int bytes, Timestamp time, Timekeeper.Context timer) {
 	}
 
 }

@@ -73,6 +73,10 @@ final class Appender extends LogAppenderBase {
 
 	private final int depth;
 
+	private final long firstIndex;
+
+	private final FollowerProgress progress;
+
 	private volatile long patienceMillis;
 
 	private volatile @Nullable Pipeline pipeline;
@@ -83,6 +87,9 @@ final class Appender extends LogAppenderBase {
 		super(division, leader, follower);
 		RaftProperties properties = division.getRaftServer().getProperties();
 		this.replication = replication;
+		this.firstIndex = follower.getNextIndex();
+		this.progress = new FollowerProgress(PeerInfo.nodeOf(division.getId().toString()),
+				PeerInfo.nodeOf(follower.getId().toString()));
 		this.retries = RetryPolicy.parse(RaftServerConfigKeys.Log.Appender.retryPolicy(properties),
 				RaftServerConfigKeys.Log.Appender.RETRY_POLICY_KEY);
 		this.timeoutMillis = RaftServerConfigKeys.Rpc.requestTimeout(properties).toLong(TimeUnit.MILLISECONDS);
@@ -97,17 +104,23 @@ final class Appender extends LogAppenderBase {
 
 	@Override
 	public void run() throws InterruptedException {
-		while (isRunning()) {
-			if (replicate(true) instanceof DeclinedException && isRunning()) {
-				replicate(false);
+		this.replication.appenders().add(this);
+		try {
+			while (isRunning()) {
+				if (replicate(true) instanceof DeclinedException && isRunning()) {
+					replicate(false);
+				}
+				this.metrics.onRequestRetry();
+				Thread.sleep(pauseMillis(this.failures.incrementAndGet()));
 			}
-			this.metrics.onRequestRetry();
-			Thread.sleep(pauseMillis(this.failures.incrementAndGet()));
+		}
+		finally {
+			this.replication.appenders().remove(this);
 		}
 	}
 
 	private @Nullable Throwable replicate(boolean wire) throws InterruptedException {
-		Pipeline current = new Pipeline(this, this.requests, this.metrics);
+		Pipeline current = new Pipeline(this, this.requests, this.metrics, wire);
 		long begin = System.nanoTime();
 		try {
 			RaftPeer peer = getFollower().getPeer();
@@ -129,9 +142,7 @@ final class Appender extends LogAppenderBase {
 		}
 		finally {
 			this.pipeline = null;
-			// Over gRPC, a follower would acknowledge repeated entries before they are on
-			// its disk. It says what it lacks, and a later entry acknowledges the rest.
-			current.close(wire);
+			current.close();
 		}
 		logger.debug("{} has lost its channel", this, current.failure());
 		return current.failure();
@@ -205,6 +216,22 @@ final class Appender extends LogAppenderBase {
 		return this.depth;
 	}
 
+	FollowerProgress progress() {
+		return this.progress;
+	}
+
+	/**
+	 * Has the last entry sent again if the follower has it and its acknowledgment was
+	 * lost. Not over gRPC, where followers of earlier releases would acknowledge it
+	 * before it is on their disks: there, the next entry acknowledges it.
+	 */
+	void repeatUnanswered() {
+		long last = getFollower().getNextIndex() - 1;
+		if (last >= this.firstIndex && last > getFollower().getMatchIndex() && !hasAppendEntries()) {
+			getFollower().setNextIndex(last);
+		}
+	}
+
 	void rewind(long refused, long wanted) {
 		getFollower().setNextIndex(getNextIndexForInconsistency(refused, wanted));
 	}
@@ -238,7 +265,10 @@ final class Appender extends LogAppenderBase {
 	@Override
 	public CompletableFuture<LifeCycle.State> stopAsync() {
 		this.metrics.unregister();
-		return super.stopAsync();
+		CompletableFuture<LifeCycle.State> stopped = super.stopAsync();
+		// A leader that steps down would wait for the threads of this appender under its
+		// monitor, which they may be waiting for. They send nothing from now on.
+		return (getServer().getInfo().isAlive()) ? CompletableFuture.completedFuture(LifeCycle.State.CLOSING) : stopped;
 	}
 
 }

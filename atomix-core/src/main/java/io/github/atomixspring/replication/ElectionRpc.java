@@ -35,6 +35,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
@@ -46,6 +47,8 @@ import org.slf4j.LoggerFactory;
  * The gRPC services of Ratis, with calls of elections that reach a member as soon as it
  * is back. A channel whose peer was down fails all calls until its back-off is over, for
  * up to two minutes, and only the appenders of Ratis would cut that short.
+ * <p>
+ * As Ratis hands this out for a server, it also leads to the rest of its replication.
  */
 final class ElectionRpc implements GrpcServices {
 
@@ -53,12 +56,31 @@ final class ElectionRpc implements GrpcServices {
 
 	private final GrpcServices delegate;
 
-	ElectionRpc(GrpcServices delegate) {
+	private final GuardedServer server;
+
+	private final Replication replication;
+
+	ElectionRpc(GrpcServices delegate, GuardedServer server, Replication replication) {
 		this.delegate = delegate;
+		this.server = server;
+		this.replication = replication;
+	}
+
+	static ElectionRpc of(RaftServer server) {
+		return (ElectionRpc) server.getServerRpc();
+	}
+
+	GuardedServer guardedServer() {
+		return this.server;
+	}
+
+	Replication replication() {
+		return this.replication;
 	}
 
 	@Override
 	public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+		this.server.requireElectable(request);
 		return call(request.getServerRequest(), () -> this.delegate.requestVote(request));
 	}
 

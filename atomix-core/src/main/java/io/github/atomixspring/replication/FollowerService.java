@@ -17,10 +17,6 @@
 package io.github.atomixspring.replication;
 
 import java.io.IOException;
-import java.util.Collections;
-import java.util.Map;
-import java.util.WeakHashMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.port.LogService;
@@ -35,7 +31,6 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
-import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +38,6 @@ import org.jspecify.annotations.Nullable;
  * request that fails ends its connection, and the leader opens another.
  */
 public final class FollowerService implements LogService {
-
-	private final Map<RaftServer.Division, DurableAppends> appends = Collections.synchronizedMap(new WeakHashMap<>());
 
 	private final Supplier<RaftServer> servers;
 
@@ -58,7 +51,7 @@ public final class FollowerService implements LogService {
 
 	@Override
 	public FrameHandler accept(Greeting greeting, FrameSink sink) {
-		return new Requests(this.servers.get(), sink);
+		return new Requests(ElectionRpc.of(this.servers.get()).guardedServer(), sink);
 	}
 
 	@Override
@@ -75,13 +68,15 @@ public final class FollowerService implements LogService {
 	/**
 	 * The requests of one connection.
 	 */
-	private final class Requests implements FrameHandler {
+	private static final class Requests implements FrameHandler {
 
-		private final RaftServer server;
+		private final GuardedServer server;
 
 		private final FrameSink sink;
 
-		Requests(RaftServer server, FrameSink sink) {
+		private @Nullable Thread installer;
+
+		Requests(GuardedServer server, FrameSink sink) {
 			this.server = server;
 			this.sink = sink;
 		}
@@ -97,43 +92,58 @@ public final class FollowerService implements LogService {
 		}
 
 		private void append(AppendEntriesRequestProto request) throws IOException {
-			RaftServer.Division division = addressee(request.getServerRequest());
-			CompletableFuture<AppendEntriesReplyProto> answer = (request.getEntriesCount() == 0)
-					? this.server.appendEntriesAsync(request) : appendsOf(division).append(division, request);
-			answer.thenAccept((reply) -> this.sink.send(LogFrames.encode(LogFrames.APPEND, reply)))
+			this.server.append(request)
+				.thenAccept((reply) -> this.sink.send(LogFrames.encode(LogFrames.APPEND, reply)))
 				.exceptionally((failure) -> {
-					this.sink.abort(new IOException("the request has failed", failure));
+					fail(failure);
 					return null;
 				});
 		}
 
+		// On a thread of its own: that of the connection has to send pings while the
+		// last piece waits for the fsync of the whole snapshot.
 		private void install(InstallSnapshotRequestProto request) throws IOException {
-			RaftServer.Division division = addressee(request.getServerRequest());
-			this.sink.send(LogFrames.encode(LogFrames.SNAPSHOT, appendsOf(division).install(division, request)));
+			this.server.addressee(request.getServerRequest());
+			awaitInstaller();
+			Thread thread = new Thread(() -> {
+				try {
+					this.sink.send(LogFrames.encode(LogFrames.SNAPSHOT, this.server.install(request)));
+				}
+				catch (IOException | RuntimeException | Error ex) {
+					fail(ex);
+				}
+			}, Thread.currentThread().getName() + "-snapshot");
+			thread.setDaemon(true);
+			thread.start();
+			this.installer = thread;
 		}
 
-		private DurableAppends appendsOf(RaftServer.Division division) {
-			return FollowerService.this.appends.computeIfAbsent(division, (key) -> new DurableAppends());
+		private void awaitInstaller() {
+			try {
+				if (this.installer != null) {
+					this.installer.join();
+				}
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+			}
+		}
+
+		private void fail(Throwable failure) {
+			this.sink.abort((failure instanceof Error) ? failure : new IOException("the request has failed", failure));
 		}
 
 		private void tellTerm(RaftRpcRequestProto request) throws IOException {
-			DivisionInfo info = addressee(request).getInfo();
+			DivisionInfo info = this.server.addressee(request).getInfo();
 			// Before it runs it has not read its term, and afterward its successor votes.
 			boolean running = info.getLifeCycleState() == LifeCycle.State.RUNNING;
 			this.sink.send(LogFrames.termAnswer((running) ? info.getCurrentTerm() : LogFrames.NO_TERM));
 		}
 
-		private RaftServer.Division addressee(RaftRpcRequestProto request) throws IOException {
-			// What this one stores must not count for one that had its address before.
-			if (!this.server.getId().toByteString().equals(request.getReplyId())) {
-				throw new IOException("another incarnation lives here");
-			}
-			return this.server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
-		}
-
+		// A member that stops waits for the thread of the connection.
 		@Override
 		public void closed(@Nullable Throwable cause) {
-			// The leader notices it, too.
+			awaitInstaller();
 		}
 
 	}

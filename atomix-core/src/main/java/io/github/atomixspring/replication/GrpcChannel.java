@@ -56,7 +56,7 @@ final class GrpcChannel implements FollowerChannel {
 		this.threads = new CallThreads(name);
 		this.data = open(this.threads, member, ssl);
 		this.control = open(this.threads, member, ssl);
-		Replies<AppendEntriesReplyProto> replies = new Replies<>(listener::replied, listener::failed);
+		Observer<AppendEntriesReplyProto> replies = new Observer<>(listener::replied, listener::failed);
 		this.entries = RaftServerProtocolServiceGrpc.newStub(this.data).appendEntries(replies);
 		this.heartbeats = RaftServerProtocolServiceGrpc.newStub(this.control).appendEntries(replies);
 	}
@@ -78,7 +78,7 @@ final class GrpcChannel implements FollowerChannel {
 	public CompletableFuture<InstallSnapshotReplyProto> install(InstallSnapshotRequestProto request) {
 		CompletableFuture<InstallSnapshotReplyProto> reply = new CompletableFuture<>();
 		StreamObserver<InstallSnapshotRequestProto> call = RaftServerProtocolServiceGrpc.newStub(this.data)
-			.installSnapshot(new Replies<>(reply::complete, reply::completeExceptionally));
+			.installSnapshot(new Observer<>(reply::complete, reply::completeExceptionally));
 		call.onNext(request);
 		reply.thenRun(call::onCompleted);
 		return reply;
@@ -91,7 +91,7 @@ final class GrpcChannel implements FollowerChannel {
 		this.threads.close();
 	}
 
-	private record Replies<T>(Consumer<T> replies, Consumer<Throwable> end) implements StreamObserver<T> {
+	private record Observer<T>(Consumer<T> replies, Consumer<Throwable> end) implements StreamObserver<T> {
 
 		@Override
 		public void onNext(T reply) {

@@ -18,7 +18,6 @@ package io.github.atomixspring.replication;
 
 import java.io.IOException;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,6 +31,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +55,11 @@ final class Pipeline implements FollowerChannel.Listener {
 	 */
 	private static final int OPENING_FACTOR = 3;
 
+	/**
+	 * How many bytes of entries may be unanswered before more are sent.
+	 */
+	private static final int MAX_UNANSWERED_BYTES = 4 << 20;
+
 	private final ReentrantLock lock = new ReentrantLock();
 
 	private final Semaphore work = new Semaphore(0);
@@ -75,6 +80,8 @@ final class Pipeline implements FollowerChannel.Listener {
 
 	private final long heartbeatNanos;
 
+	private final boolean wire;
+
 	private @Nullable FollowerChannel channel;
 
 	/**
@@ -90,11 +97,17 @@ final class Pipeline implements FollowerChannel.Listener {
 
 	private int refusals;
 
+	/**
+	 * The index up to which the follower has entries, of whatever terms.
+	 */
+	private long followerEnd = RaftLog.INVALID_LOG_INDEX;
+
 	private long pausedUntil = System.nanoTime();
 
 	private long nextHeartbeat = System.nanoTime();
 
-	Pipeline(Appender appender, AppendRequests requests, GrpcServerMetrics metrics) {
+	Pipeline(Appender appender, AppendRequests requests, GrpcServerMetrics metrics, boolean wire) {
+		this.wire = wire;
 		this.appender = appender;
 		this.follower = appender.getFollower();
 		this.requests = requests;
@@ -135,6 +148,12 @@ final class Pipeline implements FollowerChannel.Listener {
 		// Over gRPC, the follower does not wait for its entries to be written.
 		boolean written = this.heard && this.window.appends() == 0;
 		SnapshotInfo snapshot = (written && !isPaused()) ? this.appender.shouldInstallSnapshot() : null;
+		if (snapshot != null && isNewPeerWithLog(snapshot)) {
+			// If that is another log, the follower refuses what comes next.
+			this.follower.setAttemptedToInstallSnapshot();
+			this.follower.setNextIndex(snapshot.getIndex() + 1);
+			return null;
+		}
 		if (snapshot != null) {
 			this.matching = false;
 			this.window.clear();
@@ -142,8 +161,27 @@ final class Pipeline implements FollowerChannel.Listener {
 		return snapshot;
 	}
 
+	// Ratis wants a snapshot for each new peer, also for a member that comes back with
+	// its log after a promotion or demotion.
+	private boolean isNewPeerWithLog(SnapshotInfo snapshot) {
+		return this.followerEnd >= snapshot.getIndex()
+				&& this.appender.getRaftLog().getNextIndex() > snapshot.getIndex() + 1
+				&& !this.follower.hasAttemptedToInstallSnapshot()
+				&& this.appender.getLeaderState().isFollowerBootstrapping(this.follower);
+	}
+
 	private void install(SnapshotInfo snapshot) throws IOException, InterruptedException {
-		SnapshotTransfer.send(this.appender, Objects.requireNonNull(this.channel), snapshot);
+		FollowerProgress progress = this.appender.progress();
+		try {
+			SnapshotTransfer.send(this.appender, Objects.requireNonNull(this.channel), snapshot, progress);
+		}
+		catch (IOException ex) {
+			if (this.appender.isRunning()) {
+				progress.transferFailed(ex);
+			}
+			throw ex;
+		}
+		progress.recovered();
 		this.metrics.onInstallSnapshot();
 		this.follower.setSnapshotIndex(snapshot.getIndex());
 		this.follower.setAttemptedToInstallSnapshot();
@@ -178,7 +216,8 @@ final class Pipeline implements FollowerChannel.Listener {
 	}
 
 	private boolean hasRoom() {
-		return this.heard && this.window.appends() < ((this.matching) ? this.appender.depth() : 1) && !isPaused();
+		return this.heard && this.window.appends() < ((this.matching) ? this.appender.depth() : 1)
+				&& this.window.bytes() < MAX_UNANSWERED_BYTES && !isPaused();
 	}
 
 	private boolean isPaused() {
@@ -246,7 +285,10 @@ final class Pipeline implements FollowerChannel.Listener {
 		this.follower.updateLastRespondedAppendEntriesSendTime(sent.time());
 		if (!this.heard) {
 			this.heard = true;
-
+			this.followerEnd = reply.getNextIndex() - 1;
+			if (this.wire && reply.getResult() == AppendResult.SUCCESS) {
+				this.appender.repeatUnanswered();
+			}
 			this.work.release();
 		}
 		if (reply.getResult() != AppendResult.SUCCESS) {
@@ -263,7 +305,11 @@ final class Pipeline implements FollowerChannel.Listener {
 		this.matching = true;
 		this.refusals = 0;
 		this.appender.acknowledged(sent.time().elapsedTimeMs());
-		return this.follower.updateMatchIndex(reply.getMatchIndex());
+		boolean further = this.follower.updateMatchIndex(reply.getMatchIndex());
+		if (further) {
+			this.appender.progress().entriesAcknowledged(sent.bytes());
+		}
+		return further;
 	}
 
 	@Override
@@ -285,17 +331,18 @@ final class Pipeline implements FollowerChannel.Listener {
 	}
 
 	/**
-	 * Closes the channel.
-	 * @param repeat whether the next one begins with the entries that were not answered
+	 * Closes the channel. The next one goes on behind the entries that were not answered,
+	 * and the follower says which of them it lacks.
 	 */
-	void close(boolean repeat) {
+	void close() {
 		FollowerChannel open = this.channel;
-		OptionalLong first = locked(() -> {
+		this.lock.lock();
+		try {
 			this.channel = null;
-			return this.window.clear();
-		});
-		if (repeat) {
-			first.ifPresent(this.follower::setNextIndex);
+			this.window.clear();
+		}
+		finally {
+			this.lock.unlock();
 		}
 		if (open != null && failure() == null) {
 			open.release();

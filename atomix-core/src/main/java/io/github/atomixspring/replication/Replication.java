@@ -17,6 +17,8 @@
 package io.github.atomixspring.replication;
 
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.cluster.Member;
@@ -31,6 +33,7 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,8 @@ public final class Replication {
 
 	private final Map<RaftPeerId, String> addresses = new ConcurrentHashMap<>();
 
+	private final Set<Appender> appenders = ConcurrentHashMap.newKeySet();
+
 	private final String node;
 
 	private final @Nullable SslContext ssl;
@@ -56,6 +61,15 @@ public final class Replication {
 	public Replication(MemberConfig config) {
 		this.node = config.self().id();
 		this.ssl = GrpcTls.client(config.tls());
+	}
+
+	/**
+	 * Returns the replication of the server that has a division.
+	 * @param division the division
+	 * @return the replication
+	 */
+	public static Replication of(RaftServer.Division division) {
+		return ElectionRpc.of(division.getRaftServer()).replication();
 	}
 
 	/**
@@ -87,6 +101,42 @@ public final class Replication {
 		};
 	}
 
+	/**
+	 * Returns how many bytes of entries and snapshots a follower has acknowledged since
+	 * this member leads. The number stands still while a transfer repeats what an earlier
+	 * attempt has sent.
+	 * @param peer the id of the peer
+	 * @return the bytes, or 0 if this member sends it nothing
+	 */
+	public long acknowledgedBytes(String peer) {
+		return this.appenders.stream()
+			.filter((appender) -> appender.getFollowerId().toString().equals(peer))
+			.mapToLong((appender) -> appender.progress().bytes())
+			.sum();
+	}
+
+	/**
+	 * Returns why a leading division cannot bring a follower up to date.
+	 * @param division the division
+	 * @return the problem, or null
+	 */
+	public @Nullable String problem(RaftServer.Division division) {
+		return this.appenders.stream()
+			.filter((appender) -> appender.getServer() == division)
+			.map((appender) -> appender.progress().problem())
+			.filter(Objects::nonNull)
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * Returns the appenders that run, which add and remove themselves.
+	 * @return the appenders
+	 */
+	Set<Appender> appenders() {
+		return this.appenders;
+	}
+
 	FollowerChannel openWire(RaftGroupId group, RaftPeer peer, FollowerChannel.Listener listener) {
 		Member member = locate(peer);
 		Greeting greeting = new Greeting(Greeting.LOG, 0, this.node);
@@ -95,7 +145,7 @@ public final class Replication {
 		if (former != null && former.adopt(listener)) {
 			return former;
 		}
-		WireChannel channel = new WireChannel(
+		WireChannel channel = new WireChannel(name(peer),
 				(handler) -> Connection.to(name(peer), member, GrpcTls.engines(this.ssl, member), greeting, handler),
 				LogFrames.termQuestion(group, peer.getId()), listener,
 				(closed) -> this.channels.remove(follower, closed));

@@ -44,7 +44,8 @@ public final class ReplicationRpcType implements RpcType {
 
 			@Override
 			public GrpcServices newRaftServerRpc(RaftServer server) {
-				return new ElectionRpc(super.newRaftServerRpc(server));
+				GuardedServer guarded = new GuardedServer(server);
+				return new ElectionRpc(super.newRaftServerRpc(guarded.forGrpc()), guarded, replication);
 			}
 
 			@Override

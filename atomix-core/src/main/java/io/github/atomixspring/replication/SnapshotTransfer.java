@@ -17,16 +17,23 @@
 package io.github.atomixspring.replication;
 
 import java.io.IOException;
-import java.util.UUID;
+import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.FileChunkReader;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
 /**
@@ -46,29 +53,67 @@ final class SnapshotTransfer {
 	 * Returns when the follower has what is in a snapshot.
 	 * @param appender the appender of the follower
 	 * @param channel its channel
-	 * @param snapshot the snapshot
+	 * @param snapshot the snapshot, which is one file
+	 * @param progress is told of each piece that the follower has taken
 	 * @throws IOException if the transfer fails
 	 * @throws InterruptedException if the appender is stopped
 	 */
-	static void send(LogAppender appender, FollowerChannel channel, SnapshotInfo snapshot)
+	static void send(LogAppender appender, FollowerChannel channel, SnapshotInfo snapshot, FollowerProgress progress)
 			throws IOException, InterruptedException {
-		for (InstallSnapshotRequestProto piece : appender.newInstallSnapshotRequests(UUID.randomUUID().toString(),
-				snapshot)) {
-			// A piece has the present term, which may be that of another leader by now.
-			if (!appender.isRunning()) {
-				throw new IOException("this member no longer leads");
-			}
-			appender.getFollower().updateLastRpcSendTime(false);
-			InstallSnapshotReplyProto reply = await(channel.install(piece));
-			appender.getFollower().updateLastRpcResponseTime();
-			if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
-				return;
-			}
-			if (reply.getResult() != InstallSnapshotResult.SUCCESS) {
-				appender.onFollowerTerm(reply.getTerm());
-				throw new IOException("the follower answers a snapshot with " + reply.getResult());
+		FileInfo file = snapshot.getFiles().get(0);
+		int pieceBytes = RaftServerConfigKeys.Log.Appender
+			.snapshotChunkSizeMax(appender.getServer().getRaftServer().getProperties())
+			.getSizeInt();
+		// The same for each attempt: followers of earlier releases keep a directory for
+		// each id.
+		SnapshotChunkProto.Builder piece = SnapshotChunkProto.newBuilder()
+			.setRequestId(snapshot.getTerm() + "_" + snapshot.getIndex())
+			.setTermIndex(snapshot.getTermIndex().toProto())
+			.setTotalSize(file.getFileSize());
+		// The iterator of Ratis would leave the file open if the transfer ends early.
+		try (FileChunkReader reader = FileChunkReader.newInstance(file,
+				Path.of(RaftStorageDirectory.STATE_MACHINE_DIR_NAME).resolve(file.getPath().getFileName()))) {
+			while (!piece.getDone()) {
+				FileChunkProto chunk = reader.readFileChunk(pieceBytes);
+				piece.setRequestIndex(chunk.getChunkIndex())
+					.clearFileChunks()
+					.addFileChunks(chunk)
+					.setDone(chunk.getDone());
+				if (!send(appender, channel, piece.build())) {
+					return;
+				}
+				progress.pieceAcknowledged(chunk.getOffset() + chunk.getData().size());
 			}
 		}
+	}
+
+	// Returns whether the follower needs the snapshot.
+	private static boolean send(LogAppender appender, FollowerChannel channel, SnapshotChunkProto piece)
+			throws IOException, InterruptedException {
+		// For its header: the addresses, the term and the configuration.
+		InstallSnapshotRequestProto request = appender
+			.newInstallSnapshotNotificationRequest(TermIndex.valueOf(piece.getTermIndex()))
+			.toBuilder()
+			.setSnapshotChunk(piece)
+			.build();
+		// It has the present term, which may be that of another leader by now.
+		if (!appender.isRunning()) {
+			throw new IOException("this member no longer leads");
+		}
+		appender.getFollower().updateLastRpcSendTime(false);
+		InstallSnapshotReplyProto reply = await(channel.install(request));
+		appender.getFollower().updateLastRpcResponseTime();
+		if (reply.getResult() == InstallSnapshotResult.ALREADY_INSTALLED) {
+			return false;
+		}
+		if (reply.getResult() != InstallSnapshotResult.SUCCESS) {
+			appender.onFollowerTerm(reply.getTerm());
+			throw new IOException("the follower answers a snapshot with " + reply.getResult());
+		}
+		if (reply.getRequestIndex() != piece.getRequestIndex()) {
+			throw new IOException("the follower answers another piece of the snapshot");
+		}
+		return true;
 	}
 
 	private static InstallSnapshotReplyProto await(Future<InstallSnapshotReplyProto> reply)
@@ -76,8 +121,11 @@ final class SnapshotTransfer {
 		try {
 			return reply.get(PIECE_SECONDS, TimeUnit.SECONDS);
 		}
-		catch (ExecutionException | TimeoutException ex) {
-			throw new IOException("a piece of a snapshot was not answered", ex);
+		catch (ExecutionException ex) {
+			throw new IOException("a piece of the snapshot was not answered: " + ex.getCause(), ex);
+		}
+		catch (TimeoutException ex) {
+			throw new IOException("a piece of the snapshot was not answered within " + PIECE_SECONDS + " s", ex);
 		}
 	}
 

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,6 +30,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.github.atomixspring.wire.Connection;
+import io.github.atomixspring.wire.Epilogue;
 import io.github.atomixspring.wire.FrameHandler;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -54,6 +57,12 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 
 	private final Consumer<WireChannel> whenClosed;
 
+	/**
+	 * Runs the queries that wait for a term. They take the lock of the state, and the
+	 * follower would look silent if they held up the thread that reads its heartbeats.
+	 */
+	private final ThreadPoolExecutor reads;
+
 	private final Connection data;
 
 	private final Connection control;
@@ -69,13 +78,21 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 
 	private volatile boolean ended;
 
-	WireChannel(Function<FrameHandler, Connection> connections, byte[] termQuestion, Listener listener,
+	WireChannel(String name, Function<FrameHandler, Connection> connections, byte[] termQuestion, Listener listener,
 			Consumer<WireChannel> whenClosed) {
 		this.termQuestion = termQuestion;
 		this.listener = new AtomicReference<>(listener);
 		this.whenClosed = whenClosed;
+		this.reads = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+				(task) -> newThread(name + "-reads", task), (task, closed) -> task.run());
 		this.data = connections.apply(this);
 		this.control = connections.apply(this);
+	}
+
+	private static Thread newThread(String name, Runnable task) {
+		Thread thread = new Thread(null, task, name, 0, false);
+		thread.setDaemon(true);
+		return thread;
 	}
 
 	void start() {
@@ -128,7 +145,21 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 	 * @return the term; fails with the channel, which ends when heartbeats go unanswered
 	 */
 	CompletableFuture<Long> term() {
-		return this.terms.ask(this.control, this.termQuestion);
+		CompletableFuture<Long> term = new CompletableFuture<>();
+		this.terms.ask(this.control, this.termQuestion)
+			.whenComplete((answer, failure) -> this.reads.execute(() -> complete(term, answer, failure)));
+		return term;
+	}
+
+	private static void complete(CompletableFuture<Long> term, Long answer, @Nullable Throwable failure) {
+		try (Epilogue deliveries = Epilogue.open()) {
+			if (failure != null) {
+				term.completeExceptionally(failure);
+			}
+			else {
+				term.complete(answer);
+			}
+		}
 	}
 
 	@Override
@@ -169,6 +200,7 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 		this.whenClosed.accept(this);
 		this.terms.fail(failure);
 		this.pieces.fail(failure);
+		this.reads.shutdown();
 	}
 
 	@Override

@@ -23,6 +23,7 @@ import java.util.Objects;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.server.leader.LogAppender;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,10 @@ class AppendRequestsTests {
 
 	private final LogAppender appender = mock(LogAppender.class, RETURNS_DEEP_STUBS);
 
+	private AppendEntriesRequestProto previous = AppendEntriesRequestProto.newBuilder()
+		.setPreviousLog(TermIndexProto.getDefaultInstance())
+		.build();
+
 	private long now;
 
 	private long committed = -1;
@@ -55,6 +60,7 @@ class AppendRequestsTests {
 			.willAnswer((call) -> AppendEntriesRequestProto.newBuilder()
 				.addAllEntries(call.<List<LogEntryProto>>getArgument(1))
 				.setLeaderCommit(this.committed)
+				.mergeFrom(this.previous)
 				.addCommitInfos(CommitInfoProto.newBuilder().setCommitIndex(this.committed))
 				.build());
 	}
@@ -82,6 +88,14 @@ class AppendRequestsTests {
 		entries();
 		this.committed = 5;
 		assertThat(this.requests.heartbeat(false).getLeaderCommit()).isEqualTo(5);
+	}
+
+	@Test
+	void requestWithoutAPreviousEntryCommitsOnlyItsOwnEntries() throws IOException {
+		this.previous = AppendEntriesRequestProto.getDefaultInstance();
+		this.committed = 5;
+		assertThat(this.requests.heartbeat(true).getLeaderCommit()).isEqualTo(-1);
+		assertThat(entries().getLeaderCommit()).isZero();
 	}
 
 	private AppendEntriesRequestProto entries() throws IOException {

@@ -17,12 +17,13 @@
 package io.github.atomixspring.replication;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
 
 import io.github.atomixspring.wire.FrameSink;
 import io.github.atomixspring.wire.Greeting;
+import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -34,25 +35,28 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
-import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.util.LifeCycle;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.mockito.ArgumentCaptor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
+import static org.mockito.BDDMockito.willThrow;
+import static org.mockito.Mockito.after;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.never;
-import static org.mockito.Mockito.withSettings;
+import static org.mockito.Mockito.times;
 
 /**
- * Tests for {@link FollowerService} and {@link DurableAppends}.
+ * Tests for {@link FollowerService} and {@link FollowerGuard}.
  */
 class FollowerServiceTests {
+
+	private static final long TERM = 7;
 
 	private static final RaftGroupId GROUP = RaftGroupId.randomId();
 
@@ -68,8 +72,6 @@ class FollowerServiceTests {
 
 	private final DivisionInfo info = mock(DivisionInfo.class);
 
-	private final Replica replica = mock(Replica.class, withSettings().extraInterfaces(StateMachine.class));
-
 	private final FollowerService service = new FollowerService(() -> this.server);
 
 	@BeforeEach
@@ -80,7 +82,10 @@ class FollowerServiceTests {
 		given(division.getRaftServer()).willReturn(this.server);
 		given(division.getRaftLog()).willReturn(this.log);
 		given(division.getInfo()).willReturn(this.info);
-		given(division.getStateMachine()).willReturn((StateMachine) this.replica);
+		given(this.server.getServerRpc()).willReturn(
+				new ElectionRpc(mock(GrpcServices.class), new GuardedServer(this.server), mock(Replication.class)));
+		given(this.info.getCurrentTerm()).willReturn(TERM);
+		given(this.log.loadMetadata()).willReturn(RaftStorageMetadata.valueOf(TERM, null));
 		given(this.log.getFlushIndex()).willReturn(5L);
 	}
 
@@ -95,6 +100,7 @@ class FollowerServiceTests {
 		return send(LogFrames.encode(LogFrames.APPEND,
 				AppendEntriesRequestProto.newBuilder()
 					.setServerRequest(header(SELF))
+					.setLeaderTerm(TERM)
 					.addEntries(LogEntryProto.newBuilder().setIndex(5))
 					.build()));
 	}
@@ -121,30 +127,44 @@ class FollowerServiceTests {
 	}
 
 	@Test
-	void entriesThatASnapshotHasDroppedHoldUpNoOthers() throws IOException {
-		append(new CompletableFuture<>());
-		given(this.replica.installations()).willReturn(1);
+	void termThatRatisCouldNotPersistIsPersistedBeforeTheAcknowledgment() throws IOException {
+		given(this.log.loadMetadata()).willReturn(RaftStorageMetadata.valueOf(TERM - 1, SELF));
+		willThrow(new IOException("full")).willDoNothing().given(this.log).persistMetadata(any());
+		assertThat(append(CompletableFuture.completedFuture(ACKNOWLEDGED))).isCompletedExceptionally();
 		assertThat(append(CompletableFuture.completedFuture(ACKNOWLEDGED))).isCompleted();
+		then(this.log).should(times(2)).persistMetadata(RaftStorageMetadata.valueOf(TERM, null));
 	}
 
 	@Test
-	void snapshotWaitsForEntriesOfAnEarlierConnection() throws Exception {
+	void requestOfAnEarlierReleaseWithoutAPreviousEntryCommitsOnlyItsOwnEntries() throws IOException {
+		given(this.server.appendEntriesAsync(any())).willReturn(CompletableFuture.completedFuture(ACKNOWLEDGED));
+		AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
+			.setServerRequest(header(SELF))
+			.setLeaderTerm(TERM);
+		send(LogFrames.encode(LogFrames.APPEND, request.setLeaderCommit(0).build()));
+		send(LogFrames.encode(LogFrames.APPEND,
+				request.addEntries(LogEntryProto.getDefaultInstance()).setLeaderCommit(1).build()));
+		ArgumentCaptor<AppendEntriesRequestProto> taken = ArgumentCaptor.captor();
+		then(this.server).should(times(2)).appendEntriesAsync(taken.capture());
+		assertThat(taken.getAllValues()).extracting(AppendEntriesRequestProto::getLeaderCommit)
+			.containsExactly(-1L, 0L);
+	}
+
+	@Test
+	void snapshotWaitsForEarlierEntriesWithoutHoldingUpThePingsOfItsConnection() throws Exception {
 		CompletableFuture<AppendEntriesReplyProto> disk = new CompletableFuture<>();
 		append(disk);
 		given(this.server.installSnapshot(any())).willReturn(InstallSnapshotReplyProto.getDefaultInstance());
-		FutureTask<CompletableFuture<byte[]>> install = new FutureTask<>(() -> send(LogFrames.encode(LogFrames.SNAPSHOT,
-				InstallSnapshotRequestProto.newBuilder().setServerRequest(header(SELF)).build())));
-		Thread connection = new Thread(install);
-		connection.start();
-		Awaitility.await().until(() -> install.isDone() || connection.getState() == Thread.State.TIMED_WAITING);
-		then(this.server).should(never()).installSnapshot(any());
+		CompletableFuture<byte[]> install = send(LogFrames.encode(LogFrames.SNAPSHOT,
+				InstallSnapshotRequestProto.newBuilder().setServerRequest(header(SELF)).setLeaderTerm(TERM).build()));
+		then(this.server).should(after(200).never()).installSnapshot(any());
 		disk.complete(ACKNOWLEDGED);
-		assertThat(install.get()).isCompleted();
+		assertThat(install).succeedsWithin(Duration.ofMinutes(1));
+		then(this.server).should().installSnapshot(any());
 	}
 
 	@Test
 	void termIsOnlyToldWhileTheDivisionRuns() throws IOException {
-		given(this.info.getCurrentTerm()).willReturn(7L);
 		for (LifeCycle.State state : LifeCycle.State.values()) {
 			given(this.info.getLifeCycleState()).willReturn(state);
 			assertThat(send(LogFrames.termQuestion(GROUP, SELF)).join()).asHexString()
