@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.wire.Backlog;
 import io.github.atomixspring.wire.FrameHandler;
 import io.github.atomixspring.wire.FrameSink;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +89,11 @@ final class FilteredConnection implements FrameSink {
 		if (!isLossy()) {
 			this.sink.send(frame);
 		}
+	}
+
+	@Override
+	public Backlog backlog() {
+		return this.sink.backlog();
 	}
 
 	@Override

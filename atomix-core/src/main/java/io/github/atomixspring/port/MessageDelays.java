@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NetworkFilter.Message;
 import io.github.atomixspring.peer.PeerInfo;
+import io.github.atomixspring.wire.Backlog;
 import io.github.atomixspring.wire.FrameHandler;
 import io.github.atomixspring.wire.FrameSink;
 import io.github.atomixspring.wire.Greeting;
@@ -157,6 +158,11 @@ final class MessageDelays implements ServerInterceptor {
 			catch (IOException ex) {
 				abort(ex);
 			}
+		}
+
+		@Override
+		public Backlog backlog() {
+			return this.sink.backlog();
 		}
 
 		@Override

@@ -113,6 +113,7 @@ public final class Port {
 			.callExecutor(new LinkExecutor());
 		boolean main = types.contains(GrpcServices.Type.SERVER);
 		if (main) {
+			builder.addStreamTracerFactory(GrpcLinkService.frameLimits());
 			builder.addService(new GrpcLinkService(this.services.gateways()).definition());
 			this.services.services().forEach(builder::addService);
 		}
