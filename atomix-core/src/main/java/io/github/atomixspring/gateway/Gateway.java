@@ -193,6 +193,29 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		}
 	}
 
+	boolean hasRoomForBulk() {
+		return this.queue.hasRoomForBulk();
+	}
+
+	/**
+	 * Has a link invited with one of the next entries, when there is room. Its own
+	 * keep-alives make sure that there are some.
+	 * @param link its commands
+	 * @return whether this member leads
+	 */
+	boolean defer(LinkCommands link) {
+		this.lock.lock();
+		try {
+			if (this.reign != null) {
+				this.queue.defer(link);
+			}
+			return this.reign != null;
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
 	/**
 	 * Takes note of commands that are not taken for lack of room or memory.
 	 * @param commands the number of commands
@@ -362,6 +385,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		Reign current;
 		LongFunction<LogEntry.Item> first;
 		List<Submission> batch;
+		List<LinkCommands> invited;
 		this.lock.lock();
 		try {
 			current = this.reign;
@@ -371,6 +395,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 			}
 			first = this.beginning;
 			batch = (first != null) ? List.of() : this.queue.take();
+			invited = this.queue.takeDeferred();
 			current.begin();
 			this.appending = true;
 		}
@@ -379,6 +404,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		}
 		try {
 			appendOrEnd(current, first, batch);
+			invited.forEach(LinkCommands::invite);
 		}
 		finally {
 			update(() -> this.appending = false);

@@ -31,6 +31,7 @@ import io.github.atomixspring.protocol.ProtocolException;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.RegistryClaim;
 import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.protocol.Revision;
 import io.github.atomixspring.protocol.Sequenced;
 import io.github.atomixspring.protocol.ServerFrame;
 import io.github.atomixspring.protocol.Wire;
@@ -76,11 +77,18 @@ class GatewayLink implements Link {
 
 	private final LinkAnswers answers;
 
+	private final LinkCommands commands;
+
 	private final AtomicBoolean closed = new AtomicBoolean();
 
 	private volatile boolean welcomed;
 
 	private volatile String node = "";
+
+	/**
+	 * The {@link Revision} of the session.
+	 */
+	private volatile int revision;
 
 	/**
 	 * Whether the node runs the first release, see {@link LegacyClients}.
@@ -111,6 +119,7 @@ class GatewayLink implements Link {
 		this.gateway = gateway;
 		this.handler = handler;
 		this.answers = new LinkAnswers(gateway, this, handler);
+		this.commands = new LinkCommands(gateway, this);
 	}
 
 	@Override
@@ -134,9 +143,11 @@ class GatewayLink implements Link {
 			keepAlive(alive);
 		}
 		else if (frame instanceof ClientFrame.Open open) {
+			this.revision = open.revision();
 			open(open);
 		}
 		else if (frame instanceof ClientFrame.Resume resume) {
+			this.revision = resume.revision();
 			resume(resume.session(), resume.eventsSeen());
 		}
 		else if (frame instanceof ClientFrame.Close close && owns(close.session())) {
@@ -248,7 +259,7 @@ class GatewayLink implements Link {
 		if (!owns(alive.session())) {
 			return;
 		}
-		boolean overtakes = this.gateway.isCongested();
+		boolean overtakes = this.gateway.isCongested() || this.commands.isDeferred();
 		queue(Submission.of(new LogEntry.KeepAlive(alive.session(), alive.acknowledged(), alive.eventsSeen()),
 				(overtakes) ? Submission.Urgency.OVERTAKING : Submission.Urgency.PATIENT, (index, state) -> {
 					if (state.hasSession(alive.session())) {
@@ -287,7 +298,7 @@ class GatewayLink implements Link {
 		Admission admission = this.gateway.info().admission();
 		boolean restricted = isRestricted();
 		if (!admission.isRestricted() && !restricted) {
-			queue(Submission.of(batch, bytes));
+			queue(batch, Submission.of(batch, bytes));
 		}
 		else if (admission.isClosed()) {
 			this.gateway.refused(commands.size());
@@ -297,7 +308,7 @@ class GatewayLink implements Link {
 			Refusals.Divided divided = Refusals.divide(batch, admission, restricted);
 			this.gateway.refused(divided.refused());
 			for (LogEntry.Item item : divided.items()) {
-				queue(Submission.of(item, bytes));
+				queue(batch, Submission.of(item, bytes));
 			}
 		}
 	}
@@ -349,6 +360,15 @@ class GatewayLink implements Link {
 
 	LinkAnswers answers() {
 		return this.answers;
+	}
+
+	private void queue(LogEntry.Batch batch, Submission submission) {
+		if (this.revision >= Revision.RESEND && !batch.commands().isEmpty()) {
+			this.commands.submit(submission, batch.commands().get(0).sequence());
+		}
+		else {
+			queue(submission);
+		}
 	}
 
 	private void queue(Submission submission) {

@@ -36,6 +36,11 @@ final class SubmissionQueue {
 			Math.min(32 << 20, Runtime.getRuntime().maxMemory() / 8));
 
 	/**
+	 * Large batches leave the rest of the queue to small ones, such as those of locks.
+	 */
+	private static final long MAX_BULK_BYTES = MAX_QUEUED_BYTES / 4 * 3;
+
+	/**
 	 * They add at most 512 KiB to an entry.
 	 */
 	private static final int MAX_OVERTAKING = 8192;
@@ -45,6 +50,8 @@ final class SubmissionQueue {
 	private final ArrayDeque<Submission> queue = new ArrayDeque<>();
 
 	private final ArrayDeque<Submission> overtaking = new ArrayDeque<>();
+
+	private final ArrayDeque<LinkCommands> deferred = new ArrayDeque<>();
 
 	private volatile long bytes;
 
@@ -107,6 +114,38 @@ final class SubmissionQueue {
 	}
 
 	/**
+	 * Returns whether a large batch should be added. Needs no lock.
+	 * @return whether there is room
+	 */
+	boolean hasRoomForBulk() {
+		return this.bytes < MAX_BULK_BYTES;
+	}
+
+	/**
+	 * Has a link wait for room.
+	 * @param link its commands
+	 */
+	void defer(LinkCommands link) {
+		this.deferred.add(link);
+	}
+
+	/**
+	 * Removes the links that have waited longest, as many as there is room for.
+	 * @return their commands
+	 */
+	List<LinkCommands> takeDeferred() {
+		if (this.deferred.isEmpty()) {
+			return List.of();
+		}
+		List<LinkCommands> links = new ArrayList<>();
+		for (long expected = this.bytes; expected < MAX_BULK_BYTES
+				&& !this.deferred.isEmpty(); expected += GatewayLink.MAX_SUBMIT_BYTES) {
+			links.add(this.deferred.remove());
+		}
+		return links;
+	}
+
+	/**
 	 * Removes everything.
 	 * @return the submissions
 	 */
@@ -114,6 +153,7 @@ final class SubmissionQueue {
 		List<Submission> dropped = new ArrayList<>(this.overtaking);
 		dropped.addAll(this.queue);
 		this.overtaking.clear();
+		this.deferred.clear();
 		this.queue.clear();
 		this.bytes = 0;
 		this.eager = 0;

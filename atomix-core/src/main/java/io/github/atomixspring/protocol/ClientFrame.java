@@ -65,11 +65,16 @@ public sealed interface ClientFrame {
 	 * @param token identifies the request: a repeated one answers the same session
 	 * @param node the name of the node
 	 * @param timeout the timeout in milliseconds
+	 * @param revision the {@link Revision} of the session; 0 from an earlier release
 	 */
 	@JsonTypeName("2")
-	record Open(String token, String node, long timeout) implements ClientFrame {
+	record Open(String token, String node, long timeout, int revision) implements ClientFrame {
 		public Open {
 			Presence.check(token, node);
+		}
+
+		public Open(String token, String node, long timeout) {
+			this(token, node, timeout, 0);
 		}
 
 	}
@@ -81,9 +86,13 @@ public sealed interface ClientFrame {
 	 *
 	 * @param session the id of the session
 	 * @param eventsSeen the number up to which the session has all events
+	 * @param revision the {@link Revision} of the session; 0 from an earlier release
 	 */
 	@JsonTypeName("3")
-	record Resume(long session, long eventsSeen) implements ClientFrame {
+	record Resume(long session, long eventsSeen, int revision) implements ClientFrame {
+		public Resume(long session, long eventsSeen) {
+			this(session, eventsSeen, 0);
+		}
 
 	}
 

@@ -190,4 +190,13 @@ public sealed interface ServerFrame {
 
 	}
 
+	/**
+	 * The leader had no room for commands and has dropped them. It has room now.
+	 *
+	 * @param first the number of the first command to submit again
+	 */
+	@JsonTypeName("20")
+	record Resend(long first) implements ServerFrame {
+	}
+
 }

@@ -216,6 +216,17 @@ final class CommandLane {
 	}
 
 	/**
+	 * The leader has dropped commands, which must be sent again on the current link.
+	 * @param first the number of the first one
+	 */
+	void dropped(long first) {
+		long from = (this.resend.isEmpty()) ? first : Math.min(first, this.resend.element().sequence);
+		this.batches.removeIf((last) -> last >= from);
+		this.resend.clear();
+		this.sent.stream().filter((command) -> command.sequence >= from).forEach(this.resend::add);
+	}
+
+	/**
 	 * The session has ended: numbers start again. What never left stays.
 	 * @return the commands that left and were not settled
 	 */

@@ -280,6 +280,15 @@ final class Exchange {
 	}
 
 	/**
+	 * Sends commands again that the leader had no room for.
+	 * @param first the number of the first one
+	 */
+	void resend(long first) {
+		this.commands.dropped(first);
+		pump();
+	}
+
+	/**
 	 * Sends what may leave now.
 	 */
 	void pump() {

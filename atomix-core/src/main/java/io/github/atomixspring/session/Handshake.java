@@ -21,6 +21,7 @@ import java.util.UUID;
 import io.github.atomixspring.link.Connector;
 import io.github.atomixspring.link.KnownClusterId;
 import io.github.atomixspring.protocol.ClientFrame;
+import io.github.atomixspring.protocol.Revision;
 import io.github.atomixspring.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
@@ -136,7 +137,7 @@ final class Handshake {
 			// A repeated request is answered by the first one: the lease counts from it.
 			this.openSentAt = this.section.leaseTime();
 		}
-		return new ClientFrame.Open(current, this.config.node(), this.config.timeout().toMillis());
+		return new ClientFrame.Open(current, this.config.node(), this.config.timeout().toMillis(), Revision.LATEST);
 	}
 
 	/**

@@ -86,6 +86,13 @@ final class KeepAlives {
 	}
 
 	/**
+	 * The leader has said that unanswered commands only wait.
+	 */
+	void notStalled() {
+		this.stalled = 0;
+	}
+
+	/**
 	 * Forgets everything but the numbers.
 	 */
 	void clear() {

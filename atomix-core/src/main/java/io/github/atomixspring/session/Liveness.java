@@ -19,6 +19,7 @@ package io.github.atomixspring.session;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.protocol.ClientFrame;
+import io.github.atomixspring.protocol.Revision;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -139,7 +140,10 @@ final class Liveness {
 		if (this.lease.isValid(now)) {
 			connected(now);
 		}
-		if (!overtook && this.keepAlives.isStalled(sent, this.exchange.progress().acknowledged())) {
+		if (overtook) {
+			this.keepAlives.notStalled();
+		}
+		else if (this.keepAlives.isStalled(sent, this.exchange.progress().acknowledged())) {
 			logger.warn("Session {} of node '{}' gets no answers to its commands; sending them on a new link",
 					this.session, this.config.node());
 			this.uplink.fail("commands were lost on the way");
@@ -247,7 +251,7 @@ final class Liveness {
 	 * @return the frame
 	 */
 	ClientFrame.Resume resume() {
-		return new ClientFrame.Resume(this.session, this.exchange.progress().eventsSeen());
+		return new ClientFrame.Resume(this.session, this.exchange.progress().eventsSeen(), Revision.LATEST);
 	}
 
 	/**

@@ -103,6 +103,9 @@ final class SessionProtocol {
 				this.liveness.alive(alive.number(), alive.lease(), alive.overtook());
 			}
 		}
+		else if (frame instanceof ServerFrame.Resend resend) {
+			this.exchange.resend(resend.first());
+		}
 		else if (frame instanceof ServerFrame.Welcome welcome) {
 			welcomed(welcome);
 		}

@@ -16,8 +16,11 @@
 
 package io.github.atomixspring.gateway;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 
 import io.github.atomixspring.link.Link;
 import io.github.atomixspring.link.LinkHandler;
@@ -29,7 +32,9 @@ import io.github.atomixspring.protocol.Command;
 import io.github.atomixspring.protocol.Condition;
 import io.github.atomixspring.protocol.LogEntry;
 import io.github.atomixspring.protocol.LongMessages;
+import io.github.atomixspring.protocol.NumberedResult;
 import io.github.atomixspring.protocol.PrimitiveId;
+import io.github.atomixspring.protocol.Revision;
 import io.github.atomixspring.protocol.Sequenced;
 import io.github.atomixspring.protocol.ServerFrame;
 import io.github.atomixspring.protocol.ValueMessages;
@@ -114,6 +119,37 @@ class GatewayFlowTests {
 			.limit(inFlight + 2)
 			.flatMap((entry) -> entry.items().stream()))
 			.contains(new LogEntry.KeepAlive(holder.session(), 0, 0), new LogEntry.KeepAlive(writer.session(), 0, 0));
+	}
+
+	@Test
+	void writerThatFindsTheQueueFullKeepsItsLinkAndIsAskedAgain() {
+		TestLink writer = TestLink.welcomed(this.gateway);
+		writer.send(new ClientFrame.Open("w", "client", 60_000, Revision.LATEST));
+		long session = writer.next(ServerFrame.Opened.class).session();
+		TestLink other = TestLink.open(this.gateway, "o");
+		this.member.hold();
+		byte[] large = new byte[1_000_000];
+		LongConsumer submit = (number) -> writer
+			.send(new ClientFrame.Submit(session, 0, 0, List.of(new Sequenced(number, large))));
+		LongStream.rangeClosed(1, 40).forEach(submit);
+		writer.send(new ClientFrame.KeepAlive(session, 1, 0, 0));
+		other.submit(1, new LongMessages.Add(LONG, 1));
+		this.member.release();
+		assertThat(other.result(1)).isInstanceOf(LongMessages.Updated.class);
+		List<Class<?>> others = new ArrayList<>();
+		for (long answered = 0; answered < 40;) {
+			ServerFrame frame = writer.next(ServerFrame.class);
+			if (frame instanceof ServerFrame.Applied applied) {
+				assertThat(applied.results()).extracting(NumberedResult::sequence).containsExactly(++answered);
+			}
+			else {
+				others.add(frame.getClass());
+				if (frame instanceof ServerFrame.Resend resend) {
+					LongStream.rangeClosed(resend.first(), 40).forEach(submit);
+				}
+			}
+		}
+		assertThat(others).containsOnly(ServerFrame.Alive.class, ServerFrame.Resend.class);
 	}
 
 	@Test

@@ -46,6 +46,7 @@ import io.github.atomixspring.protocol.NumberedEvent;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.protocol.Revision;
 import io.github.atomixspring.protocol.Sequenced;
 import io.github.atomixspring.protocol.ServerFrame;
 import io.github.atomixspring.protocol.Wire;
@@ -385,7 +386,8 @@ class SessionClientTests {
 		this.gateway.settle();
 		assertThat(future).isCompleted();
 		assertThat(this.gateway.applications()).isEqualTo(2);
-		assertThat(this.gateway.received(ClientFrame.Resume.class)).containsExactly(new ClientFrame.Resume(101, 1));
+		assertThat(this.gateway.received(ClientFrame.Resume.class))
+			.containsExactly(new ClientFrame.Resume(101, 1, Revision.LATEST));
 		assertThat(this.log).containsOnlyOnce("101 CONNECTED");
 	}
 
@@ -503,7 +505,8 @@ class SessionClientTests {
 		this.gateway.emitToAll(changed(2));
 		this.gateway.settle();
 		assertThat(this.log).containsExactly("event 2");
-		assertThat(this.gateway.received(ClientFrame.Resume.class)).containsExactly(new ClientFrame.Resume(101, 1));
+		assertThat(this.gateway.received(ClientFrame.Resume.class))
+			.containsExactly(new ClientFrame.Resume(101, 1, Revision.LATEST));
 	}
 
 	@Test
@@ -528,6 +531,25 @@ class SessionClientTests {
 			this.gateway.settle();
 		}
 		assertThat(this.session.isLive()).isTrue();
+		assertThat(this.gateway.connections()).isEqualTo(1);
+	}
+
+	@Test
+	void commandsThatTheLeaderHasDroppedAreSentAgainOnTheSameLink() {
+		connect();
+		add(1);
+		this.gateway.settle();
+		this.gateway.setApplyCommands(false);
+		add(2);
+		add(3);
+		add(4);
+		this.gateway.settle();
+		this.gateway.setApplyCommands(true);
+		this.gateway.sendToAll(new ServerFrame.Resend(2));
+		this.gateway.settle();
+		assertThat(this.log).filteredOn((line) -> line.startsWith("done"))
+			.containsExactly("done 1", "done 2", "done 3", "done 4");
+		assertThat(this.gateway.number(X)).isEqualTo(10);
 		assertThat(this.gateway.connections()).isEqualTo(1);
 	}
 
