@@ -187,7 +187,7 @@ final class MultimapProxy<K, V> extends AbstractPrimitive implements Distributed
 	protected void handle(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
 			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish((listener) -> listener.concerns(changed),
+			this.feed.publish(changed, (listener) -> listener.concerns(changed),
 					(listener) -> listener.listener().onEvent(toEvent(changed)));
 		}
 	}
@@ -203,9 +203,8 @@ final class MultimapProxy<K, V> extends AbstractPrimitive implements Distributed
 				(value != null) ? this.values.decodeKey(value) : null);
 	}
 
-	private void resync() {
-		MultimapEvent<K, V> event = new MultimapEvent<>(name(), MultimapEvent.Type.RESYNC, null, null);
-		this.feed.publish((listener) -> listener.listener().onEvent(event));
+	private void resync(KeyedListener<MultimapListener<K, V>> listener) {
+		listener.listener().onEvent(new MultimapEvent<>(name(), MultimapEvent.Type.RESYNC, null, null));
 	}
 
 }

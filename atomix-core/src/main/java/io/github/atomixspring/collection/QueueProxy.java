@@ -297,7 +297,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	protected void handle(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
 			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish((listener) -> listener.onEvent(toEvent(changed)));
+			this.feed.publish(changed, (listener) -> listener.onEvent(toEvent(changed)));
 		}
 		this.waits.onEvent(event);
 	}
@@ -312,9 +312,8 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 		return new QueueEvent<>(name(), type, this.encoding.decode(element));
 	}
 
-	private void resync() {
-		QueueEvent<E> event = new QueueEvent<>(name(), QueueEvent.Type.RESYNC, null);
-		this.feed.publish((listener) -> listener.onEvent(event));
+	private void resync(QueueListener<E> listener) {
+		listener.onEvent(new QueueEvent<>(name(), QueueEvent.Type.RESYNC, null));
 	}
 
 	@Override

@@ -185,7 +185,7 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 	protected void handle(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
 			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish((listener) -> listener.onEvent(toEvent(changed)));
+			this.feed.publish(changed, (listener) -> listener.onEvent(toEvent(changed)));
 		}
 	}
 
@@ -198,9 +198,8 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 		return new SetEvent<>(name(), type, this.encoding.decodeKey(changed.key()));
 	}
 
-	private void resync() {
-		SetEvent<E> event = new SetEvent<>(name(), SetEvent.Type.RESYNC, null);
-		this.feed.publish((listener) -> listener.onEvent(event));
+	private void resync(SetListener<E> listener) {
+		listener.onEvent(new SetEvent<>(name(), SetEvent.Type.RESYNC, null));
 	}
 
 	@SuppressWarnings("unchecked")

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -46,6 +47,11 @@ import org.jspecify.annotations.Nullable;
 final class ElectionProxy extends AbstractPrimitive implements DistributedLeaderElection {
 
 	private static final Duration PAUSE = Duration.ofMillis(250);
+
+	/**
+	 * About what a candidate takes in an event that waits for an observer.
+	 */
+	private static final int CANDIDATE_BYTES = 64;
 
 	private final Candidacies candidacies;
 
@@ -369,7 +375,15 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 
 	private void tell(ListenerSet.Entry<Observation> entry, LeadershipEvent.Type type, Leadership leadership) {
 		LeadershipEvent event = new LeadershipEvent(name(), type, leadership);
-		entry.call((observation) -> observation.observer().onEvent(event));
+		Consumer<Observation> call = (observation) -> observation.observer().onEvent(event);
+		if (entry.listener().isNews(type, leadership)) {
+			entry.call(call);
+		}
+		else {
+			entry.offer((long) leadership.candidates().size() * CANDIDATE_BYTES, call,
+					(observation) -> observation.observer()
+						.onEvent(new LeadershipEvent(name(), LeadershipEvent.Type.RESYNC, leadership)));
+		}
 	}
 
 	@Override

@@ -16,6 +16,10 @@
 
 package io.github.atomixspring.election;
 
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
 /**
  * An observer and what it was told last. Touched in the mailbox only.
  */
@@ -26,6 +30,8 @@ final class Observation {
 	private boolean told;
 
 	private boolean current;
+
+	private @Nullable Leadership last;
 
 	/**
 	 * Creates the observation of an observer that was not told anything.
@@ -58,6 +64,20 @@ final class Observation {
 		boolean mustBeTold = this.told && this.current;
 		this.current = false;
 		return mustBeTold;
+	}
+
+	/**
+	 * Takes note of an event for the observer.
+	 * @param type its type
+	 * @param leadership its leadership
+	 * @return whether it tells of more than a change among the candidates that wait, so
+	 * that it must not be dropped
+	 */
+	boolean isNews(LeadershipEvent.Type type, Leadership leadership) {
+		Leadership before = this.last;
+		this.last = leadership;
+		return type != LeadershipEvent.Type.CHANGED || before == null || before.term() != leadership.term()
+				|| !Objects.equals(before.leader(), leadership.leader());
 	}
 
 	boolean isCurrent() {

@@ -50,6 +50,11 @@ final class GroupWatch {
 	 */
 	private static final long NEVER = Long.MAX_VALUE;
 
+	/**
+	 * About what a member takes in a view beside its texts.
+	 */
+	private static final int MEMBER_BYTES = 64;
+
 	private final PrimitiveSession session;
 
 	private final PrimitiveId id;
@@ -294,7 +299,13 @@ final class GroupWatch {
 	private void publish(GroupEvent.Type type, @Nullable GroupMember member) {
 		GroupView view = this.known.view;
 		GroupEvent event = new GroupEvent(this.id.name(), type, member, view);
-		this.listeners.forEach((listener) -> listener.onEvent(event));
+		GroupEvent resync = new GroupEvent(this.id.name(), GroupEvent.Type.RESYNC, null, view);
+		if (!this.listeners.isEmpty()) {
+			long weight = this.known.state.weight() + (long) view.members().size() * MEMBER_BYTES;
+			this.listeners.entries()
+				.forEach((entry) -> entry.offer(weight, (listener) -> listener.onEvent(event),
+						(listener) -> listener.onEvent(resync)));
+		}
 		List.copyOf(this.viewers).forEach((viewer) -> viewer.accept(view));
 		this.observer.leadershipChanged();
 	}

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.primitive.Registration;
@@ -31,13 +33,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class PartitionsProxy implements GroupPartitions {
 
+	/**
+	 * About what a partition takes in a table beside its members.
+	 */
+	private static final int PARTITION_BYTES = 48;
+
 	private final String group;
 
 	private final int partitions;
 
 	private final int replicas;
 
-	private final ListenerSet<PartitionListener> listeners;
+	private final ListenerSet<Told> listeners;
 
 	private final Executor executor;
 
@@ -98,13 +105,23 @@ final class PartitionsProxy implements GroupPartitions {
 		PartitionTable old = this.table;
 		PartitionTable changed = PartitionTable.of(live, this.partitions, this.replicas);
 		this.table = changed;
-		if (!this.listeners.isEmpty()) {
-			for (Partition partition : changed.partitions()) {
-				List<String> before = old.partition(partition.number()).members();
-				if (!before.equals(partition.members())) {
-					PartitionEvent event = new PartitionEvent(this.group, partition, before, view.version());
-					this.listeners.forEach((listener) -> listener.onEvent(event));
-				}
+		long version = view.version();
+		long weight = (long) this.partitions * (PARTITION_BYTES + Long.BYTES * this.replicas);
+		for (ListenerSet.Entry<Told> entry : this.listeners.entries()) {
+			// The difference to the last table that it was told also covers dropped ones.
+			entry.listener().startFrom(old);
+			Consumer<Told> call = (told) -> tell(entry, changed, version);
+			entry.offer(weight, call, call);
+		}
+	}
+
+	private void tell(ListenerSet.Entry<Told> entry, PartitionTable changed, long version) {
+		PartitionTable old = entry.listener().advanceTo(changed);
+		for (Partition partition : changed.partitions()) {
+			List<String> before = old.partition(partition.number()).members();
+			if (!before.equals(partition.members())) {
+				PartitionEvent event = new PartitionEvent(this.group, partition, before, version);
+				entry.invoke((told) -> told.listener.onEvent(event));
 			}
 		}
 	}
@@ -116,7 +133,7 @@ final class PartitionsProxy implements GroupPartitions {
 
 	@Override
 	public Registration addListener(PartitionListener listener) {
-		return this.listeners.add(Objects.requireNonNull(listener, "'listener' must not be null"));
+		return this.listeners.add(new Told(Objects.requireNonNull(listener, "'listener' must not be null")));
 	}
 
 	@Override
@@ -127,6 +144,29 @@ final class PartitionsProxy implements GroupPartitions {
 		if (open != null) {
 			open.close();
 		}
+	}
+
+	/**
+	 * A listener and the table that it knows.
+	 */
+	private static final class Told {
+
+		private final AtomicReference<@Nullable PartitionTable> table = new AtomicReference<>();
+
+		private final PartitionListener listener;
+
+		Told(PartitionListener listener) {
+			this.listener = listener;
+		}
+
+		void startFrom(PartitionTable first) {
+			this.table.compareAndSet(null, first);
+		}
+
+		PartitionTable advanceTo(PartitionTable next) {
+			return Objects.requireNonNull(this.table.getAndSet(next));
+		}
+
 	}
 
 }

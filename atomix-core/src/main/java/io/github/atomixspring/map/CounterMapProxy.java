@@ -153,13 +153,12 @@ final class CounterMapProxy<K> extends AbstractPrimitive implements DistributedC
 	protected void handle(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
 			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish((listener) -> listener.listener().onEvent(this.map.toEvent(changed)));
+			this.feed.publish(changed, (listener) -> listener.listener().onEvent(this.map.toEvent(changed)));
 		}
 	}
 
-	private void resync() {
-		MapEvent<K, Long> event = new MapEvent<>(name(), MapEvent.Type.RESYNC, null, null, null, 0);
-		this.feed.publish((listener) -> listener.listener().onEvent(event));
+	private void resync(KeyedListener<MapListener<K, Long>> listener) {
+		listener.listener().onEvent(new MapEvent<>(name(), MapEvent.Type.RESYNC, null, null, null, 0));
 	}
 
 }

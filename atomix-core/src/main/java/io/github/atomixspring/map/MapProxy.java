@@ -416,14 +416,13 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 		}
 		if (event instanceof Event.EntryChanged changed) {
 			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish((listener) -> listener.concerns(changed),
+			this.feed.publish(changed, (listener) -> listener.concerns(changed),
 					(listener) -> listener.listener().onEvent(this.calls.toEvent(changed)));
 		}
 	}
 
-	private void resync() {
-		MapEvent<K, V> event = new MapEvent<>(name(), MapEvent.Type.RESYNC, null, null, null, 0);
-		this.feed.publish((listener) -> listener.listener().onEvent(event));
+	private void resync(KeyedListener<MapListener<K, V>> listener) {
+		listener.listener().onEvent(new MapEvent<>(name(), MapEvent.Type.RESYNC, null, null, null, 0));
 	}
 
 	@Override

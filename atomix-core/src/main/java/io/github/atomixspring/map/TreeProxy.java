@@ -159,7 +159,7 @@ final class TreeProxy<V> extends AbstractPrimitive implements DistributedTree<V>
 		if (event instanceof Event.EntryChanged changed) {
 			String path = TreeMessages.path(changed.key());
 			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish((listener) -> listener.concerns(path),
+			this.feed.publish(changed, (listener) -> listener.concerns(path),
 					(concerned) -> concerned.listener().onEvent(toEvent(path, changed)));
 		}
 	}
@@ -174,9 +174,8 @@ final class TreeProxy<V> extends AbstractPrimitive implements DistributedTree<V>
 				this.values.decode(changed.value()), changed.version());
 	}
 
-	private void resync() {
-		TreeEvent<V> event = new TreeEvent<>(name(), TreeEvent.Type.RESYNC, null, null, null, 0);
-		this.feed.publish((concerned) -> concerned.listener().onEvent(event));
+	private void resync(TreeCalls.PathListener<V> concerned) {
+		concerned.listener().onEvent(new TreeEvent<>(name(), TreeEvent.Type.RESYNC, null, null, null, 0));
 	}
 
 }

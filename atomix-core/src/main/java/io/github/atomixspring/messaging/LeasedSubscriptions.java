@@ -19,11 +19,11 @@ package io.github.atomixspring.messaging;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.proxy.CallbackQueue;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -51,6 +51,12 @@ final class LeasedSubscriptions<T> {
 	private final AtomicLong gaps = new AtomicLong();
 
 	private volatile long reachedGaps;
+
+	/**
+	 * How many gaps the mailbox had reached when messages last came again. Only in the
+	 * mailbox.
+	 */
+	private long bridgedGaps = NEVER;
 
 	/**
 	 * The last millisecond of the wall clock in which the session was live.
@@ -81,7 +87,7 @@ final class LeasedSubscriptions<T> {
 				return;
 			}
 			subscriber.registration = registration;
-			subscriber.executor.execute(() -> {
+			subscriber.queue.add(() -> {
 				subscriber.resync(before);
 				added.complete(subscriber);
 			});
@@ -108,15 +114,17 @@ final class LeasedSubscriptions<T> {
 	 */
 	void gapEnded() {
 		long reached = this.reachedGaps;
-		this.subscribers.forEach((subscriber) -> subscriber.executor.execute(() -> subscriber.resync(reached)));
+		this.bridgedGaps = reached;
+		this.subscribers.forEach((subscriber) -> subscriber.offer(0, () -> subscriber.resync(reached)));
 	}
 
 	/**
 	 * Called in the mailbox for each message.
+	 * @param weight its size
 	 * @param message decodes it
 	 */
-	void deliver(Supplier<T> message) {
-		this.subscribers.forEach((subscriber) -> subscriber.executor.execute(() -> subscriber.receive(message)));
+	void deliver(long weight, Supplier<T> message) {
+		this.subscribers.forEach((subscriber) -> subscriber.offer(weight, () -> subscriber.receive(message)));
 	}
 
 	/**
@@ -124,8 +132,8 @@ final class LeasedSubscriptions<T> {
 	 * @return completes when they have handled all that was delivered
 	 */
 	CompletableFuture<Void> handled() {
-		return CompletableFuture.allOf(this.subscribers.stream().map((subscriber) -> CompletableFuture.runAsync(() -> {
-		}, subscriber.executor)).toArray(CompletableFuture<?>[]::new));
+		return CompletableFuture
+			.allOf(this.subscribers.stream().map(Subscriber::handled).toArray(CompletableFuture<?>[]::new));
 	}
 
 	private boolean isLive() {
@@ -145,7 +153,14 @@ final class LeasedSubscriptions<T> {
 
 		private final TopicListener<T> listener;
 
-		private final Executor executor = LeasedSubscriptions.this.session.newSerialExecutor();
+		private final CallbackQueue queue = new CallbackQueue(LeasedSubscriptions.this.session.newSerialExecutor(),
+				"'" + LeasedSubscriptions.this.topic + "'");
+
+		/**
+		 * Completes when the listener has got as far as it was last waited for, and with
+		 * it all earlier waits. Only in the mailbox.
+		 */
+		private CompletableFuture<Void> awaited = CompletableFuture.completedFuture(null);
 
 		private volatile @Nullable Registration registration;
 
@@ -161,6 +176,25 @@ final class LeasedSubscriptions<T> {
 
 		Subscriber(TopicListener<T> listener) {
 			this.listener = listener;
+		}
+
+		// A publisher waits for the resync that takes the place of its message.
+		void offer(long weight, Runnable call) {
+			long bridged = LeasedSubscriptions.this.bridgedGaps;
+			CompletableFuture<Void> passed = this.awaited;
+			this.queue.add(weight, call, () -> {
+				resync(bridged);
+				passed.complete(null);
+			});
+		}
+
+		CompletableFuture<Void> handled() {
+			CompletableFuture<Void> earlier = this.awaited;
+			CompletableFuture<Void> passed = new CompletableFuture<>();
+			passed.thenRun(() -> earlier.complete(null));
+			this.awaited = passed;
+			offer(0, () -> passed.complete(null));
+			return passed;
 		}
 
 		void receive(Supplier<T> message) {

@@ -47,7 +47,7 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 
 	private final Encoding<T> encoding;
 
-	private final EventFeed<TopicListener<T>> feed = newFeed(this::resync);
+	private final EventFeed<TopicListener<T>> feed = newFeed(TopicListener::onResync, this::gapEnded);
 
 	/**
 	 * Keeps the feed open for a leased subscription.
@@ -160,9 +160,9 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 		if (event instanceof TopicMessages.Published published) {
 			// Decoded by the listener's own executor: codecs are code of users.
 			Supplier<T> message = () -> this.encoding.decode(published.message());
-			this.feed.publish((listener) -> listener != this.placeholder,
+			this.feed.publish(published, (listener) -> listener != this.placeholder,
 					(listener) -> listener.onMessage(message.get()));
-			this.leased.deliver(message);
+			this.leased.deliver(published.weight(), message);
 			if (published.awaited()) {
 				this.acknowledgements.received(published.number());
 			}
@@ -176,8 +176,7 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 		}
 	}
 
-	private void resync() {
-		this.feed.publish(TopicListener::onResync);
+	private void gapEnded() {
 		this.leased.gapEnded();
 	}
 

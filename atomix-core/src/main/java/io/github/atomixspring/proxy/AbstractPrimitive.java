@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -120,12 +121,23 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	/**
 	 * Creates the feed of this instance, in its constructor.
 	 * @param <L> the type of the listeners
-	 * @param resync called in the mailbox when events may have been missed: tells the
-	 * listeners
+	 * @param resync tells a listener that it may have missed events
 	 * @return the feed
 	 */
-	protected final <L> EventFeed<L> newFeed(Runnable resync) {
-		EventFeed<L> created = new EventFeed<>(this.session, this.id, this.mailbox, resync);
+	protected final <L> EventFeed<L> newFeed(Consumer<L> resync) {
+		return newFeed(resync, () -> {
+		});
+	}
+
+	/**
+	 * Creates the feed of this instance, in its constructor.
+	 * @param <L> the type of the listeners
+	 * @param resync tells a listener that it may have missed events
+	 * @param onGap called in the mailbox when the instance itself may have missed some
+	 * @return the feed
+	 */
+	protected final <L> EventFeed<L> newFeed(Consumer<L> resync, Runnable onGap) {
+		EventFeed<L> created = new EventFeed<>(this.session, this.id, this.mailbox, resync, onGap);
 		this.feed = created;
 		return created;
 	}

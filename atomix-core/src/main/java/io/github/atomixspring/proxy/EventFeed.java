@@ -17,6 +17,7 @@
 package io.github.atomixspring.proxy;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -24,6 +25,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.protocol.Command;
+import io.github.atomixspring.protocol.Event;
 import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -53,7 +55,9 @@ public final class EventFeed<L> {
 
 	private final ListenerSet<L> listeners;
 
-	private final Runnable resync;
+	private final @Nullable Consumer<L> resync;
+
+	private final Runnable onGap;
 
 	/**
 	 * The request to listen that is in force, null without listeners. Only in the
@@ -74,14 +78,19 @@ public final class EventFeed<L> {
 	private boolean missed;
 
 	/**
-	 * Creates a feed.
+	 * Creates a feed whose owner calls the listeners itself.
 	 * @param session the session of the node
 	 * @param id the primitive
 	 * @param mailbox the mailbox of the primitive
-	 * @param resync called in the mailbox when events may have been missed
+	 * @param onGap called in the mailbox when events may have been missed
 	 */
-	public EventFeed(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, Runnable resync) {
+	public EventFeed(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, Runnable onGap) {
+		this(session, id, mailbox, null, onGap);
+	}
+
+	EventFeed(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, @Nullable Consumer<L> resync, Runnable onGap) {
 		this.session = session;
+		this.onGap = onGap;
 		this.id = id;
 		this.mailbox = mailbox;
 		this.cleanup = new Cleanup(session, mailbox);
@@ -148,23 +157,30 @@ public final class EventFeed<L> {
 
 	/**
 	 * Calls all listeners. Called in the mailbox.
+	 * @param event the event that the call tells of
 	 * @param call calls one
 	 */
-	public void publish(Consumer<L> call) {
-		announceGap();
-		this.listeners.forEach(call);
+	public void publish(Event event, Consumer<L> call) {
+		publish(event, (listener) -> true, call);
 	}
 
 	/**
-	 * Calls those listeners that it concerns. Called in the mailbox.
+	 * Calls those listeners that it concerns. One that is too slow is told of a gap
+	 * instead. Called in the mailbox.
+	 * @param event the event that the call tells of
 	 * @param concerned tells whether it concerns a listener
 	 * @param call calls one
 	 */
-	public void publish(Predicate<L> concerned, Consumer<L> call) {
+	public void publish(Event event, Predicate<L> concerned, Consumer<L> call) {
 		announceGap();
+		offer(event.weight(), concerned, call);
+	}
+
+	private void offer(long weight, Predicate<L> concerned, Consumer<L> call) {
+		Consumer<L> replacement = Objects.requireNonNull(this.resync);
 		for (ListenerSet.Entry<L> entry : this.listeners.entries()) {
 			if (concerned.test(entry.listener())) {
-				entry.call(call);
+				entry.offer(weight, call, replacement);
 			}
 		}
 	}
@@ -177,7 +193,10 @@ public final class EventFeed<L> {
 	public void announceGap() {
 		if (this.missed) {
 			this.missed = false;
-			this.resync.run();
+			if (this.resync != null) {
+				offer(0, (listener) -> true, this.resync);
+			}
+			this.onGap.run();
 		}
 	}
 

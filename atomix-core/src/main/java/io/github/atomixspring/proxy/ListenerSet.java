@@ -66,7 +66,7 @@ public final class ListenerSet<L> {
 	}
 
 	/**
-	 * Calls all listeners.
+	 * Calls all listeners, however slow they are.
 	 * @param call calls one
 	 */
 	public void forEach(Consumer<L> call) {
@@ -107,14 +107,14 @@ public final class ListenerSet<L> {
 
 		private final L listener;
 
-		private final Executor executor;
+		private final CallbackQueue queue;
 
 		private volatile boolean closed;
 
 		private Entry(ListenerSet<L> set, L listener, Executor executor) {
 			this.set = set;
 			this.listener = listener;
-			this.executor = executor;
+			this.queue = new CallbackQueue(executor, set.source);
 		}
 
 		/**
@@ -126,20 +126,33 @@ public final class ListenerSet<L> {
 		}
 
 		/**
-		 * Calls the listener after the calls before.
+		 * Calls the listener after the calls before, however slow it is.
 		 * @param call calls it
 		 */
 		public void call(Consumer<L> call) {
-			this.executor.execute(() -> {
-				if (!this.closed) {
-					invoke(call);
-				}
-			});
+			this.queue.add(() -> invoke(call));
 		}
 
-		private void invoke(Consumer<L> call) {
+		/**
+		 * Calls the listener after the calls before, unless too many wait for it.
+		 * @param weight about how many bytes the call keeps in memory
+		 * @param call calls it
+		 * @param replacement makes up for this call and for those before it that were
+		 * offered
+		 */
+		public void offer(long weight, Consumer<L> call, Consumer<L> replacement) {
+			this.queue.add(weight, () -> invoke(call), () -> invoke(replacement));
+		}
+
+		/**
+		 * Calls the listener at once. Only from within a call of it.
+		 * @param call calls it
+		 */
+		public void invoke(Consumer<L> call) {
 			try {
-				call.accept(this.listener);
+				if (!this.closed) {
+					call.accept(this.listener);
+				}
 			}
 			catch (RuntimeException ex) {
 				logger.warn("Listener of {} failed", this.set.source, ex);

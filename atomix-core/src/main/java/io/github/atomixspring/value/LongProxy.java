@@ -150,17 +150,14 @@ final class LongProxy extends AbstractPrimitive implements DistributedLong {
 	@Override
 	protected void handle(Event event) {
 		if (event instanceof LongMessages.Changed changed) {
-			publish(new LongEvent(name(), changed.reset() ? LongEvent.Type.EXPIRED : LongEvent.Type.UPDATED,
-					changed.old(), changed.value(), changed.version()));
+			LongEvent told = new LongEvent(name(), changed.reset() ? LongEvent.Type.EXPIRED : LongEvent.Type.UPDATED,
+					changed.old(), changed.value(), changed.version());
+			this.feed.publish(changed, (listener) -> listener.onEvent(told));
 		}
 	}
 
-	private void resync() {
-		publish(new LongEvent(name(), LongEvent.Type.RESYNC, 0, 0, 0));
-	}
-
-	private void publish(LongEvent event) {
-		this.feed.publish((listener) -> listener.onEvent(event));
+	private void resync(LongListener listener) {
+		listener.onEvent(new LongEvent(name(), LongEvent.Type.RESYNC, 0, 0, 0));
 	}
 
 }

@@ -183,7 +183,7 @@ final class ValueProxy<V> extends AbstractPrimitive implements DistributedValue<
 	protected void handle(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
 			// Decoded by the listener's own executor: codecs are code of users.
-			this.feed.publish((listener) -> listener.onEvent(toEvent(changed)));
+			this.feed.publish(changed, (listener) -> listener.onEvent(toEvent(changed)));
 		}
 	}
 
@@ -197,9 +197,8 @@ final class ValueProxy<V> extends AbstractPrimitive implements DistributedValue<
 				this.encoding.decodeNullable(changed.value()), changed.version());
 	}
 
-	private void resync() {
-		ValueEvent<V> event = new ValueEvent<>(name(), ValueEvent.Type.RESYNC, null, null, 0);
-		this.feed.publish((listener) -> listener.onEvent(event));
+	private void resync(ValueListener<V> listener) {
+		listener.onEvent(new ValueEvent<>(name(), ValueEvent.Type.RESYNC, null, null, 0));
 	}
 
 }

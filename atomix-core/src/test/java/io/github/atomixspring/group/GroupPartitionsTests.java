@@ -16,8 +16,13 @@
 
 package io.github.atomixspring.group;
 
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.proxy.FakeCluster;
@@ -26,6 +31,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for the views of a {@link GroupProxy}.
@@ -80,6 +86,35 @@ class GroupPartitionsTests {
 		this.events.forEach((event) -> assertThat(replayed.set(event.partition().number(), event.partition().members()))
 			.isEqualTo(event.oldMembers()));
 		assertThat(replayed).isEqualTo(partitions.table().partitions().stream().map(Partition::members).toList());
+	}
+
+	@Test
+	void slowListenerIsToldTheDifferenceToWhatItKnows() throws Exception {
+		FakeSession threaded = this.cluster.connect("n3").withCallbackExecutor((task) -> new Thread(task).start());
+		this.other.join("a");
+		GroupPartitions partitions = create(threaded).partitions(10_000, 1);
+		List<List<String>> replayed = Collections.synchronizedList(
+				new ArrayList<>(partitions.table().partitions().stream().map(Partition::members).toList()));
+		CompletableFuture<Void> released = new CompletableFuture<>();
+		Set<Long> versions = ConcurrentHashMap.newKeySet();
+		partitions.addListener((event) -> {
+			released.join();
+			versions.add(event.version());
+			if (!replayed.set(event.partition().number(), event.partition().members()).equals(event.oldMembers())) {
+				this.events.add(event);
+			}
+		});
+		List<String> members = new ArrayList<>(List.of("a"));
+		for (int i = 0; i < 20; i++) {
+			members.add(this.other.join("m" + i).id());
+		}
+		PartitionTable last = PartitionTable.of(members, 10_000, 1);
+		await().atMost(Duration.ofMinutes(1)).until(() -> partitions.table().equals(last));
+		released.complete(null);
+		await().atMost(Duration.ofMinutes(1))
+			.until(() -> List.copyOf(replayed).equals(last.partitions().stream().map(Partition::members).toList()));
+		assertThat(this.events).as("events that do not follow from those before").isEmpty();
+		assertThat(versions).hasSizeLessThan(20);
 	}
 
 	@Test

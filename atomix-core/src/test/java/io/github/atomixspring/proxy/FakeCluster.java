@@ -152,6 +152,14 @@ public final class FakeCluster {
 	}
 
 	/**
+	 * Has a session acknowledge all its events, so that its outbox does not overflow.
+	 * @param id the id
+	 */
+	void acknowledgeEvents(long id) {
+		append(List.of(new LogEntry.KeepAlive(id, 0, Long.MAX_VALUE)));
+	}
+
+	/**
 	 * Ends a session.
 	 * @param id the id
 	 */
