@@ -105,8 +105,9 @@ spec:
     spec:
       serviceAccountName: shop
       automountServiceAccountToken: true
-      # preStop, then what the application takes to stop and to give its vote back.
-      terminationGracePeriodSeconds: 75
+      # preStop (5 s), a shutdown phase of Spring (30 s), atomix.registry.leave-timeout
+      # (50 s), and time to close the member and to write a backup.
+      terminationGracePeriodSeconds: 120
       enableServiceLinks: false
       securityContext:
         runAsNonRoot: true
@@ -156,6 +157,10 @@ spec:
             # Fixed, for the network policy.
             - name: ATOMIX_REGISTRY_PORT
               value: "5679"
+            # For the state that a pod has to give up. Mount a volume there that outlives
+            # the pod, or a backup that it writes while it exits is deleted with it.
+            - name: ATOMIX_STORAGE_BACKUPDIRECTORY
+              value: /tmp/backups
             # Relies on the network policy. For TLS, see docs/security.md.
             - name: ATOMIX_SECURITY_INSECURE
               value: "true"

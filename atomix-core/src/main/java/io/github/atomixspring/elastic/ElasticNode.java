@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MembershipException;
+import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.peer.ClusterNames;
 import io.github.atomixspring.peer.Gossip;
 import io.github.atomixspring.peer.MemberConfig;
@@ -75,15 +76,13 @@ public final class ElasticNode implements AutoCloseable {
 
 	private final Standings standings;
 
+	private final Departure departure;
+
 	private final LeaderFinder finder;
 
 	private final ScheduledExecutorService executor;
 
 	private final Warnings warnings = new Warnings(TimeUnit.MINUTES.toNanos(1));
-
-	private final CompletableFuture<Void> left = new CompletableFuture<>();
-
-	private volatile boolean leaving;
 
 	/**
 	 * When this peer was first seen to be more than a spare. The record has named it
@@ -109,6 +108,7 @@ public final class ElasticNode implements AutoCloseable {
 		this.changes = new VoterChanges(this.parts, client, exclusion);
 		this.takeover = new Takeover(this.parts);
 		this.standings = new Standings(this.parts);
+		this.departure = new Departure(this.parts);
 		this.finder = new LeaderFinder(this.parts);
 		this.executor = Executors.newSingleThreadScheduledExecutor((task) -> {
 			Thread thread = new Thread(task, "atomix-" + member.self().id() + "-gossip");
@@ -176,11 +176,12 @@ public final class ElasticNode implements AutoCloseable {
 
 	private Gossip describe(@Nullable ClusterRecord record) {
 		Gossip.Log state = this.log.describe();
-		boolean leaves = this.leaving;
+		boolean leaves = this.departure.hasBegun();
 		return new Gossip(this.parts.member().cluster(), this.log.peer(), (record != null) ? record.revision() : 0,
 				this.parts.engine().knownLevel(), this.parts.config().pauses(), leaves,
 				this.parts.calls().problem() == null, this.parts.lease().remainingMillis(state.group()), state,
-				(record != null) ? this.changes.lead(record, state, leaves) : null, this.parts.proof().claim());
+				(record != null) ? this.changes.lead(record, state, leaves) : null, this.parts.proof().claim(),
+				this.parts.superseded().end());
 	}
 
 	private @Nullable Gossip leader(@Nullable ClusterRecord record, Gossip self) {
@@ -212,6 +213,9 @@ public final class ElasticNode implements AutoCloseable {
 	public List<RaftGroup> prepare() {
 		if (isOut(this.store.reading())) {
 			this.parts.mandate().setVoter(false);
+			this.log.supersede();
+			ClusterRecord record = Objects.requireNonNull(this.store.record());
+			this.parts.superseded().advance(record.epoch().history(), this.neighbors.leader(record) != null, false);
 			this.log.discard();
 			this.involvedAt = null;
 		}
@@ -229,7 +233,7 @@ public final class ElasticNode implements AutoCloseable {
 	 * @return whether it has to
 	 */
 	public boolean mustStartAgain() {
-		return !this.leaving && isOut(this.store.reading());
+		return !this.departure.hasBegun() && isOut(this.store.reading());
 	}
 
 	private boolean isOut(@Nullable Reading reading) {
@@ -262,19 +266,24 @@ public final class ElasticNode implements AutoCloseable {
 		Gossip leader = leader(record, self);
 		Succession.Decision decision = null;
 		if (self.leaving() && !named) {
-			withdraw(self, leader);
+			this.departure.withdraw(self, leader);
 		}
 		else if (reading != null && !isOut(reading)) {
 			decision = step(node, reading, self, leader);
 		}
-		return (record != null && leader != null) ? this.standings.led(record, self, leader)
+		Standing standing = (record != null && leader != null) ? this.standings.led(record, self, leader)
 				: this.standings.leaderless(record, self, decision);
+		if (record != null) {
+			this.parts.superseded()
+				.advance(record.epoch().history(), leader != null, standing.state() == NodeState.RUNNING);
+		}
+		return standing;
 	}
 
 	private Succession.@Nullable Decision step(RaftNode node, Reading reading, Gossip self, @Nullable Gossip leader)
 			throws IOException {
 		if (this.parts.mandate().isSurrendered()) {
-			dissolve(reading);
+			this.departure.dissolve(reading);
 			return null;
 		}
 		if (leader == null) {
@@ -293,41 +302,29 @@ public final class ElasticNode implements AutoCloseable {
 		return null;
 	}
 
-	private void dissolve(Reading reading) {
-		if (this.store.isReady()) {
-			ClusterRecord empty = Objects.requireNonNull(reading.record()).settled(List.of());
-			// The sessions of clients believe in their locks until the lease has ended.
-			if (this.parts.engine().statistics().sessions() > 0) {
-				this.parts.lease().write(reading, empty);
-			}
-			else {
-				this.parts.lease().release(reading, empty);
-			}
-		}
-	}
-
-	// A spare that goes while it is given a vote holds up all changes for seconds.
-	private void withdraw(Gossip self, @Nullable Gossip leader) {
-		Gossip.Lead lead = (leader != null) ? leader.lead() : null;
-		if (leader == null || lead == null || leader == self || (this.neighbors.knowsOfLeaving(leader.peer().id())
-				&& !self.peer().id().equals(lead.newcomer()) && !leader.log().voters().contains(self.peer().id()))) {
-			this.left.complete(null);
-		}
-	}
-
 	/**
-	 * Begins to give the vote of this node back.
-	 * @return completes when the cluster can do without it
+	 * Gives the vote of this node back, and waits for a bounded time until the cluster
+	 * can do without it. Another thread takes the steps meanwhile.
+	 * @return whether the cluster can do without it
+	 * @throws InterruptedException if the thread is interrupted
 	 */
-	public CompletableFuture<Void> leave() {
-		this.leaving = true;
+	public boolean leave() throws InterruptedException {
+		this.departure.begin();
 		ClusterRecord record = this.store.record();
 		Gossip self = describe(record);
 		boolean alone = this.neighbors.answers().isEmpty() && this.parts.calls().problem() != null;
 		if (alone || (self.log().stage() == Gossip.Log.CLOSED && !Standings.isVoter(record, self))) {
-			this.left.complete(null);
+			this.departure.end();
 		}
-		return this.left;
+		return this.departure.await();
+	}
+
+	/**
+	 * Writes a backup if this node has left with what may be the only copy of some data.
+	 * Its last server must be closed.
+	 */
+	public void saveLastCopy() {
+		this.departure.saveLastCopy();
 	}
 
 	/**
@@ -377,9 +374,15 @@ public final class ElasticNode implements AutoCloseable {
 				? lead.spares().stream().filter((peer) -> !record.names(peer)).map(PeerInfo::nodeOf).sorted().toList()
 				: List.of();
 		boolean voter = Standings.isVoter(record, self);
-		return this.parts.calls()
+		RegistryStatus status = this.parts.calls()
 			.status(record, spares, voter, Duration.ofMillis((voter) ? self.lease() : 0),
 					leader != null && Standings.isPaused(leader));
+		// Only the leader writes often enough to notice a registry that takes no writes.
+		String problem = (status.problem() == null && leader != null && !leader.connected())
+				? "The leader '" + leader.peer().node() + "' cannot use the registry" : status.problem();
+		return new RegistryStatus(status.registry(), problem, status.epoch(), status.history(), status.lossy(),
+				status.voters(), status.spares(), status.voter(), status.lease(), status.paused(), status.calls(),
+				status.failures(), this.parts.superseded().lastBackup());
 	}
 
 	@Override

@@ -31,6 +31,7 @@ import io.github.atomixspring.peer.PeerInfo;
 import io.github.atomixspring.raft.GroupDirectory;
 import io.github.atomixspring.raft.RaftNode;
 import io.github.atomixspring.raft.ReplicaEngine;
+import io.github.atomixspring.storage.DurableFiles;
 import io.github.atomixspring.storage.StorageDirectory;
 import io.github.atomixspring.storage.TemporaryDirectories;
 import org.apache.ratis.protocol.RaftGroup;
@@ -38,6 +39,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
@@ -59,15 +61,24 @@ final class LocalLog {
 
 	private final NodeClient client;
 
+	private final SupersededLog superseded;
+
 	private volatile State state = State.NONE;
 
 	private volatile RaftServer.@Nullable Division division;
 
-	LocalLog(String address, StorageDirectory storage, ReplicaEngine engine, NodeClient client) {
+	/**
+	 * The state machine of the log, also after its division is closed.
+	 */
+	private volatile @Nullable StateMachine machine;
+
+	LocalLog(String address, StorageDirectory storage, ReplicaEngine engine, NodeClient client,
+			SupersededLog superseded) {
 		this.address = address;
 		this.storage = storage;
 		this.engine = engine;
 		this.client = client;
+		this.superseded = superseded;
 	}
 
 	PeerInfo peer() {
@@ -108,6 +119,7 @@ final class LocalLog {
 		RaftServer.Division opened = node.division();
 		this.division = opened;
 		if (opened != null) {
+			this.machine = opened.getStateMachine();
 			this.storage.update(this.storage.metadata().withStarted());
 			this.engine.serve(opened, Objects.requireNonNull(epoch()).group(),
 					node.leadershipCheck(opened, this.client));
@@ -125,7 +137,7 @@ final class LocalLog {
 	}
 
 	/**
-	 * Begins an epoch as its only voter, with the sealed log if there is one.
+	 * Begins an epoch as its only voter, with the newest log that this node has.
 	 * @param node the server
 	 * @param epoch the epoch
 	 * @return whether it has inherited a log
@@ -134,6 +146,10 @@ final class LocalLog {
 	boolean begin(RaftNode node, ClusterRecord.Epoch epoch) throws IOException {
 		Gossip.Log sealed = this.state.sealed();
 		boolean inherits = sealed != null && sealed.index() >= 0;
+		if (epoch.lossy() && isSupersededLogNewer()) {
+			beginWithSupersededLog(node, epoch);
+			return true;
+		}
 		if (inherits) {
 			new GroupDirectory(sealedDirectory()).setOnlyVoter(peer());
 			Files.move(sealedDirectory(), this.storage.groupDirectory(epoch.group()));
@@ -146,8 +162,26 @@ final class LocalLog {
 		return inherits;
 	}
 
+	private boolean isSupersededLogNewer() {
+		Gossip.Log sealed = this.state.sealed();
+		Gossip.Position end = this.superseded.end();
+		return end != null && (sealed == null || end.compareTo(
+				Gossip.Position.of(Objects.requireNonNull(epoch()).history(), sealed.term(), sealed.index())) > 0);
+	}
+
+	private void beginWithSupersededLog(RaftNode node, ClusterRecord.Epoch epoch) throws IOException {
+		close(node);
+		delete();
+		Path directory = this.storage.groupDirectory(epoch.group());
+		DurableFiles.createDirectories(Objects.requireNonNull(directory.getParent()));
+		this.superseded.moveTo(directory, peer());
+		open(node, new State(epoch, List.of(peer()), null));
+	}
+
 	private void open(RaftNode node, State next) throws IOException {
 		this.state = next;
+		this.machine = null;
+		this.superseded.releaseState();
 		node.addGroups(prepare());
 		serve(node);
 	}
@@ -174,7 +208,23 @@ final class LocalLog {
 	}
 
 	/**
-	 * Deletes the log and becomes another peer, while no server runs.
+	 * Sets the log aside as the superseded one, while no server runs.
+	 */
+	void supersede() {
+		State current = this.state;
+		ClusterRecord.Epoch epoch = current.epoch();
+		if (epoch != null) {
+			Path directory = (current.sealed() != null) ? sealedDirectory()
+					: this.storage.groupDirectory(epoch.group());
+			if (Files.exists(directory)) {
+				this.superseded.keep(directory, epoch.history(), this.machine);
+			}
+		}
+		this.machine = null;
+	}
+
+	/**
+	 * Deletes what was not set aside and becomes another peer, while no server runs.
 	 */
 	void discard() {
 		// First the log, since the disk may be full.
@@ -199,7 +249,7 @@ final class LocalLog {
 		}
 		RaftServer.Division open = division();
 		if (open == null) {
-			return new Gossip.Log(null, Gossip.Log.CLOSED, 0, -1, List.of(), List.of());
+			return new Gossip.Log(null, Gossip.Log.CLOSED, 0, -1, List.of(), List.of(), false);
 		}
 		boolean votes = open.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING;
 		// Only sealed logs are compared. The last entry would take the lock of this one.
@@ -209,8 +259,10 @@ final class LocalLog {
 
 	private static Gossip.Log describe(RaftServer.Division division, int stage, TermIndex end) {
 		RaftConfiguration configuration = division.getRaftConf();
+		TermIndex applied = division.getStateMachine().getLastAppliedTermIndex();
 		return new Gossip.Log(division.getMemberId().getGroupId().getUuid().toString(), stage, end.getTerm(),
-				end.getIndex(), ids(configuration.getCurrentPeers()), ids(configuration.getPreviousPeers()));
+				end.getIndex(), ids(configuration.getCurrentPeers()), ids(configuration.getPreviousPeers()),
+				applied != null && applied.getTerm() == division.getInfo().getCurrentTerm());
 	}
 
 	private static List<String> ids(Collection<RaftPeer> peers) {

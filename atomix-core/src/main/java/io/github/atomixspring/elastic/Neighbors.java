@@ -56,6 +56,8 @@ final class Neighbors {
 
 	private final Map<String, Neighbor> all = new ConcurrentHashMap<>();
 
+	private final StayingNodes staying = new StayingNodes(this::uptime);
+
 	private long lastRound = System.nanoTime();
 
 	private volatile long uptime;
@@ -75,8 +77,8 @@ final class Neighbors {
 	}
 
 	/**
-	 * Asks those whose turn it is. All ask the voters, and the leader also asks those who
-	 * call it. Used by one thread.
+	 * Asks those whose turn it is. All ask the voters. The leader also asks those who
+	 * call it, and so do all while there is none. Used by one thread.
 	 * @param record the record
 	 * @param self what this node says
 	 */
@@ -91,10 +93,11 @@ final class Neighbors {
 		if (this.all.values().removeIf((neighbor) -> this.uptime - neighbor.wantedAt > FORGET * this.unit)) {
 			this.client.retain(this.all.values().stream().map((neighbor) -> neighbor.peer.address()).toList());
 		}
-		boolean watchful = record.names(self.peer().id()) || leader(record) == null;
+		boolean leaderless = leader(record) == null;
+		boolean watchful = record.names(self.peer().id()) || leaderless;
 		for (Neighbor neighbor : this.all.values()) {
 			boolean named = record.names(neighbor.peer.id());
-			if (named || self.lead() != null) {
+			if (named || leaderless || self.lead() != null) {
 				neighbor.ask(self, record.group(), (named && watchful) ? this.unit / 2 : this.unit);
 			}
 			else {
@@ -110,6 +113,8 @@ final class Neighbors {
 	void calledBy(Gossip caller) {
 		Neighbor neighbor = find(caller.peer());
 		neighbor.wantedAt = this.uptime;
+		neighbor.calledAt = this.uptime;
+		this.staying.heard(caller);
 		Answer known = neighbor.answer;
 		if (known == null || isNews(known.gossip(), caller)) {
 			neighbor.urgent = true;
@@ -193,6 +198,20 @@ final class Neighbors {
 	}
 
 	/**
+	 * Returns for how long a peer has not called this node.
+	 * @param peer the peer
+	 * @return the nanoseconds of {@link #uptime()}
+	 */
+	long silence(String peer) {
+		Neighbor neighbor = this.all.get(peer);
+		return (neighbor != null) ? this.uptime - neighbor.calledAt : 0;
+	}
+
+	StayingNodes staying() {
+		return this.staying;
+	}
+
+	/**
 	 * Returns how many calls in a row a peer has not answered.
 	 * @param peer the peer
 	 * @return the number
@@ -231,6 +250,8 @@ final class Neighbors {
 		private final long metAt = uptime();
 
 		private volatile long wantedAt = uptime();
+
+		private volatile long calledAt = uptime();
 
 		private volatile boolean urgent;
 
@@ -287,6 +308,7 @@ final class Neighbors {
 						return;
 					}
 					this.failures.set(0);
+					Neighbors.this.staying.heard(gossip);
 					if (gossip.log().isOpenIn(group)) {
 						this.absentSince = null;
 						Neighbors.this.lease.extend(group, now, gossip.lease());

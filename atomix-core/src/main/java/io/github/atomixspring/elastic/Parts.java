@@ -32,26 +32,30 @@ import io.github.atomixspring.storage.StorageDirectory;
  * @param lease the lease of the cluster
  * @param neighbors the other nodes
  * @param log its log
+ * @param superseded the log that it has kept from an earlier membership
  * @param mandate whether it may serve
  * @param proof whether its registry is that of the cluster
  * @param admission whether that of other nodes is
  */
 record Parts(MemberConfig member, ElasticConfig config, ReplicaEngine engine, RegistryCalls calls, RecordStore store,
-		ClusterLease lease, Neighbors neighbors, LocalLog log, LeaseMandate mandate, RegistryProof proof,
-		RegistryAdmission admission) {
+		ClusterLease lease, Neighbors neighbors, LocalLog log, SupersededLog superseded, LeaseMandate mandate,
+		RegistryProof proof, RegistryAdmission admission) {
 
 	static Parts of(MemberConfig member, ElasticConfig config, ReplicaEngine engine, StorageDirectory storage,
 			NodeClient client) {
 		RegistryCalls calls = new RegistryCalls(config.registry(), member.self().id());
 		RecordStore store = new RecordStore(calls, member.cluster().strip());
 		ClusterLease lease = new ClusterLease(store, config.options().lease(), engine::lastNumber);
-		LocalLog log = new LocalLog(member.self().address(), storage, engine, client);
+		AutomaticBackups backups = new AutomaticBackups(config.options().backupDirectory(), storage.path(),
+				member.cluster(), member.self().id());
+		SupersededLog superseded = new SupersededLog(member, storage.path(), backups);
+		LocalLog log = new LocalLog(member.self().address(), storage, engine, client, superseded);
 		String registry = config.registry().toString();
 		RegistryProof proof = new RegistryProof(store::reading, registry, (record) -> record.names(log.peer().id()),
 				System::nanoTime);
 		RegistryAdmission admission = new RegistryAdmission(member, registry, log::epoch);
 		return new Parts(member, config, engine, calls, store, lease,
-				new Neighbors(client, lease, proof, member.effectiveElectionTimeout().toNanos()), log,
+				new Neighbors(client, lease, proof, member.effectiveElectionTimeout().toNanos()), log, superseded,
 				new LeaseMandate(store, lease, log, admission, config.pauses()), proof, admission);
 	}
 

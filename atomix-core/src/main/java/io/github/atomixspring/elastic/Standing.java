@@ -29,4 +29,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record Standing(NodeState state, @Nullable String problem, boolean voter, @Nullable String leader) {
 
+	/**
+	 * Returns whether the node waits for a leader that serves. Ratis may still name one
+	 * that has no majority, that cannot be reached, or that is applying its log.
+	 * @return whether it does
+	 */
+	public boolean awaitsLeader() {
+		return this.leader == null && this.problem != null;
+	}
+
 }

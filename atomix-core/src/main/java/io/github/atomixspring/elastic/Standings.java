@@ -74,25 +74,29 @@ final class Standings {
 		Gossip.Lead lead = Objects.requireNonNull(leader.lead());
 		String peer = self.peer().id();
 		boolean voter = isVoter(record, self) && self.log().stage() == Gossip.Log.VOTING;
+		RaftServer.Division division = this.parts.log().division();
+		boolean applied = division != null && self.log().voters().contains(peer)
+				&& self.log().index() >= division.getRaftConf().getLogEntryIndex();
 		// A rolling update must not go on while no vote can be handed on.
 		boolean spare = lead.full() && lead.spares().contains(peer) && leader.connected();
-		if (!self.peer().equals(this.accepted) && (voter || spare)) {
+		if (!self.peer().equals(this.accepted) && ((voter && applied) || spare)) {
 			this.accepted = self.peer();
 			logger.info("Node '{}' at {} takes part in epoch {} of cluster '{}' as a {}", this.parts.node(),
 					self.peer().address(), record.epoch().number(), self.cluster(), (voter) ? "voter" : "spare");
 		}
 		boolean running = self.peer().equals(this.accepted);
-		String problem = (running) ? null : "Waits to take part: " + ((leader.connected())
+		String problem = (running) ? this.parts.superseded().problem() : "Waits to take part: " + ((leader.connected())
 				? obstacle(record, self, lead) : "the leader '" + leader.peer().node() + "' cannot use the registry");
-		RaftServer.Division division = this.parts.log().division();
-		if (self.lead() != null && division != null && !division.getInfo().isLeaderReady()) {
+		boolean loading = self.lead() != null && division != null && !division.getInfo().isLeaderReady();
+		if (loading) {
 			problem = "Leads, and serves once it has applied its log";
 		}
 		if (isPaused(leader)) {
 			problem = "The cluster pauses until a node has renewed its lease in the registry"
 					+ " (atomix.registry.on-outage); do not restart the nodes, which have its data";
 		}
-		return report((running) ? NodeState.RUNNING : NodeState.JOINING, problem, voter, leader.peer().node());
+		return report((running) ? NodeState.RUNNING : NodeState.JOINING, problem, voter,
+				(loading) ? null : leader.peer().node());
 	}
 
 	static boolean isPaused(Gossip leader) {
@@ -141,7 +145,9 @@ final class Standings {
 		else if (record != null && decision != null) {
 			problem = "There is no leader" + missing(record, self) + ". " + switch (decision) {
 				case AWAIT_LEASE -> "Waits until the lease of the cluster has ended (atomix.registry.lease)."
-						+ " If it does not end, the cluster runs and this node cannot reach it";
+						+ ((record.voters().isEmpty())
+								? " Its last voter has shut down, and sessions may still hold locks"
+								: " If it does not end, the cluster runs and this node cannot reach it");
 				case AWAIT_PERSON -> "The missing voters may still serve (atomix.registry.on-outage). Only if you know"
 						+ " that their processes are gone, use the operation force-takeover, which gives up what they"
 						+ " alone had";

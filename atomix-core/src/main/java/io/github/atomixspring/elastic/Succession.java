@@ -17,9 +17,9 @@
 package io.github.atomixspring.elastic;
 
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.peer.Gossip;
@@ -29,7 +29,8 @@ import io.github.atomixspring.peer.Gossip;
  * <p>
  * Once half of the voters have sealed their logs, the others can commit nothing, and the
  * most advanced of the sealed logs has all that was committed. Its owner goes on without
- * waiting for the lease. Fewer have to wait until the others must have paused.
+ * waiting for the lease. Fewer have to wait until the others must have paused. Then the
+ * newest log of all nodes that answer wins, be it a sealed or a superseded one.
  */
 final class Succession {
 
@@ -56,37 +57,80 @@ final class Succession {
 			.toList();
 		boolean over = expired && record.endsWithLease();
 		Decision awaitEnd = (record.endsWithLease()) ? Decision.AWAIT_LEASE : Decision.AWAIT_PERSON;
-		if (left.isEmpty()) {
-			return (over) ? Decision.START_OVER : awaitEnd;
-		}
-		if (!hasHalf(record, left) && !over) {
+		if (!over && (left.isEmpty() || !hasHalf(record, left))) {
 			return awaitEnd;
 		}
-		List<String> voting = peers(at(Gossip.Log.VOTING, record, left));
-		if (!left.contains(self) || (!stuck && Quorums.isMajority(voting, record.before())
-				&& Quorums.isMajority(voting, record.after()))) {
-			return Decision.AWAIT_OTHERS;
-		}
 		List<Gossip> sealed = at(Gossip.Log.SEALED, record, left);
-		if (!sealed.contains(self)) {
-			return Decision.SEAL;
-		}
-		if (!Collections.max(sealed, ADVANCE).equals(self)) {
+		if (self.leaving() && holdsBack(record, left, others, sealed.contains(self))) {
 			return Decision.AWAIT_OTHERS;
 		}
-		// The log has other voters than the record if the registry has lost a write.
-		if (hasHalf(record, sealed) && Quorums.isHalf(peers(sealed), self.log().voters())
-				&& Quorums.isHalf(peers(sealed), self.log().formerVoters())) {
-			return Decision.TAKE_OVER;
+		if (left.contains(self)) {
+			List<String> voting = peers(at(Gossip.Log.VOTING, record, left));
+			if (!stuck && Quorums.isMajority(voting, record.before()) && Quorums.isMajority(voting, record.after())) {
+				return Decision.AWAIT_OTHERS;
+			}
+			if (!sealed.contains(self)) {
+				return Decision.SEAL;
+			}
+		}
+		Gossip best = sealed.stream().max(ADVANCE).orElse(null);
+		if (best != null && hasEverything(record, sealed, best)) {
+			return (best.equals(self)) ? Decision.TAKE_OVER : Decision.AWAIT_OTHERS;
 		}
 		if (sealed.size() < left.size()) {
 			return Decision.AWAIT_OTHERS;
 		}
-		return (over) ? Decision.START_OVER : awaitEnd;
+		if (!over) {
+			return (self.equals(best)) ? awaitEnd : Decision.AWAIT_OTHERS;
+		}
+		Comparator<Gossip> rank = rank(record);
+		return (others.stream().anyMatch((other) -> rank.compare(other, self) > 0)) ? Decision.AWAIT_OTHERS
+				: Decision.START_OVER;
+	}
+
+	// A node that is leaving only takes over to pass the data on to one that stays. If it
+	// just exits, a voter that is frozen or cut off can still take over without a loss.
+	private static boolean holdsBack(ClusterRecord record, List<Gossip> left, Collection<Gossip> others,
+			boolean sealed) {
+		List<Gossip> staying = left.stream().filter((node) -> !node.leaving()).toList();
+		return others.stream().allMatch(Gossip::leaving) || (!sealed && !staying.isEmpty() && hasHalf(record, staying));
+	}
+
+	// The log has other voters than the record if the registry has lost a write.
+	private static boolean hasEverything(ClusterRecord record, List<Gossip> sealed, Gossip best) {
+		return hasHalf(record, sealed) && Quorums.isHalf(peers(sealed), best.log().voters())
+				&& Quorums.isHalf(peers(sealed), best.log().formerVoters());
 	}
 
 	private static boolean hasHalf(ClusterRecord record, List<Gossip> nodes) {
-		return Quorums.isHalf(peers(nodes), record.before()) && Quorums.isHalf(peers(nodes), record.after());
+		return Quorums.isHalf(peers(nodes), record.before())
+				&& (Quorums.isHalf(peers(nodes), record.after()) || excludeAddition(record, nodes));
+	}
+
+	// A newcomer only gets its vote once a majority of the present voters has stored the
+	// joint configuration, or has elected a leader that has it: Ratis lets such a leader
+	// go straight to the new one. Half of them that have done neither rule it out.
+	private static boolean excludeAddition(ClusterRecord record, List<Gossip> nodes) {
+		List<Gossip> unaware = nodes.stream()
+			.filter((node) -> record.group().equals(node.log().group()) && node.log().upToTerm())
+			.filter((node) -> node.log().formerVoters().isEmpty()
+					&& Set.copyOf(node.log().voters()).equals(Set.copyOf(record.before())))
+			.toList();
+		return record.joining() != null && Quorums.isHalf(peers(unaware), record.before());
+	}
+
+	// Of equal nodes outside the record, which may not know each other, the first wins.
+	private static Comparator<Gossip> rank(ClusterRecord record) {
+		return Comparator.<Gossip, Gossip.Position>comparing((node) -> newestLog(record, node))
+			.thenComparing((node) -> (record.names(node.peer().id())) ? node.peer().id() : "");
+	}
+
+	private static Gossip.Position newestLog(ClusterRecord record, Gossip node) {
+		Gossip.Log log = node.log();
+		Gossip.Position sealed = (log.isAt(Gossip.Log.SEALED, record.group()))
+				? Gossip.Position.of(record.epoch().history(), log.term(), log.index()) : Gossip.Position.NONE;
+		Gossip.Position superseded = node.superseded();
+		return (superseded != null && superseded.compareTo(sealed) > 0) ? superseded : sealed;
 	}
 
 	private static List<Gossip> at(int stage, ClusterRecord record, List<Gossip> nodes) {
@@ -128,7 +172,7 @@ final class Succession {
 		TAKE_OVER,
 
 		/**
-		 * Begin a new history, with the sealed log if there is one.
+		 * Begin a new history, with the newest log that this node has.
 		 */
 		START_OVER
 

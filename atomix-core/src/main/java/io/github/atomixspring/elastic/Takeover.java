@@ -17,11 +17,14 @@
 package io.github.atomixspring.elastic;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.peer.Gossip;
+import io.github.atomixspring.peer.PeerInfo;
+import io.github.atomixspring.protocol.RegistryClaim;
 import io.github.atomixspring.raft.RaftNode;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -122,25 +125,51 @@ final class Takeover {
 		if (leaderless < this.parts.units(PATIENCE) && !record.voters().isEmpty()) {
 			return null;
 		}
-		return Succession.decide(record, self, this.parts.neighbors().answers(), isExpired(reading, record, self),
+		List<Gossip> others = this.parts.neighbors()
+			.answers()
+			.stream()
+			.filter((node) -> belongsTo(record, node))
+			.toList();
+		return Succession.decide(record, self, others, isExpired(reading, record, self),
 				leaderless >= this.parts.units(STUCK));
 	}
 
+	// Addresses are reused, so a caller may be a node of another cluster with this name.
+	private static boolean belongsTo(ClusterRecord record, Gossip node) {
+		RegistryClaim claim = node.claim();
+		return record.names(node.peer().id()) || claim == null
+				|| (!claim.copy() && claim.history() == record.epoch().history());
+	}
+
+	// Those go first who lose less: a voter, then a node with another log, then an empty
+	// one; and after an outage of the registry the cluster that has paused for it.
 	private boolean isExpired(Reading reading, ClusterRecord record, Gossip self) {
+		boolean empty = self.log().index() < 0 && self.superseded() == null;
 		if (record.voters().isEmpty()) {
-			return reading.leaseLeft() <= 0;
+			// Without a lease no session was open, so no other node is waiting.
+			boolean released = Objects.requireNonNull(reading.text()).lease() == 0;
+			return hasEnded(reading, (empty && !released) ? this.parts.units(PATIENCE) : 0);
 		}
-		boolean voter = record.names(self.peer().id());
-		if (!voter
-				&& record.named().stream().anyMatch((other) -> this.parts.neighbors().failures(other.peer()) < CALLS)) {
+		boolean voter = Standings.isVoter(record, self);
+		if (!voter && !hasTriedAll(record, self, (empty) ? CALLS : 1)) {
 			return false;
 		}
-		// Those go first who lose less: a voter before a spare, and after an outage of
-		// the
-		// registry the cluster that has paused for it before both.
-		long delay = (voter) ? 0 : this.parts.units(PATIENCE);
-		return TimeUnit.MILLISECONDS.toNanos(reading.leaseLeft()) + delay <= 0
+		long delay = (voter) ? 0 : this.parts.units((empty) ? 1 + PATIENCE : 1);
+		return hasEnded(reading, delay)
 				&& !this.parts.calls().hasFailedWithin(this.parts.config().options().lease().toNanos() / 2 + delay);
+	}
+
+	private static boolean hasEnded(Reading reading, long nanosAgo) {
+		return TimeUnit.MILLISECONDS.toNanos(reading.leaseLeft()) + nanosAgo <= 0;
+	}
+
+	private boolean hasTriedAll(ClusterRecord record, Gossip self, int calls) {
+		Neighbors neighbors = this.parts.neighbors();
+		List<PeerInfo> answering = neighbors.answers().stream().map(Gossip::peer).toList();
+		return record.named()
+			.stream()
+			.filter((other) -> !other.toPeer().equals(self.peer()) && !answering.contains(other.toPeer()))
+			.allMatch((other) -> neighbors.failures(other.peer()) >= calls);
 	}
 
 	private void claim(Reading reading, Gossip self, long history) {

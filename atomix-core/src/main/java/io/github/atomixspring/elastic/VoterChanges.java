@@ -21,10 +21,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -55,10 +55,10 @@ final class VoterChanges {
 	private static final int DEATH = 4;
 
 	/**
-	 * After how many units a leader without the registry gives way to a voter with it. In
-	 * an outage of the registry itself the others have noticed by then.
+	 * For how many units the last voter waits for a staying node that has fallen silent,
+	 * before it dissolves the cluster.
 	 */
-	private static final int DISCONNECTION = 10;
+	private static final int RETURN = 15;
 
 	private final Parts parts;
 
@@ -66,11 +66,11 @@ final class VoterChanges {
 
 	private final Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion;
 
+	private final BetterLeader betterLeader;
+
 	private final Warnings warnings = new Warnings(TimeUnit.SECONDS.toNanos(10));
 
 	private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
-
-	private @Nullable Long disconnectedSince;
 
 	private volatile @Nullable String newcomer;
 
@@ -84,6 +84,7 @@ final class VoterChanges {
 		this.parts = parts;
 		this.client = client;
 		this.exclusion = exclusion;
+		this.betterLeader = new BetterLeader(parts);
 	}
 
 	/**
@@ -149,7 +150,7 @@ final class VoterChanges {
 	 */
 	void advance(RaftNode node, Reading reading, Gossip self) {
 		RaftServer.Division division = this.parts.log().division();
-		giveWayIfDisconnected(node, Objects.requireNonNull(reading.record()), self);
+		giveWayToBetterLeader(node, Objects.requireNonNull(reading.record()), self);
 		if (!this.pending.isDone() || !this.parts.store().isReady() || division == null) {
 			return;
 		}
@@ -165,6 +166,9 @@ final class VoterChanges {
 		}
 		this.newcomer = null;
 		Map<String, VoterPlan.State> states = states(record, self.leaving());
+		if (self.leaving()) {
+			markLoading(states, division);
+		}
 		Map<String, Voter> spares = spares(record);
 		VoterPlan.Step step = VoterPlan.next(self.peer().id(), states, List.copyOf(spares.keySet()),
 				this.parts.config().options().voters());
@@ -175,35 +179,43 @@ final class VoterChanges {
 		switch (step.action()) {
 			case ADD -> add(attempt, Objects.requireNonNull(spares.get(step.peer())));
 			case REMOVE -> remove(attempt, step.peer(), states.get(step.peer()) == VoterPlan.State.DEAD);
-			case HAND_OVER -> handOverWhenApplied(attempt, step.peer());
-			case DISSOLVE -> this.parts.mandate().surrender();
+			case HAND_OVER -> handOver(node, step.peer());
+			case DISSOLVE -> dissolveUnlessAwaited();
 		}
 	}
 
-	private void giveWayIfDisconnected(RaftNode node, ClusterRecord record, Gossip self) {
-		Optional<Gossip> successor = this.parts.neighbors()
-			.answers()
-			.stream()
-			.filter((other) -> !self.connected() && other.connected() && Standings.isVoter(record, other))
-			.findFirst();
-		long now = this.parts.neighbors().uptime();
-		if (successor.isEmpty()) {
-			this.disconnectedSince = null;
+	private void giveWayToBetterLeader(RaftNode node, ClusterRecord record, Gossip self) {
+		BetterLeader.Choice better = this.betterLeader.find(record, self);
+		if (better != null && this.pending.isDone()) {
+			logger.warn("Node '{}' hands the leadership over to '{}', {}", this.parts.node(),
+					PeerInfo.nodeOf(better.peer()), better.reason());
+			handOver(node, better.peer());
 		}
-		else if (this.disconnectedSince == null) {
-			this.disconnectedSince = now;
+	}
+
+	// Ratis only waits until a voter has the log, and nobody would serve while it applies
+	// that.
+	private void markLoading(Map<String, VoterPlan.State> states, RaftServer.Division division) {
+		long joined = division.getRaftConf().getLogEntryIndex();
+		for (Gossip node : this.parts.neighbors().answers()) {
+			if (node.log().index() < joined
+					&& states.replace(node.peer().id(), VoterPlan.State.STAYING, VoterPlan.State.LOADING)) {
+				this.parts.neighbors().hurry();
+			}
 		}
-		else if (now - this.disconnectedSince > this.parts.units(DISCONNECTION) && this.pending.isDone()) {
-			this.disconnectedSince = null;
-			logger.warn("Node '{}' hands the leadership over to '{}', which reaches the registry", this.parts.node(),
-					successor.get().peer().node());
-			handOver(node, successor.get().peer().id());
+	}
+
+	private void dissolveUnlessAwaited() {
+		if (this.parts.neighbors().staying().heardWithin(this.parts.units(RETURN)).isEmpty()) {
+			this.parts.mandate().surrender();
 		}
 	}
 
 	private void add(Attempt attempt, Voter spare) {
 		this.newcomer = spare.peer();
-		follow(attempt.change(attempt.record.adding(spare), () -> {
+		// The feature level may have been raised since the spare was chosen.
+		BooleanSupplier fit = () -> spares(attempt.record).containsKey(spare.peer());
+		follow(attempt.change(attempt.record.adding(spare), fit, () -> {
 			logger.info("Node '{}' gives a vote to {}", this.parts.node(), spare.toMember());
 			return attempt.node.replace(0, spare.toPeer());
 		}), "give a vote to '" + spare.node() + "'", spare.peer());
@@ -211,7 +223,7 @@ final class VoterChanges {
 
 	private void remove(Attempt attempt, String peer, boolean dead) {
 		String name = PeerInfo.nodeOf(peer);
-		follow(attempt.change(attempt.record.removing(peer), () -> {
+		follow(attempt.change(attempt.record.removing(peer), () -> true, () -> {
 			if (dead) {
 				logger.warn("Node '{}' takes the vote of '{}', which does not answer", this.parts.node(), name);
 			}
@@ -220,21 +232,6 @@ final class VoterChanges {
 			}
 			return attempt.node.remove(0, name);
 		}), "take the vote of '" + name + "'", peer);
-	}
-
-	// Ratis only waits until it has the log, and nobody would serve while it applies
-	// that.
-	private void handOverWhenApplied(Attempt attempt, String peer) {
-		long joined = attempt.division.getRaftConf().getLogEntryIndex();
-		if (this.parts.neighbors()
-			.answers()
-			.stream()
-			.anyMatch((node) -> node.peer().id().equals(peer) && node.log().index() >= joined)) {
-			handOver(attempt.node, peer);
-		}
-		else {
-			this.parts.neighbors().hurry();
-		}
 	}
 
 	private void handOver(RaftNode node, String peer) {
@@ -286,10 +283,16 @@ final class VoterChanges {
 						: CompletableFuture.completedFuture(false));
 		}
 
-		CompletableFuture<Void> change(ClusterRecord announcement, Supplier<CompletableFuture<Void>> change) {
-			// A leader in between may have withdrawn the announcement.
-			return VoterChanges.this.exclusion.apply(() -> write(announcement).thenCompose(
-					(written) -> (written && isInTerm()) ? change.get() : CompletableFuture.completedFuture(null)));
+		CompletableFuture<Void> change(ClusterRecord announcement, BooleanSupplier precondition,
+				Supplier<CompletableFuture<Void>> change) {
+			return VoterChanges.this.exclusion.apply(() -> {
+				if (!precondition.getAsBoolean()) {
+					return CompletableFuture.completedFuture(null);
+				}
+				// A leader in between may have withdrawn the announcement.
+				return write(announcement).thenCompose(
+						(written) -> (written && isInTerm()) ? change.get() : CompletableFuture.completedFuture(null));
+			});
 		}
 
 		private boolean isInTerm() {

@@ -39,32 +39,33 @@ final class VoterPlan {
 	 * @return the step, or null if there is nothing to do now
 	 */
 	static @Nullable Step next(String leader, Map<String, State> voters, List<String> spares, int wanted) {
+		List<String> staying = those(voters, State.STAYING);
+		List<String> leaving = those(voters, State.LEAVING);
+		boolean leaderLeaves = leaving.remove(leader);
+		int loading = those(voters, State.LOADING).size();
 		// The dead go before anyone comes: each of two voters has everything, whereas
 		// three of four would all be needed.
 		List<String> dead = those(voters, State.DEAD);
 		if (!dead.isEmpty()) {
-			return new Step(Action.REMOVE, dead.get(0));
+			// If no other node stays, one that only seems dead is the last hope.
+			return (staying.size() + loading + spares.size() > 0) ? new Step(Action.REMOVE, dead.get(0)) : null;
 		}
 		if (voters.containsValue(State.SILENT)) {
 			return null;
 		}
-		List<String> staying = those(voters, State.STAYING);
-		List<String> leaving = those(voters, State.LEAVING);
-		boolean leaderLeaves = leaving.remove(leader);
 		if (leaderLeaves && !staying.isEmpty()) {
 			// To the oldest, and before a spare comes: cold processes prolong the
 			// election.
 			return new Step(Action.HAND_OVER, staying.get(0));
 		}
-		if (staying.size() < wanted && voters.size() <= wanted && !spares.isEmpty()) {
-			return new Step(Action.ADD, spares.get(0));
+		if (staying.size() + loading < wanted && voters.size() <= wanted && !spares.isEmpty()) {
+			return (loading == 0) ? new Step(Action.ADD, spares.get(0)) : null;
 		}
-
 		if (!leaving.isEmpty()) {
 			return new Step(Action.REMOVE, leaving.get(0));
 		}
 		if (leaderLeaves) {
-			return new Step(Action.DISSOLVE, leader);
+			return (loading == 0) ? new Step(Action.DISSOLVE, leader) : null;
 		}
 		staying.remove(leader);
 		return (voters.size() > wanted) ? new Step(Action.REMOVE, staying.get(0)) : null;
@@ -77,11 +78,12 @@ final class VoterPlan {
 	}
 
 	/**
-	 * What the leader sees of a voter. One that stays silent for long is dead.
+	 * What the leader sees of a voter. One that stays silent for long is dead. To a
+	 * leader that leaves, a staying voter is loading until it has applied its log.
 	 */
 	enum State {
 
-		STAYING, LEAVING, SILENT, DEAD
+		STAYING, LOADING, LEAVING, SILENT, DEAD
 
 	}
 

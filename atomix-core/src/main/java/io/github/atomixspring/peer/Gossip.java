@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.peer;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
@@ -39,10 +40,13 @@ import org.jspecify.annotations.Nullable;
  * @param log the state of its log
  * @param lead what only the leader knows, or null if it does not lead
  * @param claim what it says about its registry, or null if it has read no entry
+ * @param superseded the end of a log that it has kept from an earlier membership, or null
+ * if it has none
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record Gossip(String cluster, PeerInfo peer, long revision, int level, boolean pauses, boolean leaving,
-		boolean connected, long lease, Log log, @Nullable Lead lead, @Nullable RegistryClaim claim) {
+		boolean connected, long lease, Log log, @Nullable Lead lead, @Nullable RegistryClaim claim,
+		@Nullable Position superseded) {
 
 	public Gossip {
 		DescribeRequest.checkText(cluster);
@@ -68,10 +72,11 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	 * that is applied; -1 for none
 	 * @param voters the peers of its last configuration
 	 * @param formerVoters those before, if that configuration is a joint one
+	 * @param upToTerm whether it has applied an entry of the latest term that it knows
 	 */
 	@JsonFormat(shape = Shape.ARRAY)
 	public record Log(@Nullable String group, int stage, long term, long index, List<String> voters,
-			List<String> formerVoters) {
+			List<String> formerVoters, boolean upToTerm) {
 
 		/**
 		 * No server has it open at the moment.
@@ -104,6 +109,36 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 
 		public boolean isOpenIn(String of) {
 			return isAt(WAITING, of) || isAt(VOTING, of);
+		}
+
+	}
+
+	/**
+	 * The end of a log, by which logs of different epochs are compared.
+	 *
+	 * @param history the history that the log belongs to
+	 * @param term the term of its last entry
+	 * @param index the index of its last entry, or -1 for none
+	 */
+	@JsonFormat(shape = Shape.ARRAY)
+	public record Position(long history, long term, long index) implements Comparable<Position> {
+
+		/**
+		 * The position of an empty log, which is before all others.
+		 */
+		public static final Position NONE = new Position(0, 0, -1);
+
+		private static final Comparator<Position> ORDER = Comparator.comparingLong(Position::history)
+			.thenComparingLong(Position::term)
+			.thenComparingLong(Position::index);
+
+		public static Position of(long history, long term, long index) {
+			return (index >= 0) ? new Position(history, term, index) : NONE;
+		}
+
+		@Override
+		public int compareTo(Position other) {
+			return ORDER.compare(this, other);
 		}
 
 	}

@@ -19,9 +19,7 @@ package io.github.atomixspring.server;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
@@ -51,8 +49,6 @@ final class ElasticMembership implements Membership {
 			+ " by hand: start or stop nodes that use the registry";
 
 	private static final Logger logger = LoggerFactory.getLogger(ElasticMembership.class);
-
-	private static final long LEAVE_SECONDS = 20;
 
 	/**
 	 * How many entries a new voter or a survivor applies in a moment.
@@ -132,14 +128,17 @@ final class ElasticMembership implements Membership {
 
 	@Override
 	public void leave() {
+		long start = System.nanoTime();
 		try {
-			this.elasticNode.leave().get(LEAVE_SECONDS, TimeUnit.SECONDS);
-		}
-		catch (ExecutionException | TimeoutException ex) {
-			String problem = this.elasticNode.status().problem();
-			logger.warn("Node '{}' could not give its vote back within {} s, and counts as lost: {}", this.self,
-					LEAVE_SECONDS, (problem != null) ? problem : Objects
-						.requireNonNullElse(this.context.view().status().problem(), "the leader has not taken it"));
+			if (!this.elasticNode.leave()) {
+				String problem = this.elasticNode.status().problem();
+				logger.warn(
+						"Node '{}' could not give its vote back within {} s (atomix.registry.leave-timeout),"
+								+ " and counts as lost: {}",
+						this.self, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start),
+						(problem != null) ? problem : Objects.requireNonNullElse(this.context.view().status().problem(),
+								"no node that stays has taken it"));
+			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -154,6 +153,7 @@ final class ElasticMembership implements Membership {
 	@Override
 	public void closed() {
 		try {
+			this.elasticNode.saveLastCopy();
 			TemporaryDirectories.delete(this.context.storage().path());
 		}
 		catch (StorageException ex) {

@@ -74,7 +74,7 @@ final class MemberView {
 
 	private final Headroom headroom;
 
-	private volatile Condition condition = new Condition(NodeState.STOPPED, null, null);
+	private volatile Condition condition = new Condition(NodeState.STOPPED, null, null, false);
 
 	private volatile @Nullable RaftNode node;
 
@@ -98,7 +98,7 @@ final class MemberView {
 	 * @param problem what is wrong, or null
 	 */
 	void set(NodeState state, @Nullable String problem) {
-		this.condition = new Condition(state, problem, null);
+		this.condition = new Condition(state, problem, null, false);
 	}
 
 	/**
@@ -106,9 +106,9 @@ final class MemberView {
 	 * @param standing where it stands
 	 */
 	void set(Standing standing) {
-		this.condition = new Condition(standing.state(), standing.problem(),
-				(standing.voter()) ? null : new PartitionStatus(0, Role.NONE, standing.leader(), 0, NO_INDEX, NO_INDEX,
-						NO_INDEX, NO_INDEX, null));
+		this.condition = new Condition(standing.state(), standing.problem(), (standing.voter()) ? null
+				: new PartitionStatus(0, Role.NONE, standing.leader(), 0, NO_INDEX, NO_INDEX, NO_INDEX, NO_INDEX, null),
+				standing.awaitsLeader());
 	}
 
 	/**
@@ -229,7 +229,7 @@ final class MemberView {
 						: engineStatus.problem();
 			}
 			partitions.add((current.withoutVote() != null) ? current.withoutVote() : status(partition, engineStatus,
-					(current.state() != NodeState.FAILED) ? division(partition) : null));
+					(current.state() != NodeState.FAILED) ? division(partition) : null, current.awaitsLeader()));
 		}
 		if (problem == null && current.state() == NodeState.RUNNING) {
 			problem = this.remark;
@@ -239,16 +239,17 @@ final class MemberView {
 	}
 
 	private static PartitionStatus status(int partition, EngineStatus engineStatus,
-			RaftServer.@Nullable Division division) {
+			RaftServer.@Nullable Division division, boolean awaitsLeader) {
 		if (division == null || !division.getInfo().isAlive()) {
 			return new PartitionStatus(partition, Role.NONE, null, 0, NO_INDEX, NO_INDEX, NO_INDEX,
 					engineStatus.snapshotIndex(), engineStatus.digest());
 		}
 		DivisionInfo info = division.getInfo();
 		TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-		return new PartitionStatus(partition, role(info), KnownLeader.nodeOf(division), info.getCurrentTerm(),
-				(last != null) ? last.getIndex() : NO_INDEX, division.getRaftLog().getLastCommittedIndex(),
-				info.getLastAppliedIndex(), engineStatus.snapshotIndex(), engineStatus.digest());
+		return new PartitionStatus(partition, role(info), (awaitsLeader) ? null : KnownLeader.nodeOf(division),
+				info.getCurrentTerm(), (last != null) ? last.getIndex() : NO_INDEX,
+				division.getRaftLog().getLastCommittedIndex(), info.getLastAppliedIndex(), engineStatus.snapshotIndex(),
+				engineStatus.digest());
 	}
 
 	/**
@@ -366,8 +367,10 @@ final class MemberView {
 	 * @param problem what is wrong, or null
 	 * @param withoutVote what stands in the place of its partition, on a node with a
 	 * registry that has no vote
+	 * @param awaitsLeader whether no leader serves, whichever one Ratis knows
 	 */
-	private record Condition(NodeState state, @Nullable String problem, @Nullable PartitionStatus withoutVote) {
+	private record Condition(NodeState state, @Nullable String problem, @Nullable PartitionStatus withoutVote,
+			boolean awaitsLeader) {
 
 	}
 

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
@@ -50,6 +51,8 @@ final class Fleet implements AutoCloseable {
 
 	RegistryOptions options = RegistryOptions.defaults().withHost("127.0.0.1").withLease(Duration.ofMinutes(10));
 
+	Duration electionTimeout = Duration.ofMillis(500);
+
 	TlsConfig tls;
 
 	private final Path directory;
@@ -67,7 +70,7 @@ final class Fleet implements AutoCloseable {
 			.nodeId(id)
 			.registry(this.registry.seenBy(id), this.options)
 			.storageDirectory(this.directory)
-			.electionTimeout(Duration.ofMillis(500))
+			.electionTimeout(this.electionTimeout)
 			.sessionTimeout(PATIENCE)
 			.operationTimeout(PATIENCE)
 			// So that newcomers soon need snapshots.
@@ -122,6 +125,21 @@ final class Fleet implements AutoCloseable {
 			this.firewall.block(id(node), id(other));
 			this.firewall.block(id(other), id(node));
 		}
+	}
+
+	// To the others, a node that reaches nobody looks like a frozen process.
+	void freeze(AtomixReplica node) {
+		this.registry.cutOff.add(id(node));
+		isolate(node);
+	}
+
+	void heal() {
+		this.registry.cutOff.clear();
+		this.firewall.heal();
+	}
+
+	ClusterRecord record() {
+		return RecordText.parse(Objects.requireNonNull(this.registry.entry).content(), "atomix").cluster();
 	}
 
 	// Without the registry nobody is taken out in between.

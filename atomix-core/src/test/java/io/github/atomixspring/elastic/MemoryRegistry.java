@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryEntry;
@@ -40,6 +41,9 @@ final class MemoryRegistry implements ClusterRegistry {
 
 	final Set<String> cutOff = ConcurrentHashMap.newKeySet();
 
+	volatile Consumer<String> onWrite = (content) -> {
+	};
+
 	private long version;
 
 	@Override
@@ -57,6 +61,7 @@ final class MemoryRegistry implements ClusterRegistry {
 		}
 		String next = Long.toString(++this.version);
 		this.entry = new RegistryEntry(next, content, Duration.ZERO);
+		this.onWrite.accept(content);
 		failIf(this.answersToLose.getAndDecrement() > 0);
 		return next;
 	}

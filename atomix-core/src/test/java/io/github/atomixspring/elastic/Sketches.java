@@ -51,12 +51,25 @@ final class Sketches {
 	}
 
 	static Gossip node(String peer, int stage, long term, long index) {
-		return node(peer, new Gossip.Log(GROUP, stage, term, index, List.of(), List.of()));
+		return node(peer, new Gossip.Log(GROUP, stage, term, index, List.of(), List.of(), false));
 	}
 
 	static Gossip node(String peer, Gossip.Log log) {
 		return new Gossip("cluster", new PeerInfo(peer, "host:1"), 1, FeatureLevel.LATEST, true, false, true, 0, log,
-				null, null);
+				null, null, null);
+	}
+
+	static Gossip leaving(Gossip node) {
+		return with(node, true, node.superseded());
+	}
+
+	static Gossip keeping(Gossip node, Gossip.@Nullable Position superseded) {
+		return with(node, node.leaving(), superseded);
+	}
+
+	private static Gossip with(Gossip node, boolean leaving, Gossip.@Nullable Position superseded) {
+		return new Gossip(node.cluster(), node.peer(), 1, node.level(), true, leaving, true, 0, node.log(), null, null,
+				superseded);
 	}
 
 	static List<String> words(@Nullable String text) {

@@ -34,7 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Searches all interleavings of one epoch, with the real {@link Succession}: voters come
  * and go, entries reach any of them, any node seals its log at any time and hears of any
  * others, and its claim reaches the registry at any later time. Raft is taken as right.
- * As in Ratis, a change may skip the joint configuration.
+ * As in Ratis, a change may skip the joint configuration, once a majority has elected a
+ * leader that has it. {@link LeavingModel} adds nodes that leave, over several epochs.
  * <p>
  * Sets of nodes are bit masks. A node that is dead is one that takes no more steps.
  */
@@ -54,7 +55,23 @@ class TakeoverModelTests {
 		assertThat(outcome.states()).filteredOn((world) -> world.claimant() != NOBODY)
 			.anyMatch((world) -> Integer.bitCount(world.before()) == 2 && Integer.bitCount(world.sealed()) == 1)
 			.anyMatch((world) -> Integer.bitCount(world.before()) == 4 && Integer.bitCount(world.sealed()) == 2)
-			.anyMatch((world) -> world.before() != world.after());
+			.anyMatch((world) -> world.before() != world.after())
+			.anyMatch((world) -> Integer.bitCount(world.after()) == 3 && Integer.bitCount(world.sealed()) == 1);
+	}
+
+	@Test
+	void theNewestLogThatAnswersWinsWhileNodesLeaveAndDie() {
+		StateSearch.Outcome<LeavingModel.World> outcome = LeavingModel.search(LeavingModel.Flaw.NONE);
+		assertThat(outcome.violation()).isNull();
+		assertThat(outcome.states()).extracting(LeavingModel.World::event)
+			.contains(LeavingModel.Event.LEAVING_NODE_TOOK_OVER, LeavingModel.Event.SUPERSEDED_LOG_WON,
+					LeavingModel.Event.EMPTY_NODE_WON);
+	}
+
+	@ParameterizedTest
+	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+	void eachRuleForLeavingNodesIsNeeded(LeavingModel.Flaw flaw) {
+		assertThat(LeavingModel.search(flaw).violation()).isNotNull();
 	}
 
 	@ParameterizedTest
@@ -64,7 +81,7 @@ class TakeoverModelTests {
 	}
 
 	private static StateSearch.Outcome<World> search(Flaw flaw) {
-		return StateSearch.run(new World(1, 1, 1, 1, 0, NOBODY), (world) -> steps(world, flaw),
+		return StateSearch.run(new World(1, 1, 1, 1, 0, 0, NOBODY), (world) -> steps(world, flaw),
 				TakeoverModelTests::check);
 	}
 
@@ -76,31 +93,36 @@ class TakeoverModelTests {
 		if (!has(world.upToDate(), world.claimant())) {
 			return "an answered write is lost";
 		}
-		return (isMajority(~world.sealed(), world.log())) ? "two clusters can answer" : null;
+		boolean skips = world.isAdding() && world.involved() != 0 && isMajority(~world.sealed(), world.after());
+		return (skips || isMajority(~world.sealed(), world.log())) ? "two clusters can answer" : null;
 	}
 
 	private static List<World> steps(World w, Flaw flaw) {
 		List<World> next = new ArrayList<>();
 		for (int reached : subsets(ALL & ~w.sealed())) {
 			for (int log : List.of(w.log(), w.after())) {
-				if (isMajority(reached, log) && (reached & ~(w.before() | w.after())) == 0) {
-					next.add(new World(w.before(), w.after(), log, reached, w.sealed(), w.claimant()));
+				boolean possible = log == w.log() || !w.isAdding() || w.involved() != 0;
+				if (possible && isMajority(reached, log) && (reached & ~(w.before() | w.after())) == 0) {
+					next.add(new World(w.before(), w.after(), log, reached, w.sealed(), w.involved(), w.claimant()));
 				}
+			}
+			if (w.isAdding() && w.involved() == 0 && (reached & ~w.before()) == 0 && isMajority(reached, w.before())) {
+				next.add(new World(w.before(), w.after(), w.log(), w.upToDate(), w.sealed(), reached, w.claimant()));
 			}
 		}
 		// Writes of the record may be late, too, and make the claims before them fail.
 		int claimant = (flaw == Flaw.NO_COMPARE_AND_SET) ? w.claimant() : NOBODY;
-		next.add(new World(w.log(), w.log(), w.log(), w.upToDate(), w.sealed(), claimant));
+		next.add(new World(w.log(), w.log(), w.log(), w.upToDate(), w.sealed(), 0, claimant));
 		for (int node = 0; node < NODES; node++) {
 			int changed = w.before() ^ (1 << node);
 			if (w.before() == w.after() && changed != 0) {
-				next.add(new World(w.before(), changed, w.log(), w.upToDate(), w.sealed(), claimant));
+				next.add(new World(w.before(), changed, w.log(), w.upToDate(), w.sealed(), 0, claimant));
 			}
 			if (has(w.before() | w.after(), node)) {
-				next.add(new World(w.before(), w.after(), w.log(), w.upToDate(), w.sealed() | (1 << node),
+				next.add(new World(w.before(), w.after(), w.log(), w.upToDate(), w.sealed() | (1 << node), w.involved(),
 						w.claimant()));
 				if (w.claimant() == NOBODY && has(w.sealed(), node) && mayClaim(w, node, flaw)) {
-					next.add(new World(w.before(), w.after(), w.log(), w.upToDate(), w.sealed(), node));
+					next.add(new World(w.before(), w.after(), w.log(), w.upToDate(), w.sealed(), w.involved(), node));
 				}
 			}
 		}
@@ -113,9 +135,11 @@ class TakeoverModelTests {
 		ClusterRecord record = Sketches.record(names(world.before(), " ") + change);
 		List<Gossip> nodes = IntStream.range(0, NODES)
 			.mapToObj((other) -> Sketches.node("n" + other,
-					(has(world.sealed(), other) || flaw == Flaw.OTHERS_NOT_SEALED) ? Gossip.Log.SEALED
-							: Gossip.Log.VOTING,
-					1, (has(world.upToDate(), other) && flaw != Flaw.LOGS_NOT_COMPARED) ? 2 : 1))
+					new Gossip.Log(Sketches.GROUP,
+							(has(world.sealed(), other) || flaw == Flaw.OTHERS_NOT_SEALED) ? Gossip.Log.SEALED
+									: Gossip.Log.VOTING,
+							1, (has(world.upToDate(), other) && flaw != Flaw.LOGS_NOT_COMPARED) ? 2 : 1,
+							record.before(), List.of(), !has(world.involved(), other) || flaw == Flaw.VOTES_IGNORED)))
 			.toList();
 		return subsets((world.before() | world.after()) & ~(1 << node)).stream()
 			.anyMatch((heard) -> Succession.decide(record, nodes.get(node),
@@ -144,7 +168,7 @@ class TakeoverModelTests {
 
 	enum Flaw {
 
-		NONE, OTHERS_NOT_SEALED, LOGS_NOT_COMPARED, CHANGE_IGNORED, NO_COMPARE_AND_SET
+		NONE, OTHERS_NOT_SEALED, LOGS_NOT_COMPARED, CHANGE_IGNORED, NO_COMPARE_AND_SET, VOTES_IGNORED
 
 	}
 
@@ -156,15 +180,21 @@ class TakeoverModelTests {
 	 * @param log the voters that are committed
 	 * @param upToDate who has the last committed entry
 	 * @param sealed who has sealed its log
+	 * @param involved the majority that has stored an addition, or voted for a leader
+	 * that has
 	 * @param claimant whose claim for the present version of the record is on its way
 	 */
-	private record World(int before, int after, int log, int upToDate, int sealed, int claimant) {
+	private record World(int before, int after, int log, int upToDate, int sealed, int involved, int claimant) {
+
+		boolean isAdding() {
+			return (this.after & ~this.before) != 0;
+		}
 
 		// The place of a node that is out is taken by one without data.
 		World withNewNodes() {
 			int named = this.before | this.after;
 			return new World(this.before, this.after, this.log, this.upToDate & named, this.sealed & named,
-					this.claimant);
+					this.involved, this.claimant);
 		}
 
 	}

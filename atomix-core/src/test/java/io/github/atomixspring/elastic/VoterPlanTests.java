@@ -49,6 +49,13 @@ class VoterPlanTests {
 			LEAVING LEAVING                 |     | 3 | REMOVE b
 			LEAVING                         | x   | 3 | ADD x
 			LEAVING                         |     | 3 | DISSOLVE a
+			LEAVING LEAVING DEAD            |     | 3 |
+			LEAVING LEAVING DEAD            | x   | 3 | REMOVE c
+			LEAVING STAYING DEAD            |     | 3 | REMOVE c
+			LEAVING LEAVING LEAVING LOADING |     | 3 | REMOVE b
+			LEAVING LOADING                 |     | 3 |
+			LEAVING LOADING                 | x   | 3 |
+			LEAVING LOADING STAYING         |     | 3 | HAND_OVER c
 			""")
 	void decides(String states, @Nullable String spares, int wanted, @Nullable String expected) {
 		Map<String, VoterPlan.State> voters = new LinkedHashMap<>();

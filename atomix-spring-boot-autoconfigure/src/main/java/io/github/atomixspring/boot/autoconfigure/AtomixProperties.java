@@ -436,7 +436,8 @@ public class AtomixProperties extends PrimitivesProperties {
 		/**
 		 * Directory in which the endpoint writes and looks for backups, relative to the
 		 * working directory. It is made if it does not exist, and only its user can read
-		 * it.
+		 * it. With a registry, a replica also writes its state there before it discards
+		 * what may be the only copy.
 		 */
 		private Path backupDirectory = Path.of("data", "backups");
 

@@ -69,6 +69,14 @@ public class RegistryProperties {
 	 */
 	private @Nullable Duration startupTimeout;
 
+	/**
+	 * Longest time for which a voter that shuts down waits until another replica has its
+	 * data and its vote, from 1 second to an hour. It waits for more than 20 seconds only
+	 * while a replica that stays still needs the data. This follows the shutdown phases
+	 * of Spring and is not limited by their timeout: the grace period must cover both.
+	 */
+	private Duration leaveTimeout = Duration.ofSeconds(50);
+
 	private final Jdbc jdbc = new Jdbc();
 
 	private final Kubernetes kubernetes = new Kubernetes();
@@ -119,6 +127,14 @@ public class RegistryProperties {
 
 	public void setStartupTimeout(@Nullable Duration startupTimeout) {
 		this.startupTimeout = startupTimeout;
+	}
+
+	public Duration getLeaveTimeout() {
+		return this.leaveTimeout;
+	}
+
+	public void setLeaveTimeout(Duration leaveTimeout) {
+		this.leaveTimeout = leaveTimeout;
 	}
 
 	public Jdbc getJdbc() {

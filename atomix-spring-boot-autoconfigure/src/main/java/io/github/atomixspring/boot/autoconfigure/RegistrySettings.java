@@ -155,6 +155,7 @@ final class RegistrySettings {
 		}
 		options = checked("atomix.registry.port", properties.getPort(), options::withPort);
 		options = checked("atomix.registry.voters", properties.getVoters(), options::withVoters);
+		options = checked("atomix.registry.leave-timeout", properties.getLeaveTimeout(), options::withLeaveTimeout);
 		return checked("atomix.registry.lease", properties.getLease(), options::withLease);
 	}
 

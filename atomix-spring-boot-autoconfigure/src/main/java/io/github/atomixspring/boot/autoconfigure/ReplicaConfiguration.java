@@ -87,7 +87,8 @@ class ReplicaConfiguration {
 	private static AtomixReplica.Builder withRegistry(AtomixProperties properties, ClusterRegistry registry,
 			boolean tls) {
 		AtomixReplica.Builder builder = AtomixReplica.builder()
-			.registry(registry, RegistrySettings.options(properties.getRegistry()));
+			.registry(registry, RegistrySettings.options(properties.getRegistry())
+				.withBackupDirectory(properties.getStorage().getBackupDirectory()));
 		String id = NodeSettings.replicaIdWithRegistry(properties, tls);
 		if (id != null) {
 			builder.nodeId(id);

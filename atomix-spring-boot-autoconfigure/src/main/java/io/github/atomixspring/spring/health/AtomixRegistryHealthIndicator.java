@@ -59,6 +59,9 @@ public class AtomixRegistryHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("voters", status.voters().stream().map(Member::id).toList())
 			.withDetail("voter", status.voter())
 			.withDetail("paused", status.paused());
+		if (status.backup() != null) {
+			builder.withDetail("backup", status.backup().toString());
+		}
 		if (status.problem() != null) {
 			builder.withDetail("problem", status.problem());
 		}
