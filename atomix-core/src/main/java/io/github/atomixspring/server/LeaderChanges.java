@@ -85,6 +85,8 @@ final class LeaderChanges {
 
 	private final Levels levels;
 
+	private final MemberAdmission admission;
+
 	LeaderChanges(MemberContext context, Levels levels) {
 		this.config = context.config();
 		this.storage = context.storage();
@@ -92,6 +94,7 @@ final class LeaderChanges {
 		this.client = context.client();
 		this.view = context.view();
 		this.levels = levels;
+		this.admission = new MemberAdmission(context, levels);
 	}
 
 	/**
@@ -173,13 +176,12 @@ final class LeaderChanges {
 			return reply(ChangeReply.refused(objection));
 		}
 		PeerInfo added = new PeerInfo(answer.peer(), member.address(), member.listener());
-		return (member.listener()) ? withListeners(0, () -> admit(leader, member, added))
-				: admit(leader, member, added);
+		return admit(leader, 0, member, added);
 	}
 
-	private CompletableFuture<ChangeReply> admit(RaftNode leader, Member member, PeerInfo added) {
-		return after(this.levels.mark(member, added.id(), this.levels.level()),
-				() -> commit("adds " + member, () -> leader.replace(0, added)));
+	private CompletableFuture<ChangeReply> admit(RaftNode leader, int partition, Member member, PeerInfo added) {
+		return outcome("adds " + member + " to partition " + partition,
+				this.admission.admit(leader, partition, member, added));
 	}
 
 	/**
@@ -192,13 +194,9 @@ final class LeaderChanges {
 	 */
 	private CompletableFuture<ChangeReply> withListeners(int partition,
 			Supplier<CompletableFuture<ChangeReply>> change) {
-		return after(this.levels.require(partition, FeatureLevel.LISTENERS), change);
-	}
-
-	private static CompletableFuture<ChangeReply> after(CompletableFuture<Void> condition,
-			Supplier<CompletableFuture<ChangeReply>> change) {
-		return condition.handle(
-				(done, failure) -> (failure != null) ? reply(ChangeReply.again(Levels.message(failure))) : change.get())
+		return this.levels.require(partition, FeatureLevel.LISTENERS)
+			.handle((done, failure) -> (failure != null) ? reply(ChangeReply.again(Levels.message(failure)))
+					: change.get())
 			.thenCompose((reply) -> reply);
 	}
 
@@ -217,8 +215,7 @@ final class LeaderChanges {
 					+ " has yet to hear that node '" + request.node() + "' is a member"));
 		}
 		return (peers.contains(added)) ? reply(ChangeReply.done())
-				: commit("adds " + added + " to partition " + request.partition(),
-						() -> leader.replace(request.partition(), added));
+				: admit(leader, request.partition(), this.roster.member(added), added);
 	}
 
 	private CompletableFuture<ChangeReply> promote(RaftServer.Division division, List<PeerInfo> peers,
@@ -407,8 +404,11 @@ final class LeaderChanges {
 
 	private CompletableFuture<ChangeReply> commit(String what, Supplier<CompletableFuture<Void>> change) {
 		logger.info("Node '{}' {}", this.config.self().id(), what);
-		return this.levels.alone(change)
-			.orTimeout(COMMIT_SECONDS, TimeUnit.SECONDS)
+		return outcome(what, this.levels.alone(change));
+	}
+
+	private CompletableFuture<ChangeReply> outcome(String what, CompletableFuture<Void> change) {
+		return change.orTimeout(COMMIT_SECONDS, TimeUnit.SECONDS)
 			.thenApply((done) -> ChangeReply.done())
 			.exceptionally((ex) -> {
 				if (ex.getCause() instanceof UnavailableException) {

@@ -48,7 +48,6 @@ import io.github.atomixspring.peer.ReturnRequest;
 import io.github.atomixspring.peer.TermReply;
 import io.github.atomixspring.peer.TermRequest;
 import io.github.atomixspring.peer.Warnings;
-import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.raft.Comeback;
 import io.github.atomixspring.raft.KnownLeader;
 import io.github.atomixspring.raft.RaftNode;
@@ -87,6 +86,8 @@ final class MemberAnswers implements NodeService.Handler {
 
 	private final Levels levels;
 
+	private final MemberAdmission admission;
+
 	private final BackupCalls backups;
 
 	private final Claims claims;
@@ -103,6 +104,7 @@ final class MemberAnswers implements NodeService.Handler {
 		this.view = context.view();
 		this.changes = changes;
 		this.levels = levels;
+		this.admission = new MemberAdmission(context, levels);
 		this.backups = backups;
 		this.claims = claims;
 		this.elasticNode = elasticNode;
@@ -329,16 +331,8 @@ final class MemberAnswers implements NodeService.Handler {
 			if (objection != null) {
 				return done(JoinReply.no(objection));
 			}
-			logger.info("Node '{}' takes {} of node '{}' into partition {}{}", this.config.self().id(), request.peer(),
-					request.node(), request.partition(), listener ? " as a listener" : "");
-			CompletableFuture<Void> ready = (listener)
-					? this.levels.require(request.partition(), FeatureLevel.LISTENERS)
-					: CompletableFuture.completedFuture(null);
-			return ready
-				.thenCompose(
-						(known) -> this.levels.alone(() -> this.levels.mark(member, request.peer(), this.levels.level())
-							.thenCompose((marked) -> current.replace(request.partition(),
-									new PeerInfo(request.peer(), member.address(), listener)))))
+			return this.admission
+				.admit(current, request.partition(), member, new PeerInfo(request.peer(), member.address(), listener))
 				.thenApply((changed) -> JoinReply.yes())
 				.completeOnTimeout(JoinReply.no("the change of members takes its time"), JOIN_SECONDS,
 						TimeUnit.SECONDS);

@@ -168,6 +168,25 @@ class LevelsIntegrationTests {
 	}
 
 	@Test
+	void aNewcomerIsCheckedForTheLevelOnlyWhileNoRaiseCanHappen() throws IOException {
+		upgradeAndRaise();
+		RaftMember leader = leader();
+		Member added = this.members.get(3);
+		start("n4", NEWER);
+		Awaitility.await().atMost(PATIENCE).until(() -> node("n4").status().state() == NodeState.JOINING);
+		CompletableFuture<Void> raise = new CompletableFuture<>();
+		Awaitility.await().atMost(PATIENCE).until(() -> !leader.levels().alone(() -> raise).isDone());
+		Awaitility.await()
+			.atMost(PATIENCE)
+			.untilAsserted(() -> assertThat(failure(leader.addMember(added, SOON)))
+				.hasMessageContaining("another change of members or of the feature level is under way"));
+		assertThat(format("n4")).as("marked for a level that may be outdated when it is added").isEqualTo(1);
+		raise.complete(null);
+		leader.addMember(added, PATIENCE).join();
+		assertThat(format("n4")).isEqualTo(3);
+	}
+
+	@Test
 	void requestsInANewerProtocolAreRefusedWithBothVersions() {
 		String clusterId = Objects.requireNonNull(leader().status().clusterId());
 		try (NodeClient client = new NodeClient("n9", null)) {
