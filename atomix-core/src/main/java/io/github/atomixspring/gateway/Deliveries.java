@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.protocol.ElectionDeltas;
 import io.github.atomixspring.protocol.NumberedEvent;
 import io.github.atomixspring.protocol.NumberedResult;
 import io.github.atomixspring.protocol.ServerFrame;
@@ -125,7 +126,7 @@ class Deliveries {
 			bind(session, link);
 			link.deliver(new ServerFrame.Resumed(session));
 			if (!events.isEmpty()) {
-				AppliedFrames.of(index, events, List.of()).forEach(link::deliver);
+				link.applied(index, new Applied.Delivery(events, List.of()), new ElectionDeltas.Shared());
 			}
 		});
 	}
@@ -142,10 +143,11 @@ class Deliveries {
 		}
 		this.queue.add(cost(applied), () -> {
 			applied.opened().forEach(this::opened);
+			ElectionDeltas.Shared shared = new ElectionDeltas.Shared();
 			applied.deliveries().forEach((session, delivery) -> {
 				GatewayLink link = this.sessions.get(session);
 				if (link != null) {
-					AppliedFrames.of(index, delivery.events(), delivery.results()).forEach(link::applied);
+					link.applied(index, delivery, shared);
 				}
 			});
 			for (long session : applied.stopped()) {

@@ -25,8 +25,11 @@ import io.github.atomixspring.link.LinkHandler;
 import io.github.atomixspring.peer.Admission;
 import io.github.atomixspring.peer.ClusterNames;
 import io.github.atomixspring.protocol.ClientFrame;
+import io.github.atomixspring.protocol.ElectionDeltas;
 import io.github.atomixspring.protocol.ErrorCode;
 import io.github.atomixspring.protocol.LogEntry;
+import io.github.atomixspring.protocol.NumberedEvent;
+import io.github.atomixspring.protocol.NumberedResult;
 import io.github.atomixspring.protocol.ProtocolException;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.RegistryClaim;
@@ -35,6 +38,7 @@ import io.github.atomixspring.protocol.Revision;
 import io.github.atomixspring.protocol.Sequenced;
 import io.github.atomixspring.protocol.ServerFrame;
 import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.statemachine.Applied;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -78,6 +82,8 @@ class GatewayLink implements Link {
 	private final LinkAnswers answers;
 
 	private final LinkCommands commands;
+
+	private final ElectionDeltas deltas = new ElectionDeltas();
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -421,15 +427,25 @@ class GatewayLink implements Link {
 			// The numbers of another session begin again.
 			this.submitted = 0;
 			this.answered = 0;
+			this.deltas.clear();
 			this.session = boundSession;
 		}
 	}
 
-	void applied(ServerFrame.Applied frame) {
-		if (!frame.results().isEmpty()) {
-			this.answered = Math.max(this.answered, frame.results().get(frame.results().size() - 1).sequence());
+	/**
+	 * Sends events and results. Called by deliveries.
+	 * @param index the log index
+	 * @param delivery the events and results
+	 * @param shared what was encoded for other links
+	 */
+	void applied(long index, Applied.Delivery delivery, ElectionDeltas.Shared shared) {
+		List<NumberedResult> results = delivery.results();
+		if (!results.isEmpty()) {
+			this.answered = Math.max(this.answered, results.get(results.size() - 1).sequence());
 		}
-		deliver(frame);
+		List<NumberedEvent> events = (this.revision >= Revision.ELECTION_DELTAS)
+				? this.deltas.encode(delivery.events(), shared) : delivery.events();
+		AppliedFrames.of(index, events, results).forEach(this::deliver);
 	}
 
 	void deliver(ServerFrame frame) {

@@ -18,6 +18,8 @@ package io.github.atomixspring.protocol;
 
 import java.util.List;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
@@ -135,6 +137,42 @@ public final class ElectionMessages {
 	}
 
 	/**
+	 * A {@link Changed} as the difference to the one before. It only exists on links, see
+	 * {@link ElectionDeltas}.
+	 *
+	 * @param source the election
+	 * @param rest the leadership, with only the candidates that follow those that are
+	 * kept
+	 * @param evicted the candidate of this session that was evicted, or null
+	 * @param base the hash code of the list of candidates before
+	 * @param kept the parts of that list with which the new one begins, in order
+	 */
+	@JsonTypeName("8")
+	public record Delta(PrimitiveId source, Leadership rest, @Nullable String evicted, int base,
+			List<Range> kept) implements Event {
+		public Delta {
+			Presence.check(source, rest);
+			kept = List.copyOf(kept);
+		}
+
+		@Override
+		public long weight() {
+			return this.rest.weight() + (long) this.kept.size() * Long.BYTES;
+		}
+
+	}
+
+	/**
+	 * A part of a list.
+	 *
+	 * @param from the index of its first element
+	 * @param to the index after its last one
+	 */
+	@JsonFormat(shape = Shape.ARRAY)
+	public record Range(int from, int to) {
+	}
+
+	/**
 	 * Who leads an election.
 	 *
 	 * @param leader the candidate, or null
@@ -147,12 +185,12 @@ public final class ElectionMessages {
 	public record Leadership(@Nullable String leader, @Nullable String leaderNode, long leaderSession, long term,
 			List<String> candidates) implements Result {
 		public Leadership {
-			candidates = List.copyOf(candidates);
+			candidates = Candidates.of(candidates);
 		}
 
 		@Override
 		public long weight() {
-			return this.candidates.stream().mapToLong(String::length).sum();
+			return Candidates.of(this.candidates).weight();
 		}
 
 	}

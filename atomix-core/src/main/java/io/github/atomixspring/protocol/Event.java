@@ -31,10 +31,10 @@ import tools.jackson.databind.annotation.JsonSerialize;
 @JsonFormat(shape = Shape.ARRAY)
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
 public sealed interface Event permits Event.Resync, Event.Destroyed, Event.EntryChanged, LockMessages.Granted,
-		LockMessages.Lost, ElectionMessages.Changed, LongMessages.Changed, SemaphoreMessages.Granted,
-		ReceiptMessages.Ended, TopicMessages.Published, DeliveryMessages.Assigned, BusMessages.Replied,
-		LatchMessages.Opened, BarrierMessages.Ended, QueueMessages.Granted, QueueMessages.Ready, GroupMessages.Changed,
-		GroupMessages.Delivered, GroupMessages.Completed {
+		LockMessages.Lost, ElectionMessages.Changed, ElectionMessages.Delta, LongMessages.Changed,
+		SemaphoreMessages.Granted, ReceiptMessages.Ended, TopicMessages.Published, DeliveryMessages.Assigned,
+		BusMessages.Replied, LatchMessages.Opened, BarrierMessages.Ended, QueueMessages.Granted, QueueMessages.Ready,
+		GroupMessages.Changed, GroupMessages.Delivered, GroupMessages.Completed {
 
 	/**
 	 * Returns the primitive the event is from, or null if it concerns the whole session.

@@ -29,6 +29,11 @@ public final class Revision {
 	public static final int RESEND = 1;
 
 	/**
+	 * The session understands {@link ElectionMessages.Delta}.
+	 */
+	public static final int ELECTION_DELTAS = 1;
+
+	/**
 	 * The revision of this software.
 	 */
 	public static final int LATEST = RESEND;

@@ -18,6 +18,7 @@ package io.github.atomixspring.session;
 
 import java.util.List;
 
+import io.github.atomixspring.protocol.ElectionDeltas;
 import io.github.atomixspring.protocol.Event;
 import io.github.atomixspring.protocol.NumberedEvent;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * the lock of the session.
  */
 final class EventNumbers {
+
+	private final ElectionDeltas deltas = new ElectionDeltas();
 
 	private long seen;
 
@@ -61,7 +64,8 @@ final class EventNumbers {
 	/**
 	 * Takes events before which nothing is missing.
 	 * @param events the events that have arrived
-	 * @return those that have not arrived before
+	 * @return those that have not arrived before, as the state has made them
+	 * @throws ProtocolException if one cannot be decoded; none is taken then
 	 */
 	List<NumberedEvent> take(List<NumberedEvent> events) {
 		int known = 0;
@@ -74,8 +78,9 @@ final class EventNumbers {
 				last = event.number();
 			}
 		}
+		List<NumberedEvent> fresh = this.deltas.decode((known == 0) ? events : events.subList(known, events.size()));
 		this.seen = last;
-		return (known == 0) ? events : events.subList(known, events.size());
+		return fresh;
 	}
 
 	/**
@@ -83,6 +88,7 @@ final class EventNumbers {
 	 */
 	void clear() {
 		this.seen = 0;
+		this.deltas.clear();
 	}
 
 	/**

@@ -29,6 +29,7 @@ import io.github.atomixspring.protocol.Command;
 import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.protocol.NumberedEvent;
 import io.github.atomixspring.protocol.NumberedResult;
+import io.github.atomixspring.protocol.ProtocolException;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.protocol.Sequenced;
@@ -336,9 +337,18 @@ final class Exchange {
 			resumeAfter(gap);
 			return true;
 		}
+		List<NumberedEvent> fresh;
+		try {
+			fresh = this.events.take(applied.events());
+		}
+		catch (ProtocolException ex) {
+			// A new link begins with whole events.
+			logger.warn("Session {} of node '{}' is resumed on a new link", this.session, this.config.node(), ex);
+			this.uplink.fail("an event could not be decoded");
+			return true;
+		}
 		this.localReads.saw(applied.index());
 		this.pause.answered(applied.results(), this.section.now());
-		List<NumberedEvent> fresh = this.events.take(applied.events());
 		List<PendingCommand> answered = this.commands.answered(applied.index(), applied.results());
 		if (!fresh.isEmpty() || !answered.isEmpty()) {
 			EventProgress progress = this.localReads.progress();

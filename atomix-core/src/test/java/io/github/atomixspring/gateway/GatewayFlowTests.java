@@ -30,6 +30,8 @@ import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.protocol.ClientFrame;
 import io.github.atomixspring.protocol.Command;
 import io.github.atomixspring.protocol.Condition;
+import io.github.atomixspring.protocol.ElectionDeltas;
+import io.github.atomixspring.protocol.ElectionMessages;
 import io.github.atomixspring.protocol.LogEntry;
 import io.github.atomixspring.protocol.LongMessages;
 import io.github.atomixspring.protocol.NumberedResult;
@@ -150,6 +152,24 @@ class GatewayFlowTests {
 			}
 		}
 		assertThat(others).containsOnly(ServerFrame.Alive.class, ServerFrame.Resend.class);
+	}
+
+	@Test
+	void changeOfALargeElectionIsSentAsADeltaToSessionsThatUnderstandIt() {
+		PrimitiveId election = PrimitiveId.of(PrimitiveType.ELECTION, "e");
+		TestLink earlier = TestLink.open(this.gateway, "earlier");
+		TestLink present = TestLink.welcomed(this.gateway);
+		present.send(new ClientFrame.Open("present", "client", 60_000, Revision.LATEST));
+		present.send(new ClientFrame.Submit(present.next(ServerFrame.Opened.class).session(), 0, 0,
+				List.of(new Sequenced(1, Wire.COMMAND.encode(new Command.Listen(election))))));
+		present.result(1);
+		ElectionDeltas deltas = new ElectionDeltas();
+		for (int i = 1; i <= 300; i++) {
+			earlier.submit(i, new ElectionMessages.Campaign(election, "shop-7d9f8b6c5-%05d".formatted(i)));
+			ServerFrame.Applied sent = present.next(ServerFrame.Applied.class);
+			assertThat(Wire.SERVER_FRAME.encode(sent)).hasSizeLessThan(500);
+			assertThat(deltas.decode(sent.events())).isEqualTo(earlier.next(ServerFrame.Applied.class).events());
+		}
 	}
 
 	@Test
