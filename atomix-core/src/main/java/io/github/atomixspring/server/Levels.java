@@ -203,7 +203,7 @@ final class Levels {
 			return failed("node '" + this.config.self().id() + "' does not lead");
 		}
 		RaftConfiguration configuration = division.getRaftConf();
-		if (PeerInfo.isChanging(configuration)) {
+		if (PeerInfo.isChanging(configuration) || hasNewcomer(division)) {
 			return failed("members are being changed");
 		}
 		List<PeerInfo> peers = PeerInfo.listOf(configuration);
@@ -220,6 +220,18 @@ final class Levels {
 					.thenCompose((reached) -> (reached >= level) ? CompletableFuture.<Void>completedFuture(null)
 							: failed("the level " + level + " was refused"));
 			});
+	}
+
+	// A node that is being added is not in the configuration until it has caught up.
+	// That may take longer than the exclusion lasts.
+	private static boolean hasNewcomer(RaftServer.Division division) {
+		return division.getInfo()
+			.getRoleInfoProto()
+			.getLeaderInfo()
+			.getFollowerInfoList()
+			.stream()
+			.anyMatch(
+					(follower) -> !PeerInfo.contains(division.getRaftConf(), follower.getId().getId().toStringUtf8()));
 	}
 
 	/**

@@ -43,6 +43,10 @@ import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.raft.TestEngines;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestCluster;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.server.RaftServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -184,6 +188,25 @@ class LevelsIntegrationTests {
 		raise.complete(null);
 		leader.addMember(added, PATIENCE).join();
 		assertThat(format("n4")).isEqualTo(3);
+	}
+
+	@Test
+	void theLevelIsNotRaisedWhileANewcomerCatchesUpForLongerThanTheExclusionLasts() throws IOException {
+		stop("n3");
+		start("n3", NEWER);
+		awaitMember("n3");
+		RaftMember leader = leader();
+		RaftServer.Division division = Objects.requireNonNull(leader.division());
+		List<RaftPeer> peers = new ArrayList<>(division.getRaftConf().getCurrentPeers());
+		// The node does not run, so it never catches up.
+		peers.add(RaftPeer.newBuilder().setId("n4@1").setAddress(this.members.get(3).address()).build());
+		division.getRaftServer()
+			.setConfigurationAsync(new SetConfigurationRequest(ClientId.randomId(), division.getId(),
+					division.getGroup().getGroupId(), 1, peers));
+		Awaitility.await()
+			.atMost(PATIENCE)
+			.until(() -> division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoCount() == 3);
+		assertThat(failure(leader.levels().require(0, NEWER))).hasMessageContaining("members are being changed");
 	}
 
 	@Test
