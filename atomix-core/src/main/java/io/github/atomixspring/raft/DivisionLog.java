@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.gateway.RaftLogAccess;
 import io.github.atomixspring.gateway.StateTask;
 import io.github.atomixspring.peer.PeerInfo;
+import io.github.atomixspring.replication.Replication;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -62,6 +63,14 @@ class DivisionLog implements RaftLogAccess {
 		this.appender = (RaftClientAsynchronousProtocol) division;
 		this.stateMachine = stateMachine;
 		this.check = check;
+	}
+
+	/**
+	 * Returns why this member, as the leader, cannot bring a follower up to date.
+	 * @return the problem, or null
+	 */
+	@Nullable String replicationProblem() {
+		return Replication.of(this.division).problem(this.division);
 	}
 
 	@Override

@@ -238,10 +238,14 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	@Override
 	public EngineStatus status() {
 		RatisStateMachine current = this.stateMachine;
-		return (current != null)
-				? new EngineStatus(current.snapshots().durableIndex(), current.snapshots().digest(),
-						current.snapshots().problem(), current.snapshots().installations())
-				: new EngineStatus(-1, null, null, 0);
+		return (current != null) ? new EngineStatus(current.snapshots().durableIndex(), current.snapshots().digest(),
+				problem(current), current.snapshots().installations()) : new EngineStatus(-1, null, null, 0);
+	}
+
+	private @Nullable String problem(RatisStateMachine current) {
+		String problem = current.snapshots().problem();
+		DivisionLog served = this.log;
+		return (problem == null && served != null) ? served.replicationProblem() : problem;
 	}
 
 	@Override

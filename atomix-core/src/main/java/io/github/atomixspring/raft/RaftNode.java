@@ -120,8 +120,8 @@ public final class RaftNode {
 		Replication replication = new Replication(config);
 		replication.apply(parameters);
 		groups.forEach(replication::add);
-		Port port = new Port(config, () -> hosts(running.get()),
-				services.behind(new AppendRenewal()).behind(new RaftFence(peer)), new FollowerService(built::join));
+		Port port = new Port(config, () -> hosts(running.get()), services.behind(new RaftFence(peer)),
+				new FollowerService(built::join));
 		port.apply(parameters);
 		RaftThreads threads = new RaftThreads(peer);
 		MemberMetricRegistries.open(peer, metrics, divisions::partition);

@@ -288,11 +288,6 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 		return this.level;
 	}
 
-	@Override
-	public int installations() {
-		return this.snapshots.installations();
-	}
-
 	/**
 	 * Returns since when keys have their present bytes, see
 	 * {@link ReplicatedState#renewal()}.

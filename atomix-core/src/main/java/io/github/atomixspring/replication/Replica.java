@@ -27,10 +27,4 @@ public interface Replica {
 	 */
 	int level();
 
-	/**
-	 * Returns how many snapshots of leaders have replaced the state.
-	 * @return the number
-	 */
-	int installations();
-
 }

@@ -186,7 +186,7 @@ class AppenderIntegrationTests {
 			start(this.follower, true);
 			await().until(() -> replication.problem(leading) != null);
 			String text = "cannot send its snapshot to member '" + this.follower + "'";
-			assertThat(replication.problem(leading)).contains(text);
+			assertThat(this.cluster.status(this.leader).problem()).contains(text);
 			await().untilAsserted(() -> assertThat(log.lines()).filteredOn((line) -> line.contains(text)).hasSize(1));
 		}
 		assertThat(openSnapshots()).isLessThanOrEqualTo(1);
