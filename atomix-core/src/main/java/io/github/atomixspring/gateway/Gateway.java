@@ -547,6 +547,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		boolean wasIdle = this.nextDeadline == ReplicatedState.NEVER;
 		this.nextDeadline = state.nextDeadline();
 		this.counts.sessions(state.sessionCount());
+		this.legacyClients.ended(applied.ended());
 		if (this.beginning != null) {
 			this.beginning = this.info.beginning(state);
 		}

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.gateway;
 
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -79,6 +80,10 @@ public final class LegacyClients {
 		}
 	}
 
+	void ended(Collection<Long> sessions) {
+		sessions.forEach(this.legacy::remove);
+	}
+
 	boolean areRestricted() {
 		return this.raising || this.gateway.info().renewal() != 0;
 	}
@@ -116,7 +121,6 @@ public final class LegacyClients {
 	}
 
 	private Optional<String> describe(List<Result.SessionInfo> open) {
-		this.legacy.keySet().retainAll(open.stream().map(Result.SessionInfo::id).collect(Collectors.toSet()));
 		String old = names(open, (session) -> Boolean.TRUE.equals(this.legacy.get(session.id())));
 		String unknown = names(open, (session) -> !this.legacy.containsKey(session.id()));
 		if (old.isEmpty() && unknown.isEmpty()) {

@@ -156,7 +156,7 @@ final class Levels {
 				.map((partition) -> require(partition, this.engines.get(partition).level() + 1))
 				.toArray(CompletableFuture<?>[]::new));
 		}).exceptionally((failure) -> {
-			if (this.warnings.isDue("level")) {
+			if (this.warnings.isDue(reason(failure))) {
 				logger.info("Cluster '{}' stays at the feature level {}: {}", this.config.cluster(), next - 1,
 						reason(failure));
 			}
