@@ -574,6 +574,7 @@ public final class ReplicatedState {
 	 */
 	public static ReplicatedState restore(Iterator<SnapshotPart> parts, int known) {
 		ReplicatedState state = new ReplicatedState(known);
+		SharedEvents events = new SharedEvents();
 		Service service = null;
 		while (parts.hasNext()) {
 			SnapshotPart part = parts.next();
@@ -589,7 +590,7 @@ public final class ReplicatedState {
 				state.renewal = begun.first();
 			}
 			else if (part instanceof SnapshotPart.Session session) {
-				state.sessions.add(new SessionRecord(session));
+				state.sessions.add(new SessionRecord(session, events));
 			}
 			else if (part instanceof SnapshotPart.Restored whole) {
 				state.restored = whole.backup();

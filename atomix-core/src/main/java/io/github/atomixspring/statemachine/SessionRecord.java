@@ -83,12 +83,12 @@ final class SessionRecord {
 		this.deadline = deadline;
 	}
 
-	SessionRecord(SnapshotPart.Session part) {
+	SessionRecord(SnapshotPart.Session part, SharedEvents shared) {
 		this(part.id(), part.token(), part.node(), part.timeout(), part.deadline());
 		this.sequence = part.sequence();
 		part.results().forEach(this::keep);
 		this.eventNumber = part.eventNumber();
-		this.outbox.addAll(part.events());
+		this.outbox.addAll(shared.share(part.events()));
 		this.outbox.forEach((event) -> this.outboxBytes += event.event().weight());
 	}
 
