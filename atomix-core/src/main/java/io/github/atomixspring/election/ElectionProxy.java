@@ -350,6 +350,9 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 		boolean same = leadership.equals(this.last);
 		this.last = leadership;
 		this.known = leadership;
+		if (this.feed.listeners().isEmpty()) {
+			return;
+		}
 		Leadership presented = present(leadership);
 		for (ListenerSet.Entry<Observation> entry : this.feed.listeners().entries()) {
 			if (!same || !entry.listener().isCurrent()) {

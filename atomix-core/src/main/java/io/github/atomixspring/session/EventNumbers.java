@@ -29,9 +29,22 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventNumbers {
 
+	/**
+	 * Events are acknowledged after so many bytes, an eighth of the outbox in the
+	 * cluster.
+	 */
+	private static final long ACKNOWLEDGE_BYTES = 1 << 20;
+
+	/**
+	 * Makes that at most 2,048 events, a fifth of what the outbox takes.
+	 */
+	private static final long EVENT_OVERHEAD = 512;
+
 	private final ElectionDeltas deltas = new ElectionDeltas();
 
 	private long seen;
+
+	private long unacknowledged;
 
 	/**
 	 * Returns the number up to which all events are here.
@@ -80,7 +93,29 @@ final class EventNumbers {
 		}
 		List<NumberedEvent> fresh = this.deltas.decode((known == 0) ? events : events.subList(known, events.size()));
 		this.seen = last;
+		for (NumberedEvent event : fresh) {
+			this.unacknowledged += event.event().weight() + EVENT_OVERHEAD;
+		}
 		return fresh;
+	}
+
+	/**
+	 * Returns whether so many events have come that the cluster should hear of it before
+	 * the next regular keep-alive. Its outbox would overflow otherwise, although the
+	 * session keeps up.
+	 * @return whether to acknowledge them now
+	 */
+	boolean isAcknowledgmentDue() {
+		return this.unacknowledged >= ACKNOWLEDGE_BYTES;
+	}
+
+	/**
+	 * Returns the number for a frame that acknowledges events.
+	 * @return the number up to which all events are here
+	 */
+	long acknowledge() {
+		this.unacknowledged = 0;
+		return this.seen;
 	}
 
 	/**

@@ -299,8 +299,8 @@ final class Exchange {
 		if (this.session != 0 && this.gathering == 0) {
 			List<Sequenced> batch;
 			while ((batch = this.commands.nextBatch()) != null) {
-				this.uplink.send(
-						new ClientFrame.Submit(this.session, this.commands.acknowledged(), this.events.seen(), batch));
+				this.uplink.send(new ClientFrame.Submit(this.session, this.commands.acknowledged(),
+						this.events.acknowledge(), batch));
 			}
 		}
 		PendingQuery query;
@@ -316,6 +316,22 @@ final class Exchange {
 	 */
 	Progress progress() {
 		return new Progress(this.commands.acknowledged(), this.events.seen(), this.commands.isBusy());
+	}
+
+	/**
+	 * Returns whether events should be acknowledged before the next regular keep-alive.
+	 * @return whether many have come
+	 */
+	boolean isAcknowledgmentDue() {
+		return this.events.isAcknowledgmentDue();
+	}
+
+	/**
+	 * Returns the number for a keep-alive that leaves now.
+	 * @return the number up to which all events are here
+	 */
+	long acknowledgeEvents() {
+		return this.events.acknowledge();
 	}
 
 	/**

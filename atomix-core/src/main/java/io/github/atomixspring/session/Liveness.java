@@ -184,7 +184,10 @@ final class Liveness {
 		});
 	}
 
-	private void keepAlive() {
+	/**
+	 * Sends a keep-alive, if the session is on a link.
+	 */
+	void keepAlive() {
 		checkLease(this.section.leaseTime());
 		if (this.uplink.isReady()) {
 			sendKeepAlive(this.section.leaseTime());
@@ -194,8 +197,8 @@ final class Liveness {
 	private void sendKeepAlive(long now) {
 		Exchange.Progress progress = this.exchange.progress();
 		long number = this.keepAlives.send(now, progress.acknowledged(), progress.busy());
-		this.uplink
-			.send(new ClientFrame.KeepAlive(this.session, number, progress.acknowledged(), progress.eventsSeen()));
+		this.uplink.send(new ClientFrame.KeepAlive(this.session, number, progress.acknowledged(),
+				this.exchange.acknowledgeEvents()));
 	}
 
 	private void leaseMayEnd() {

@@ -91,6 +91,9 @@ final class SessionProtocol {
 			if (!this.exchange.applied(applied)) {
 				expire("the cluster does not know it");
 			}
+			else if (this.exchange.isAcknowledgmentDue() && !this.lifecycle.isClosing()) {
+				this.liveness.keepAlive();
+			}
 		}
 		else if (frame instanceof ServerFrame.Answer answer) {
 			this.exchange.answered(answer);

@@ -554,6 +554,17 @@ class SessionClientTests {
 	}
 
 	@Test
+	void manyEventsAreAcknowledgedBeforeTheNextRegularKeepAlive() {
+		connect();
+		for (int i = 0; i < 3; i++) {
+			this.gateway.emitToAll(new Event.EntryChanged(X, 0, new byte[0], null, new byte[600_000], i));
+			this.gateway.settle();
+		}
+		assertThat(this.gateway.received(ClientFrame.KeepAlive.class)).extracting(ClientFrame.KeepAlive::eventsSeen)
+			.containsExactly(2L);
+	}
+
+	@Test
 	void queriesBeyondTheWindowLeaveWhenOthersAreAnswered() {
 		this.session = new SessionClient(SessionConfig.of("test", "n1"), this.gateway, null, () -> this.timer,
 				new Random(1));
