@@ -196,6 +196,9 @@ class ArchitectureTests {
 			.doNotHaveFullyQualifiedName("io.github.atomixspring.raft.Engine")
 			.and()
 			.doNotHaveFullyQualifiedName("io.github.atomixspring.elastic.Reading")
+			.and()
+			// It sets the times of files, which decide nothing here.
+			.doNotHaveFullyQualifiedName(BASE + ".raft.FileWatch")
 			.should()
 			.callMethod(System.class, "currentTimeMillis")
 			.check(CLASSES);

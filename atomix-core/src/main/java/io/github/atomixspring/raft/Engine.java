@@ -69,6 +69,8 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 
 	private final SnapshotCounts snapshotCounts = new SnapshotCounts();
 
+	private final Carryover carryover = new Carryover();
+
 	private volatile Supplier<CompletableFuture<Integer>> founders = () -> CompletableFuture
 		.completedFuture(FeatureLevel.BASE);
 
@@ -123,6 +125,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	public StateMachine newStateMachine(FailureListener failures, Headroom headroom) {
 		RatisStateMachine created = create(new SnapshotStore(this.node, headroom, this.snapshotCounts), this.gateway,
 				failures, this.known);
+		created.use(this.carryover);
 		this.headroom = headroom;
 		this.stateMachine = created;
 		return created;
@@ -143,9 +146,15 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	@Override
 	public void serve(RaftServer.Division division, String newClusterId, LeadershipCheck check) {
 		RatisStateMachine served = (RatisStateMachine) division.getStateMachine();
+		served.started();
 		this.clusterId = newClusterId;
 		this.log = new DivisionLog(division, served, check);
 		revive();
+	}
+
+	@Override
+	public Carryover carryover() {
+		return this.carryover;
 	}
 
 	@Override
@@ -243,7 +252,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	}
 
 	private @Nullable String problem(RatisStateMachine current) {
-		String problem = current.snapshots().problem();
+		String problem = current.problem();
 		DivisionLog served = this.log;
 		return (problem == null && served != null) ? served.replicationProblem() : problem;
 	}

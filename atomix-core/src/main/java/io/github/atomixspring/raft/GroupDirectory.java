@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -40,6 +41,7 @@ import io.github.atomixspring.storage.StorageDirectory;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.util.MD5FileUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +50,21 @@ import org.slf4j.LoggerFactory;
  * server has it open.
  */
 public final class GroupDirectory {
+
+	/**
+	 * The directory of the log in that of the group.
+	 */
+	static final String LOG = "current";
+
+	/**
+	 * The file of Ratis with the last configuration, in the directory of the log.
+	 */
+	static final String CONFIGURATION = "raft-meta.conf";
+
+	/**
+	 * The directory of the segments that a state in memory covers, until a snapshot does.
+	 */
+	static final String COVERED = "covered";
 
 	private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d{1,18})(?:-\\d+)?");
 
@@ -69,7 +86,7 @@ public final class GroupDirectory {
 
 	public GroupDirectory(Path path) {
 		this.path = path;
-		this.log = path.resolve("current");
+		this.log = path.resolve(LOG);
 		this.snapshots = path.resolve(SnapshotLeftovers.DIRECTORY);
 	}
 
@@ -116,6 +133,7 @@ public final class GroupDirectory {
 		}
 		try {
 			SnapshotLeftovers.putBack(this.path);
+			putBackCoveredSegments();
 			if (SpaceProbe.FILE_STORE.free(this.path) < FULL_BYTES) {
 				makeRoom();
 			}
@@ -192,14 +210,53 @@ public final class GroupDirectory {
 	 * @throws IOException if it cannot be written
 	 */
 	public void setOnlyVoter(PeerInfo peer) throws IOException {
-		LogEntryProto entry = LogEntryProto.newBuilder()
-			.setIndex(lastIndex() + 1)
-			.setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(peer.toRaftPeer().getRaftPeerProto()))
-			.build();
-		SnapshotFile.replace(this.log.resolve("raft-meta.conf"), entry::writeTo);
+		SnapshotFile.replace(this.log.resolve(CONFIGURATION), onlyVoter(peer, lastIndex() + 1)::writeTo);
 	}
 
-	private long lastSnapshot() {
+	static LogEntryProto onlyVoter(PeerInfo peer, long index) {
+		return LogEntryProto.newBuilder()
+			.setIndex(index)
+			.setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(peer.toRaftPeer().getRaftPeerProto()))
+			.build();
+	}
+
+	/**
+	 * Makes it ready for a server that has the state in memory. The segments that the
+	 * state covers are set aside, as Ratis would read them all.
+	 * @param applied the last entry that the state has applied
+	 * @throws IOException if that fails
+	 */
+	void prepareForState(long applied) throws IOException {
+		for (Segment segment : Segment.list(this.log)) {
+			if (segment.last() <= applied) {
+				Files.move(segment.file(),
+						Files.createDirectories(this.path.resolve(COVERED)).resolve(segment.file().getFileName()),
+						StandardCopyOption.REPLACE_EXISTING);
+			}
+		}
+		SnapshotLeftovers.clearInstallations(this.path);
+		try (Stream<Path> files = Files.list(this.snapshots)) {
+			for (Path file : files.toList()) {
+				// To give it a digest again, it would be loaded beside the state.
+				if (SnapshotLeftovers.SNAPSHOT.matcher(file.getFileName().toString()).matches()
+						&& !MD5FileUtil.getDigestFileForFile(file.toFile()).exists()) {
+					Files.deleteIfExists(file);
+				}
+			}
+		}
+	}
+
+	/**
+	 * Undoes {@link #prepareForState}, for a server that has to load the state.
+	 * @throws IOException if that fails
+	 */
+	void putBackCoveredSegments() throws IOException {
+		for (Segment segment : Segment.list(this.path.resolve(COVERED))) {
+			Files.move(segment.file(), this.log.resolve(segment.file().getFileName()));
+		}
+	}
+
+	long lastSnapshot() {
 		return numbers(this.snapshots, SnapshotLeftovers.SNAPSHOT).max().orElse(-1);
 	}
 

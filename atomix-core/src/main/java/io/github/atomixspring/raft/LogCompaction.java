@@ -28,10 +28,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 import io.github.atomixspring.peer.Interval;
 import io.github.atomixspring.peer.PeerInfo;
+import io.github.atomixspring.storage.TemporaryDirectories;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -92,7 +92,7 @@ final class LogCompaction {
 
 	private final SnapshotStore snapshots;
 
-	private final Supplier<RaftServer.@Nullable Division> division;
+	private final RaftServer.Division division;
 
 	private final Runnable takeSnapshot;
 
@@ -121,11 +121,11 @@ final class LogCompaction {
 	 * @param limits the limits
 	 * @param directory the directory of the segments
 	 * @param snapshots the snapshots of the division
-	 * @param division returns the division, or null if it is not open
+	 * @param division the division
 	 * @param takeSnapshot begins a snapshot unless one is being written
 	 */
-	LogCompaction(LogLimits limits, Path directory, SnapshotStore snapshots,
-			Supplier<RaftServer.@Nullable Division> division, Runnable takeSnapshot) {
+	LogCompaction(LogLimits limits, Path directory, SnapshotStore snapshots, RaftServer.Division division,
+			Runnable takeSnapshot) {
 		this.limits = limits;
 		this.directory = directory;
 		this.snapshots = snapshots;
@@ -141,7 +141,8 @@ final class LogCompaction {
 		long bytes = size + ENTRY_BYTES;
 		// While a snapshot is written, it keeps the values in the heap that are replaced.
 		long replaced = this.snapshots.bytesSinceBegin() * this.limits.partitions();
-		this.snapshots.applied(bytes, isTight() || replaced > Math.min(BURST_BYTES / 4, REPLACED_BYTES / 2));
+		this.snapshots.applied(bytes,
+				isTight() || this.snapshots.isRequired() || replaced > Math.min(BURST_BYTES / 4, REPLACED_BYTES / 2));
 		this.unmeasured += bytes;
 		if (this.unmeasured < MIB / 4) {
 			return;
@@ -149,7 +150,7 @@ final class LogCompaction {
 		long measured = this.unmeasured;
 		this.unmeasured = 0;
 		this.spare = this.snapshots.spare();
-		SegmentedRaftLog log = log(this.division.get());
+		SegmentedRaftLog log = log();
 		if (log != null) {
 			SegmentedLogs.evict(log);
 		}
@@ -189,14 +190,14 @@ final class LogCompaction {
 	}
 
 	private boolean isSnapshotDue() {
-		if (!this.limits.automatic() || this.snapshots.isWriting() || this.snapshots.isPausing()) {
+		if (this.snapshots.isWriting() || this.snapshots.isPausing()) {
 			return false;
 		}
 		// In proportion to the state, so that a large one is not written all the time.
 		long state = this.snapshots.lastBytes();
 		long limit = (isTight()) ? Math.max(this.limits.segmentBytes(), (this.spare < BURST_BYTES / 2) ? 0 : state / 4)
 				: Math.max(this.limits.intervalBytes(), 2 * state);
-		return this.snapshots.uncoveredBytes() >= limit;
+		return this.snapshots.isRequired() || (this.limits.automatic() && this.snapshots.uncoveredBytes() >= limit);
 	}
 
 	private boolean isTight() {
@@ -217,15 +218,17 @@ final class LogCompaction {
 	}
 
 	private CompletableFuture<?> purge() {
-		RaftServer.Division open = this.division.get();
-		SegmentedRaftLog log = log(open);
-		if (open == null || log == null) {
+		SegmentedRaftLog log = log();
+		if (log == null) {
 			return CompletableFuture.completedFuture(null);
 		}
 		boolean tight = isTight();
 		this.snapshots.deleteOld((this.limits.snapshots() != LogLimits.NOT_SET) ? this.limits.snapshots()
 				: (tight) ? 1 : SnapshotStore.RETAINED);
 		try {
+			if (!this.snapshots.isRequired()) {
+				TemporaryDirectories.delete(this.directory.resolveSibling(GroupDirectory.COVERED));
+			}
 			long start = log.getStartIndex();
 			long durable = this.snapshots.durableIndex();
 			List<Segment> covered = Segment.list(this.directory)
@@ -233,7 +236,7 @@ final class LogCompaction {
 				.filter((segment) -> segment.first() >= start && segment.last() <= durable)
 				.toList();
 			long most = Math.max(this.limits.intervalBytes(), this.snapshots.lastBytes());
-			long index = this.limits.purgeIndex(covered, log.getNextIndex() - 1, slowestCommit(open),
+			long index = this.limits.purgeIndex(covered, log.getNextIndex() - 1, slowestCommit(this.division),
 					(tight) ? 0 : this.limits.segmentBytes(), (tight) ? 0 : most);
 			long kept = covered.stream().filter((segment) -> segment.last() > index).mapToLong(Segment::bytes).sum();
 			this.retaining = !tight || kept > 0;
@@ -264,9 +267,8 @@ final class LogCompaction {
 		}
 	}
 
-	private static @Nullable SegmentedRaftLog log(RaftServer.@Nullable Division division) {
-		return (division != null && division.getRaftLog() instanceof SegmentedRaftLog log && log.isOpened()) ? log
-				: null;
+	private @Nullable SegmentedRaftLog log() {
+		return (this.division.getRaftLog() instanceof SegmentedRaftLog log && log.isOpened()) ? log : null;
 	}
 
 	private static long slowestCommit(RaftServer.Division division) {

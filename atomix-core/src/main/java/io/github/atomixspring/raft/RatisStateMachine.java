@@ -38,6 +38,7 @@ import io.github.atomixspring.statemachine.Applied;
 import io.github.atomixspring.statemachine.ReplicatedState;
 import io.github.atomixspring.wire.Epilogue;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -46,6 +47,7 @@ import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.StateMachineStorage;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -85,6 +87,12 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 
 	private volatile @Nullable LogCompaction compaction;
 
+	private volatile @Nullable DivisionFiles files;
+
+	private volatile Carryover carryover = new Carryover();
+
+	private volatile @Nullable String fileProblem;
+
 	private ReplicatedState state;
 
 	/**
@@ -120,16 +128,35 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 		});
 	}
 
+	/**
+	 * Sets where the state comes from if it is not loaded, and where it goes when the
+	 * division is closed.
+	 * @param newCarryover that of the partition
+	 */
+	void use(Carryover newCarryover) {
+		this.carryover = newCarryover;
+	}
+
 	@Override
 	public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
 		super.initialize(server, groupId, storage);
 		this.leaderships = TermMark.ofLeaderships(storage.getStorageDir().getRoot().toPath());
 		this.snapshots.open(storage);
+		RaftServer.Division division = server.getDivision(groupId);
+		this.files = new DivisionFiles(division, storage, this.snapshots);
 		LogCompaction created = new LogCompaction(LogLimits.of(server.getProperties()),
-				storage.getStorageDir().getCurrentDir().toPath(), this.snapshots, this::division, this::beginSnapshot);
+				storage.getStorageDir().getCurrentDir().toPath(), this.snapshots, division, this::beginSnapshot);
 		this.snapshots.afterEach(created::snapshotWritten);
 		this.compaction = created;
-		load();
+		RetainedLog retained = this.carryover.retained();
+		if (retained == null) {
+			load();
+		}
+		else if (retained.applied().getIndex() >= 0) {
+			retained.release().run();
+			this.snapshots.assume(retained.applied());
+			continueWith(retained.state(), retained.applied());
+		}
 	}
 
 	@Override
@@ -179,17 +206,6 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 		}
 	}
 
-	private RaftServer.@Nullable Division division() {
-		try {
-			RaftServer.Division division = getServer().join().getDivision(getGroupId());
-			return (division.getStateMachine() == this) ? division : null;
-		}
-		catch (IOException ex) {
-			// Only while it is being closed.
-			return null;
-		}
-	}
-
 	private IOException notForced(IOException failure) {
 		this.failures.failed("The snapshot of the leader cannot be forced to disk: " + failure, failure);
 		return failure;
@@ -204,15 +220,18 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 			this.failures.failed("The snapshot cannot be loaded: " + ex.getMessage(), ex);
 			throw ex;
 		}
-		if (loaded == null) {
-			return;
+		if (loaded != null) {
+			continueWith(loaded.state(), loaded.termIndex());
 		}
+	}
+
+	private void continueWith(ReplicatedState next, TermIndex termIndex) {
 		this.lock.lock();
 		try {
-			this.state = loaded.state();
+			this.state = next;
 			publish();
-			setLastAppliedTermIndex(loaded.termIndex());
-			applied(loaded.termIndex().getIndex());
+			setLastAppliedTermIndex(termIndex);
+			applied(termIndex.getIndex());
 		}
 		finally {
 			this.lock.unlock();
@@ -427,6 +446,23 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 	}
 
 	/**
+	 * Takes note that the division has started, so that what it was begun with is out of
+	 * date.
+	 */
+	void started() {
+		this.lock.lock();
+		try {
+			if (!this.closed) {
+				this.carryover.drop();
+			}
+		}
+		finally {
+			this.lock.unlock();
+		}
+		compact();
+	}
+
+	/**
 	 * Has the log compacted if that is due. Does not block.
 	 */
 	void compact() {
@@ -438,6 +474,48 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 
 	SnapshotStore snapshots() {
 		return this.snapshots;
+	}
+
+	DivisionFiles files() {
+		return Objects.requireNonNull(this.files);
+	}
+
+	/**
+	 * Sets what is wrong with the files.
+	 * @param problem that, or null
+	 */
+	void report(@Nullable String problem) {
+		this.fileProblem = problem;
+	}
+
+	/**
+	 * Returns what is wrong with the files or the snapshots.
+	 * @return that, or null
+	 */
+	@Nullable String problem() {
+		String problem = this.fileProblem;
+		return (problem != null) ? problem : this.snapshots.problem();
+	}
+
+	@Override
+	public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
+		files().configurationApplied(
+				LogEntryProto.newBuilder().setTerm(term).setIndex(index).setConfigurationEntry(configuration).build());
+	}
+
+	/**
+	 * Called before entries are forced to disk and acknowledged.
+	 */
+	@Override
+	public CompletableFuture<Void> flush(long logIndex) {
+		return (files().isKept(logIndex)) ? CompletableFuture.completedFuture(null)
+				: CompletableFuture.failedFuture(new IOException("The division is being closed"));
+	}
+
+	@Override
+	public CompletableFuture<Void> truncate(long logIndex) {
+		files().truncated(logIndex);
+		return CompletableFuture.completedFuture(null);
 	}
 
 	@Override
@@ -486,6 +564,10 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 
 	@Override
 	public void notifyLogFailed(Throwable cause, LogEntryProto failedEntry) {
+		DivisionFiles current = this.files;
+		if (current != null && current.isFenced()) {
+			return;
+		}
 		String root = (cause.getCause() != null) ? " (" + StartFailures.root(cause) + ")" : "";
 		this.failures.failed("The Raft log cannot be written: " + cause.getMessage() + root, cause);
 	}
@@ -501,8 +583,12 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 	public void close() throws IOException {
 		this.listener.notLeading();
 		Queue<Waiting> left;
+		boolean first;
+		ReplicatedState whole;
 		this.lock.lock();
 		try {
+			first = !this.closed;
+			whole = (this.broken) ? null : this.state;
 			this.closed = true;
 			left = new ArrayDeque<>(this.waiting);
 			this.waiting.clear();
@@ -511,8 +597,34 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 			this.lock.unlock();
 		}
 		left.forEach((waiter) -> waiter.task.abandoned());
+		if (first && this.carryover.isEnabled()) {
+			retain(whole);
+		}
 		this.snapshots.close();
 		super.close();
+	}
+
+	// Ratis closes the log after the state machine.
+	private void retain(@Nullable ReplicatedState whole) {
+		DivisionFiles current = files();
+		boolean complete = current.areComplete();
+		RetainedLog retained = (whole != null && (!complete || this.carryover.isRequested()))
+				? current.retain(whole, getLastAppliedTermIndex(), this::releaseState) : null;
+		if (retained != null) {
+			this.snapshots.abandon();
+		}
+		this.carryover.closed(current.directory(), retained,
+				(complete) ? RaftLog.INVALID_LOG_INDEX : current.writtenIndex());
+	}
+
+	private void releaseState() {
+		this.lock.lock();
+		try {
+			this.broken = true;
+		}
+		finally {
+			this.lock.unlock();
+		}
 	}
 
 	/**

@@ -68,6 +68,14 @@ public interface ReplicaEngine {
 	String clusterId();
 
 	/**
+	 * Returns what takes the state from one division of this engine to the next.
+	 * @return the carryover; by default one that never has a state
+	 */
+	default Carryover carryover() {
+		return new Carryover();
+	}
+
+	/**
 	 * Stops serving: links are redirected and closed. Another division may be served
 	 * later. Does nothing if none is served.
 	 */

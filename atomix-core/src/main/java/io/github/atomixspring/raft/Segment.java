@@ -56,6 +56,23 @@ record Segment(Path file, long first, long last) {
 		}
 	}
 
+	/**
+	 * Returns where segments stop being complete.
+	 * @param segments the segments, the oldest first
+	 * @param from the index of the first entry that they are to have
+	 * @return the first index from there on that none of them has; {@link Long#MAX_VALUE}
+	 * if they reach up to an open one
+	 */
+	static long firstMissing(List<Segment> segments, long from) {
+		long next = from;
+		for (Segment segment : segments) {
+			if (segment.first() <= next && segment.last() >= next) {
+				next = (segment.last() == Long.MAX_VALUE) ? Long.MAX_VALUE : segment.last() + 1;
+			}
+		}
+		return next;
+	}
+
 	private static Stream<Segment> of(Path file) {
 		Matcher name = NAME.matcher(file.getFileName().toString());
 		return (name.matches()) ? Stream.of(new Segment(file, Long.parseLong(name.group(1)),

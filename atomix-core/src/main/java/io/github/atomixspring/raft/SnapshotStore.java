@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.primitive.AtomixException;
@@ -104,6 +105,10 @@ class SnapshotStore {
 	private volatile boolean writing;
 
 	private volatile boolean sizeUnknown;
+
+	private volatile boolean required;
+
+	private volatile boolean abandoned;
 
 	private final AtomicLong appliedBytes = new AtomicLong();
 
@@ -194,8 +199,64 @@ class SnapshotStore {
 		}
 		ReplicatedState state = SnapshotFile.read(info.getFile().getPath(), known);
 		advance(info.getIndex(), this.appliedBytes.get());
+		this.required = false;
 		this.counts.loaded(Files.size(info.getFile().getPath()));
 		return new Loaded(state, info.getTermIndex());
+	}
+
+	/**
+	 * Takes a state that is only in memory for the latest snapshot, until one is written.
+	 * @param termIndex the last entry that it has applied
+	 */
+	void assume(TermIndex termIndex) {
+		Path file = this.storage.getSnapshotFile(termIndex.getTerm(), termIndex.getIndex()).toPath();
+		this.storage.assume(new SingleFileSnapshotInfo(new FileInfo(file, null), termIndex));
+		this.required = true;
+	}
+
+	/**
+	 * Returns whether the state has no snapshot that the log reaches back to, so that one
+	 * must be written.
+	 * @return whether it is so
+	 */
+	boolean isRequired() {
+		return this.required;
+	}
+
+	/**
+	 * Returns what was deleted of the latest snapshot.
+	 * @return the snapshot, its digest or their directory; null if nothing is missing, or
+	 * if another snapshot is on its way
+	 */
+	@Nullable Path missingFile() {
+		Path snapshots = Objects.requireNonNull(this.directory).getStateMachineDir().toPath();
+		if (!Files.isDirectory(snapshots)) {
+			return snapshots;
+		}
+		SingleFileSnapshotInfo latest = this.storage.getLatestSnapshot();
+		if (latest == null || this.required) {
+			return null;
+		}
+		Path file = latest.getFile().getPath();
+		return Stream.of(file, MD5FileUtil.getDigestFileForFile(file.toFile()).toPath())
+			.filter((path) -> !Files.exists(path))
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * Has a snapshot written in the place of one that was deleted.
+	 * @throws IOException if their directory cannot be made
+	 */
+	void replaceMissing() throws IOException {
+		DurableFiles.createDirectories(Objects.requireNonNull(this.directory).getStateMachineDir().toPath());
+		SingleFileSnapshotInfo latest = this.storage.getLatestSnapshot();
+		if (latest != null && !Files.exists(latest.getFile().getPath())) {
+			this.required = true;
+		}
+		else if (latest != null && latest.getFile().getFileDigest() != null) {
+			MD5FileUtil.saveMD5File(latest.getFile().getPath().toFile(), latest.getFile().getFileDigest());
+		}
 	}
 
 	/**
@@ -223,7 +284,7 @@ class SnapshotStore {
 	 */
 	long takeNow(TermIndex termIndex, int level, Supplier<Iterator<SnapshotPart>> capture) {
 		long durable = this.durableIndex;
-		if (!this.writing && termIndex.getIndex() > durable) {
+		if (!this.writing && (termIndex.getIndex() > durable || this.required)) {
 			this.writing = true;
 			this.begunBytes = this.appliedBytes.get();
 			Iterator<SnapshotPart> parts = this.pace.walk(capture.get());
@@ -244,26 +305,35 @@ class SnapshotStore {
 			// good.
 			boolean unknown = this.sizeUnknown;
 			this.sizeUnknown = false;
-			Room available = (uncoveredBytes() >= WORTH_THE_RESERVE) ? this.room.withReserve() : this.room;
+			Room available = (this.required || uncoveredBytes() >= WORTH_THE_RESERVE) ? this.room.withReserve()
+					: this.room;
 			available.require((unknown) ? 0 : this.counts.bytes());
-			MD5Hash md5 = MD5Hash.newInstance(SnapshotFile.write(target, level, parts, available));
+			MD5Hash md5 = MD5Hash.newInstance(SnapshotFile.write(target, level, parts, (bytes) -> {
+				if (this.abandoned) {
+					throw new IOException("the state has gone over to another division");
+				}
+				available.require(bytes);
+			}));
 			MD5FileUtil.saveMD5File(file, md5);
 			whole = true;
 			DurableFiles.forceDirectoryOf(target);
 			this.storage.updateLatestSnapshot(
 					new SingleFileSnapshotInfo(new FileInfo(target, md5), termIndex.getTerm(), termIndex.getIndex()));
 			advance(termIndex.getIndex(), this.begunBytes);
+			this.required = false;
 			this.counts.written(System.nanoTime() - begin, Files.size(target));
 			this.problem = null;
 			this.afterEach.run();
 		}
 		catch (IOException | RuntimeException ex) {
-			this.counts.failed();
 			this.pauseEnd = System.nanoTime() + PAUSE;
 			this.problem = "The snapshot at " + termIndex + " could not be written: " + ex;
-			logger.error("Snapshot at {} could not be written; the log is kept", termIndex, ex);
-			if (!whole) {
-				discard(target);
+			if (!this.abandoned) {
+				this.counts.failed();
+				logger.error("Snapshot at {} could not be written; the log is kept", termIndex, ex);
+				if (!whole) {
+					discard(target);
+				}
 			}
 		}
 		finally {
@@ -441,6 +511,13 @@ class SnapshotStore {
 		return this.durableIndex;
 	}
 
+	/**
+	 * Breaks off the snapshot that is being written, since the next division writes one.
+	 */
+	void abandon() {
+		this.abandoned = true;
+	}
+
 	void close() {
 		this.executor.shutdown();
 	}
@@ -471,6 +548,11 @@ class SnapshotStore {
 				this.latest = super.updateLatestSnapshot(info);
 			}
 			return this.latest;
+		}
+
+		synchronized void assume(SingleFileSnapshotInfo info) {
+			this.latest = info;
+			this.cleanedBehind = info;
 		}
 
 		@Override

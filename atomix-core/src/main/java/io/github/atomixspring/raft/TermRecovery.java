@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.Properties;
 
 import io.github.atomixspring.storage.SnapshotFile;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,7 +81,7 @@ final class TermRecovery {
 		if (term < 0) {
 			term = Math.max(LogEnd.read(log).term(), Math.max(votes.read(), TermMark.ofLeaderships(group).read()))
 					+ ELECTIONS;
-			write(file, term);
+			SnapshotFile.replace(file, content(RaftStorageMetadata.valueOf(term, null)));
 			logger.warn("The term and vote in {} were lost, as on a full disk. This member goes on from the term {},"
 					+ " which is greater than any it has voted in", file, term);
 		}
@@ -98,11 +99,16 @@ final class TermRecovery {
 		}
 	}
 
-	private static void write(Path file, long term) throws IOException {
+	/**
+	 * Returns what the file contains.
+	 * @param metadata the term and vote
+	 * @return the content
+	 */
+	static SnapshotFile.Content content(RaftStorageMetadata metadata) {
 		Properties properties = new Properties();
-		properties.setProperty(TERM, Long.toString(term));
-		properties.setProperty(VOTE, "");
-		SnapshotFile.replace(file, (stream) -> properties.store(stream, null));
+		properties.setProperty(TERM, Long.toString(metadata.getTerm()));
+		properties.setProperty(VOTE, metadata.getVotedFor().toString());
+		return (stream) -> properties.store(stream, null);
 	}
 
 }

@@ -39,6 +39,7 @@ import io.github.atomixspring.peer.StartFailures;
 import io.github.atomixspring.port.OwnCertificate;
 import io.github.atomixspring.port.PortServices;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.raft.FileWatch;
 import io.github.atomixspring.raft.RaftNode;
 import io.github.atomixspring.raft.ReplicaEngine;
 import io.github.atomixspring.raft.VoteGuard;
@@ -92,6 +93,8 @@ final class Supervisor {
 
 	private final StallWatch stallWatch;
 
+	private final FileWatch fileWatch;
+
 	private final ServerClosing closing;
 
 	private final PortServices services;
@@ -136,6 +139,7 @@ final class Supervisor {
 		BackupCalls calls = new BackupCalls(context, this.levels);
 		this.backups = new Backups(config, engines, calls);
 		this.stallWatch = new StallWatch(config, this.view, this::stalled);
+		this.fileWatch = new FileWatch(storage, engines.get(0).carryover());
 		this.closing = new ServerClosing(config.self().id());
 		MemberAnswers answers = new MemberAnswers(context, this.changes, this.levels, calls, claims, this.elasticNode);
 		this.services = new PortServices(engines.stream().map(ReplicaEngine::acceptor).toList(),
@@ -233,6 +237,7 @@ final class Supervisor {
 
 	private void startNode() {
 		int current = ++this.generation;
+		this.fileWatch.repairDirectory();
 		this.headroom.measure();
 		List<RaftGroup> groups = this.membership.prepare();
 		RaftNode node;
@@ -300,7 +305,7 @@ final class Supervisor {
 			}
 			else if (this.failure.get() == null) {
 				String problem = node.problem();
-				String reason = (problem != null) ? null : this.membership.reasonToStartAgain(node);
+				String reason = (problem != null) ? null : reasonToStartAgain(node);
 				if (reason != null) {
 					startAgain(node, reason);
 				}
@@ -321,6 +326,11 @@ final class Supervisor {
 			// Also for lack of memory: without this task nobody would look any more.
 			failed(this.generation, String.valueOf(ex), ex);
 		}
+	}
+
+	private @Nullable String reasonToStartAgain(RaftNode node) {
+		String reason = this.membership.reasonToStartAgain(node);
+		return (reason != null) ? reason : this.fileWatch.check(node);
 	}
 
 	/**

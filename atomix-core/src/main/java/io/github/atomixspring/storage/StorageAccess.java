@@ -52,6 +52,19 @@ final class StorageAccess {
 	 * @throws StorageException if it must not be used
 	 */
 	static void prepare(Path directory) throws IOException {
+		create(directory);
+		checkContent(directory);
+		if (DurableFiles.isPosix(directory)) {
+			tighten(directory);
+		}
+	}
+
+	/**
+	 * Makes a directory if it is not there, and checks that it belongs to this user.
+	 * @param directory the directory
+	 * @throws IOException if it cannot be made or written
+	 */
+	static void create(Path directory) throws IOException {
 		try {
 			DurableFiles.createDirectories(directory);
 		}
@@ -67,10 +80,6 @@ final class StorageAccess {
 		}
 		finally {
 			Files.delete(probe);
-		}
-		checkContent(directory);
-		if (DurableFiles.isPosix(directory)) {
-			tighten(directory);
 		}
 	}
 

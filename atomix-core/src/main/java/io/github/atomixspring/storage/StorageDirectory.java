@@ -27,6 +27,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
@@ -85,7 +86,7 @@ public final class StorageDirectory implements AutoCloseable {
 
 	private final Path path;
 
-	private final FileChannel lockChannel;
+	private FileChannel lockChannel;
 
 	private volatile NodeMetadata metadata;
 
@@ -222,10 +223,34 @@ public final class StorageDirectory implements AutoCloseable {
 	}
 
 	/**
+	 * Makes the directory, its lock and its metadata again if they were deleted.
+	 * @return the files that were missing; none if the directory is closed
+	 * @throws IOException if one cannot be written
+	 * @throws StorageException if another user or process has taken the directory
+	 */
+	public synchronized List<Path> repair() throws IOException {
+		List<Path> missing = Stream.of(LOCK_FILE, METADATA_FILE)
+			.map(this.path::resolve)
+			.filter(Files::notExists)
+			.toList();
+		if (missing.isEmpty() || !this.lockChannel.isOpen()) {
+			return List.of();
+		}
+		StorageAccess.create(this.path);
+		if (missing.contains(this.path.resolve(LOCK_FILE))) {
+			FileChannel deleted = this.lockChannel;
+			this.lockChannel = lock(this.path);
+			closeQuietly(deleted);
+		}
+		write(this.path, this.metadata);
+		return missing;
+	}
+
+	/**
 	 * Unlocks the directory.
 	 */
 	@Override
-	public void close() {
+	public synchronized void close() {
 		closeQuietly(this.lockChannel);
 	}
 
