@@ -160,7 +160,7 @@ final class LogCompaction {
 		if (isSnapshotDue()) {
 			this.takeSnapshot.run();
 		}
-		if (this.spare < nextSnapshotsBytes() + BURST_BYTES / 2 || replaced > REPLACED_BYTES) {
+		if (isVeryTight() || replaced > REPLACED_BYTES) {
 			await(this.snapshots.lastWrite(), BACKPRESSURE_NANOS * Math.min(measured, MIB) / MIB);
 		}
 	}
@@ -195,13 +195,17 @@ final class LogCompaction {
 		}
 		// In proportion to the state, so that a large one is not written all the time.
 		long state = this.snapshots.lastBytes();
-		long limit = (isTight()) ? Math.max(this.limits.segmentBytes(), (this.spare < BURST_BYTES / 2) ? 0 : state / 4)
+		long limit = (isTight()) ? Math.max(this.limits.segmentBytes(), (isVeryTight()) ? 0 : state / 4)
 				: Math.max(this.limits.intervalBytes(), 2 * state);
 		return this.snapshots.isRequired() || (this.limits.automatic() && this.snapshots.uncoveredBytes() >= limit);
 	}
 
 	private boolean isTight() {
 		return this.spare < nextSnapshotsBytes() + BURST_BYTES;
+	}
+
+	private boolean isVeryTight() {
+		return this.spare < nextSnapshotsBytes() + BURST_BYTES / 2;
 	}
 
 	private long nextSnapshotsBytes() {
