@@ -239,7 +239,7 @@ final class LogCompaction {
 				.stream()
 				.filter((segment) -> segment.first() >= start && segment.last() <= durable)
 				.toList();
-			long most = Math.max(this.limits.intervalBytes(), this.snapshots.lastBytes());
+			long most = this.limits.catchUpBytes(this.snapshots.lastBytes(), this.spare);
 			long index = this.limits.purgeIndex(covered, log.getNextIndex() - 1, slowestCommit(this.division),
 					(tight) ? 0 : this.limits.segmentBytes(), (tight) ? 0 : most);
 			long kept = covered.stream().filter((segment) -> segment.last() > index).mapToLong(Segment::bytes).sum();

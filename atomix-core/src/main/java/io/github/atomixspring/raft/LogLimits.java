@@ -47,6 +47,17 @@ record LogLimits(int partitions, long segmentBytes, boolean automatic, boolean a
 	 */
 	private static final long INTERVAL_BYTES = 64 << 20;
 
+	/**
+	 * How much the logs of all partitions keep for a member that is behind, if the disk
+	 * has plenty of room.
+	 */
+	private static final long CATCH_UP_BYTES = 320 << 20;
+
+	/**
+	 * How many entries a log keeps for a member that is behind. Each takes some heap.
+	 */
+	static final int CATCH_UP_ENTRIES = 20_000;
+
 	private static final String PARTITIONS = "atomix.partitions";
 
 	private static final String USER_PREFIX = "atomix.user.";
@@ -82,6 +93,17 @@ record LogLimits(int partitions, long segmentBytes, boolean automatic, boolean a
 	}
 
 	/**
+	 * Returns how much this log keeps behind its snapshot for a member that needs it.
+	 * @param snapshotBytes the size of the snapshot, which that member gets otherwise
+	 * @param spare the room on the disk above the reserve
+	 * @return the bytes
+	 */
+	long catchUpBytes(long snapshotBytes, long spare) {
+		return Math.max(Math.max(intervalBytes(), snapshotBytes),
+				Math.min(CATCH_UP_BYTES, spare / 8) / this.partitions);
+	}
+
+	/**
 	 * Returns up to which entry the log may be purged.
 	 * @param closed the closed segments that the snapshot covers, the oldest first
 	 * @param end the index of the last entry of the log
@@ -98,7 +120,7 @@ record LogLimits(int partitions, long segmentBytes, boolean automatic, boolean a
 			// Also the last entry that a member has: an append names it.
 			boolean wanted = segment.last() >= needed;
 			boolean keep = (this.preservedEntries != NOT_SET) ? segment.last() > end - this.preservedEntries
-					: kept <= ((wanted) ? most : least);
+					: kept <= ((wanted && segment.last() > end - CATCH_UP_ENTRIES) ? most : least);
 			if (!keep && (this.ahead || !wanted)) {
 				return (segment.last() - closed.get(0).first() + 1 >= this.gap) ? segment.last() : -1;
 			}

@@ -113,7 +113,7 @@ final class RaftSettings {
 		// good. Needed up to Ratis 3.3.0.
 		properties.set("raft.server.log.append-entries.compose.enabled", "false");
 		properties.set("raft.server.log.purge.upto.snapshot.index", "true");
-		properties.set("raft.server.log.purge.preservation.log.num", "20000");
+		properties.set("raft.server.log.purge.preservation.log.num", Integer.toString(LogLimits.CATCH_UP_ENTRIES));
 		properties.set("raft.server.log.purge.gap", "1024");
 		properties.set("raft.server.log.appender.install.snapshot.enabled", "true");
 		properties.set("raft.server.log.appender.snapshot.chunk.size.max", "1MB");

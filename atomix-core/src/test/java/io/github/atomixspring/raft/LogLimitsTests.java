@@ -67,6 +67,16 @@ class LogLimitsTests {
 	}
 
 	@Test
+	void aRoomyDiskKeepsMoreBytesButNoMoreEntries() throws IOException {
+		LogLimits limits = LogLimits.of(RaftSettings.of(config()));
+		assertThat(limits.catchUpBytes(0, 200 << 20)).isEqualTo(64 << 20);
+		assertThat(limits.catchUpBytes(0, 800 << 20)).isEqualTo(100 << 20);
+		assertThat(limits.catchUpBytes(0, Long.MAX_VALUE)).isEqualTo(320 << 20);
+		assertThat(limits.catchUpBytes(500 << 20, Long.MAX_VALUE)).isEqualTo(500 << 20);
+		assertThat(limits.purgeIndex(Segment.list(this.directory), 20_025, 5, 0, 5000)).isEqualTo(19);
+	}
+
+	@Test
 	void settingsOfTheUserWin() throws IOException {
 		assertThat(purgeIndex(Map.of("raft.server.log.purge.preservation.log.num", "25"), END, 0, 0)).isEqualTo(29);
 		assertThat(purgeIndex(Map.of("raft.server.log.purge.preservation.log.num", "20000"), END, 0, 0)).isEqualTo(-1);
