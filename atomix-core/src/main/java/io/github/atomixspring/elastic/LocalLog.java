@@ -28,7 +28,7 @@ import io.github.atomixspring.peer.JoinRequest;
 import io.github.atomixspring.peer.NodeClient;
 import io.github.atomixspring.peer.NodeMetadata;
 import io.github.atomixspring.peer.PeerInfo;
-import io.github.atomixspring.raft.GroupDirectory;
+import io.github.atomixspring.raft.Carryover;
 import io.github.atomixspring.raft.RaftNode;
 import io.github.atomixspring.raft.ReplicaEngine;
 import io.github.atomixspring.storage.DurableFiles;
@@ -61,6 +61,8 @@ final class LocalLog {
 
 	private final NodeClient client;
 
+	private final Carryover carryover;
+
 	private final SupersededLog superseded;
 
 	private volatile State state = State.NONE;
@@ -78,6 +80,10 @@ final class LocalLog {
 		this.storage = storage;
 		this.engine = engine;
 		this.client = client;
+		this.carryover = engine.carryover();
+		// The engine outlives a stop of the member, and the directory does not.
+		this.carryover.drop();
+		this.carryover.enable();
 		this.superseded = superseded;
 	}
 
@@ -107,7 +113,7 @@ final class LocalLog {
 			this.storage.update(
 					(epoch != null) ? empty.with(epoch.group(), NodeMetadata.Phase.FORMED, current.founders()) : empty);
 		}
-		GroupDirectory.prepareAll(this.storage);
+		this.carryover.prepare(this.storage);
 		return (epoch != null) ? RaftNode.groups(epoch.group(), 1, current.founders()) : List.of();
 	}
 
@@ -151,8 +157,7 @@ final class LocalLog {
 			return true;
 		}
 		if (inherits) {
-			new GroupDirectory(sealedDirectory()).setOnlyVoter(peer());
-			Files.move(sealedDirectory(), this.storage.groupDirectory(epoch.group()));
+			this.carryover.inherit(sealedDirectory(), this.storage.groupDirectory(epoch.group()), peer());
 		}
 		else {
 			close(node);
@@ -194,10 +199,9 @@ final class LocalLog {
 	void seal(RaftNode node) throws IOException {
 		ClusterRecord.Epoch epoch = Objects.requireNonNull(epoch());
 		RaftServer.Division closed = Objects.requireNonNull(this.division);
+		this.carryover.request();
 		close(node);
-		Path directory = this.storage.groupDirectory(epoch.group());
-		TermIndex end = new GroupDirectory(directory).end();
-		Files.move(directory, sealedDirectory());
+		TermIndex end = this.carryover.seal(this.storage.groupDirectory(epoch.group()), sealedDirectory());
 		this.state = new State(epoch, List.of(), describe(closed, Gossip.Log.SEALED, end));
 	}
 
@@ -211,6 +215,7 @@ final class LocalLog {
 	 * Sets the log aside as the superseded one, while no server runs.
 	 */
 	void supersede() {
+		this.carryover.writeBack();
 		State current = this.state;
 		ClusterRecord.Epoch epoch = current.epoch();
 		if (epoch != null) {
@@ -234,6 +239,7 @@ final class LocalLog {
 	}
 
 	private void delete() {
+		this.carryover.drop();
 		TemporaryDirectories.delete(sealedDirectory());
 		TemporaryDirectories.delete(this.storage.path().resolve(StorageDirectory.RAFT_DIRECTORY));
 	}

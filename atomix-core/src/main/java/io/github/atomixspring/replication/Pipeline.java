@@ -17,6 +17,7 @@
 package io.github.atomixspring.replication;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Objects;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -154,10 +155,12 @@ final class Pipeline implements FollowerChannel.Listener {
 			this.follower.setNextIndex(snapshot.getIndex() + 1);
 			return null;
 		}
-		if (snapshot != null) {
-			this.matching = false;
-			this.window.clear();
+		// After a takeover, the latest snapshot is in memory until it is written.
+		if (snapshot == null || !Files.exists(snapshot.getFiles().get(0).getPath())) {
+			return null;
 		}
+		this.matching = false;
+		this.window.clear();
 		return snapshot;
 	}
 
