@@ -21,6 +21,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.peer.PeerInfo;
 import org.jspecify.annotations.Nullable;
@@ -36,17 +40,24 @@ import org.jspecify.annotations.Nullable;
  * @param joining who is getting a vote, if anyone
  * @param leaving the peer that is losing its vote, if any
  * @param abandoned whether a person has said that the voters who do not answer are gone
+ * @param former nodes that have lost their votes without leaving since a voter was last
+ * added. They may still run and have a log, so others ask them before they begin with
+ * less. Earlier releases drop this list when they write, which only loses that hint
  */
 record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable Voter joining, @Nullable String leaving,
-		boolean abandoned) {
+		boolean abandoned, @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<Voter> former) {
+
+	private static final int MAX_FORMER = 5;
 
 	ClusterRecord {
 		Objects.requireNonNull(epoch, "epoch");
 		voters = List.copyOf(voters);
+		former = former.stream().distinct().limit(MAX_FORMER).toList();
 	}
 
 	static ClusterRecord first(Voter founder, String group, long history) {
-		return new ClusterRecord(new Epoch(1, group, history, false), 1, List.of(founder), null, null, false);
+		return new ClusterRecord(new Epoch(1, group, history, false), 1, List.of(founder), null, null, false,
+				List.of());
 	}
 
 	/**
@@ -57,16 +68,27 @@ record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable V
 	 * @return the record
 	 */
 	ClusterRecord succeededBy(Voter survivor, String group, long history) {
+		// Those who outlived a dissolution have had their chance.
+		List<Voter> losers = (this.voters.isEmpty()) ? List.of()
+				: Stream.concat(named().stream(), this.former.stream())
+					.filter((voter) -> !voter.address().equals(survivor.address()))
+					.toList();
 		return new ClusterRecord(new Epoch(this.epoch.number() + 1, group, history, history != this.epoch.history()),
-				this.revision + 1, List.of(survivor), null, null, false);
+				this.revision + 1, List.of(survivor), null, null, false, losers);
 	}
 
 	ClusterRecord adding(Voter newcomer) {
-		return new ClusterRecord(this.epoch, this.revision + 1, this.voters, newcomer, null, false);
+		return new ClusterRecord(this.epoch, this.revision + 1, this.voters, newcomer, null, false, this.former);
 	}
 
 	ClusterRecord removing(String peer) {
-		return new ClusterRecord(this.epoch, this.revision + 1, this.voters, null, peer, false);
+		return new ClusterRecord(this.epoch, this.revision + 1, this.voters, null, peer, false, this.former);
+	}
+
+	ClusterRecord removingSilent(String peer) {
+		Stream<Voter> silent = this.voters.stream().filter((voter) -> voter.peer().equals(peer));
+		return new ClusterRecord(this.epoch, this.revision + 1, this.voters, null, peer, false,
+				Stream.concat(silent, this.former.stream()).toList());
 	}
 
 	/**
@@ -81,12 +103,14 @@ record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable V
 		committed.stream()
 			.filter((peer) -> !names(peer.id()))
 			.forEach((peer) -> all.add(new Voter(peer.id(), peer.address(), false)));
-		return new ClusterRecord(this.epoch, this.revision + 1, all, null, null, false);
+		boolean added = this.joining != null && all.contains(this.joining);
+		return new ClusterRecord(this.epoch, this.revision + 1, all, null, null, false,
+				(added) ? List.of() : this.former);
 	}
 
 	ClusterRecord withAbandoned(boolean gone) {
-		return (gone == this.abandoned) ? this
-				: new ClusterRecord(this.epoch, this.revision + 1, this.voters, this.joining, this.leaving, gone);
+		return (gone == this.abandoned) ? this : new ClusterRecord(this.epoch, this.revision + 1, this.voters,
+				this.joining, this.leaving, gone, this.former);
 	}
 
 	String group() {
@@ -99,6 +123,22 @@ record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable V
 	 */
 	List<Voter> named() {
 		return Stream.concat(this.voters.stream(), Stream.ofNullable(this.joining)).toList();
+	}
+
+	boolean isFormer(String peer) {
+		return !names(peer) && this.former.stream().anyMatch((voter) -> voter.peer().equals(peer));
+	}
+
+	/**
+	 * Returns the other nodes that may have a log.
+	 * @param self this node
+	 * @return those that are named, and the former voters
+	 */
+	List<Voter> othersWithLogs(PeerInfo self) {
+		return Stream
+			.concat(named().stream().filter((voter) -> !voter.peer().equals(self.id())),
+					this.former.stream().filter((voter) -> !voter.address().equals(self.address())))
+			.toList();
 	}
 
 	List<Member> members() {

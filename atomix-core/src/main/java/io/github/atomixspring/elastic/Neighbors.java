@@ -78,7 +78,8 @@ final class Neighbors {
 
 	/**
 	 * Asks those whose turn it is. All ask the voters. The leader also asks those who
-	 * call it, and so do all while there is none. Used by one thread.
+	 * call it. While there is none, all ask those, and the former voters. Used by one
+	 * thread.
 	 * @param record the record
 	 * @param self what this node says
 	 */
@@ -86,19 +87,19 @@ final class Neighbors {
 		long now = System.nanoTime();
 		this.uptime += Math.min(now - this.lastRound, this.unit / 2);
 		this.lastRound = now;
-		record.named()
+		boolean leaderless = self.lead() == null && leader(record) == null;
+		record.othersWithLogs(self.peer())
 			.stream()
-			.filter((voter) -> !voter.peer().equals(self.peer().id()))
+			.filter((voter) -> leaderless || record.names(voter.peer()))
 			.forEach((voter) -> find(voter.toPeer()).wantedAt = this.uptime);
 		if (this.all.values().removeIf((neighbor) -> this.uptime - neighbor.wantedAt > FORGET * this.unit)) {
 			this.client.retain(this.all.values().stream().map((neighbor) -> neighbor.peer.address()).toList());
 		}
-		boolean leaderless = leader(record) == null;
 		boolean watchful = record.names(self.peer().id()) || leaderless;
 		for (Neighbor neighbor : this.all.values()) {
 			boolean named = record.names(neighbor.peer.id());
 			if (named || leaderless || self.lead() != null) {
-				neighbor.ask(self, record.group(), (named && watchful) ? this.unit / 2 : this.unit);
+				neighbor.ask(self, record.group(), ((named && watchful) || leaderless) ? this.unit / 2 : this.unit);
 			}
 			else {
 				neighbor.tried = false;

@@ -75,6 +75,7 @@ record RecordText(int format, long clock, long lease, ClusterRecord cluster,
 			}
 			RecordText text = MAPPER.treeToValue(tree, RecordText.class);
 			text.cluster.named().forEach(Voter::toMember);
+			text.cluster.former().forEach(Voter::toMember);
 			return text;
 		}
 		catch (JacksonException | IllegalArgumentException | NullPointerException ex) {

@@ -151,7 +151,7 @@ final class Standings {
 				case AWAIT_PERSON -> "The missing voters may still serve (atomix.registry.on-outage). Only if you know"
 						+ " that their processes are gone, use the operation force-takeover, which gives up what they"
 						+ " alone had";
-				default -> "The nodes that are left elect one, or take over";
+				default -> "The nodes that are left elect one, or take over" + disconnected();
 			};
 		}
 		return report((running) ? NodeState.RUNNING : NodeState.FORMING, problem, isVoter(record, self), null);
@@ -168,6 +168,17 @@ final class Standings {
 			logger.warn("Node '{}': {}", this.parts.node(), problem);
 		}
 		return problem;
+	}
+
+	private String disconnected() {
+		List<String> nodes = this.parts.neighbors()
+			.answers()
+			.stream()
+			.filter((node) -> !node.connected() && node.hasData())
+			.map((node) -> node.peer().node())
+			.sorted()
+			.toList();
+		return (nodes.isEmpty()) ? "" : ". The nodes " + nodes + " may have data, and cannot use the registry";
 	}
 
 	private String missing(ClusterRecord record, Gossip self) {

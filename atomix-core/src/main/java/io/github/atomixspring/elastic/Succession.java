@@ -127,6 +127,10 @@ final class Succession {
 
 	private static Gossip.Position newestLog(ClusterRecord record, Gossip node) {
 		Gossip.Log log = node.log();
+		if (record.isFormer(node.peer().id()) && log.index() >= 0) {
+			// It has yet to learn that it is out, and to say where its log ends.
+			return Gossip.Position.of(0, 0, log.index());
+		}
 		Gossip.Position sealed = (log.isAt(Gossip.Log.SEALED, record.group()))
 				? Gossip.Position.of(record.epoch().history(), log.term(), log.index()) : Gossip.Position.NONE;
 		Gossip.Position superseded = node.superseded();

@@ -57,9 +57,17 @@ final class Takeover {
 	 */
 	private static final int CALLS = 5;
 
+	/**
+	 * For how many units an empty node waits for a former voter that has answered with
+	 * data. That one answers nobody while it restarts its server.
+	 */
+	private static final int RESTART = 10;
+
 	private final Parts parts;
 
 	private long ledAt;
+
+	private @Nullable Long formerVoterHeardAt;
 
 	private Succession.@Nullable Decision announced;
 
@@ -121,34 +129,43 @@ final class Takeover {
 			this.epoch = record.epoch();
 			led();
 		}
-		long leaderless = this.parts.neighbors().uptime() - this.ledAt;
-		if (leaderless < this.parts.units(PATIENCE) && !record.voters().isEmpty()) {
-			return null;
-		}
 		List<Gossip> others = this.parts.neighbors()
 			.answers()
 			.stream()
 			.filter((node) -> belongsTo(record, node))
 			.toList();
-		return Succession.decide(record, self, others, isExpired(reading, record, self),
+		long now = this.parts.neighbors().uptime();
+		if (others.stream().anyMatch((node) -> !record.names(node.peer().id()) && node.hasData() && !node.leaving())) {
+			this.formerVoterHeardAt = now;
+		}
+		long leaderless = now - this.ledAt;
+		if (leaderless < this.parts.units(PATIENCE) && !record.voters().isEmpty()) {
+			return null;
+		}
+		Succession.Decision decision = Succession.decide(record, self, others, isExpired(reading, record, self),
 				leaderless >= this.parts.units(STUCK));
+		boolean awaitsData = this.formerVoterHeardAt != null
+				&& now - this.formerVoterHeardAt < this.parts.units(RESTART);
+		return (decision == Succession.Decision.START_OVER && awaitsData && !self.hasData())
+				? Succession.Decision.AWAIT_OTHERS : decision;
 	}
 
 	// Addresses are reused, so a caller may be a node of another cluster with this name.
 	private static boolean belongsTo(ClusterRecord record, Gossip node) {
 		RegistryClaim claim = node.claim();
-		return record.names(node.peer().id()) || claim == null
+		return record.names(node.peer().id()) || record.isFormer(node.peer().id()) || claim == null
 				|| (!claim.copy() && claim.history() == record.epoch().history());
 	}
 
 	// Those go first who lose less: a voter, then a node with another log, then an empty
 	// one; and after an outage of the registry the cluster that has paused for it.
 	private boolean isExpired(Reading reading, ClusterRecord record, Gossip self) {
-		boolean empty = self.log().index() < 0 && self.superseded() == null;
+		boolean empty = !self.hasData();
 		if (record.voters().isEmpty()) {
 			// Without a lease no session was open, so no other node is waiting.
 			boolean released = Objects.requireNonNull(reading.text()).lease() == 0;
-			return hasEnded(reading, (empty && !released) ? this.parts.units(PATIENCE) : 0);
+			return hasEnded(reading, (empty && !released) ? this.parts.units(PATIENCE) : 0)
+					&& (!empty || hasTriedAll(record, self, (released) ? 1 : CALLS));
 		}
 		boolean voter = Standings.isVoter(record, self);
 		if (!voter && !hasTriedAll(record, self, (empty) ? CALLS : 1)) {
@@ -166,9 +183,9 @@ final class Takeover {
 	private boolean hasTriedAll(ClusterRecord record, Gossip self, int calls) {
 		Neighbors neighbors = this.parts.neighbors();
 		List<PeerInfo> answering = neighbors.answers().stream().map(Gossip::peer).toList();
-		return record.named()
+		return record.othersWithLogs(self.peer())
 			.stream()
-			.filter((other) -> !other.toPeer().equals(self.peer()) && !answering.contains(other.toPeer()))
+			.filter((other) -> !answering.contains(other.toPeer()))
 			.allMatch((other) -> neighbors.failures(other.peer()) >= calls);
 	}
 

@@ -223,7 +223,8 @@ final class VoterChanges {
 
 	private void remove(Attempt attempt, String peer, boolean dead) {
 		String name = PeerInfo.nodeOf(peer);
-		follow(attempt.change(attempt.record.removing(peer), () -> true, () -> {
+		ClusterRecord announcement = (dead) ? attempt.record.removingSilent(peer) : attempt.record.removing(peer);
+		follow(attempt.change(announcement, () -> true, () -> {
 			if (dead) {
 				logger.warn("Node '{}' takes the vote of '{}', which does not answer", this.parts.node(), name);
 			}

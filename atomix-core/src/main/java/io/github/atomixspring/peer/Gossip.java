@@ -63,6 +63,14 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	}
 
 	/**
+	 * Returns whether the node has a log with entries, be it a superseded one.
+	 * @return whether it has
+	 */
+	public boolean hasData() {
+		return this.log.index() >= 0 || this.superseded != null;
+	}
+
+	/**
 	 * The log of a node.
 	 *
 	 * @param group the id of its Raft group, or null if it has none

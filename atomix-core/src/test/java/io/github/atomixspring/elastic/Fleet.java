@@ -28,6 +28,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.registry.RegistryOptions;
@@ -48,6 +49,8 @@ final class Fleet implements AutoCloseable {
 	final MemoryRegistry registry = new MemoryRegistry();
 
 	final Firewall firewall = new Firewall();
+
+	NetworkFilter filter = this.firewall;
 
 	RegistryOptions options = RegistryOptions.defaults().withHost("127.0.0.1").withLease(Duration.ofMinutes(10));
 
@@ -78,7 +81,7 @@ final class Fleet implements AutoCloseable {
 			.raftProperties(Map.of("raft.server.log.purge.preservation.log.num", "20", "raft.server.log.purge.gap", "1",
 					"raft.server.log.segment.size.max", "8KB"))
 			.tls(this.tls)
-			.networkFilter(this.firewall)
+			.networkFilter(this.filter)
 			.build();
 		this.replicas.add(replica);
 		replica.start();

@@ -22,11 +22,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.testing.TestCluster;
@@ -165,6 +168,20 @@ class LastCopyIntegrationTests {
 		assertRestores(nodes.get(1), onlyBackup(), 8);
 	}
 
+	@Test
+	@Tag("long")
+	void anEmptyNodeWaitsForTheLoserOfATakeoverThatDoesNotReachTheRegistry() {
+		this.fleet.options = this.fleet.options.withLease(SHORT_LEASE);
+		List<AtomixReplica> nodes = formWithStock("ea", "eb");
+		this.fleet.freeze(nodes.get(1));
+		Fleet.eventually(() -> assertThat(this.fleet.record().epoch().number()).isEqualTo(2));
+		nodes.get(0).terminate();
+		AtomixReplica empty = this.fleet.start("ec");
+		Fleet.eventually(() -> assertThat(empty.status().problem()).contains("[eb] may have data"));
+		this.fleet.heal();
+		assertThat(empty.atomicLong("stock").get()).isEqualTo(7);
+	}
+
 	private void loseTakeover(AtomixReplica loser) {
 		this.fleet.freeze(loser);
 		Fleet.eventually(() -> assertThat(this.fleet.record().epoch().number()).isEqualTo(2));
@@ -179,6 +196,21 @@ class LastCopyIntegrationTests {
 		AtomixReplica empty = replaceByEmptyNode(voter);
 		this.fleet.awaitCalm();
 		assertThat(Fleet.status(voter).backup()).isEqualTo(onlyBackup());
+		assertRestores(empty, onlyBackup(), 7);
+	}
+
+	@Test
+	@Tag("long")
+	void aVoterThatCannotWriteItsBackupKeepsItsLogAndSaysSo() throws IOException {
+		this.fleet.options = this.fleet.options.withLease(SHORT_LEASE);
+		Files.createFile(this.backups);
+		Files.createFile(this.backups.resolveSibling("atomix-backups-" + Files.getOwner(this.backups).getName()));
+		AtomixReplica voter = formWithStock("ea").get(0);
+		AtomixReplica empty = replaceByEmptyNode(voter);
+		Fleet.eventually(() -> assertThat(voter.status().problem()).contains("cannot write its former state"));
+		// The state is no longer in memory, so this backup comes from the log.
+		Files.delete(this.backups);
+		voter.stop();
 		assertRestores(empty, onlyBackup(), 7);
 	}
 
@@ -204,6 +236,25 @@ class LastCopyIntegrationTests {
 		this.fleet.heal();
 		stopped.join();
 		assertThat(spare.atomicLong("stock").get()).isEqualTo(7);
+		assertThat(this.backups).doesNotExist();
+	}
+
+	@Test
+	@Tag("long")
+	void votersWaitForASlowTransferOfTheOnlyCopy() {
+		// 50 MB at 15 Mbit/s.
+		this.fleet.filter = pacingSnapshotPieces(Duration.ofMillis(560));
+		this.fleet.electionTimeout = SLOW_ELECTION;
+		List<AtomixReplica> old = formWithStock("ea", "eb", "ec");
+		fill(old.get(0), 100);
+		old.forEach((node) -> node.takeSnapshot().join());
+		AtomixReplica spare = this.fleet.form("ed").get(0);
+		long history = Fleet.status(spare).history();
+		long start = System.nanoTime();
+		stop(old).join();
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(25));
+		assertThat(spare.atomicLong("stock").get()).isEqualTo(7);
+		assertThat(Fleet.status(spare).history()).isEqualTo(history);
 		assertThat(this.backups).doesNotExist();
 	}
 
@@ -241,8 +292,7 @@ class LastCopyIntegrationTests {
 	@Tag("long")
 	void aNewVoterIsReadyOnlyWhenItHasAppliedItsLog() {
 		AtomixReplica first = formWithStock("ea").get(0);
-		IntStream.range(0, 80)
-			.forEach((key) -> first.map("bulk", Integer.class, byte[].class).put(key, new byte[500_000]));
+		fill(first, 80);
 		long applied = first.takeSnapshot().join();
 		AtomixReplica next = this.fleet.start("eb");
 		Awaitility.await()
@@ -263,10 +313,50 @@ class LastCopyIntegrationTests {
 		assertThat(Fleet.status(follower).epoch()).isOne();
 	}
 
+	@Test
+	void aFollowerThatCannotCallTheLeaderReportsNone() {
+		List<AtomixReplica> nodes = formWithStock("ea", "eb", "ec");
+		AtomixReplica follower = withRole(nodes, Role.FOLLOWER);
+		this.fleet.firewall.block(Fleet.id(follower), Fleet.id(withRole(nodes, Role.LEADER)));
+		Fleet.eventually(() -> assertThat(follower.status().problem()).contains("There is no leader"));
+		assertThat(follower.status().leader()).isNull();
+	}
+
 	private List<AtomixReplica> formWithStock(String... ids) {
 		List<AtomixReplica> nodes = this.fleet.form(ids);
 		nodes.get(0).atomicLong("stock").set(7);
 		return nodes;
+	}
+
+	private static NetworkFilter pacingSnapshotPieces(Duration interval) {
+		Executor later = CompletableFuture.delayedExecutor(interval.toMillis(), TimeUnit.MILLISECONDS,
+				(task) -> new Thread(task).start());
+		return new NetworkFilter() {
+
+			private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
+
+			@Override
+			public boolean passes(String from, String to) {
+				return true;
+			}
+
+			@Override
+			public void deliver(Message message, Runnable delivery) {
+				if (message.type() != Message.Type.SNAPSHOT || message.reply()) {
+					delivery.run();
+					return;
+				}
+				synchronized (this) {
+					this.last = this.last.whenCompleteAsync((done, failure) -> delivery.run(), later);
+				}
+			}
+
+		};
+	}
+
+	private static void fill(AtomixReplica node, int halfMegabytes) {
+		IntStream.range(0, halfMegabytes)
+			.forEach((key) -> node.map("bulk", Integer.class, byte[].class).put(key, new byte[500_000]));
 	}
 
 	private static AtomixReplica withRole(List<AtomixReplica> nodes, Role role) {

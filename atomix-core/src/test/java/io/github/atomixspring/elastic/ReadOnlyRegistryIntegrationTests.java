@@ -63,6 +63,7 @@ class ReadOnlyRegistryIntegrationTests {
 			Fleet.eventually(() -> assertThat(voters)
 				.allMatch((node) -> Fleet.status(node).paused() && this.registries.get(node).refusedWrites.get() > 2));
 			assertThat(voters).allSatisfy((node) -> assertThat(Fleet.status(node).reachable()).isFalse());
+			Fleet.eventually(() -> assertThat(nodes).noneMatch((node) -> Fleet.status(node).reachable()));
 			assertThat(log.lines()).noneMatch((line) -> line.matches(".*Node 'r[a-d]' reaches its registry again"));
 		}
 		this.registries.values().forEach((registry) -> registry.readOnly = false);

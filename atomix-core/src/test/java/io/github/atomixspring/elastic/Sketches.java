@@ -38,7 +38,7 @@ final class Sketches {
 		List<String> words = words(sketch);
 		ClusterRecord record = new ClusterRecord(new ClusterRecord.Epoch(1, GROUP, 1, false), 1,
 				words.stream().filter((word) -> Character.isLetter(word.charAt(0))).map(Sketches::voter).toList(), null,
-				null, false);
+				null, false, List.of());
 		String last = (words.isEmpty()) ? "" : words.get(words.size() - 1);
 		if (last.startsWith("+")) {
 			return record.adding(voter(last.substring(1)));

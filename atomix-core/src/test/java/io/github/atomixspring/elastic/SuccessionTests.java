@@ -112,6 +112,16 @@ class SuccessionTests {
 			.isEqualTo(Succession.Decision.AWAIT_LEASE);
 	}
 
+	@Test
+	void anEmptyNodeWaitsForAFormerVoterThatDoesNotKnowYetThatItIsOut() {
+		ClusterRecord record = Sketches.record("a b").removingSilent("b");
+		record = record.settled(List.of(record.voters().get(0).toPeer()));
+		Gossip empty = Sketches.node("x", Gossip.Log.CLOSED, 0, -1);
+		assertThat(Succession.decide(record, empty, List.of(Sketches.node("b", Gossip.Log.VOTING, 0, 7)), true, true))
+			.isEqualTo(Succession.Decision.AWAIT_OTHERS);
+		assertThat(Succession.decide(record, empty, List.of(), true, true)).isEqualTo(Succession.Decision.START_OVER);
+	}
+
 	private static Gossip node(String sketch, ClusterRecord record) {
 		if (sketch.endsWith("-")) {
 			return Sketches.leaving(node(sketch.substring(0, sketch.length() - 1), record));
