@@ -61,6 +61,8 @@ final class FollowerGuard {
 	 */
 	private static final long WAIT_SECONDS = 20;
 
+	private static final long CANDIDATE_MILLIS = 500;
+
 	private final ReentrantLock lock = new ReentrantLock();
 
 	private final ApplyBackpressure backpressure = new ApplyBackpressure();
@@ -197,9 +199,12 @@ final class FollowerGuard {
 		Writer current = this.writer;
 		// A request that has come during this candidacy and was accepted has ended it.
 		boolean late = current != null && current.since().elapsedTimeMs() >= candidateMillis;
-		if (late || !this.writes.isDone()) {
-			throw new IOException("this member still writes entries of an earlier leader");
+		String problem = "this member still writes entries of an earlier leader";
+		if (late) {
+			throw new IOException(problem);
 		}
+		// When the leadership is handed over, the last entry may just be finishing.
+		await(this.writes, CANDIDATE_MILLIS, problem);
 	}
 
 	private <T> T exclusively(long term, CheckedSupplier<T, IOException> task) throws IOException {
@@ -226,8 +231,12 @@ final class FollowerGuard {
 	}
 
 	static <T> T await(Future<T> future, String problem) throws IOException {
+		return await(future, TimeUnit.SECONDS.toMillis(WAIT_SECONDS), problem);
+	}
+
+	private static <T> T await(Future<T> future, long millis, String problem) throws IOException {
 		try {
-			return future.get(WAIT_SECONDS, TimeUnit.SECONDS);
+			return future.get(millis, TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException | TimeoutException ex) {
 			throw new IOException(problem, ex);

@@ -25,17 +25,21 @@ import io.github.atomixspring.wire.FrameSink;
 import io.github.atomixspring.wire.Greeting;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -161,6 +165,29 @@ class FollowerServiceTests {
 		disk.complete(ACKNOWLEDGED);
 		assertThat(install).succeedsWithin(Duration.ofMinutes(1));
 		then(this.server).should().installSnapshot(any());
+	}
+
+	@Test
+	void followerThatHasMuchToApplyAsksForEntriesAgain() throws IOException {
+		LogEntryProto entry = LogEntryProto.newBuilder()
+			.setIndex(4)
+			.setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder()
+				.setLogData(ByteString.copyFrom(new byte[(int) ApplyBackpressure.MAX_BYTES])))
+			.build();
+		given(this.server.appendEntriesAsync(any())).willReturn(CompletableFuture.completedFuture(ACKNOWLEDGED));
+		given(this.log.getTermIndex(4)).willReturn(null, TermIndex.valueOf(entry));
+		given(this.log.getNextIndex()).willReturn(5L);
+		given(this.log.getLastCommittedIndex()).willReturn(4L);
+		send(LogFrames.encode(LogFrames.APPEND,
+				AppendEntriesRequestProto.newBuilder()
+					.setServerRequest(header(SELF))
+					.setLeaderTerm(TERM)
+					.addEntries(entry)
+					.build()));
+		AppendEntriesReplyProto reply = LogFrames.decode(append(CompletableFuture.completedFuture(ACKNOWLEDGED)).join(),
+				AppendEntriesReplyProto.parser());
+		assertThat(reply.getResult()).isEqualTo(AppendResult.INCONSISTENCY);
+		assertThat(reply.getNextIndex()).isEqualTo(5);
 	}
 
 	@Test
