@@ -152,7 +152,7 @@ class Deliveries {
 			});
 			for (long session : applied.stopped()) {
 				GatewayLink link = this.sessions.get(session);
-				if (link != null) {
+				if (link != null && !link.askForUnanswered()) {
 					link.disconnect(new ServerFrame.Busy("Answers have to be acknowledged first"));
 					forget(link);
 				}

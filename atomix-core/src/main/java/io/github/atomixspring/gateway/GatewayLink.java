@@ -121,6 +121,11 @@ class GatewayLink implements Link {
 	 */
 	private volatile long answered;
 
+	/**
+	 * The first command that was last asked for again. Only for deliveries.
+	 */
+	private long askedFrom;
+
 	GatewayLink(Gateway gateway, LinkHandler handler) {
 		this.gateway = gateway;
 		this.handler = handler;
@@ -427,6 +432,7 @@ class GatewayLink implements Link {
 			// The numbers of another session begin again.
 			this.submitted = 0;
 			this.answered = 0;
+			this.askedFrom = 0;
 			this.deltas.clear();
 			this.session = boundSession;
 		}
@@ -446,6 +452,22 @@ class GatewayLink implements Link {
 		List<NumberedEvent> events = (this.revision >= Revision.ELECTION_DELTAS)
 				? this.deltas.encode(delivery.events(), shared) : delivery.events();
 		AppliedFrames.of(index, events, results).forEach(this::deliver);
+	}
+
+	/**
+	 * Has the session submit its unanswered commands again, which acknowledges the
+	 * answers before them. Called by deliveries.
+	 * @return whether the session understands that
+	 */
+	boolean askForUnanswered() {
+		if (this.revision < Revision.RESEND) {
+			return false;
+		}
+		if (this.askedFrom != this.answered + 1) {
+			this.askedFrom = this.answered + 1;
+			deliver(new ServerFrame.Resend(this.askedFrom));
+		}
+		return true;
 	}
 
 	void deliver(ServerFrame frame) {

@@ -51,9 +51,16 @@ final class SendQueue implements LinkHandler {
 	 */
 	static final long MAX_ANSWER_WEIGHT = 256 << 10;
 
+	/**
+	 * More than the outbox of a session. The state tells of no gap when it trims that.
+	 */
+	private static final long MAX_EVENT_WEIGHT = 12 << 20;
+
 	private static final long MAX_STALL = TimeUnit.SECONDS.toNanos(15);
 
-	private final WaitingFrames waiting = new WaitingFrames();
+	private final WaitingFrames waiting;
+
+	private final EventBudget events;
 
 	private final FrameSink sink;
 
@@ -83,6 +90,12 @@ final class SendQueue implements LinkHandler {
 	private boolean closed;
 
 	SendQueue(FrameSink sink, BufferBudget budget, LongSupplier nanoClock) {
+		this(sink, budget, EventBudget.PROCESS, nanoClock);
+	}
+
+	SendQueue(FrameSink sink, BufferBudget budget, EventBudget events, LongSupplier nanoClock) {
+		this.waiting = new WaitingFrames(events);
+		this.events = events;
 		this.sink = sink;
 		this.backlog = sink.backlog();
 		this.nanoClock = nanoClock;
@@ -109,6 +122,10 @@ final class SendQueue implements LinkHandler {
 				this.progressAt = this.nanoClock.getAsLong();
 			}
 			this.waiting.add(frame);
+			this.events.add(this);
+			if (eventWeight() > MAX_EVENT_WEIGHT) {
+				this.waiting.replaceEvents();
+			}
 			room = sendWaiting();
 			if (this.waiting.weight() > MAX_WEIGHT
 					|| (!this.backlog.isEmpty() && this.nanoClock.getAsLong() - this.progressAt > MAX_STALL)) {
@@ -116,6 +133,18 @@ final class SendQueue implements LinkHandler {
 			}
 		}
 		announce(room);
+		this.events.enforce();
+	}
+
+	long eventWeight() {
+		return this.waiting.eventWeight();
+	}
+
+	/**
+	 * Replaces the events that wait by a resync.
+	 */
+	synchronized void dropEvents() {
+		this.waiting.replaceEvents();
 	}
 
 	private void resume() {
@@ -214,6 +243,7 @@ final class SendQueue implements LinkHandler {
 	synchronized void ended() {
 		this.closed = true;
 		this.waiting.clear();
+		this.events.remove(this);
 		this.account.close();
 	}
 

@@ -17,6 +17,7 @@
 package io.github.atomixspring.link;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedList;
 import java.util.List;
 import java.util.ListIterator;
@@ -47,11 +48,19 @@ final class WaitingFrames {
 
 	private final LinkedList<Waiting> frames = new LinkedList<>();
 
+	private final EventBudget budget;
+
 	private long weight;
 
 	private long overhead;
 
 	private volatile long answerWeight;
+
+	private volatile long eventWeight;
+
+	WaitingFrames(EventBudget budget) {
+		this.budget = budget;
+	}
 
 	/**
 	 * Returns about how many bytes a frame has when it is encoded.
@@ -130,9 +139,22 @@ final class WaitingFrames {
 	}
 
 	/**
-	 * Drops the events that the state has dropped from the outbox of the session. A
-	 * resync takes the place of the first, so that no result comes before the news of the
-	 * events that it could reveal.
+	 * Replaces all events by a resync with the number of the last one.
+	 */
+	void replaceEvents() {
+		for (Iterator<Waiting> backward = this.frames.descendingIterator(); backward.hasNext();) {
+			if (backward.next().frame() instanceof ServerFrame.Applied last && !last.events().isEmpty()) {
+				long number = last.events().get(last.events().size() - 1).number();
+				add(new ServerFrame.Applied(last.index(), List.of(new NumberedEvent(number, new Event.Resync())),
+						List.of()));
+				return;
+			}
+		}
+	}
+
+	/**
+	 * Drops the events for which a later resync stands. A resync takes the place of the
+	 * first, so that no result comes before the news of the events that it could reveal.
 	 */
 	private void dropEvents() {
 		boolean dropping = false;
@@ -163,6 +185,15 @@ final class WaitingFrames {
 		this.overhead += sign * overhead(waiting.frame());
 		if (waiting.frame() instanceof ServerFrame.Answer) {
 			this.answerWeight += sign * waiting.weight();
+		}
+		else if (waiting.frame() instanceof ServerFrame.Applied applied) {
+			for (NumberedEvent event : applied.events()) {
+				long bytes = event.event().weight();
+				this.eventWeight += sign * (bytes + OVERHEAD);
+				if (bytes > OVERHEAD) {
+					this.budget.count(event.event(), sign);
+				}
+			}
 		}
 	}
 
@@ -214,6 +245,14 @@ final class WaitingFrames {
 	 */
 	long answerWeight() {
 		return this.answerWeight;
+	}
+
+	/**
+	 * Returns the weight of the events. Any thread may ask.
+	 * @return the bytes
+	 */
+	long eventWeight() {
+		return this.eventWeight;
 	}
 
 	private record Waiting(ServerFrame frame, long weight) {

@@ -74,9 +74,14 @@ public final class FeatureLevel {
 	public static final int WIRE = 3;
 
 	/**
+	 * The events and results that are kept for all sessions together have a limit.
+	 */
+	public static final int SESSION_TOTALS = 4;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
-	public static final int LATEST = COLLECTING;
+	public static final int LATEST = SESSION_TOTALS;
 
 	private FeatureLevel() {
 	}

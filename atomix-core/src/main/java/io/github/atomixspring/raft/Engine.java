@@ -319,7 +319,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	public @Nullable LongFunction<LogEntry.Item> beginning(ReplicatedState state) {
 		long history = this.mandate.history();
 		if (history != 0) {
-			return Beginning.ofHistory(state, history);
+			return Beginning.ofHistory(state, history, this.founderLevel);
 		}
 		// Software that knows less than this began without.
 		return (this.known > FeatureLevel.RESTORE)

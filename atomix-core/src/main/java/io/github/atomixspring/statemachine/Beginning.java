@@ -81,14 +81,16 @@ public final class Beginning {
 	 * Returns what is missing in the log of a cluster with a registry.
 	 * @param state the state
 	 * @param history when its history began, in milliseconds
+	 * @param founders the greatest feature level that all members know
 	 * @return what makes the next item from its stamp, or null if nothing is missing
 	 */
-	public static @Nullable LongFunction<LogEntry.Item> ofHistory(ReplicatedState state, long history) {
+	public static @Nullable LongFunction<LogEntry.Item> ofHistory(ReplicatedState state, long history, int founders) {
 		long floor = history * NUMBERS_PER_MILLISECOND;
 		int level = state.level();
-		// All nodes that know registries know this level.
-		LogEntry.Item item = (level < FeatureLevel.HISTORIES) ? new LogEntry.Raise(level + 1)
-				: new LogEntry.Begin(floor);
+		// All nodes that know registries know the first of these levels. A cluster that
+		// has been used may have nodes that know no later one.
+		int target = Math.max(FeatureLevel.HISTORIES, (state.isUsed()) ? level : founders);
+		LogEntry.Item item = (level < target) ? new LogEntry.Raise(level + 1) : new LogEntry.Begin(floor);
 		return (state.isBelow(floor)) ? (stamp) -> item : null;
 	}
 

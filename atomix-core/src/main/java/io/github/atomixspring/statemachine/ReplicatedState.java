@@ -155,6 +155,9 @@ public final class ReplicatedState {
 		for (LogEntry.Item item : entry.items()) {
 			apply(item);
 		}
+		if (this.level >= FeatureLevel.SESSION_TOTALS) {
+			this.sessions.limitOutboxes();
+		}
 		return this.outcome.complete();
 	}
 
@@ -288,7 +291,7 @@ public final class ReplicatedState {
 				this.outcome.result(session.id(), kept);
 			}
 		}
-		else if (session.isFull()) {
+		else if (session.isFull(this.level)) {
 			// Left alone as after a gap: it is sent again, with what is acknowledged.
 			this.outcome.stopped(session.id());
 		}

@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 import io.github.atomixspring.protocol.Event;
+import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.protocol.NumberedEvent;
 import io.github.atomixspring.protocol.NumberedResult;
 import io.github.atomixspring.protocol.PrimitiveId;
@@ -46,7 +47,14 @@ final class SessionRecord {
 	 */
 	private static final long MAX_RESULT_BYTES = 16 << 20;
 
+	/**
+	 * The same while the results of all sessions together are over their limit.
+	 */
+	private static final long RESULT_SHARE = 256 << 10;
+
 	private static final int RESULT_OVERHEAD = 64;
+
+	private static final int EVENT_OVERHEAD = 64;
 
 	private final long id;
 
@@ -64,6 +72,8 @@ final class SessionRecord {
 	private final ArrayDeque<NumberedEvent> outbox = new ArrayDeque<>();
 
 	private final TreeSet<PrimitiveId> interests = new TreeSet<>();
+
+	private SessionTotals totals = new SessionTotals();
 
 	private long deadline;
 
@@ -88,8 +98,17 @@ final class SessionRecord {
 		this.sequence = part.sequence();
 		part.results().forEach(this::keep);
 		this.eventNumber = part.eventNumber();
-		this.outbox.addAll(shared.share(part.events()));
-		this.outbox.forEach((event) -> this.outboxBytes += event.event().weight());
+		shared.share(part.events()).forEach(this::keep);
+	}
+
+	/**
+	 * Has what this session keeps counted in other totals from now on.
+	 * @param next the totals
+	 */
+	void countIn(SessionTotals next) {
+		this.totals.add(-outboxSize(), -this.resultBytes);
+		this.totals = next;
+		next.add(outboxSize(), this.resultBytes);
 	}
 
 	long id() {
@@ -137,7 +156,12 @@ final class SessionRecord {
 
 	private void keep(NumberedResult result) {
 		this.results.put(result.sequence(), result);
-		this.resultBytes += weight(result);
+		countResults(weight(result));
+	}
+
+	private void countResults(long bytes) {
+		this.resultBytes += bytes;
+		this.totals.add(0, bytes);
 	}
 
 	private static long weight(NumberedResult result) {
@@ -147,10 +171,13 @@ final class SessionRecord {
 	/**
 	 * Returns whether so many answers are kept that no further command may be applied
 	 * until some are acknowledged.
+	 * @param level the feature level
 	 * @return whether it is full
 	 */
-	boolean isFull() {
-		return this.resultBytes >= MAX_RESULT_BYTES;
+	boolean isFull(int level) {
+		boolean scarce = level >= FeatureLevel.SESSION_TOTALS
+				&& this.totals.resultBytes() >= SessionTotals.MAX_RESULT_BYTES;
+		return this.resultBytes >= ((scarce) ? RESULT_SHARE : MAX_RESULT_BYTES);
 	}
 
 	/**
@@ -164,10 +191,16 @@ final class SessionRecord {
 
 	void acknowledge(long acknowledged, long eventsSeen) {
 		Map<Long, NumberedResult> known = this.results.headMap(acknowledged, true);
-		known.values().forEach((result) -> this.resultBytes -= weight(result));
+		known.values().forEach((result) -> countResults(-weight(result)));
 		known.clear();
-		while (!this.outbox.isEmpty() && this.outbox.element().number() <= eventsSeen) {
-			this.outboxBytes -= this.outbox.remove().event().weight();
+		removeEvents(eventsSeen);
+	}
+
+	private void removeEvents(long last) {
+		while (!this.outbox.isEmpty() && this.outbox.element().number() <= last) {
+			long weight = this.outbox.remove().event().weight();
+			this.outboxBytes -= weight;
+			this.totals.add(-weight - EVENT_OVERHEAD, 0);
 		}
 	}
 
@@ -180,15 +213,40 @@ final class SessionRecord {
 	NumberedEvent append(Event event) {
 		Event appended = event;
 		if (this.outbox.size() >= MAX_EVENTS || this.outboxBytes >= MAX_EVENT_BYTES) {
-			this.outbox.clear();
-			this.outboxBytes = 0;
+			removeEvents(Long.MAX_VALUE);
 			appended = new Event.Resync();
 		}
 		this.eventNumber++;
 		NumberedEvent numbered = new NumberedEvent(this.eventNumber, appended);
-		this.outbox.add(numbered);
-		this.outboxBytes += appended.weight();
+		keep(numbered);
 		return numbered;
+	}
+
+	private void keep(NumberedEvent event) {
+		long weight = event.event().weight();
+		this.outbox.add(event);
+		this.outboxBytes += weight;
+		this.totals.add(weight + EVENT_OVERHEAD, 0);
+	}
+
+	/**
+	 * Returns what the outbox counts in the totals.
+	 * @return the bytes
+	 */
+	long outboxSize() {
+		return this.outboxBytes + (long) this.outbox.size() * EVENT_OVERHEAD;
+	}
+
+	/**
+	 * Replaces the events in the outbox by a {@link Event.Resync} with the number of the
+	 * last one. That is not sent: the events were, and only a session that resumes
+	 * without having them all has a gap.
+	 */
+	void trimOutbox() {
+		if (!this.outbox.isEmpty()) {
+			removeEvents(Long.MAX_VALUE);
+			keep(new NumberedEvent(this.eventNumber, new Event.Resync()));
+		}
 	}
 
 	List<NumberedEvent> eventsAfter(long number) {

@@ -16,7 +16,9 @@
 
 package io.github.atomixspring.statemachine;
 
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,6 +43,8 @@ final class SessionTable {
 	private final Map<String, Long> tokens = new TreeMap<>();
 
 	private final TreeSet<Timer> timers;
+
+	private final SessionTotals totals = new SessionTotals();
 
 	private long lastId;
 
@@ -73,6 +77,7 @@ final class SessionTable {
 	 * @param session the session
 	 */
 	void add(SessionRecord session) {
+		session.countIn(this.totals);
 		this.sessions.put(session.id(), session);
 		this.tokens.put(session.token(), session.id());
 		this.timers.add(Timer.ofSession(session.id(), session.deadline()));
@@ -97,6 +102,7 @@ final class SessionTable {
 	@Nullable SessionRecord remove(long id) {
 		SessionRecord session = this.sessions.remove(id);
 		if (session != null) {
+			session.countIn(new SessionTotals());
 			this.tokens.remove(session.token());
 			this.timers.remove(Timer.ofSession(id, session.deadline()));
 		}
@@ -133,6 +139,25 @@ final class SessionTable {
 	 */
 	void skip(long id) {
 		this.lastId = Math.max(this.lastId, id);
+	}
+
+	/**
+	 * Trims the largest outboxes if all together are over their limit. It frees half of
+	 * that, so that the sessions are not sorted again for the next event.
+	 */
+	void limitOutboxes() {
+		if (this.totals.eventBytes() <= SessionTotals.MAX_EVENT_BYTES) {
+			return;
+		}
+		// The sort is stable: of equal ones, the older session comes first.
+		List<SessionRecord> largestFirst = new ArrayList<>(this.sessions.values());
+		largestFirst.sort(Comparator.comparingLong(SessionRecord::outboxSize).reversed());
+		for (SessionRecord session : largestFirst) {
+			if (this.totals.eventBytes() <= SessionTotals.MAX_EVENT_BYTES / 2) {
+				return;
+			}
+			session.trimOutbox();
+		}
 	}
 
 }

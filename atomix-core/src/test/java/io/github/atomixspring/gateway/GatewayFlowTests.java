@@ -173,6 +173,23 @@ class GatewayFlowTests {
 	}
 
 	@Test
+	void sessionThatHasToAcknowledgeResultsFirstIsAskedOnceOnTheSameLink() {
+		TestLink link = TestLink.welcomed(this.gateway);
+		link.send(new ClientFrame.Open("w", "client", 60_000, Revision.LATEST));
+		long session = link.next(ServerFrame.Opened.class).session();
+		byte[] write = Wire.COMMAND.encode(new ValueMessages.Update(VALUE, new byte[1_000_000], 0, Condition.always()));
+		for (int number = 1; number <= 20; number++) {
+			link.send(new ClientFrame.Submit(session, 0, 0, List.of(new Sequenced(number, write))));
+			if (number <= 18) {
+				link.result(number);
+			}
+		}
+		assertThat(link.next(ServerFrame.Resend.class).first()).isEqualTo(19);
+		link.send(new ClientFrame.Submit(session, 18, 0, List.of(new Sequenced(19, write))));
+		link.result(19);
+	}
+
+	@Test
 	void errorWhileAnEventIsSentClosesThatLinkAndTheOthersGetTheirs() {
 		CompletableFuture<Long> opened = new CompletableFuture<>();
 		CompletableFuture<Void> listening = new CompletableFuture<>();

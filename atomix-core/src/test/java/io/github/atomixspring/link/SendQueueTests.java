@@ -57,7 +57,11 @@ class SendQueueTests {
 
 	private final SlowSink sink = new SlowSink();
 
-	private final SendQueue queue = new SendQueue(this.sink, this.budget, this.clock::get);
+	private final SendQueue queue = newQueue(this.sink, this.budget);
+
+	private SendQueue newQueue(SlowSink target, BufferBudget buffers) {
+		return new SendQueue(target, buffers, new EventBudget(Long.MAX_VALUE), this.clock::get);
+	}
 
 	private static ServerFrame event(long number, Event event) {
 		return new ServerFrame.Applied(number, List.of(new NumberedEvent(number, event)), List.of());
@@ -137,6 +141,26 @@ class SendQueueTests {
 	}
 
 	@Test
+	void linkWithMostEventsDropsThemWhenThoseOfAllLinksAreTooMany() throws Exception {
+		EventBudget events = new EventBudget(3_500_000);
+		BufferBudget ample = new BufferBudget(Long.MAX_VALUE, Duration.ofHours(1));
+		SendQueue stalled = new SendQueue(this.sink, ample, events, this.clock::get);
+		List<SendQueue> others = IntStream.range(0, 10)
+			.mapToObj((i) -> new SendQueue(new SlowSink(), ample, events, this.clock::get))
+			.toList();
+		for (int number = 1; number <= 3; number++) {
+			stalled.received(message(number, MEGABYTE));
+		}
+		List<ServerFrame> shared = List.of(message(1, MEGABYTE), message(2, MEGABYTE));
+		others.forEach((other) -> shared.forEach(other::received));
+		assertThat(stalled.eventWeight()).isGreaterThan(2L * MEGABYTE.length);
+		stalled.received(message(4, MEGABYTE));
+		stalled.received(alive(4));
+		assertThat(take(4)).containsExactly("Published 1", "Resync 2", "Resync 4", "alive 4");
+		assertThat(others).allMatch((other) -> other.eventWeight() > MEGABYTE.length);
+	}
+
+	@Test
 	void redirectDoesNotWaitForData() throws Exception {
 		this.queue.received(message(1, MEGABYTE));
 		this.queue.received(message(2, MEGABYTE));
@@ -163,7 +187,7 @@ class SendQueueTests {
 
 	private List<SlowSink> sendToFifty(BufferBudget shared) {
 		List<SlowSink> sinks = IntStream.range(0, 50).mapToObj((i) -> new SlowSink()).toList();
-		sinks.forEach((next) -> new SendQueue(next, shared, this.clock::get).received(message(1, MEGABYTE)));
+		sinks.forEach((next) -> newQueue(next, shared).received(message(1, MEGABYTE)));
 		return sinks;
 	}
 
@@ -195,7 +219,7 @@ class SendQueueTests {
 	@Test
 	void linkWithTheLargestQueueIsCutOffWhenQueuesFillHalfOfTheBudget() {
 		SlowSink other = new SlowSink();
-		new SendQueue(other, this.budget, this.clock::get).retained(LIMIT / 3);
+		newQueue(other, this.budget).retained(LIMIT / 3);
 		this.queue.retained(LIMIT / 4);
 		await().atMost(TestCluster.PATIENCE).until(() -> other.failure() != null);
 		assertThat(this.sink.failure()).isNull();

@@ -104,15 +104,30 @@ class BeginningTests {
 		log.append(new LogEntry.Begin(floor));
 		assertThat(log.state().hasSession(old)).isFalse();
 		assertThat(token(log, session)).isGreaterThan(floor);
-		assertThat(Beginning.ofHistory(StateLog.copy(log.state()), BIRTH + 1_000)).isNull();
+		assertThat(Beginning.ofHistory(StateLog.copy(log.state()), BIRTH + 1_000, FeatureLevel.BASE)).isNull();
 		ReplicatedState replayed = new ReplicatedState();
 		log.entries().forEach(replayed::apply);
 		assertThat(StateLog.digest(replayed)).isEqualTo(log.digest());
 	}
 
+	@Test
+	void onlyANewClusterWithARegistryBeginsAtTheLevelOfItsFounder() {
+		StateLog fresh = new StateLog();
+		beginHistory(fresh, BIRTH, FeatureLevel.LATEST);
+		assertThat(fresh.state().level()).isEqualTo(FeatureLevel.LATEST);
+		StateLog used = new StateLog();
+		beginHistory(used, BIRTH);
+		beginHistory(used, BIRTH + 1_000, FeatureLevel.LATEST);
+		assertThat(used.state().level()).isEqualTo(FeatureLevel.HISTORIES);
+	}
+
 	private static void beginHistory(StateLog log, long history) {
+		beginHistory(log, history, FeatureLevel.BASE);
+	}
+
+	private static void beginHistory(StateLog log, long history, int founders) {
 		LongFunction<LogEntry.Item> next;
-		while ((next = Beginning.ofHistory(log.state(), history)) != null) {
+		while ((next = Beginning.ofHistory(log.state(), history, founders)) != null) {
 			assertThat(log.append(next.apply(log.now())).failure()).isNull();
 		}
 	}
