@@ -112,6 +112,10 @@ final class Neighbors {
 	 * @param caller what it has said
 	 */
 	void calledBy(Gossip caller) {
+		if (this.proof.isForeign(caller)) {
+			this.staying.forget(caller);
+			return;
+		}
 		Neighbor neighbor = find(caller.peer());
 		neighbor.wantedAt = this.uptime;
 		neighbor.calledAt = this.uptime;
@@ -301,9 +305,10 @@ final class Neighbors {
 						return;
 					}
 					Neighbors.this.proof.heard(gossip, sentAt);
-					if (Neighbors.this.proof.isCopy() && !gossip.lacksProof()) {
+					if (Neighbors.this.proof.isForeign(gossip)) {
 						// For the cluster of this registry, that node does not exist.
-						this.problem = "it uses another registry, of which this node reads a copy";
+						this.problem = "it uses another registry";
+						Neighbors.this.staying.forget(gossip);
 						this.answer = null;
 						this.failures.incrementAndGet();
 						return;

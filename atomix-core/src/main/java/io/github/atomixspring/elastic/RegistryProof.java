@@ -109,6 +109,23 @@ final class RegistryProof {
 		return claim != null && claim.copy();
 	}
 
+	/**
+	 * Returns whether another node uses another registry than this one. A history only
+	 * ends with its lease, so a node that holds the lease of another history is not a
+	 * former voter, even if the entry lists it as one.
+	 * @param node what the node says
+	 * @return whether it is known to
+	 */
+	synchronized boolean isForeign(Gossip node) {
+		if (isCopy()) {
+			return !node.lacksProof();
+		}
+		RecordText text = observe();
+		RegistryClaim claim = node.claim();
+		return text != null && claim != null && node.lease() > 0 && !text.cluster().names(node.peer().id())
+				&& claim.history() != text.cluster().epoch().history();
+	}
+
 	private @Nullable RecordText observe() {
 		RecordText before = (this.reading != null) ? this.reading.text() : null;
 		this.reading = this.readings.get();

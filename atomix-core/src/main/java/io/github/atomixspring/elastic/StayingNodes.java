@@ -66,6 +66,15 @@ final class StayingNodes {
 	}
 
 	/**
+	 * Forgets a node that has turned out to belong to another cluster.
+	 * @param node what it says
+	 */
+	synchronized void forget(Gossip node) {
+		this.nodes.computeIfPresent(node.peer().node(),
+				(id, heard) -> (heard.peer().equals(node.peer().id())) ? null : heard);
+	}
+
+	/**
 	 * Returns the staying nodes that were heard lately.
 	 * @param nanos for how long they may have been silent
 	 * @return their ids

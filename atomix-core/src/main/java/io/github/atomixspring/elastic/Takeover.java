@@ -191,6 +191,10 @@ final class Takeover {
 
 	private void claim(Reading reading, Gossip self, long history) {
 		ClusterRecord record = reading.record();
+		if (record != null && this.parts.proof().isCopy()) {
+			// Its voters belong to the original, and must not be kept as former ones.
+			record = record.settled(List.of());
+		}
 		String group = UUID.randomUUID().toString();
 		this.parts.lease()
 			.write(reading, (record != null) ? record.succeededBy(Voter.of(self), group, history)

@@ -130,8 +130,9 @@ public final class RaftMember implements AutoCloseable {
 
 	/**
 	 * Stops the member: hands the leadership of the consensus over, stops serving and
-	 * closes the server. Takes at most about ten seconds, and up to twenty before that to
-	 * give a vote back to a cluster with a registry. Does nothing if it does not run.
+	 * closes the server. Takes at most about ten seconds, and up to the leave timeout
+	 * before that to give a vote back to a cluster with a registry. Does nothing if it
+	 * does not run.
 	 */
 	public void stop() {
 		stop(HAND_OVER);

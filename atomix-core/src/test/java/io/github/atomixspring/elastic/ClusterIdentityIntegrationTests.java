@@ -82,6 +82,10 @@ class ClusterIdentityIntegrationTests {
 		assertThat(Fleet.status(original).voters()).extracting(Member::id).containsExactly("prod");
 		assertThat(Fleet.status(copy).voters()).extracting(Member::id).containsExactly("stage");
 		Awaitility.await().ignoreExceptions().until(() -> client.atomicLong("price").get() == 1);
+		// The voters of the original are not former voters of this cluster.
+		client.close();
+		copy.stop();
+		assertThat(Fleet.status(this.staging.form("next").get(0)).voters()).hasSize(1);
 	}
 
 }

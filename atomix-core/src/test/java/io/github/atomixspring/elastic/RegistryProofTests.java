@@ -109,6 +109,14 @@ class RegistryProofTests {
 	}
 
 	@Test
+	void aNodeWithTheLeaseOfAnotherHistoryIsNoFormerVoter() {
+		read(this.record.succeededBy(new Voter("self@1", "host:2", true), "second", 2000), 5_000);
+		RegistryClaim former = new RegistryClaim("table", "group", 1000, 4_000, true, false);
+		assertThat(this.proof.isForeign(voter(true, 0, former))).isFalse();
+		assertThat(this.proof.isForeign(voter(true, 1, former))).isTrue();
+	}
+
+	@Test
 	void onlyMembersOfTheClusterInTheEntryAreAccepted() {
 		read(this.record, 5_000);
 		assertThat(this.proof.objection(welcome("group", 1000), true)).contains("has yet to see");
