@@ -140,7 +140,7 @@ final class LogCompaction {
 	void applied(int size) {
 		long bytes = size + ENTRY_BYTES;
 		// While a snapshot is written, it keeps the values in the heap that are replaced.
-		long replaced = this.snapshots.bytesSinceBegin() * this.limits.partitions();
+		long replaced = (this.snapshots.isWriting()) ? this.snapshots.bytesSinceBegin() * this.limits.partitions() : 0;
 		this.snapshots.applied(bytes,
 				isTight() || this.snapshots.isRequired() || replaced > Math.min(BURST_BYTES / 4, REPLACED_BYTES / 2));
 		this.unmeasured += bytes;
