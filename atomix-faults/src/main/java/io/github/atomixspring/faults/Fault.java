@@ -212,6 +212,16 @@ enum Fault {
 	},
 
 	/**
+	 * Messages between members are delayed, reordered and repeated around elections.
+	 */
+	REORDERED_MESSAGES(0, Need.USUAL_SESSIONS) {
+		@Override
+		void begin(Strike strike) throws IOException {
+			DisorderlyElections.play(strike);
+		}
+	},
+
+	/**
 	 * Large packets of the leader to the other members are lost: they hear its
 	 * heartbeats, but get no entries.
 	 */

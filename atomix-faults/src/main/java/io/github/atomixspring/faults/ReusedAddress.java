@@ -69,7 +69,7 @@ final class ReusedAddress {
 				stage.figures().time("time to go on after the freeze", stage.awaitWrites(awake), Stage.TAKEOVER);
 				// A session outlives this wait, so none that was opened meanwhile is
 				// missed.
-				visitors.addAll(watch(stranger, Duration.ofSeconds(2)));
+				visitors.addAll(watch(stranger, TEMPTATION));
 				strike.promises().check(visitors.isEmpty(), visitors + " had sessions in the other cluster");
 			}
 		});

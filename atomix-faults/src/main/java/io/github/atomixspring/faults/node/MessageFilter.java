@@ -16,14 +16,18 @@
 
 package io.github.atomixspring.faults.node;
 
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.faults.host.Direction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Loses messages in some directions, and counts them.
+ * Loses messages in some directions, and counts them. Those that pass may be put into
+ * disorder.
  */
 final class MessageFilter implements NetworkFilter {
 
@@ -31,12 +35,39 @@ final class MessageFilter implements NetworkFilter {
 
 	private volatile Set<Direction> blocked = Set.of();
 
+	private volatile @Nullable MessageDisorder disorder;
+
 	void block(Set<Direction> directions) {
 		this.blocked = Set.copyOf(directions);
 	}
 
 	long lost() {
 		return this.lost.get();
+	}
+
+	void beginDisorder(MessageDisorder.Order order) {
+		this.disorder = new MessageDisorder(order);
+	}
+
+	/**
+	 * Delivers new messages in order again. Those that are under way still arrive.
+	 * @return what has happened to how many messages
+	 */
+	Map<MessageDisorder.Effect, Long> endDisorder() {
+		MessageDisorder ended = Objects.requireNonNull(this.disorder);
+		this.disorder = null;
+		return ended.counts();
+	}
+
+	@Override
+	public void deliver(Message message, Runnable delivery) {
+		MessageDisorder current = this.disorder;
+		if (current != null) {
+			current.deliver(message, delivery);
+		}
+		else {
+			delivery.run();
+		}
 	}
 
 	@Override

@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -32,7 +31,6 @@ import io.github.atomixspring.ReplicaSeams;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.StateDigest;
-import io.github.atomixspring.faults.host.Direction;
 import io.github.atomixspring.faults.workload.Loads;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -172,8 +170,8 @@ final class Node implements AutoCloseable {
 		return this.reader;
 	}
 
-	void block(Set<Direction> directions) {
-		this.filter.block(directions);
+	MessageFilter filter() {
+		return this.filter;
 	}
 
 	/**

@@ -140,9 +140,14 @@ public final class NodeProcess {
 			case "run" -> done(this.loads.start(this.lines.value(request.argument(), RunOrder.class)));
 			case "halt" -> done(this.loads.stop());
 			case "filter" -> {
-				this.node.block(Set.of(this.lines.value(request.argument(), Direction[].class)));
+				this.node.filter().block(Set.of(this.lines.value(request.argument(), Direction[].class)));
 				yield done(null);
 			}
+			case "begin-disorder" -> {
+				this.node.filter().beginDisorder(this.lines.value(request.argument(), MessageDisorder.Order.class));
+				yield done(null);
+			}
+			case "end-disorder" -> done(this.node.filter().endDisorder());
 			case "delay" -> done(this.node.delayForces(this.lines.value(request.argument(), Long.class)));
 			case "finish" -> done(this.loads.finish());
 			case "settle" -> done(this.loads.settle(this.lines.texts(request.argument())));

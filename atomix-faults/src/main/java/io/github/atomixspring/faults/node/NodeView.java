@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * @param digestIndex the index of its last digest, or -1
  * @param digest its last digest, or null
  * @param lost how many messages its network filter has lost
- * @param refused how many calls were refused in this process since the disks are full
+ * @param refused how many calls were refused in this process since disks or heaps are
+ * full
  * @param suspensions how often the session of this process was suspended
  * @param answered when the last write of this process was begun that was answered, or 0
  * @param successes how many calls of each workload have succeeded in this process

@@ -210,7 +210,7 @@ public final class Loads {
 	}
 
 	/**
-	 * Returns how many calls were refused since the disks are full.
+	 * Returns how many calls were refused since disks or heaps are full.
 	 * @return the number
 	 */
 	public long refused() {

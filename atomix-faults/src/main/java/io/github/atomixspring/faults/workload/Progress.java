@@ -19,6 +19,7 @@ package io.github.atomixspring.faults.workload;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.InsufficientStorageException;
 
 /**
@@ -39,13 +40,13 @@ final class Progress {
 	 * @param failure what it failed with
 	 */
 	void failed(AtomixException failure) {
-		if (failure instanceof InsufficientStorageException) {
+		if (failure instanceof InsufficientStorageException || failure instanceof InsufficientMemoryException) {
 			this.refused.incrementAndGet();
 		}
 	}
 
 	/**
-	 * Returns how many calls were refused since the disks are full.
+	 * Returns how many calls were refused since disks or heaps are full.
 	 * @return the number
 	 */
 	long refused() {
