@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.gateway;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +49,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for the flow control of a {@link Gateway}, and for what it does when a delivery
@@ -110,11 +112,13 @@ class GatewayFlowTests {
 			writer.send(new ClientFrame.Submit(writer.session(), 0, 0, List.of(new Sequenced(i, large))));
 		}
 		writer.next(ServerFrame.Busy.class);
+		await().atMost(Duration.ofMinutes(1)).until(() -> this.member.inFlight() >= 2);
 		holder.send(new ClientFrame.KeepAlive(holder.session(), 1, 0, 0));
 		again.send(new ClientFrame.Resume(writer.session(), 0));
 		int inFlight = this.member.inFlight();
 		this.member.release();
 		assertThat(holder.next(ServerFrame.Alive.class).overtook()).isTrue();
+		again.next(ServerFrame.Resumed.class);
 		assertThat(this.member.entries()
 			.stream()
 			.skip(before)
