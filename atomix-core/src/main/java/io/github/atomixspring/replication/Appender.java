@@ -36,6 +36,7 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -50,6 +51,11 @@ import org.slf4j.LoggerFactory;
  * send it a whole snapshot.
  */
 final class Appender extends LogAppenderBase {
+
+	/**
+	 * As many entries as a busy leader appends at a time.
+	 */
+	private static final int MAX_UNSENT_ENTRIES = 2;
 
 	private static final Logger logger = LoggerFactory.getLogger(Appender.class);
 
@@ -78,6 +84,8 @@ final class Appender extends LogAppenderBase {
 	private final FollowerProgress progress;
 
 	private volatile long patienceMillis;
+
+	private volatile boolean snapshotOffered;
 
 	private volatile @Nullable Pipeline pipeline;
 
@@ -229,6 +237,40 @@ final class Appender extends LogAppenderBase {
 		long last = getFollower().getNextIndex() - 1;
 		if (last >= this.firstIndex && last > getFollower().getMatchIndex() && !hasAppendEntries()) {
 			getFollower().setNextIndex(last);
+		}
+	}
+
+	@Override
+	public boolean shouldInstallSnapshot(boolean hasSnapshot) {
+		if (awaitsFirstSnapshot()) {
+			this.snapshotOffered = !hasSnapshot;
+			return true;
+		}
+		long next = getFollower().getNextIndex();
+		long start = getRaftLog().getStartIndex();
+		return next < getRaftLog().getNextIndex() && (next < start || start == RaftLog.INVALID_LOG_INDEX
+				|| (next == start && next > RaftLog.LEAST_VALID_LOG_INDEX && getPrevious(next) == null));
+	}
+
+	boolean awaitsFirstSnapshot() {
+		return !this.snapshotOffered && getLeaderState().isFollowerBootstrapping(getFollower());
+	}
+
+	void snapshotOffered() {
+		this.snapshotOffered = true;
+	}
+
+	/**
+	 * Lets Ratis give a new peer its vote once the end of the log is on its way to it.
+	 * Ratis would do so when the peer lacks fewer than a number of entries, which may be
+	 * all of the data. It also waits for the attempt to install a snapshot, so that
+	 * attempt is only reported now. Needed up to Ratis 3.3.0.
+	 */
+	void admitIfCaughtUp() {
+		FollowerInfo follower = getFollower();
+		if (this.snapshotOffered && !follower.hasAttemptedToInstallSnapshot()
+				&& getRaftLog().getNextIndex() - follower.getNextIndex() <= MAX_UNSENT_ENTRIES) {
+			follower.setAttemptedToInstallSnapshot();
 		}
 	}
 

@@ -151,7 +151,7 @@ final class Pipeline implements FollowerChannel.Listener {
 		SnapshotInfo snapshot = (written && !isPaused()) ? this.appender.shouldInstallSnapshot() : null;
 		if (snapshot != null && isNewPeerWithLog(snapshot)) {
 			// If that is another log, the follower refuses what comes next.
-			this.follower.setAttemptedToInstallSnapshot();
+			this.appender.snapshotOffered();
 			this.follower.setNextIndex(snapshot.getIndex() + 1);
 			return null;
 		}
@@ -169,8 +169,7 @@ final class Pipeline implements FollowerChannel.Listener {
 	private boolean isNewPeerWithLog(SnapshotInfo snapshot) {
 		return this.followerEnd >= snapshot.getIndex()
 				&& this.appender.getRaftLog().getNextIndex() > snapshot.getIndex() + 1
-				&& !this.follower.hasAttemptedToInstallSnapshot()
-				&& this.appender.getLeaderState().isFollowerBootstrapping(this.follower);
+				&& this.appender.awaitsFirstSnapshot();
 	}
 
 	private void install(SnapshotInfo snapshot) throws IOException, InterruptedException {
@@ -187,7 +186,7 @@ final class Pipeline implements FollowerChannel.Listener {
 		progress.recovered();
 		this.metrics.onInstallSnapshot();
 		this.follower.setSnapshotIndex(snapshot.getIndex());
-		this.follower.setAttemptedToInstallSnapshot();
+		this.appender.snapshotOffered();
 	}
 
 	/**
@@ -302,6 +301,7 @@ final class Pipeline implements FollowerChannel.Listener {
 			pause();
 			return false;
 		}
+		this.appender.admitIfCaughtUp();
 		if (reply.getIsHearbeat()) {
 			return false;
 		}
