@@ -238,25 +238,27 @@ final class Levels {
 	 * Makes the members of a partition that has nothing in its log ready for the greatest
 	 * level that they all know. This member must lead it.
 	 * @param partition the number of the partition
-	 * @return completes with that level; fails if a member knows less than this one, or
-	 * does not answer
+	 * @return completes with that level; fails if a member does not answer, or only knows
+	 * the levels that need no preparation
 	 */
 	CompletableFuture<Integer> prepare(int partition) {
 		// A member that leads several new partitions must not exclude itself.
 		CompletableFuture<Void> done = new CompletableFuture<>();
 		return this.lastPreparation.getAndSet(done)
-			.thenCompose((turn) -> prepareNow(partition))
+			.thenCompose((turn) -> prepare(partition, knownLevel()))
 			.whenComplete((level, failure) -> done.complete(null));
 	}
 
-	private CompletableFuture<Integer> prepareNow(int partition) {
-		int level = knownLevel();
+	private CompletableFuture<Integer> prepare(int partition, int level) {
 		RaftServer.Division division = this.view.division(partition);
 		List<PeerInfo> peers = (division != null) ? PeerInfo.listOf(division.getRaftConf()) : List.of();
-		return alone(() -> peers.isEmpty() ? failed("there are no members yet")
+		CompletableFuture<Integer> prepared = alone(() -> peers.isEmpty() ? failed("there are no members yet")
 				: all(peers, (peer) -> announces(peer, level))
 					.thenCompose((known) -> all(peers, (peer) -> marks(peer, level)))
 					.thenApply((marked) -> level));
+		// A cluster begins at the level of restoring without any preparation.
+		return (level > FeatureLevel.RESTORE + 1)
+				? prepared.exceptionallyCompose((failure) -> prepare(partition, level - 1)) : prepared;
 	}
 
 	/**
