@@ -186,13 +186,18 @@ final class SessionProtocol {
 
 	private void rejected(String reason) {
 		this.uplink.problem("a member refused this node: " + reason);
+		if (this.handshake.followsRegistry()) {
+			// The registry leads to the right cluster, which says whether the session
+			// lives.
+			this.uplink.reconnect(ReconnectBackoff::doubted);
+			return;
+		}
 		// Perhaps only this member is a stranger. But when the session cannot be known
 		// to live, what it held must not wait for ever.
 		if (this.liveness.isOverdue()) {
 			endSession("no member accepts this node: " + reason);
 		}
-		this.uplink
-			.reconnect((this.handshake.followsRegistry()) ? ReconnectBackoff::doubted : ReconnectBackoff::refused);
+		this.uplink.reconnect(ReconnectBackoff::refused);
 	}
 
 	/**
