@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Upgrades a cluster of processes from the software of a commit, or of the jar of
-# atomix-core of a release, to that of the working tree, one by one under load, and tries
-# to take it back: docs/architecture.md.
+# Upgrades clusters of processes from the software of a commit, or of the jar of
+# atomix-core of a release, to that of the working tree, one by one under load and with
+# an old client all along: fixed members, which are also taken back, and instances with a
+# registry if the release has one. See docs/architecture.md.
 # Usage: src/operations/rolling-upgrade.sh COMMIT|JAR [option of Maven ...]
 set -euo pipefail
 : "${1:?the commit or the jar to upgrade from is missing}"

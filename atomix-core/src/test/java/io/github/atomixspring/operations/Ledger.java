@@ -16,7 +16,9 @@
 
 package io.github.atomixspring.operations;
 
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +33,10 @@ final class Ledger {
 	private final Set<Long> kept = new HashSet<>();
 
 	private final Set<String> taken = new HashSet<>();
+
+	private final Set<String> claimed = new HashSet<>();
+
+	private final Map<String, Integer> steps = new HashMap<>();
 
 	private final Set<String> failures = new TreeSet<>();
 
@@ -48,6 +54,7 @@ final class Ledger {
 		switch (what) {
 			case "counted" -> count(node, Long.parseLong(text));
 			case "kept" -> this.kept.add(Long.parseLong(text));
+			case "claimed" -> claim(node, text);
 			case "taken" -> take(node, text);
 			case "unknown" -> this.unknown++;
 			case "failed" -> {
@@ -55,6 +62,12 @@ final class Ledger {
 				this.failures.add(text);
 			}
 			default -> this.problem = "Node '" + node + "' said: " + what + " " + text;
+		}
+	}
+
+	private void claim(String node, String item) {
+		if (!this.claimed.add(item)) {
+			this.problem = "The putIfAbsent of node '" + node + "' succeeded for " + item + ", as that of another did";
 		}
 	}
 
@@ -68,6 +81,7 @@ final class Ledger {
 		if (!this.counted.add(value)) {
 			this.problem = "Node '" + node + "' counted " + value + ", as another did";
 		}
+		this.steps.merge(node, 1, Integer::sum);
 		long now = System.nanoTime();
 		this.gap = Math.max(this.gap, now - this.last);
 		this.last = now;
@@ -79,6 +93,18 @@ final class Ledger {
 	 */
 	synchronized int size() {
 		return this.counted.size();
+	}
+
+	synchronized int steps(String node) {
+		return this.steps.getOrDefault(node, 0);
+	}
+
+	/**
+	 * Returns what a node did that must never happen.
+	 * @return the text, which is empty if there is nothing
+	 */
+	synchronized String problem() {
+		return this.problem;
 	}
 
 	/**
@@ -96,9 +122,10 @@ final class Ledger {
 	 * Judges what is there in the end.
 	 * @param count the value of the counter
 	 * @param size the size of the map
+	 * @param claims the number of claimed items
 	 * @return what is wrong, or an empty text
 	 */
-	synchronized String judge(long count, long size) {
+	synchronized String judge(long count, long size, long claims) {
 		if (!this.problem.isEmpty()) {
 			return this.problem;
 		}
@@ -109,13 +136,17 @@ final class Ledger {
 		if (size < this.kept.size() || size > this.counted.size()) {
 			return "The map has " + size + " entries of which " + this.kept.size() + " are confirmed";
 		}
+		if (claims < this.claimed.size() || claims > this.claimed.size() + this.unknown) {
+			return "There are " + claims + " claims of which " + this.claimed.size() + " are confirmed";
+		}
 		return "";
 	}
 
 	@Override
 	public synchronized String toString() {
-		return this.counted.size() + " increments, " + this.kept.size() + " entries of the map, " + this.taken.size()
-				+ " elements of the queue, " + this.unknown + " unknown, " + this.failed + " failed " + this.failures;
+		return this.counted.size() + " increments, " + this.kept.size() + " entries of the map, " + this.claimed.size()
+				+ " claims, " + this.taken.size() + " elements of the queue, " + this.unknown + " unknown, "
+				+ this.failed + " failed " + this.failures;
 	}
 
 }

@@ -32,7 +32,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One process of a member with the library of one release.
+ * One process of a member or a client with the library of one release.
  */
 final class MemberProcess {
 
@@ -67,7 +67,7 @@ final class MemberProcess {
 	 * @param id the id of the node
 	 * @param classpath the class path
 	 * @param directory the directory of the node; what it logs goes beside it
-	 * @param members the members
+	 * @param members the members, or the JDBC URL of a registry
 	 * @param ledger takes what the load has done
 	 * @param options options for its JVM
 	 * @return the process
@@ -80,7 +80,7 @@ final class MemberProcess {
 				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
 						"-XX:TieredStopAtLevel=1"));
 		command.addAll(List.of(options));
-		command.addAll(List.of("-cp", classpath, OperatedMember.class.getName(), id, directory.toString(), members));
+		command.addAll(List.of("-cp", classpath, OperatedNode.class.getName(), id, directory.toString(), members));
 		Process process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
 			.start();
 		return new MemberProcess(id, process, ledger);
@@ -167,7 +167,8 @@ final class MemberProcess {
 	}
 
 	/**
-	 * Returns how the member is: state, role, leader and problem.
+	 * Returns how the member is: state, role, leader and problem. For a client, it is the
+	 * state of its session.
 	 * @return the text, empty until it is known
 	 */
 	String view() {

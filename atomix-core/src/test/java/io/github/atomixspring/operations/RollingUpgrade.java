@@ -20,26 +20,29 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.storage.TemporaryDirectories;
+import org.awaitility.Awaitility;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Upgrades a cluster of three processes from one release to another under load, one
- * member at a time, and tries to take it back.
+ * member at a time, and tries to take it back. A client of the old release works and
+ * holds a lock all along.
  */
 final class RollingUpgrade {
 
-	private static final long PATIENCE = TimeUnit.MINUTES.toNanos(5);
-
-	private static final long MAX_GAP_MILLIS = 15_000;
+	/**
+	 * Longer than the interval at which the leader tries to raise the feature level.
+	 */
+	private static final Duration RAISE_INTERVAL = Duration.ofSeconds(75);
 
 	private static final List<String> NODES = List.of("a", "b", "c");
 
@@ -53,19 +56,16 @@ final class RollingUpgrade {
 
 	private final Path directory;
 
-	private final String members;
+	private final ProcessCluster cluster;
 
-	private final Ledger ledger = new Ledger();
-
-	private final Map<String, MemberProcess> processes = new LinkedHashMap<>();
-
-	private RollingUpgrade(String oldClasspath, String newClasspath, Path directory) throws IOException {
+	private RollingUpgrade(ProcessCluster cluster, String oldClasspath, String newClasspath, Path directory)
+			throws IOException {
 		this.oldClasspath = oldClasspath;
 		this.newClasspath = newClasspath;
 		this.oldLevel = KnownLevel.ofRelease(oldClasspath);
 		this.newLevel = KnownLevel.ofRelease(newClasspath);
 		this.directory = directory;
-		this.members = members();
+		this.cluster = cluster;
 	}
 
 	private static String members() throws IOException {
@@ -89,54 +89,58 @@ final class RollingUpgrade {
 	 * @param newClasspath the class path of the new one; both with this class
 	 * @param directory for everything else
 	 * @throws IOException if a process does not do what it is told
-	 * @throws IllegalStateException if something is not as documented
 	 */
 	static void run(String oldClasspath, String newClasspath, Path directory) throws IOException {
-		RollingUpgrade upgrade = new RollingUpgrade(oldClasspath, newClasspath, directory);
-		try {
-			upgrade.run();
-		}
-		finally {
-			upgrade.processes.values().forEach(MemberProcess::kill);
+		try (ProcessCluster cluster = new ProcessCluster(directory, members())) {
+			new RollingUpgrade(cluster, oldClasspath, newClasspath, directory).run();
 		}
 	}
 
 	private void run() throws IOException {
 		for (String node : NODES) {
-			start(node, this.oldClasspath);
+			this.cluster.start(node, this.oldClasspath);
 		}
-		NODES.forEach(this::awaitMember);
-		for (MemberProcess process : this.processes.values()) {
-			process.ask("load on");
-		}
-		awaitProgress();
-		say("Three members of the old release, which knows the feature level " + this.oldLevel
-				+ ", lead, count and keep; the new one knows " + this.newLevel);
-		this.ledger.takeGap();
 		for (String node : NODES) {
-			upgrade(node);
-			if (!node.equals(NODES.get(NODES.size() - 1))) {
-				checkMixed(node);
-			}
+			this.cluster.load(node);
 		}
-		checkResult();
-		checkDowngrade();
+		OldClient client = new OldClient(this.cluster, this.oldClasspath);
+		this.cluster.awaitProgress();
+		say("Three members and a client of the old release, which knows the feature level " + this.oldLevel
+				+ ", are under load; the new one knows " + this.newLevel);
+		for (String node : List.of("a", "b")) {
+			restart(node, this.newClasspath, "has the new release");
+			checkMixed(node);
+			client.checkStillHoldsItsLock();
+		}
+		restart("c", this.newClasspath, "has the new release");
+		restart("c", this.oldClasspath, "was taken back before the feature level was raised");
+		this.cluster.checkSameStates();
+		restart("c", this.newClasspath, "has the new release again");
+		requireRestoreLevel();
+		if (holdsLevelBack()) {
+			checkHeldBack();
+		}
+		else {
+			awaitNewLevel();
+		}
+		this.cluster.checkResult();
+		client.checkStillHoldsItsLock();
+		this.cluster.stop(OldClient.NAME);
+		say("The old client has held its lock all along, and has stopped");
+		awaitNewLevel();
+		checkLateClient();
 		if (this.newLevel > this.oldLevel) {
-			checkRaised();
+			checkOldReleaseRefusesDirectory();
 			checkOldNewcomer();
 		}
 		say("All as documented");
 	}
 
-	private void upgrade(String node) throws IOException {
-		process(node).stop();
-		start(node, this.newClasspath);
-		awaitMember(node);
-		process(node).ask("load on");
-		awaitProgress();
-		long gap = this.ledger.takeGap();
-		say("Node '" + node + "' has the new release; the longest pause of all loads was " + gap + " ms");
-		check(gap <= MAX_GAP_MILLIS, "the loads stood still for " + gap + " ms");
+	private void restart(String node, String classpath, String outcome) throws IOException {
+		this.cluster.underLoad("Node '" + node + "' " + outcome, () -> {
+			this.cluster.stop(node);
+			this.cluster.join(node, classpath);
+		});
 	}
 
 	/**
@@ -145,99 +149,107 @@ final class RollingUpgrade {
 	 * @throws IOException if a process does not answer
 	 */
 	private void checkMixed(String upgraded) throws IOException {
-		String old = NODES.get(NODES.size() - 1);
-		for (String next : List.of(old, upgraded)) {
-			MemberProcess leader = leader();
-			if (!leader.id().equals(next)) {
-				check(leader.ask("transfer " + next).startsWith("done"),
-						"the leadership does not go to '" + next + "'");
-			}
-			awaitLeader(next);
-			awaitProgress();
-			String digests = process(next).ask("verify");
-			check(digests.startsWith("same"), "under the leader '" + next + "' the states are " + digests);
-			say("Leader '" + next + "': all states are the " + digests.replace("same ", "same at "));
+		for (String next : List.of("c", upgraded)) {
+			this.cluster.makeLeader(next);
+			this.cluster.awaitProgress();
+			this.cluster.checkSameStates();
+			say("Under the leader '" + next + "' all states are the same");
 		}
 		checkTransports(upgraded);
+		MemberProcess leader = this.cluster.process(upgraded);
 		Path backup = this.directory.resolve("backup-" + upgraded);
-		check(process(upgraded).ask("backup " + backup).startsWith("done"), "the new leader writes no backup");
-		String restored = process(upgraded).ask("restore " + backup);
-		check(restored.startsWith("failed"), "the new leader replaced what there is by a backup: " + restored);
-		int level = level();
-		check(level <= this.oldLevel, "the new leader raised the feature level to " + level);
-		say("What old members do not know is not used: the feature level is " + level + "; " + restored);
-		this.ledger.takeGap();
+		assertThat(leader.ask("backup " + backup)).startsWith("done");
+		String restored = leader.ask("restore " + backup);
+		assertThat(restored).as("a restoration over existing primitives").startsWith("failed");
+		assertThat(level()).as("the feature level").isLessThanOrEqualTo(this.oldLevel);
+		say("What old members do not know is not used: the feature level is " + level() + "; " + restored);
 	}
 
 	private void checkTransports(String leader) throws IOException {
 		for (String follower : NODES.stream().filter((node) -> !node.equals(leader)).toList()) {
 			boolean wire = this.oldLevel >= FeatureLevel.WIRE || NODES.indexOf(follower) < NODES.indexOf(leader);
 			// The threads of gRPC have numbers at the end.
-			String connections = process(leader).ask("threads atomix-log-" + leader + "-to-" + follower);
-			check(connections.equals((wire) ? "2" : "0"),
-					"'" + follower + "' has " + connections + " connections of the wire");
+			assertThat(this.cluster.process(leader).ask("threads atomix-log-" + leader + "-to-" + follower))
+				.as("connections of the wire to '%s'", follower)
+				.isEqualTo((wire) ? "2" : "0");
 			say("Leader '" + leader + "' reaches '" + follower + "' over " + ((wire) ? "the wire" : "gRPC"));
 		}
 	}
 
-	private void checkResult() throws IOException {
-		for (MemberProcess process : this.processes.values()) {
-			process.ask("load off");
-		}
-		checkSame();
-		String[] numbers = leader().ask("count").split(" ");
-		String wrong = this.ledger.judge(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]));
-		check(wrong.isEmpty(), wrong);
-		say("All members have the new release: " + this.ledger + "; counter " + numbers[0] + ", map " + numbers[1]);
-	}
-
-	private void checkDowngrade() throws IOException {
-		process("c").stop();
-		start("c", this.oldClasspath);
-		awaitMember("c");
-		checkSame();
-		process("c").stop();
-		start("c", this.newClasspath);
-		awaitMember("c");
-		say("Before the feature level is raised a member can be taken back");
-	}
-
-	private void checkRaised() throws IOException {
+	// A restoration raises the level that it needs at once. Further ones come after a
+	// while.
+	private void requireRestoreLevel() throws IOException {
 		Path backup = this.directory.resolve("backup");
-		MemberProcess leader = leader();
-		check(leader.ask("backup " + backup).startsWith("done"), "the leader writes no backup");
-		// Needs the second level. Further ones are raised after a while.
-		String refused = leader.ask("restore " + backup);
-		check(refused.contains("primitives, which the backup would replace"), "the restoration ended so: " + refused);
-		awaitTrue("the feature level is raised", () -> level() == this.newLevel);
-		say("With all members upgraded the feature level was raised to " + this.newLevel);
-		process("c").stop();
-		MemberProcess back = start("c", this.oldClasspath);
-		int code = back.awaitExit();
-		String text = String.valueOf(back.refusal());
-		check(code != 0 && text.contains("has the format " + (this.newLevel + 1) + " of a newer release"),
-				"the old release did with the new directory: " + code + " " + text);
-		say("The old release refuses the directory: " + text);
+		MemberProcess leader = this.cluster.leader();
+		assertThat(leader.ask("backup " + backup)).startsWith("done");
+		assertThat(leader.ask("restore " + backup)).contains("primitives, which the backup would replace");
+	}
+
+	private boolean holdsLevelBack() {
+		return this.oldLevel < FeatureLevel.RENEWAL;
+	}
+
+	private void checkHeldBack() {
+		int level = FeatureLevel.RENEWAL - 1;
+		say(this.cluster.awaitLog("stays at the feature level " + level + ": the client '" + OldClient.NAME + "'"));
+		Awaitility.await("the feature level stays")
+			.pollInterval(Duration.ofSeconds(1))
+			.during(RAISE_INTERVAL)
+			.atMost(RAISE_INTERVAL.multipliedBy(2))
+			.until(() -> level() == level);
+		this.cluster.awaitProgress();
+	}
+
+	private void awaitNewLevel() throws IOException {
+		for (int level = this.oldLevel + 1; level <= this.newLevel; level++) {
+			say(this.cluster.awaitLog("raises the feature level of cluster 'upgrade' to " + level));
+		}
+		// This entry follows that of the raise in the log.
+		this.cluster.checkSameStates();
+		assertThat(level()).as("the feature level").isEqualTo(this.newLevel);
+	}
+
+	/**
+	 * Checks that a client of the old release that starts now never gets a wrong answer.
+	 */
+	private void checkLateClient() throws IOException {
+		MemberProcess member = this.cluster.process("a");
+		assertThat(member.ask("claim late")).isEqualTo("true");
+		MemberProcess late = this.cluster.startClient("late-client", this.oldClasspath);
+		assertThat(late.ask("lock")).as("the fencing token of a late client").containsOnlyDigits();
+		assertThat(late.ask("read")).as("the counter").isEqualTo(member.ask("read"));
+		String claimed = late.ask("claim late");
+		if (holdsLevelBack()) {
+			assertThat(claimed).startsWith("failed").contains("upgrade this client");
+		}
+		else {
+			assertThat(claimed).isEqualTo("false");
+		}
+		say("A late client of the old release locks and reads; its putIfAbsent of a present key: " + claimed);
+		this.cluster.stop("late-client");
+	}
+
+	private void checkOldReleaseRefusesDirectory() throws IOException {
+		this.cluster.stop("c");
+		MemberProcess back = this.cluster.start("c", this.oldClasspath);
+		assertThat(back.awaitExit()).as("the exit code of the old release").isNotZero();
+		this.cluster.await("the old release says why", () -> back.refusal() != null);
+		assertThat(back.refusal()).contains("has the format " + (this.newLevel + 1) + " of a newer release");
+		say("The old release refuses the directory: " + back.refusal());
 	}
 
 	private void checkOldNewcomer() throws IOException {
 		TemporaryDirectories.delete(this.directory.resolve("c"));
-		MemberProcess newcomer = start("c", this.oldClasspath);
-		awaitTrue("the old newcomer is refused",
+		MemberProcess newcomer = this.cluster.start("c", this.oldClasspath);
+		this.cluster.await("the old newcomer is refused",
 				() -> newcomer.view()
 					.contains("knows the feature level " + this.oldLevel + ", not " + this.newLevel
 							+ ": run the newer software on it"));
 		say("The cluster refuses an old newcomer: " + newcomer.view());
-		newcomer.stop();
-		start("c", this.newClasspath);
-		awaitMember("c");
-		checkSame();
+		this.cluster.stop("c");
+		this.cluster.join("c", this.newClasspath);
+		this.cluster.checkSameStates();
 		say("The new release comes back as a replacement, with the same state");
-	}
-
-	private void checkSame() throws IOException {
-		String digests = leader().ask("verify");
-		check(digests.startsWith("same"), "the states are " + digests);
 	}
 
 	/**
@@ -248,58 +260,8 @@ final class RollingUpgrade {
 		return NODES.stream().mapToInt((node) -> KnownLevel.ofDirectory(this.directory.resolve(node))).max().orElse(0);
 	}
 
-	private MemberProcess start(String node, String classpath) throws IOException {
-		MemberProcess process = MemberProcess.start(node, classpath, this.directory.resolve(node), this.members,
-				this.ledger);
-		this.processes.put(node, process);
-		return process;
-	}
-
-	private MemberProcess process(String node) {
-		return Objects.requireNonNull(this.processes.get(node), node);
-	}
-
-	private void awaitMember(String node) {
-		awaitTrue("node '" + node + "' takes part", () -> process(node).takesPart());
-	}
-
-	private void awaitLeader(String node) {
-		awaitTrue("node '" + node + "' leads", () -> process(node).leads());
-	}
-
-	private MemberProcess leader() {
-		awaitTrue("a member leads", () -> this.processes.values().stream().anyMatch(MemberProcess::leads));
-		return this.processes.values().stream().filter(MemberProcess::leads).findFirst().orElseThrow();
-	}
-
-	private void awaitProgress() {
-		int before = this.ledger.size();
-		awaitTrue("the loads go on", () -> this.ledger.size() >= before + 300);
-	}
-
-	private void awaitTrue(String what, BooleanSupplier condition) {
-		long deadline = System.nanoTime() + PATIENCE;
-		while (!condition.getAsBoolean()) {
-			check(System.nanoTime() - deadline < 0, "not in time: " + what + "; "
-					+ this.processes.values().stream().map((process) -> process.id() + ": " + process.view()).toList());
-			try {
-				TimeUnit.MILLISECONDS.sleep(20);
-			}
-			catch (InterruptedException ex) {
-				Thread.currentThread().interrupt();
-				throw new IllegalStateException("interrupted", ex);
-			}
-		}
-	}
-
-	private static void check(boolean right, String wrong) {
-		if (!right) {
-			throw new IllegalStateException(wrong);
-		}
-	}
-
 	private static void say(String line) {
-		System.out.println(line);
+		ProcessCluster.say(line);
 	}
 
 }

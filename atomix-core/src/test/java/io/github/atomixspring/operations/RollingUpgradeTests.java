@@ -18,26 +18,45 @@ package io.github.atomixspring.operations;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.testing.ClassPaths;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Upgrades a cluster from another release, whose library is named by the system property
  * {@code upgrade.from}. Run by {@code src/operations/rolling-upgrade.sh}.
  */
 @EnabledIfSystemProperty(named = "upgrade.from", matches = ".+")
+@Timeout(value = 30, unit = TimeUnit.MINUTES)
 class RollingUpgradeTests {
 
-	@TempDir
+	private final String oldClasspath = ClassPaths.withLibrary(System.getProperty("upgrade.from"));
+
+	// The logs of the processes are in it.
+	@TempDir(cleanup = CleanupMode.ON_SUCCESS)
 	private Path directory;
 
 	@Test
 	void membersAreUpgradedOneByOneAndTakenBackOnlyBeforeTheLevelIsRaised() throws IOException {
-		RollingUpgrade.run(ClassPaths.withLibrary(System.getProperty("upgrade.from")), ClassPaths.present(),
-				this.directory);
+		RollingUpgrade.run(this.oldClasspath, ClassPaths.present(), this.directory);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 3 })
+	void instancesWithARegistryAreReplacedOneByOne(int replicas) throws IOException, SQLException {
+		assumeTrue(KnownLevel.ofRelease(this.oldClasspath) >= FeatureLevel.HISTORIES, "The release has no registries");
+		RegistryRollout.run(this.oldClasspath, ClassPaths.present(), replicas, this.directory);
 	}
 
 }

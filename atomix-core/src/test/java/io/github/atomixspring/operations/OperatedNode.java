@@ -24,88 +24,114 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.Atomix;
+import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.lock.DistributedLock;
-import io.github.atomixspring.map.DistributedMap;
-import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.value.DistributedLong;
-
-import static org.awaitility.Awaitility.await;
 
 /**
- * The process of a member that is to run with the library of an earlier release as well:
- * it uses only what both have. Reads commands from its input, one in a line, and tells on
- * its output what comes of them and how it is. Ends with its input.
+ * The process of a member or a client that is to run with the library of an earlier
+ * release as well: it uses only what both have. Reads commands from its input, one in a
+ * line, and tells on its output what comes of them and how it is. Ends with its input.
  */
-public final class OperatedMember {
+public final class OperatedNode {
+
+	/**
+	 * The system property that makes the node a client.
+	 */
+	static final String CLIENT = "operated.client";
+
+	private static final String CLUSTER = "upgrade";
 
 	private static final Duration PATIENCE = Duration.ofSeconds(30);
 
 	private static final long VIEW_MILLIS = 200;
 
-	private static final long PAUSE_MILLIS = 5;
-
 	private final PrintStream out;
 
-	private final AtomixReplica replica;
+	private final Atomix node;
 
-	private volatile boolean loaded;
+	private final Workload workload;
 
-	private OperatedMember(PrintStream out, AtomixReplica replica) {
+	private OperatedNode(PrintStream out, Atomix node) {
 		this.out = out;
-		this.replica = replica;
+		this.node = node;
+		this.workload = new Workload(node, this::say);
 	}
 
 	/**
 	 * Runs the process.
-	 * @param args the id of the node, its directory, and the members
+	 * @param args the id of the node, its directory, and the members or the JDBC URL of a
+	 * registry
 	 * @throws IOException if the other side cannot be heard
 	 */
 	public static void main(String[] args) throws IOException {
 		PrintStream out = System.out;
 		System.setOut(System.err);
-		AtomixReplica replica = AtomixReplica.builder()
-			.clusterName("upgrade")
-			.nodeId(args[0])
-			.members(Arrays.stream(args[2].split(",")).map(Member::parse).toList())
-			.storageDirectory(Path.of(args[1]))
-			.sessionTimeout(Duration.ofSeconds(5))
-			.snapshotThreshold(2000)
-			.build();
+		Atomix node = (Boolean.getBoolean(CLIENT)) ? client(args[0], args[2])
+				: replica(args[0], Path.of(args[1]), args[2]);
 		try {
-			replica.start();
+			node.start();
 		}
 		catch (RuntimeException ex) {
 			out.println("refused " + line(ex));
 			out.flush();
 			Runtime.getRuntime().halt(1);
 		}
-		new OperatedMember(out, replica).serve();
+		new OperatedNode(out, node).serve();
 		// There may be callers that would keep the process.
 		Runtime.getRuntime().halt(0);
+	}
+
+	private static Atomix replica(String id, Path directory, String cluster) {
+		AtomixReplica.Builder builder = (cluster.startsWith("jdbc:")) ? RegistryNodes.replica(cluster)
+				: AtomixReplica.builder().members(members(cluster));
+		return builder.clusterName(CLUSTER)
+			.nodeId(id)
+			.storageDirectory(directory)
+			.sessionTimeout(Duration.ofSeconds(5))
+			.snapshotThreshold(2000)
+			.build();
+	}
+
+	private static Atomix client(String id, String cluster) {
+		AtomixClient.Builder builder = (cluster.startsWith("jdbc:")) ? RegistryNodes.client(cluster)
+				: AtomixClient.builder().members(members(cluster));
+		// Its lock must outlast the pauses that a loaded machine adds.
+		return builder.clusterName(CLUSTER).nodeId(id).sessionTimeout(PATIENCE).build();
+	}
+
+	private static List<Member> members(String text) {
+		return Arrays.stream(text.split(",")).map(Member::parse).toList();
+	}
+
+	private AtomixReplica asReplica() {
+		return (AtomixReplica) this.node;
 	}
 
 	private void serve() throws IOException {
 		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
 		timer.scheduleWithFixedDelay(this::tellView, 0, VIEW_MILLIS, TimeUnit.MILLISECONDS);
-		Thread load = new Thread(this::load, "load");
+		Thread load = new Thread(this.workload, "load");
 		load.setDaemon(true);
 		load.start();
 		BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
 		for (String line = in.readLine(); line != null; line = in.readLine()) {
 			String[] words = line.split(" ", 2);
 			if (words[0].equals("stop")) {
-				this.loaded = false;
-				this.replica.close();
+				this.workload.setEnabled(false);
+				this.node.close();
+				this.workload.awaitStep();
 				return;
 			}
 			try {
@@ -120,19 +146,29 @@ public final class OperatedMember {
 	private String perform(String command, String argument) throws Exception {
 		return switch (command) {
 			case "load" -> {
-				this.loaded = argument.equals("on");
+				this.workload.setEnabled(argument.equals("on"));
+				this.workload.awaitStep();
 				yield "done";
 			}
-			case "count" -> this.replica.atomicLong("n").get() + " " + map().size();
+			case "count" -> this.workload.totals();
+			case "claim" -> Boolean.toString(this.workload.claim(argument));
+			case "read" -> Long.toString(this.node.atomicLong("n").get());
+			case "lock" -> {
+				held().lock();
+				yield token();
+			}
+			case "token" -> token();
+			case "history" -> RegistryNodes.history(asReplica());
+			case "voters" -> RegistryNodes.voters(asReplica());
 			case "verify" -> verify();
 			case "threads" -> Long.toString(Thread.getAllStackTraces()
 				.keySet()
 				.stream()
 				.filter((thread) -> thread.getName().matches(argument))
 				.count());
-			case "transfer" -> await(this.replica.transferLeadership(argument, PATIENCE));
-			case "backup" -> await(this.replica.backup(Path.of(argument)));
-			case "restore" -> await(this.replica.restore(Path.of(argument)));
+			case "transfer" -> await(asReplica().transferLeadership(argument, PATIENCE));
+			case "backup" -> await(asReplica().backup(Path.of(argument)));
+			case "restore" -> await(asReplica().restore(Path.of(argument)));
 			default -> throw new IllegalArgumentException("Unknown command '" + command + "'");
 		};
 	}
@@ -142,10 +178,10 @@ public final class OperatedMember {
 	}
 
 	private String verify() throws Exception {
-		long index = this.replica.verifyDigests().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+		long index = asReplica().verifyDigests().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
 		long deadline = System.nanoTime() + PATIENCE.toNanos();
 		while (true) {
-			ClusterReport report = this.replica.clusterReport();
+			ClusterReport report = asReplica().clusterReport();
 			boolean all = report.members()
 				.stream()
 				.allMatch((member) -> member.status() != null && member.status().digest() != null
@@ -163,64 +199,30 @@ public final class OperatedMember {
 		}
 	}
 
-	private DistributedMap<String, String> map() {
-		return this.replica.map("m", String.class, String.class);
-	}
-
-	private void load() {
-		DistributedLong counter = this.replica.atomicLong("n");
-		DistributedMap<String, String> map = map();
-		try {
-			while (true) {
-				TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-				if (this.loaded) {
-					step(counter, map);
-				}
-			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-	}
-
-	private void step(DistributedLong counter, DistributedMap<String, String> map) {
-		try {
-			long value = counter.incrementAndGet();
-			say("counted " + value);
-			map.put("k" + value, "v");
-			say("kept " + value);
-			useOthers("e" + value);
-		}
-		catch (UnknownOutcomeException ex) {
-			say("unknown " + line(ex));
-		}
-		catch (RuntimeException ex) {
-			say("failed " + line(ex));
-		}
+	private DistributedLock held() {
+		return this.node.lock("held");
 	}
 
 	/**
-	 * Uses some of what else there is, so that it is in the states that are compared.
+	 * Returns the fencing token, if both this node and the cluster know it as the holder.
 	 */
-	private void useOthers(String element) {
-		this.replica.set("s", String.class).add(element);
-		this.replica.queue("q", String.class).add(element);
-		String taken = this.replica.queue("q", String.class).poll();
-		if (taken != null) {
-			say("taken " + taken);
-		}
-		DistributedLock lock = this.replica.lock("l");
-		if (lock.tryLock()) {
-			lock.unlock();
-		}
+	private String token() {
+		long token = held().fencingToken();
+		return (held().isHeldByCurrentThread() && held().holder().orElseThrow().fencingToken() == token)
+				? Long.toString(token) : "lost";
 	}
 
 	private void tellView() {
-		NodeStatus status = this.replica.status();
-		say("view " + status.state() + " " + status.role() + " " + status.leader() + " " + status.problem());
+		if (this.node instanceof AtomixReplica replica) {
+			NodeStatus status = replica.status();
+			say("view " + status.state() + " " + status.role() + " " + status.leader() + " " + status.problem());
+		}
+		else {
+			say("view " + this.node.session().state());
+		}
 	}
 
-	private static String line(Throwable failure) {
+	static String line(Throwable failure) {
 		Throwable cause = (failure.getCause() != null && failure instanceof ExecutionException) ? failure.getCause()
 				: failure;
 		return cause.toString().replaceAll("\\p{Cntrl}+", " ");
