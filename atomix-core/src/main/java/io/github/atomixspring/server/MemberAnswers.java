@@ -297,7 +297,11 @@ final class MemberAnswers implements NodeService.Handler {
 		Comeback comeback = this.changes.comeback();
 		switch (request.role()) {
 			case JoinRequest.VOTER -> {
-				if (hasVote()) {
+				RaftNode current = this.view.node();
+				if (current == null) {
+					return ChangeReply.again("node '" + metadata.node() + "' is starting its server");
+				}
+				if (hasVote(current)) {
 					return ChangeReply.refused("node '" + metadata.node()
 							+ "' has a vote in some partitions and none in others: demote it, then promote it");
 				}
@@ -311,11 +315,11 @@ final class MemberAnswers implements NodeService.Handler {
 
 	/**
 	 * Returns whether a partition may count on the vote of this member.
+	 * @param current its server
 	 * @return whether one may
 	 */
-	private boolean hasVote() {
-		RaftNode current = this.view.node();
-		return current == null || current.divisions()
+	private static boolean hasVote(RaftNode current) {
+		return current.divisions()
 			.stream()
 			.anyMatch((division) -> division.getRaftConf().getPeer(division.getId(), RaftPeerRole.LISTENER) == null);
 	}
