@@ -82,6 +82,8 @@ public final class ElasticNode implements AutoCloseable {
 
 	private final ScheduledExecutorService executor;
 
+	private final LeaderOutage leaderOutage = new LeaderOutage();
+
 	private final Warnings warnings = new Warnings(TimeUnit.MINUTES.toNanos(1));
 
 	/**
@@ -138,6 +140,7 @@ public final class ElasticNode implements AutoCloseable {
 			Gossip self = describe(record);
 			this.neighbors.ask(record, self);
 			Gossip leader = leader(record, self);
+			this.leaderOutage.observe(leader, reading.version());
 			if (leader != null) {
 				this.finder.led();
 				if (this.parts.proof().mayRenew(leader)) {
@@ -169,7 +172,7 @@ public final class ElasticNode implements AutoCloseable {
 		if (this.neighbors.answers().stream().anyMatch((node) -> node.revision() > record.revision())) {
 			return this.parts.units(1) / 5;
 		}
-		boolean uncertain = leader == null || !leader.connected()
+		boolean uncertain = leader == null || this.leaderOutage.problem() != null
 				|| (this.involvedAt != null && !record.names(self.peer().id()));
 		return (uncertain) ? this.parts.units(1) : this.parts.config().options().lease().toNanos() / READS_PER_LEASE;
 	}
@@ -377,9 +380,7 @@ public final class ElasticNode implements AutoCloseable {
 		RegistryStatus status = this.parts.calls()
 			.status(record, spares, voter, Duration.ofMillis((voter) ? self.lease() : 0),
 					leader != null && Standings.isPaused(leader));
-		// Only the leader writes often enough to notice a registry that takes no writes.
-		String problem = (status.problem() == null && leader != null && !leader.connected())
-				? "The leader '" + leader.peer().node() + "' cannot use the registry" : status.problem();
+		String problem = (status.problem() != null) ? status.problem() : this.leaderOutage.problem();
 		return new RegistryStatus(status.registry(), problem, status.epoch(), status.history(), status.lossy(),
 				status.voters(), status.spares(), status.voter(), status.lease(), status.paused(), status.calls(),
 				status.failures(), this.parts.superseded().lastBackup());
