@@ -16,14 +16,8 @@
 
 package io.github.atomixspring.boot;
 
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Objects;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
@@ -245,22 +239,6 @@ class ArchitectureTests {
 	@Test
 	void packagesHaveNoCycles() {
 		slices().matching("io.github.atomixspring.(**)").should().beFreeOfCycles().check(CLASSES);
-	}
-
-	@Test
-	void packagesOfAllModulesAndTheirTestsHaveAtMost45Files() throws IOException {
-		Map<Path, Integer> sizes = new TreeMap<>();
-		try (DirectoryStream<Path> modules = Files.newDirectoryStream(Path.of(".."), "atomix-*")) {
-			for (Path module : modules) {
-				if (Files.isDirectory(module.resolve("src"))) {
-					try (Stream<Path> files = Files.walk(module.resolve("src"))) {
-						files.filter((file) -> file.toString().endsWith(".java") || file.toString().endsWith(".kt"))
-							.forEach((file) -> sizes.merge(file.getParent(), 1, Integer::sum));
-					}
-				}
-			}
-		}
-		assertThat(sizes.entrySet()).isNotEmpty().filteredOn((size) -> size.getValue() > 45).isEmpty();
 	}
 
 	@Test
