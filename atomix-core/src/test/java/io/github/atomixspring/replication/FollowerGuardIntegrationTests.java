@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -299,6 +300,16 @@ class FollowerGuardIntegrationTests {
 		return resume;
 	}
 
+	private static boolean isWaitingForVotes(RaftServer.Division division) {
+		return Thread.getAllStackTraces()
+			.entrySet()
+			.stream()
+			.filter((thread) -> thread.getKey().getName().startsWith(division.getId().toString())
+					&& thread.getKey().getState() == Thread.State.TIMED_WAITING)
+			.flatMap((thread) -> Arrays.stream(thread.getValue()))
+			.anyMatch((frame) -> frame.getMethodName().equals("waitForResults"));
+	}
+
 	private static void assertNoReply(Future<?> reply) {
 		assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> reply.get(300, TimeUnit.MILLISECONDS));
 	}
@@ -338,6 +349,8 @@ class FollowerGuardIntegrationTests {
 					.setLeaderLastEntry(last().toProto())
 					.build());
 			this.election.await();
+			// An election that does not wait for its votes yet would end at once.
+			Awaitility.await().until(() -> isWaitingForVotes(division));
 			this.leader.term = division.getInfo().getCurrentTerm() + 1;
 			this.reply = this.leader
 				.send(this.leader.after(this.previous).addEntries(this.leader.entry(this.previous)));

@@ -47,6 +47,8 @@ class DeletedFilesIntegrationTests {
 			cluster.stop(id);
 			cluster.start(id);
 			cluster.awaitLeader();
+			// The first entry of the new term closes the segment.
+			Awaitility.await().until(() -> Stream.of(log.toFile().list()).anyMatch((name) -> name.startsWith("log_0")));
 			for (Path file : Stream.of(log.toFile().listFiles()).map(File::toPath).toList()) {
 				if (file.getFileName().toString().startsWith("log_0")) {
 					Files.delete(file);
