@@ -105,24 +105,31 @@ public final class LegacyClients {
 	 * fails if this member does not lead
 	 */
 	public CompletableFuture<@Nullable String> findHoldouts() {
+		return findHoldouts(true);
+	}
+
+	private CompletableFuture<@Nullable String> findHoldouts(boolean alsoUnknown) {
 		return this.gateway
-			.append(null, 0, (state) -> describe(((Result.Sessions) state.read(new Query.ListSessions())).sessions()))
+			.append(null, 0,
+					(state) -> describe(((Result.Sessions) state.read(new Query.ListSessions())).sessions(),
+							alsoUnknown))
 			.<@Nullable String>thenApply((found) -> found.orElse(null));
 	}
 
 	/**
-	 * Does the same as the last step before the level is raised. If there is no such
-	 * session, clients that come from now on are restricted.
+	 * Looks for sessions of the first release as the last step before the level is
+	 * raised. If there is none, clients that come from now on are restricted. That
+	 * includes those whose sessions have not come to this leader yet.
 	 * @return completes with null if the level may be raised
 	 */
 	public CompletableFuture<@Nullable String> prepareRaise() {
 		this.raising = true;
-		return findHoldouts();
+		return findHoldouts(false);
 	}
 
-	private Optional<String> describe(List<Result.SessionInfo> open) {
+	private Optional<String> describe(List<Result.SessionInfo> open, boolean alsoUnknown) {
 		String old = names(open, (session) -> Boolean.TRUE.equals(this.legacy.get(session.id())));
-		String unknown = names(open, (session) -> !this.legacy.containsKey(session.id()));
+		String unknown = names(open, (session) -> alsoUnknown && !this.legacy.containsKey(session.id()));
 		if (old.isEmpty() && unknown.isEmpty()) {
 			return Optional.empty();
 		}

@@ -207,8 +207,8 @@ final class Levels {
 			return failed("members are being changed");
 		}
 		List<PeerInfo> peers = PeerInfo.listOf(configuration);
-		return all(peers, (peer) -> announces(peer, level)).thenCompose((known) -> engine.findOldClients())
-			.thenCompose((clients) -> (clients != null) ? failed(clients) : all(peers, (peer) -> marks(peer, level)))
+		return all(peers, (peer) -> announces(peer, level))
+			.thenCompose((known) -> all(peers, (peer) -> marks(peer, level)))
 			.thenCompose((marked) -> {
 				RaftConfiguration now = division.getRaftConf();
 				if (PeerInfo.isChanging(now) || !PeerInfo.listOf(now).equals(peers)) {

@@ -79,6 +79,7 @@ class LegacyClientsTests {
 	void aSessionThatHasNotComeToThisLeaderMayBeOld() {
 		this.gateway.append(new LogEntry.Open("token", "absent", 60_000), 0, ReplicatedState::level).join();
 		assertThat(this.clients.findHoldouts().join()).startsWith("the client 'absent' has a session");
+		assertThat(this.clients.prepareRaise().join()).as("it is restricted when it comes").isNull();
 	}
 
 	@Test
