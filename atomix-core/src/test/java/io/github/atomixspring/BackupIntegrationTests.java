@@ -146,7 +146,7 @@ class BackupIntegrationTests {
 		assertThat(failure(leader.backup(file))).isInstanceOf(BackupException.class)
 			.hasMessageContaining("a backup replaces none");
 		assertThat(failure(leader.restore(this.directory.resolve("absent")))).isInstanceOf(BackupException.class)
-			.hasMessageContaining("absent is not usable");
+			.hasMessageContainingAll("absent is not usable", "has no file");
 		byte[] bytes = Files.readAllBytes(file);
 		bytes[bytes.length - 1] ^= 1;
 		Path damaged = Files.write(this.directory.resolve("damaged"), bytes);

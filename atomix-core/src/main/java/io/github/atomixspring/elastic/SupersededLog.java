@@ -175,10 +175,10 @@ final class SupersededLog {
 		try {
 			ReplicatedState state = LogReplay.stateAtEnd(this.directory, closed);
 			if (state.primitiveCount() > 0) {
-				logger.error(
-						"Node '{}' of cluster '{}' has written its state to {}, since {}. If data is missing,"
-								+ " restore this backup by force, which replaces what the cluster has by then",
-						node, this.member.cluster(), this.backups.write(state, Instant.now()), reason);
+				logger.error("Node '{}' of cluster '{}' has written its state to {}, since {}. Copy this file to a"
+						+ " safe place before this node is stopped. If data is missing, restore it by force"
+						+ " (see 'Automatic backups' in the manual), which replaces what the cluster has by then", node,
+						this.member.cluster(), this.backups.write(state, Instant.now()), reason);
 			}
 			this.saved = true;
 			this.problem = null;

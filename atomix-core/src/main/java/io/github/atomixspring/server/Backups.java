@@ -18,6 +18,7 @@ package io.github.atomixspring.server;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -159,6 +160,10 @@ final class Backups {
 			List<ReplicatedState> states = BackupFile.read(source, this.engines.size());
 			states.forEach(ReplicatedState::endSessions);
 			return states;
+		}
+		catch (NoSuchFileException ex) {
+			throw new BackupException("The backup " + source + " is not usable: node '" + this.config.self().id()
+					+ "' has no file " + source.toAbsolutePath() + ". Copy it there", ex);
 		}
 		catch (IOException ex) {
 			throw new BackupException("The backup " + source + " is not usable: " + ex.getMessage(), ex);
