@@ -486,9 +486,8 @@ class GatewayLink implements Link {
 			this.handler.received(frame);
 		}
 		catch (RuntimeException | Error ex) {
-			// The other links must not suffer, and this one has lost a frame: no later
-			// one
-			// must take its place.
+			// The other links must not suffer, and this one has lost a frame.
+			// No later one must take its place.
 			disconnect(null);
 			close();
 			logger.error("A frame could not be handed to a link, which is closed", ex);

@@ -117,9 +117,9 @@ final class MessageDelays implements ServerInterceptor {
 	 */
 	private final class DelayedConnection implements FrameHandler, FrameSink {
 
-		private final Lane requests = new Lane(MessageDelays.this.filter);
+		private final MessageLane requests = new MessageLane(MessageDelays.this.filter);
 
-		private final Lane replies = new Lane(MessageDelays.this.filter);
+		private final MessageLane replies = new MessageLane(MessageDelays.this.filter);
 
 		private final LogService service;
 
@@ -185,9 +185,9 @@ final class MessageDelays implements ServerInterceptor {
 	 */
 	private final class DelayedStream<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
-		private final Lane requests = new Lane(MessageDelays.this.filter);
+		private final MessageLane requests = new MessageLane(MessageDelays.this.filter);
 
-		private final Lane replies = new Lane(MessageDelays.this.filter);
+		private final MessageLane replies = new MessageLane(MessageDelays.this.filter);
 
 		DelayedStream(ServerCall<Q, A> call) {
 			super(call);

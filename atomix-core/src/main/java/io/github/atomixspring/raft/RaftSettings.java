@@ -130,9 +130,8 @@ final class RaftSettings {
 		properties.set("raft.server.log.queue.element-limit", "4096");
 		properties.set("raft.server.write.byte-limit", "16MB");
 		properties.set("raft.server.write.element-limit", "4096");
-		// Commands are made unique by the sessions; this cache only costs memory, for
-		// each
-		// entry that is applied, also while a long log is replayed.
+		// Commands are made unique by the sessions; this cache only costs memory,
+		// for each entry that is applied, also while a long log is replayed.
 		properties.set("raft.server.retrycache.expirytime", "500ms");
 		// Reads do not go through Ratis: its linearizable reads can be stale. Needed up
 		// to Ratis 3.3.0.

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * One direction of a connection or call, on which a {@link NetworkFilter} decides when
  * and how often each message arrives. Its receiver gets one message at a time.
  */
-final class Lane {
+final class MessageLane {
 
 	private final NetworkFilter filter;
 
@@ -33,7 +33,7 @@ final class Lane {
 
 	private @Nullable Runnable end;
 
-	Lane(NetworkFilter filter) {
+	MessageLane(NetworkFilter filter) {
 		this.filter = filter;
 	}
 
