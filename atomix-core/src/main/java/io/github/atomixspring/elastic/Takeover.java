@@ -171,7 +171,7 @@ final class Takeover {
 		if (!voter && !hasTriedAll(record, self, (empty) ? CALLS : 1)) {
 			return false;
 		}
-		long delay = (voter) ? 0 : this.parts.units((empty) ? 1 + PATIENCE : 1);
+		long delay = (voter) ? 0 : this.parts.units((empty) ? PATIENCE : 1);
 		return hasEnded(reading, delay)
 				&& !this.parts.calls().hasFailedWithin(this.parts.config().options().lease().toNanos() / 2 + delay);
 	}
