@@ -153,7 +153,13 @@ final class FollowerGuard {
 				throw new CompletionException(new IOException("entry " + reply.getMatchIndex() + " is not written"));
 			}
 			persistTerm(log, term);
-			return reply;
+			// Ratis reports the commit index of the leader even if its own has stopped at
+			// the
+			// flush index. Others would take this member's log for an old copy after a
+			// crash.
+			long committed = log.getLastCommittedIndex();
+			return (reply.getFollowerCommit() > committed) ? reply.toBuilder().setFollowerCommit(committed).build()
+					: reply;
 		}
 	}
 

@@ -193,6 +193,20 @@ class FollowerGuardIntegrationTests {
 	}
 
 	@Test
+	void heartbeatReportsNoCommitOfAnEntryThatIsNotOnDisk() {
+		Leader leader = new Leader(Transport.WIRE);
+		Runnable resume = stopDisk(leader);
+		TermIndex written = last();
+		CompletableFuture<AppendEntriesReplyProto> pending = leader
+			.send(leader.after(written).addEntries(leader.entry(written)));
+		Awaitility.await().until(() -> !last().equals(written));
+		AppendEntriesReplyProto reply = leader.send(leader.after(last()).setLeaderCommit(last().getIndex())).join();
+		resume.run();
+		pending.join();
+		assertThat(reply.getFollowerCommit()).isEqualTo(written.getIndex());
+	}
+
+	@Test
 	void repeatedEntryDoesNotUndoALaterConfiguration() {
 		Leader leader = new Leader(Transport.WIRE);
 		TermIndex previous = last();
