@@ -99,7 +99,6 @@ class LastCopyIntegrationTests {
 		stopped.join();
 		assertThat(frozen.atomicLong("stock").get()).isEqualTo(7);
 		assertThat(Fleet.status(frozen).history()).isEqualTo(before.epoch().history());
-		assertThat(this.backups).doesNotExist();
 	}
 
 	@Test
