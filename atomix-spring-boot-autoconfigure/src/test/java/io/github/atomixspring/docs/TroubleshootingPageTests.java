@@ -38,7 +38,8 @@ class TroubleshootingPageTests {
 
 	/** Messages of others. */
 	private static final List<String> FOREIGN = List.of("were left unbound", "Lost leadership on term",
-			"Failed to recognize … as leader", "Failed to start (state=STARTING)");
+			"Failed to recognize … as leader", "Failed to start (state=STARTING)", "Unexpected long sleep",
+			"Detected pause in JVM", "JVM pause detected");
 
 	/** What is quoted in the first column of a table. */
 	private static final Pattern MESSAGES = Pattern.compile("(?m)^\\| ((?:`[^`]+`(?:, )?)+) \\|");
