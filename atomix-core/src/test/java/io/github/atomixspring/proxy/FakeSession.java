@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -495,7 +496,13 @@ public final class FakeSession implements PrimitiveSession {
 	@Override
 	public Executor newSerialExecutor() {
 		Mailbox serial = new Mailbox();
-		return (task) -> this.callbackExecutor.execute(() -> serial.execute(task));
+		// The threads of the callback executor can overtake each other, so each of them
+		// runs the oldest task instead of its own.
+		Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+		return (task) -> {
+			tasks.add(task);
+			this.callbackExecutor.execute(() -> serial.execute(() -> tasks.remove().run()));
+		};
 	}
 
 	@Override
