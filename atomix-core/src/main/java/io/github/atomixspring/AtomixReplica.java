@@ -134,6 +134,15 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
+	 * Returns the last backup that this node wrote because it had to give up data that
+	 * its cluster may lack. Only a node with a registry does that.
+	 * @return the file, or none if there is none or it has been moved away
+	 */
+	public Optional<Path> lastAutomaticBackup() {
+		return this.member.lastAutomaticBackup();
+	}
+
+	/**
 	 * Confirms that the processes of the voters who do not answer are gone, which a
 	 * cluster with {@link io.github.atomixspring.registry.OutagePolicy#CONTINUE} waits
 	 * for when more than half of them are missing. One lease later the nodes that are
@@ -408,7 +417,13 @@ public final class AtomixReplica extends AbstractNode {
 
 		private @Nullable Path storageDirectory;
 
-		private @Nullable ElasticConfig elastic;
+		private @Nullable ClusterRegistry registry;
+
+		private RegistryOptions options = RegistryOptions.defaults();
+
+		private Duration leaveTimeout = Duration.ofSeconds(50);
+
+		private @Nullable Path backupDirectory;
 
 		private @Nullable Duration electionTimeout;
 
@@ -476,8 +491,38 @@ public final class AtomixReplica extends AbstractNode {
 		 * @return this builder
 		 */
 		public Builder registry(ClusterRegistry registry, RegistryOptions options) {
-			this.elastic = new ElasticConfig(Objects.requireNonNull(registry, "'registry' must not be null"),
-					Objects.requireNonNull(options, "'options' must not be null"));
+			this.registry = Objects.requireNonNull(registry, "'registry' must not be null");
+			this.options = Objects.requireNonNull(options, "'options' must not be null");
+			return this;
+		}
+
+		/**
+		 * Sets how long a voter of a cluster with a registry waits at most, when it is
+		 * stopped, for another node to get its data and its vote. It waits for more than
+		 * 20 seconds only while a node that stays still needs the data.
+		 * @param newLeaveTimeout from 1 second to an hour; 50 seconds by default
+		 * @return this builder
+		 */
+		public Builder leaveTimeout(Duration newLeaveTimeout) {
+			Objects.requireNonNull(newLeaveTimeout, "'leaveTimeout' must not be null");
+			if (newLeaveTimeout.compareTo(Duration.ofSeconds(1)) < 0
+					|| newLeaveTimeout.compareTo(Duration.ofHours(1)) > 0) {
+				throw new IllegalArgumentException(
+						"'leaveTimeout' must be from 1 second to an hour, not " + newLeaveTimeout.toMillis() + " ms");
+			}
+			this.leaveTimeout = newLeaveTimeout;
+			return this;
+		}
+
+		/**
+		 * Sets where a node with a registry writes its state before it discards what may
+		 * be the only copy.
+		 * @param newBackupDirectory the directory, or null for one beside the temporary
+		 * directory of the node
+		 * @return this builder
+		 */
+		public Builder backupDirectory(@Nullable Path newBackupDirectory) {
+			this.backupDirectory = newBackupDirectory;
 			return this;
 		}
 
@@ -613,25 +658,27 @@ public final class AtomixReplica extends AbstractNode {
 		 * @return the replica
 		 */
 		AtomixReplica build(Function<ServerConfig, RaftMember> factory) {
+			ElasticConfig elastic = (this.registry != null)
+					? new ElasticConfig(this.registry, this.options, this.leaveTimeout, this.backupDirectory) : null;
 			List<Member> all = knownMembers();
-			Path directory = (this.elastic != null) ? ElasticConfig.directoryIn(this.storageDirectory)
+			Path directory = (elastic != null) ? ElasticConfig.directoryIn(this.storageDirectory)
 					: Objects.requireNonNullElse(this.storageDirectory, Path.of("data", "atomix"));
 			Member self = thisMember(all);
 			String bind = (this.bindHost != null) ? this.bindHost : self.host();
 			clusterName(ServerConfig.storedName(clusterName(), directory));
-			TlsConfig tls = (this.elastic != null) ? tlsForAnyHost() : tls();
+			TlsConfig tls = (elastic != null) ? tlsForAnyHost() : tls();
 			ServerConfig server = new ServerConfig(clusterName(), self, all, directory, bind, sessionTimeout(),
 					this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure, tls, partitions(),
-					this.minFreeSpace, this.maxHeapUse, this.single, this.elastic);
+					this.minFreeSpace, this.maxHeapUse, this.single, elastic);
 			return new AtomixReplica(factory.apply(server), session(self.id()));
 		}
 
 		private List<Member> knownMembers() {
-			if (this.elastic == null) {
+			if (this.registry == null) {
 				return (members().isEmpty()) ? List.of(alone()) : members();
 			}
 			checkRegistry(this.single);
-			List<Member> own = List.of(OwnAddress.of(this.nodeId, this.elastic.options()));
+			List<Member> own = List.of(OwnAddress.of(this.nodeId, this.options));
 			ServerConfig.checkHosts(own);
 			return own;
 		}

@@ -113,7 +113,7 @@ final class Departure {
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	boolean await() throws InterruptedException {
-		Duration timeout = this.parts.config().options().leaveTimeout();
+		Duration timeout = this.parts.config().leaveTimeout();
 		long start = System.nanoTime();
 		long neededAt = start;
 		try {

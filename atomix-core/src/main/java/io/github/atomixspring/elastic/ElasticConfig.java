@@ -33,8 +33,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param registry the registry
  * @param options the options
+ * @param leaveTimeout how long a voter that is stopped waits at most for another node to
+ * get its data and its vote
+ * @param backupDirectory where automatic backups are written, or null for a directory
+ * beside the temporary one of the node
  */
-public record ElasticConfig(ClusterRegistry registry, RegistryOptions options) {
+public record ElasticConfig(ClusterRegistry registry, RegistryOptions options, Duration leaveTimeout,
+		@Nullable Path backupDirectory) {
 
 	/**
 	 * Checks that a number of partitions goes with a registry. With several, each

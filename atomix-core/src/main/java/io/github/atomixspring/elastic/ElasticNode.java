@@ -17,6 +17,7 @@
 package io.github.atomixspring.elastic;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -377,13 +378,17 @@ public final class ElasticNode implements AutoCloseable {
 				? lead.spares().stream().filter((peer) -> !record.names(peer)).map(PeerInfo::nodeOf).sorted().toList()
 				: List.of();
 		boolean voter = Standings.isVoter(record, self);
-		RegistryStatus status = this.parts.calls()
+		return this.parts.calls()
 			.status(record, spares, voter, Duration.ofMillis((voter) ? self.lease() : 0),
-					leader != null && Standings.isPaused(leader));
-		String problem = (status.problem() != null) ? status.problem() : this.leaderOutage.problem();
-		return new RegistryStatus(status.registry(), problem, status.epoch(), status.history(), status.lossy(),
-				status.voters(), status.spares(), status.voter(), status.lease(), status.paused(), status.calls(),
-				status.failures(), this.parts.superseded().lastBackup());
+					leader != null && Standings.isPaused(leader), this.leaderOutage.problem());
+	}
+
+	/**
+	 * Returns the last automatic backup of this node.
+	 * @return the file, or null if it has written none
+	 */
+	public @Nullable Path lastBackup() {
+		return this.parts.superseded().lastBackup();
 	}
 
 	@Override

@@ -46,8 +46,8 @@ record Parts(MemberConfig member, ElasticConfig config, ReplicaEngine engine, Re
 		RegistryCalls calls = new RegistryCalls(config.registry(), member.self().id());
 		RecordStore store = new RecordStore(calls, member.cluster().strip());
 		ClusterLease lease = new ClusterLease(store, config.options().lease(), engine::lastNumber);
-		AutomaticBackups backups = new AutomaticBackups(config.options().backupDirectory(), storage.path(),
-				member.cluster(), member.self().id());
+		AutomaticBackups backups = new AutomaticBackups(config.backupDirectory(), storage.path(), member.cluster(),
+				member.self().id());
 		SupersededLog superseded = new SupersededLog(member, storage.path(), backups);
 		LocalLog log = new LocalLog(member.self().address(), storage, engine, client, superseded);
 		String registry = config.registry().toString();

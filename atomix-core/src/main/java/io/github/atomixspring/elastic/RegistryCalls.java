@@ -175,11 +175,13 @@ final class RegistryCalls implements AutoCloseable {
 	}
 
 	RegistryStatus status(@Nullable ClusterRecord record, List<String> spares, boolean voter, Duration lease,
-			boolean paused) {
+			boolean paused, @Nullable String problemOfLeader) {
+		String own = this.problem;
 		ClusterRecord.Epoch epoch = (record != null) ? record.epoch() : new ClusterRecord.Epoch(0, "", 0, false);
 		List<Member> voters = (record != null) ? record.members() : List.of();
-		return new RegistryStatus(this.registry.toString(), this.problem, epoch.number(), epoch.history(),
-				epoch.lossy(), voters, spares, voter, lease, paused, this.calls.get(), this.failures.get());
+		return new RegistryStatus(this.registry.toString(), (own != null) ? own : problemOfLeader, epoch.number(),
+				epoch.history(), epoch.lossy(), voters, spares, voter, lease, paused, this.calls.get(),
+				this.failures.get());
 	}
 
 	@Override

@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.registry;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -33,30 +32,17 @@ import org.jspecify.annotations.Nullable;
  * @param lease for how long after its last word to the registry a cluster counts as
  * alive, from 2 seconds to an hour
  * @param onOutage what the cluster does when it cannot renew its lease
- * @param leaveTimeout how long a voter that is stopped waits at most for another node to
- * get its data and its vote, from 1 second to an hour. It waits for more than 20 seconds
- * only while a node that stays still needs the data
- * @param backupDirectory where a node writes its state before it discards what may be the
- * only copy, or null for a directory beside its temporary one
  * @since 0.1.0
  */
-public record RegistryOptions(@Nullable String host, int port, int voters, Duration lease, OutagePolicy onOutage,
-		Duration leaveTimeout, @Nullable Path backupDirectory) {
+public record RegistryOptions(@Nullable String host, int port, int voters, Duration lease, OutagePolicy onOutage) {
 
 	private static final Duration MIN_LEASE = Duration.ofSeconds(2);
 
 	private static final Duration MAX_LEASE = Duration.ofHours(1);
 
-	private static final Duration MIN_LEAVE_TIMEOUT = Duration.ofSeconds(1);
-
-	private static final Duration MAX_LEAVE_TIMEOUT = Duration.ofHours(1);
-
-	private static final Duration DEFAULT_LEAVE_TIMEOUT = Duration.ofSeconds(50);
-
 	public RegistryOptions {
 		Objects.requireNonNull(lease, "'lease' must not be null");
 		Objects.requireNonNull(onOutage, "'onOutage' must not be null");
-		Objects.requireNonNull(leaveTimeout, "'leaveTimeout' must not be null");
 		if (port < 0 || port > 65535) {
 			throw new IllegalArgumentException("'port' must be from 0 to 65535, not " + port);
 		}
@@ -67,27 +53,11 @@ public record RegistryOptions(@Nullable String host, int port, int voters, Durat
 			throw new IllegalArgumentException(
 					"'lease' must be from 2 seconds to an hour, not " + lease.toMillis() + " ms");
 		}
-		if (leaveTimeout.compareTo(MIN_LEAVE_TIMEOUT) < 0 || leaveTimeout.compareTo(MAX_LEAVE_TIMEOUT) > 0) {
-			throw new IllegalArgumentException(
-					"'leaveTimeout' must be from 1 second to an hour, not " + leaveTimeout.toMillis() + " ms");
-		}
 	}
 
 	/**
-	 * Creates options with the default leave timeout and backup directory.
-	 * @param host the host, or null for the address of this machine
-	 * @param port the port, or 0 for a free one
-	 * @param voters 3 or 5
-	 * @param lease the lease
-	 * @param onOutage what the cluster does when it cannot renew its lease
-	 */
-	public RegistryOptions(@Nullable String host, int port, int voters, Duration lease, OutagePolicy onOutage) {
-		this(host, port, voters, lease, onOutage, DEFAULT_LEAVE_TIMEOUT, null);
-	}
-
-	/**
-	 * Returns the defaults: a free port at the address of this machine, three voters, a
-	 * lease of 30 seconds after which the cluster pauses, and 50 seconds to leave.
+	 * Returns the defaults: a free port at the address of this machine, three voters, and
+	 * a lease of 30 seconds after which the cluster pauses.
 	 * @return the options
 	 */
 	public static RegistryOptions defaults() {
@@ -100,8 +70,7 @@ public record RegistryOptions(@Nullable String host, int port, int voters, Durat
 	 * @return the copy
 	 */
 	public RegistryOptions withHost(@Nullable String newHost) {
-		return new RegistryOptions(newHost, this.port, this.voters, this.lease, this.onOutage, this.leaveTimeout,
-				this.backupDirectory);
+		return new RegistryOptions(newHost, this.port, this.voters, this.lease, this.onOutage);
 	}
 
 	/**
@@ -110,8 +79,7 @@ public record RegistryOptions(@Nullable String host, int port, int voters, Durat
 	 * @return the copy
 	 */
 	public RegistryOptions withPort(int newPort) {
-		return new RegistryOptions(this.host, newPort, this.voters, this.lease, this.onOutage, this.leaveTimeout,
-				this.backupDirectory);
+		return new RegistryOptions(this.host, newPort, this.voters, this.lease, this.onOutage);
 	}
 
 	/**
@@ -120,8 +88,7 @@ public record RegistryOptions(@Nullable String host, int port, int voters, Durat
 	 * @return the copy
 	 */
 	public RegistryOptions withVoters(int newVoters) {
-		return new RegistryOptions(this.host, this.port, newVoters, this.lease, this.onOutage, this.leaveTimeout,
-				this.backupDirectory);
+		return new RegistryOptions(this.host, this.port, newVoters, this.lease, this.onOutage);
 	}
 
 	/**
@@ -130,8 +97,7 @@ public record RegistryOptions(@Nullable String host, int port, int voters, Durat
 	 * @return the copy
 	 */
 	public RegistryOptions withLease(Duration newLease) {
-		return new RegistryOptions(this.host, this.port, this.voters, newLease, this.onOutage, this.leaveTimeout,
-				this.backupDirectory);
+		return new RegistryOptions(this.host, this.port, this.voters, newLease, this.onOutage);
 	}
 
 	/**
@@ -140,29 +106,7 @@ public record RegistryOptions(@Nullable String host, int port, int voters, Durat
 	 * @return the copy
 	 */
 	public RegistryOptions withOnOutage(OutagePolicy newOnOutage) {
-		return new RegistryOptions(this.host, this.port, this.voters, this.lease, newOnOutage, this.leaveTimeout,
-				this.backupDirectory);
-	}
-
-	/**
-	 * Returns a copy with another limit for the time that leaving takes.
-	 * @param newLeaveTimeout the limit
-	 * @return the copy
-	 */
-	public RegistryOptions withLeaveTimeout(Duration newLeaveTimeout) {
-		return new RegistryOptions(this.host, this.port, this.voters, this.lease, this.onOutage, newLeaveTimeout,
-				this.backupDirectory);
-	}
-
-	/**
-	 * Returns a copy with another directory for automatic backups.
-	 * @param newBackupDirectory the directory, or null for one beside the temporary
-	 * directory of the node
-	 * @return the copy
-	 */
-	public RegistryOptions withBackupDirectory(@Nullable Path newBackupDirectory) {
-		return new RegistryOptions(this.host, this.port, this.voters, this.lease, this.onOutage, this.leaveTimeout,
-				newBackupDirectory);
+		return new RegistryOptions(this.host, this.port, this.voters, this.lease, newOnOutage);
 	}
 
 }

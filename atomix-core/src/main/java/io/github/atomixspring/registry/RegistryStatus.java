@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.registry;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -43,38 +42,15 @@ import org.jspecify.annotations.Nullable;
  * not know
  * @param calls how often this node has called the registry
  * @param failures how many of these calls have failed
- * @param backup the last backup that this node has written since it had to give up data
- * that its cluster may lack, or null if there is none
  * @since 0.1.0
  */
 public record RegistryStatus(String registry, @Nullable String problem, long epoch, long history, boolean lossy,
 		List<Member> voters, List<String> spares, boolean voter, Duration lease, boolean paused, long calls,
-		long failures, @Nullable Path backup) {
+		long failures) {
 
 	public RegistryStatus {
 		voters = List.copyOf(voters);
 		spares = List.copyOf(spares);
-	}
-
-	/**
-	 * Creates the status of a node that has written no backup.
-	 * @param registry what the registry calls itself
-	 * @param problem why the last call of the registry has failed, or null
-	 * @param epoch the epoch
-	 * @param history the history
-	 * @param lossy whether this epoch began with a possible loss
-	 * @param voters the voters
-	 * @param spares the ids of the spares
-	 * @param voter whether this node is one of the voters
-	 * @param lease what is left of the lease
-	 * @param paused whether the cluster pauses
-	 * @param calls how often this node has called the registry
-	 * @param failures how many of these calls have failed
-	 */
-	public RegistryStatus(String registry, @Nullable String problem, long epoch, long history, boolean lossy,
-			List<Member> voters, List<String> spares, boolean voter, Duration lease, boolean paused, long calls,
-			long failures) {
-		this(registry, problem, epoch, history, lossy, voters, spares, voter, lease, paused, calls, failures, null);
 	}
 
 	/**

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.server;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -387,6 +388,14 @@ public final class RaftMember implements AutoCloseable {
 		ElasticNode elasticNode = elasticNode();
 		return Optional.ofNullable(this.config.elastic())
 			.map((elastic) -> (elasticNode != null) ? elasticNode.status() : ElasticConfig.stopped(elastic.registry()));
+	}
+
+	/**
+	 * Returns the last automatic backup of this member.
+	 * @return the file, or none if there is none or it has been moved away
+	 */
+	public Optional<Path> lastAutomaticBackup() {
+		return Optional.ofNullable(elasticNode()).map(ElasticNode::lastBackup).filter(Files::exists);
 	}
 
 	/**

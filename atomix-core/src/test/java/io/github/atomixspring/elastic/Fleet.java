@@ -58,6 +58,10 @@ final class Fleet implements AutoCloseable {
 
 	TlsConfig tls;
 
+	Duration leaveTimeout = Duration.ofSeconds(50);
+
+	Path backupDirectory;
+
 	private final Path directory;
 
 	private final List<AtomixReplica> replicas = new ArrayList<>();
@@ -72,6 +76,8 @@ final class Fleet implements AutoCloseable {
 		AtomixReplica replica = AtomixReplica.builder()
 			.nodeId(id)
 			.registry(this.registry.seenBy(id), this.options)
+			.leaveTimeout(this.leaveTimeout)
+			.backupDirectory(this.backupDirectory)
 			.storageDirectory(this.directory)
 			.electionTimeout(this.electionTimeout)
 			.sessionTimeout(PATIENCE)

@@ -69,7 +69,7 @@ class LastCopyIntegrationTests {
 	LastCopyIntegrationTests(@TempDir Path directory) {
 		this.backups = directory.resolve("backups");
 		this.fleet = new Fleet(directory);
-		this.fleet.options = this.fleet.options.withBackupDirectory(this.backups);
+		this.fleet.backupDirectory = this.backups;
 	}
 
 	@AfterEach
@@ -116,7 +116,7 @@ class LastCopyIntegrationTests {
 	@Test
 	@Tag("long")
 	void aVoterThatCannotWaitForItsFrozenPeerLeavesABackupAndThePeerTakesOver() throws IOException {
-		this.fleet.options = this.fleet.options.withLeaveTimeout(FREEZE);
+		this.fleet.leaveTimeout = FREEZE;
 		this.fleet.electionTimeout = SLOW_ELECTION;
 		List<AtomixReplica> nodes = formWithStock("ea", "eb");
 		this.fleet.freeze(nodes.get(1));
@@ -194,8 +194,10 @@ class LastCopyIntegrationTests {
 		AtomixReplica voter = formWithStock("ea").get(0);
 		AtomixReplica empty = replaceByEmptyNode(voter);
 		this.fleet.awaitCalm();
-		assertThat(Fleet.status(voter).backup()).isEqualTo(onlyBackup());
+		assertThat(voter.lastAutomaticBackup()).contains(onlyBackup());
 		assertRestores(empty, onlyBackup(), 7);
+		Files.delete(onlyBackup());
+		assertThat(voter.lastAutomaticBackup()).isEmpty();
 	}
 
 	@Test
@@ -259,7 +261,8 @@ class LastCopyIntegrationTests {
 
 	@Test
 	void theLastVoterLeavesABackupIfItCannotHandOverInTime() throws IOException {
-		this.fleet.options = this.fleet.options.withLeaveTimeout(Duration.ofSeconds(1)).withLease(SHORT_LEASE);
+		this.fleet.leaveTimeout = Duration.ofSeconds(1);
+		this.fleet.options = this.fleet.options.withLease(SHORT_LEASE);
 		AtomixReplica voter = formWithStock("ea").get(0);
 		this.fleet.firewall.block("ea", "eb");
 		AtomixReplica spare = this.fleet.start("eb");

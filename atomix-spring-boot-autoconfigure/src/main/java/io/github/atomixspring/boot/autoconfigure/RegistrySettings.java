@@ -155,11 +155,10 @@ final class RegistrySettings {
 		}
 		options = checked("atomix.registry.port", properties.getPort(), options::withPort);
 		options = checked("atomix.registry.voters", properties.getVoters(), options::withVoters);
-		options = checked("atomix.registry.leave-timeout", properties.getLeaveTimeout(), options::withLeaveTimeout);
 		return checked("atomix.registry.lease", properties.getLease(), options::withLease);
 	}
 
-	private static <T, R> R checked(String property, T value, Function<T, R> setter) {
+	static <T, R> R checked(String property, T value, Function<T, R> setter) {
 		try {
 			return setter.apply(value);
 		}

@@ -87,8 +87,10 @@ class ReplicaConfiguration {
 	private static AtomixReplica.Builder withRegistry(AtomixProperties properties, ClusterRegistry registry,
 			boolean tls) {
 		AtomixReplica.Builder builder = AtomixReplica.builder()
-			.registry(registry, RegistrySettings.options(properties.getRegistry())
-				.withBackupDirectory(properties.getStorage().getBackupDirectory()));
+			.registry(registry, RegistrySettings.options(properties.getRegistry()))
+			.backupDirectory(properties.getStorage().getBackupDirectory());
+		RegistrySettings.checked("atomix.registry.leave-timeout", properties.getRegistry().getLeaveTimeout(),
+				builder::leaveTimeout);
 		String id = NodeSettings.replicaIdWithRegistry(properties, tls);
 		if (id != null) {
 			builder.nodeId(id);

@@ -27,6 +27,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.SessionInfo;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.NodeStatus;
@@ -101,6 +102,11 @@ public class AtomixEndpoint {
 			.map(RegistryStatus::problem)
 			.filter((problem) -> problems.stream().noneMatch((known) -> known.contains(problem)))
 			.ifPresent(problems::add);
+		if (this.atomix instanceof AtomixReplica replica) {
+			replica.lastAutomaticBackup()
+				.ifPresent((file) -> problems.add("The cluster may have lost data that is only in the backup " + file
+						+ " of this node. Restore it if data is missing, and then move the file away"));
+		}
 		CompletableFuture<ClusterReport> report = (this.report != null) ? ask(this.report) : null;
 		CompletableFuture<List<SessionInfo>> sessions = null;
 		CompletableFuture<List<PrimitiveInfo>> primitives = null;

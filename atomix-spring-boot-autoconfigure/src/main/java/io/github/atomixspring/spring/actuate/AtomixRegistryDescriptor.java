@@ -40,40 +40,18 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param voter whether this node votes
  * @param lease what is left of the lease; zero on nodes that do not vote
  * @param paused whether the cluster serves nothing since its lease has ended
- * @param backup the last backup that this node has written since it had to give up data
- * that its cluster may lack, or null
  * @since 0.1.0
  */
 public record AtomixRegistryDescriptor(String registry, boolean reachable, @Nullable String problem, long epoch,
 		long history, boolean lossy, Map<String, String> voters, List<String> spares, boolean voter, Duration lease,
-		boolean paused, @Nullable String backup) implements OperationResponseBody {
-
-	/**
-	 * Creates the description of a node that has written no backup.
-	 * @param registry what the registry calls itself
-	 * @param reachable whether its last call was answered
-	 * @param problem why not, or null
-	 * @param epoch the epoch
-	 * @param history the history
-	 * @param lossy whether this epoch began with a possible loss
-	 * @param voters the addresses of the voters by their ids
-	 * @param spares the ids of the spares
-	 * @param voter whether this node votes
-	 * @param lease what is left of the lease
-	 * @param paused whether the cluster pauses
-	 */
-	public AtomixRegistryDescriptor(String registry, boolean reachable, @Nullable String problem, long epoch,
-			long history, boolean lossy, Map<String, String> voters, List<String> spares, boolean voter, Duration lease,
-			boolean paused) {
-		this(registry, reachable, problem, epoch, history, lossy, voters, spares, voter, lease, paused, null);
-	}
+		boolean paused) implements OperationResponseBody {
 
 	static AtomixRegistryDescriptor of(RegistryStatus status) {
 		Map<String, String> voters = new TreeMap<>();
 		status.voters().forEach((voter) -> voters.put(voter.id(), voter.address()));
 		return new AtomixRegistryDescriptor(status.registry(), status.reachable(), status.problem(), status.epoch(),
 				status.history(), status.lossy(), voters, status.spares(), status.voter(), status.lease(),
-				status.paused(), (status.backup() != null) ? status.backup().toString() : null);
+				status.paused());
 	}
 
 }

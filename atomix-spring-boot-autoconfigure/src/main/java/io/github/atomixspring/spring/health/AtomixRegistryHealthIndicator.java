@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.spring.health;
 
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.cluster.Member;
@@ -39,13 +41,25 @@ public class AtomixRegistryHealthIndicator extends AbstractHealthIndicator {
 
 	private final Supplier<RegistryStatus> status;
 
+	private final Supplier<Optional<Path>> backup;
+
 	/**
 	 * Creates an indicator.
 	 * @param status tells what the node knows of its registry
 	 */
 	public AtomixRegistryHealthIndicator(Supplier<RegistryStatus> status) {
+		this(status, Optional::empty);
+	}
+
+	/**
+	 * Creates an indicator for a node that can write automatic backups.
+	 * @param status tells what the node knows of its registry
+	 * @param backup tells the last automatic backup of the node
+	 */
+	public AtomixRegistryHealthIndicator(Supplier<RegistryStatus> status, Supplier<Optional<Path>> backup) {
 		super("Atomix registry health check failed");
 		this.status = status;
+		this.backup = backup;
 	}
 
 	@Override
@@ -59,9 +73,9 @@ public class AtomixRegistryHealthIndicator extends AbstractHealthIndicator {
 			.withDetail("voters", status.voters().stream().map(Member::id).toList())
 			.withDetail("voter", status.voter())
 			.withDetail("paused", status.paused());
-		if (status.backup() != null) {
-			builder.withDetail("backup", status.backup().toString());
-		}
+		this.backup.get()
+			.ifPresent((file) -> builder.withDetail("backup", file.toString())
+				.withDetail("warning", "The cluster may have lost data that is only in this backup"));
 		if (status.problem() != null) {
 			builder.withDetail("problem", status.problem());
 		}

@@ -19,9 +19,11 @@ package io.github.atomixspring.spring.actuate;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.SessionInfo;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
@@ -91,6 +93,15 @@ class AtomixEndpointTests {
 		assertThat(descriptor.sessions()).singleElement().extracting("node").isEqualTo("n1");
 		assertThat(descriptor.primitives()).singleElement().extracting("name").isEqualTo("prices");
 		assertThat(descriptor.problems()).isEmpty();
+	}
+
+	@Test
+	void namesAnAutomaticBackup() {
+		AtomixReplica replica = mock(AtomixReplica.class);
+		given(replica.session()).willReturn(this.session);
+		given(replica.lastAutomaticBackup()).willReturn(Optional.of(Path.of("superseded.backup")));
+		AtomixEndpoint endpoint = new AtomixEndpoint(replica, null, null, Path.of("backups"), Duration.ofMinutes(1));
+		assertThat(endpoint.cluster().problems()).singleElement().asString().contains("lost data", "superseded.backup");
 	}
 
 	@Test

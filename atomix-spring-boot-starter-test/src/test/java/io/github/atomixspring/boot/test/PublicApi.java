@@ -97,6 +97,15 @@ final class PublicApi {
 		Set<String> lines = this.lines.computeIfAbsent(type.getName(), (name) -> new TreeSet<>());
 		lines.add("is " + (type.isAnnotation() ? "an annotation" : type.isInterface() ? "an interface"
 				: type.isEnum() ? "an enum" : type.isRecord() ? "a record" : "a class"));
+		if (type.isRecord()) {
+			// A record pattern no longer compiles when the record gains a component.
+			lines.add(type.getFields()
+				.stream()
+				.filter((field) -> !field.getModifiers().contains(JavaModifier.STATIC))
+				.map(JavaField::getName)
+				.sorted()
+				.collect(Collectors.joining(", ", "consists of (", ")")));
+		}
 		type.getAllRawSuperclasses().forEach((parent) -> lines.add("extends " + parent.getName()));
 		type.getAllRawInterfaces().forEach((parent) -> lines.add("extends " + parent.getName()));
 		List<JavaMethod> open = type.getAllMethods()

@@ -18,6 +18,7 @@ package io.github.atomixspring.boot.autoconfigure.health;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
@@ -76,7 +77,9 @@ public final class AtomixHealthContributorAutoConfiguration {
 		}
 		if (atomix.registryStatus().isPresent()) {
 			contributors.put("registry",
-					new AtomixRegistryHealthIndicator(() -> atomix.registryStatus().orElseThrow()));
+					new AtomixRegistryHealthIndicator(() -> atomix.registryStatus().orElseThrow(),
+							() -> (atomix instanceof AtomixReplica replica) ? replica.lastAutomaticBackup()
+									: Optional.empty()));
 		}
 		contributors.put("session", new AtomixSessionHealthIndicator(atomix));
 		CompositeHealthContributor node = CompositeHealthContributor.fromMap(contributors);
