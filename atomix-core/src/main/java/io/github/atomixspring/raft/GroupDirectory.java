@@ -66,10 +66,6 @@ public final class GroupDirectory {
 	 */
 	static final String COVERED = "covered";
 
-	private static final Pattern SEGMENT = Pattern.compile("log_(?:inprogress_)?(\\d{1,18})(?:-\\d+)?");
-
-	private static final Pattern SEGMENT_END = Pattern.compile("log_\\d+-(\\d{1,18})");
-
 	/**
 	 * With less free space than this, a server could not run until it has compacted its
 	 * log.
@@ -286,8 +282,10 @@ public final class GroupDirectory {
 	 */
 	private void clearLogBeforeGap() throws IOException {
 		long snapshot = lastSnapshot();
-		List<Long> ends = numbers(this.log, SEGMENT_END).boxed().toList();
-		long begin = numbers(this.log, SEGMENT).sorted()
+		List<Segment> segments = Segment.list(this.log);
+		List<Long> ends = segments.stream().map(Segment::last).toList();
+		long begin = segments.stream()
+			.mapToLong(Segment::first)
 			.skip(1)
 			.filter((start) -> start <= snapshot + 1 && !ends.contains(start - 1))
 			.max()
@@ -328,12 +326,9 @@ public final class GroupDirectory {
 	}
 
 	private void deleteSegmentsBefore(long index) throws IOException {
-		try (Stream<Path> files = Files.list(this.log)) {
-			for (Path file : files.toList()) {
-				Matcher segment = SEGMENT.matcher(file.getFileName().toString());
-				if (segment.matches() && Long.parseLong(segment.group(1)) < index) {
-					Files.delete(file);
-				}
+		for (Segment segment : Segment.list(this.log)) {
+			if (segment.first() < index) {
+				Files.delete(segment.file());
 			}
 		}
 	}
@@ -342,8 +337,8 @@ public final class GroupDirectory {
 	 * Checks that the log reaches back to a snapshot or to its very beginning. Ratis
 	 * would wait for what is missing for ever. Needed up to Ratis 3.3.0.
 	 */
-	private void checkBegin() {
-		long first = numbers(this.log, SEGMENT).min().orElse(Long.MAX_VALUE);
+	private void checkBegin() throws IOException {
+		long first = Segment.list(this.log).stream().mapToLong(Segment::first).min().orElse(Long.MAX_VALUE);
 		long snapshot = lastSnapshot();
 		if (first != Long.MAX_VALUE && first > snapshot + 1) {
 			throw new StorageException(this.log,

@@ -18,17 +18,13 @@ package io.github.atomixspring.raft;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Stream;
 
-import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
-import org.apache.ratis.server.raftlog.segmented.LogSegment;
-import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
-import org.apache.ratis.util.SizeInBytes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,11 +37,6 @@ import org.slf4j.LoggerFactory;
  */
 record LogEnd(long term, long index, boolean whole) {
 
-	/**
-	 * More than any entry has.
-	 */
-	private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf("64MB");
-
 	private static final Logger logger = LoggerFactory.getLogger(LogEnd.class);
 
 	/**
@@ -55,27 +46,24 @@ record LogEnd(long term, long index, boolean whole) {
 	 * @throws IOException if the directory cannot be read
 	 */
 	static LogEnd read(Path directory) throws IOException {
-		List<LogSegmentPath> segments;
-		try (Stream<Path> files = Files.list(directory)) {
-			segments = files.map(LogSegmentPath::matchLogSegment)
-				.filter(Objects::nonNull)
-				.sorted(Comparator.comparing(LogSegmentPath::getStartEnd).reversed())
-				.toList();
+		if (!Files.isDirectory(directory)) {
+			throw new NoSuchFileException(directory.toString());
 		}
+		List<Segment> segments = new ArrayList<>(Segment.list(directory));
+		Collections.reverse(segments);
 		AtomicLong term = new AtomicLong();
 		AtomicLong index = new AtomicLong(-1);
 		boolean whole = true;
-		for (LogSegmentPath segment : segments) {
+		for (Segment segment : segments) {
 			try {
-				LogSegment.readSegmentFile(segment.getPath().toFile(), segment.getStartEnd(), MAX_ENTRY,
-						CorruptionPolicy.EXCEPTION, null, (entry) -> {
-							term.set(entry.getTerm());
-							index.set(entry.getIndex());
-						});
+				segment.read((entry) -> {
+					term.set(entry.getTerm());
+					index.set(entry.getIndex());
+				});
 			}
 			catch (IOException | IllegalStateException ex) {
 				// Ratis says so when it opens the log.
-				logger.debug("Not all of {} can be read", segment, ex);
+				logger.debug("Not all of {} can be read", segment.file(), ex);
 				whole = false;
 			}
 			if (index.get() >= 0) {

@@ -19,11 +19,8 @@ package io.github.atomixspring.raft;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.gateway.StateTask;
@@ -31,11 +28,7 @@ import io.github.atomixspring.protocol.FeatureLevel;
 import io.github.atomixspring.statemachine.ReplicatedState;
 import io.github.atomixspring.storage.SnapshotFile;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
-import org.apache.ratis.server.raftlog.segmented.LogSegment;
-import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
 import org.apache.ratis.statemachine.StateMachine;
-import org.apache.ratis.util.SizeInBytes;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,10 +40,6 @@ import org.slf4j.LoggerFactory;
 public final class LogReplay {
 
 	private static final Logger logger = LoggerFactory.getLogger(LogReplay.class);
-
-	private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf("64MB");
-
-	private static final Pattern CLOSED_SEGMENT = Pattern.compile("log_\\d+-(\\d{1,18})");
 
 	private ReplicatedState state = new ReplicatedState();
 
@@ -74,7 +63,7 @@ public final class LogReplay {
 		}
 		try {
 			replay.loadLaterSnapshot(directory.resolve(SnapshotLeftovers.DIRECTORY));
-			replay.applyLog(directory.resolve("current"));
+			replay.applyLog(directory.resolve(GroupDirectory.LOG));
 		}
 		catch (IOException | IllegalStateException ex) {
 			if (replay.index < 0) {
@@ -119,16 +108,9 @@ public final class LogReplay {
 	}
 
 	private void applyLog(Path log) throws IOException {
-		List<LogSegmentPath> segments = list(log).stream()
-			.map(LogSegmentPath::matchLogSegment)
-			.filter(Objects::nonNull)
-			.sorted(Comparator.comparing(LogSegmentPath::getStartEnd))
-			.toList();
-		for (LogSegmentPath segment : segments) {
-			Matcher closed = CLOSED_SEGMENT.matcher(segment.getPath().getFileName().toString());
-			if (!closed.matches() || Long.parseLong(closed.group(1)) > this.index) {
-				LogSegment.readSegmentFile(segment.getPath().toFile(), segment.getStartEnd(), MAX_ENTRY,
-						CorruptionPolicy.EXCEPTION, null, this::apply);
+		for (Segment segment : Segment.list(log)) {
+			if (segment.last() > this.index) {
+				segment.read(this::apply);
 			}
 		}
 	}

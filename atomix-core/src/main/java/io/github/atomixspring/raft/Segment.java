@@ -23,9 +23,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.util.SizeInBytes;
 
 /**
  * A file of a Raft log.
@@ -35,6 +42,11 @@ import java.util.stream.Stream;
  * @param last the index of its last entry, or {@link Long#MAX_VALUE} while it is open
  */
 record Segment(Path file, long first, long last) {
+
+	/**
+	 * More than any entry has.
+	 */
+	private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf("64MB");
 
 	private static final Pattern NAME = Pattern.compile("log_(?:inprogress_)?(\\d{1,18})(?:-(\\d{1,18}))?");
 
@@ -77,6 +89,19 @@ record Segment(Path file, long first, long last) {
 		Matcher name = NAME.matcher(file.getFileName().toString());
 		return (name.matches()) ? Stream.of(new Segment(file, Long.parseLong(name.group(1)),
 				(name.group(2) != null) ? Long.parseLong(name.group(2)) : Long.MAX_VALUE)) : Stream.empty();
+	}
+
+	/**
+	 * Reads the entries, while no server has the file open.
+	 * @param consumer gets each entry, in order
+	 * @throws IOException if the file is damaged or cannot be read
+	 */
+	void read(Consumer<LogEntryProto> consumer) throws IOException {
+		LogSegmentPath path = LogSegmentPath.matchLogSegment(this.file);
+		if (path != null) {
+			LogSegment.readSegmentFile(this.file.toFile(), path.getStartEnd(), MAX_ENTRY, CorruptionPolicy.EXCEPTION,
+					null, consumer);
+		}
 	}
 
 	/**

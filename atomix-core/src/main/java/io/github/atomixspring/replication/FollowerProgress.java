@@ -21,7 +21,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How a leader gets on with bringing one follower up to date.
+ * Whether a leader keeps failing to bring one follower up to date.
  */
 final class FollowerProgress {
 
@@ -36,10 +36,6 @@ final class FollowerProgress {
 
 	private final String follower;
 
-	private long bytes;
-
-	private long snapshotOffset;
-
 	private int failures;
 
 	private volatile @Nullable String problem;
@@ -52,19 +48,6 @@ final class FollowerProgress {
 	FollowerProgress(String leader, String follower) {
 		this.leader = leader;
 		this.follower = follower;
-	}
-
-	synchronized void entriesAcknowledged(long size) {
-		this.bytes += size;
-		recovered();
-	}
-
-	// A transfer that starts over only makes progress once it gets further than before.
-	synchronized void pieceAcknowledged(long endOffset) {
-		if (endOffset > this.snapshotOffset) {
-			this.bytes += endOffset - this.snapshotOffset;
-			this.snapshotOffset = endOffset;
-		}
 	}
 
 	synchronized void transferFailed(Throwable failure) {
@@ -87,11 +70,6 @@ final class FollowerProgress {
 		}
 		this.problem = null;
 		this.failures = 0;
-		this.snapshotOffset = 0;
-	}
-
-	synchronized long bytes() {
-		return this.bytes;
 	}
 
 	@Nullable String problem() {

@@ -175,7 +175,7 @@ final class Pipeline implements FollowerChannel.Listener {
 	private void install(SnapshotInfo snapshot) throws IOException, InterruptedException {
 		FollowerProgress progress = this.appender.progress();
 		try {
-			SnapshotTransfer.send(this.appender, Objects.requireNonNull(this.channel), snapshot, progress);
+			SnapshotTransfer.send(this.appender, Objects.requireNonNull(this.channel), snapshot);
 		}
 		catch (IOException ex) {
 			if (this.appender.isRunning()) {
@@ -310,7 +310,7 @@ final class Pipeline implements FollowerChannel.Listener {
 		this.appender.acknowledged(sent.time().elapsedTimeMs());
 		boolean further = this.follower.updateMatchIndex(reply.getMatchIndex());
 		if (further) {
-			this.appender.progress().entriesAcknowledged(sent.bytes());
+			this.appender.progress().recovered();
 		}
 		return further;
 	}

@@ -102,20 +102,6 @@ public final class Replication {
 	}
 
 	/**
-	 * Returns how many bytes of entries and snapshots a follower has acknowledged since
-	 * this member leads. The number stands still while a transfer repeats what an earlier
-	 * attempt has sent.
-	 * @param peer the id of the peer
-	 * @return the bytes, or 0 if this member sends it nothing
-	 */
-	public long acknowledgedBytes(String peer) {
-		return this.appenders.stream()
-			.filter((appender) -> appender.getFollowerId().toString().equals(peer))
-			.mapToLong((appender) -> appender.progress().bytes())
-			.sum();
-	}
-
-	/**
 	 * Returns why a leading division cannot bring a follower up to date.
 	 * @param division the division
 	 * @return the problem, or null

@@ -54,11 +54,10 @@ final class SnapshotTransfer {
 	 * @param appender the appender of the follower
 	 * @param channel its channel
 	 * @param snapshot the snapshot, which is one file
-	 * @param progress is told of each piece that the follower has taken
 	 * @throws IOException if the transfer fails
 	 * @throws InterruptedException if the appender is stopped
 	 */
-	static void send(LogAppender appender, FollowerChannel channel, SnapshotInfo snapshot, FollowerProgress progress)
+	static void send(LogAppender appender, FollowerChannel channel, SnapshotInfo snapshot)
 			throws IOException, InterruptedException {
 		FileInfo file = snapshot.getFiles().get(0);
 		int pieceBytes = RaftServerConfigKeys.Log.Appender
@@ -82,7 +81,6 @@ final class SnapshotTransfer {
 				if (!send(appender, channel, piece.build())) {
 					return;
 				}
-				progress.pieceAcknowledged(chunk.getOffset() + chunk.getData().size());
 			}
 		}
 	}

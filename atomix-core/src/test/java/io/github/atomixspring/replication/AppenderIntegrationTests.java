@@ -190,11 +190,9 @@ class AppenderIntegrationTests {
 			await().untilAsserted(() -> assertThat(log.lines()).filteredOn((line) -> line.contains(text)).hasSize(1));
 		}
 		assertThat(openSnapshots()).isLessThanOrEqualTo(1);
-		String peer = division(this.follower).getId().toString();
-		long acknowledged = replication.acknowledgedBytes(peer);
 		CodeInjectionForTesting.remove(INSTALL);
 		await().until(() -> replication.problem(leading) == null);
-		assertThat(replication.acknowledgedBytes(peer)).isGreaterThan(acknowledged);
+		await().until(() -> division(this.follower).getInfo().getLastAppliedIndex() >= followerEnd);
 	}
 
 	@Test
