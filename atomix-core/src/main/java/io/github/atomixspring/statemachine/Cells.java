@@ -69,9 +69,8 @@ final class Cells {
 	/**
 	 * Stores a cell. A key keeps the unset fields that its first writer gave it.
 	 * @param cell the cell
-	 * @return the one before, or null
 	 */
-	private @Nullable Cell store(Cell cell) {
+	private void store(Cell cell) {
 		Cell old = this.cells.put(cell.key, cell);
 		if (old == null) {
 			this.index.add(cell.key.spelling());
@@ -79,7 +78,6 @@ final class Cells {
 		else if (!old.key.spelling().offsets().equals(cell.key.spelling().offsets())) {
 			this.cells.put(old.key, new Cell(old.key, cell.value, cell.version, cell.deadline));
 		}
-		return old;
 	}
 
 	Result update(Bytes key, byte @Nullable [] value, long timeToLive, Condition condition, boolean wantOld,
@@ -140,17 +138,19 @@ final class Cells {
 	}
 
 	long putUntil(Bytes key, byte[] value, long deadline, Context context) {
-		Cell cell = new Cell(key, value, context.nextNumber(), deadline);
-		Cell old = store(cell);
+		Cell old = this.cells.get(key);
+		// The tree keeps the first instance of a key, so another one would be a second
+		// copy.
+		Cell cell = new Cell((old != null) ? old.key : key, value, context.nextNumber(), deadline);
+		store(cell);
 		if (old != null && old.deadline != 0) {
 			context.stopTimer(this.service.id(), key, old.deadline);
 		}
 		if (cell.deadline != 0) {
-			context.startTimer(this.service.id(), key, cell.deadline);
+			context.startTimer(this.service.id(), cell.key, cell.deadline);
 		}
 		this.service.publish(new EntryChanged(this.service.id(), EntryChanged.WRITTEN, key.content(),
-				(old != null) ? old.value : null, value, cell.version, ((old != null) ? old.key : key).spellings()),
-				context);
+				(old != null) ? old.value : null, value, cell.version, cell.key.spellings()), context);
 		return cell.version;
 	}
 
