@@ -187,9 +187,11 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 * Sessions.
 	 *
 	 * @param sessions the sessions
+	 * @param lowestRevision the lowest {@link Revision} among them; 0 from an earlier
+	 * release
 	 */
 	@JsonTypeName("13")
-	record Sessions(List<SessionInfo> sessions) implements Result {
+	record Sessions(List<SessionInfo> sessions, int lowestRevision) implements Result {
 		public Sessions {
 			sessions = List.copyOf(sessions);
 		}

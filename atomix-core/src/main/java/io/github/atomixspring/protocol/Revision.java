@@ -16,10 +16,13 @@
 
 package io.github.atomixspring.protocol;
 
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /**
  * The revisions of what a session understands. It names its own when it is opened or
  * resumed, and the leader sends nothing of a later one. Unlike a {@link FeatureLevel}, a
- * revision only concerns one link and never the log.
+ * revision never changes what an entry of the log does.
  */
 public final class Revision {
 
@@ -38,7 +41,29 @@ public final class Revision {
 	 */
 	public static final int LATEST = RESEND;
 
+	private static final Pattern TOKEN = Pattern.compile(".*/(\\d{1,9})");
+
 	private Revision() {
+	}
+
+	/**
+	 * Adds the revision of this software to the token of a session. Members of all
+	 * releases keep the token, so any later leader can tell the revision of a session.
+	 * @param unique what identifies the request to open the session
+	 * @return the token
+	 */
+	public static String token(String unique) {
+		return unique + "/" + LATEST;
+	}
+
+	/**
+	 * Returns the revision of the software that has made a token.
+	 * @param token the token of a session
+	 * @return the revision, or 0 for an earlier release
+	 */
+	public static int ofToken(String token) {
+		Matcher matcher = TOKEN.matcher(token);
+		return matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
 	}
 
 }

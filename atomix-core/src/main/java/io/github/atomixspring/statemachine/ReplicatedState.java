@@ -34,6 +34,7 @@ import io.github.atomixspring.protocol.PrimitiveId;
 import io.github.atomixspring.protocol.ProtocolException;
 import io.github.atomixspring.protocol.Query;
 import io.github.atomixspring.protocol.Result;
+import io.github.atomixspring.protocol.Revision;
 import io.github.atomixspring.protocol.Sequenced;
 import io.github.atomixspring.protocol.Wire;
 import org.jspecify.annotations.Nullable;
@@ -359,11 +360,17 @@ public final class ReplicatedState {
 			return this.primitives.inspect(inspect);
 		}
 		if (query instanceof Query.ListSessions) {
-			return new Result.Sessions(this.sessions.all()
-				.stream()
-				.map((session) -> new Result.SessionInfo(session.id(), session.node(), session.timeout(),
-						session.deadline() - this.time))
-				.toList());
+			return new Result.Sessions(
+					this.sessions.all()
+						.stream()
+						.map((session) -> new Result.SessionInfo(session.id(), session.node(), session.timeout(),
+								session.deadline() - this.time))
+						.toList(),
+					this.sessions.all()
+						.stream()
+						.mapToInt((session) -> Revision.ofToken(session.token()))
+						.min()
+						.orElse(Revision.LATEST));
 		}
 		PrimitiveId target = query.target();
 		if (target == null) {
