@@ -21,10 +21,12 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.spring.event.RemoteEvent;
 import io.github.atomixspring.spring.guard.PresentAnnotations;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.EventListener;
@@ -79,22 +81,33 @@ record EventListeners(ConfigurableListableBeanFactory beanFactory) {
 
 	private ResolvableType declaredBy(String beanName, Class<?> type) {
 		ResolvableType listener = ResolvableType.forClass(type).as(ApplicationListener.class);
-		if (listener.hasUnresolvableGenerics() && this.beanFactory.containsBeanDefinition(beanName)) {
+		if (isOpen(listener) && this.beanFactory.containsBeanDefinition(beanName)) {
 			// A lambda: what it listens to is in the signature of the method that makes
 			// it.
 			listener = this.beanFactory.getMergedBeanDefinition(beanName)
 				.getResolvableType()
 				.as(ApplicationListener.class);
 		}
-		return (listener.hasUnresolvableGenerics()) ? ResolvableType.forClass(Object.class) : listener.getGeneric();
+		return (isOpen(listener)) ? ResolvableType.forClass(Object.class) : listener.getGeneric();
+	}
+
+	/**
+	 * Returns whether the class of a listener's events is unknown. A wildcard within that
+	 * class, as in {@code AvailabilityChangeEvent<?>}, does not make it so.
+	 */
+	private static boolean isOpen(ResolvableType listener) {
+		return listener.hasUnresolvableGenerics()
+				&& listener.getGeneric().resolve(ApplicationEvent.class) == ApplicationEvent.class;
 	}
 
 	/**
 	 * Returns the type of the payload where a listener declares the event around it.
+	 * Other subclasses, such as the availability events of Spring Boot, never come from a
+	 * node.
 	 */
 	private static Class<?> withoutWrapper(ResolvableType declared) {
 		Class<?> type = declared.toClass();
-		return (PayloadApplicationEvent.class.isAssignableFrom(type))
+		return (type == PayloadApplicationEvent.class || type == RemoteEvent.class)
 				? declared.as(PayloadApplicationEvent.class).getGeneric().toClass() : type;
 	}
 

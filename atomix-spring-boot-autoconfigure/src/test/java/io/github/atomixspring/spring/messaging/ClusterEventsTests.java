@@ -34,6 +34,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -245,10 +246,12 @@ class ClusterEventsTests {
 
 	@Test
 	void applicationThatListensToNothingDoesNotSubscribe() {
-		cluster.contextRunner().withUserConfiguration(LocalRecorder.class).run((context) -> {
-			assertThat(context).hasSingleBean(ClusterEvents.class);
-			assertThat(context.getBean(MessageListeners.class).containers()).isEmpty();
-		});
+		cluster.contextRunner()
+			.withUserConfiguration(LocalRecorder.class, ApplicationAvailabilityBean.class)
+			.run((context) -> {
+				assertThat(context).hasSingleBean(ClusterEvents.class);
+				assertThat(context.getBean(MessageListeners.class).containers()).isEmpty();
+			});
 	}
 
 	@Test
