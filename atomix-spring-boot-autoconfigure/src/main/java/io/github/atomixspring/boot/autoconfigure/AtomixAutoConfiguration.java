@@ -50,7 +50,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 @EnableConfigurationProperties(AtomixProperties.class)
 @Import({ ThreadingConfiguration.class, ReplicaConfiguration.class, ClientConfiguration.class,
 		LeaderElectionConfiguration.class, LockedConfiguration.class, PrimitiveInjectionConfiguration.class,
-		ListenerConfiguration.class, AtomixPropertiesConfiguration.class })
+		ListenerConfiguration.class, AtomixPropertiesConfiguration.class, PersistenceAnnotationRegistrar.class })
 @ImportRuntimeHints(AtomixRuntimeHints.class)
 public final class AtomixAutoConfiguration {
 
