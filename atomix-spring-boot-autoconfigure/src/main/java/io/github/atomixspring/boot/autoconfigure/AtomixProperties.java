@@ -201,6 +201,13 @@ public class AtomixProperties extends PrimitivesProperties {
 	 * Takes notice of a group that has a class of its own, so that it counts as known.
 	 * @param properties the properties of the group
 	 */
+	void setLimits(Map<String, Object> properties) {
+	}
+
+	/**
+	 * Takes notice of a group that has a class of its own, so that it counts as known.
+	 * @param properties the properties of the group
+	 */
 	void setDiscovery(Map<String, Object> properties) {
 	}
 
@@ -254,7 +261,8 @@ public class AtomixProperties extends PrimitivesProperties {
 
 		/**
 		 * Name of the cluster, the same on all nodes, 1 to 128 printable characters.
-		 * Nodes of different clusters refuse each other.
+		 * Nodes of different clusters refuse each other. With a registry, all
+		 * applications with the same name form one cluster.
 		 */
 		private String name = "atomix";
 

@@ -47,7 +47,8 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 			ConfigurationPropertyName.of("atomix.fencing"), ConfigurationPropertyName.of("atomix.bucket4j"),
 			ConfigurationPropertyName.of("atomix.shedlock"), ConfigurationPropertyName.of("atomix.discovery"),
 			ConfigurationPropertyName.of("atomix.config"), ConfigurationPropertyName.of("atomix.registry"),
-			ConfigurationPropertyName.of("atomix.console"), ConfigurationPropertyName.of("atomix.jobs"));
+			ConfigurationPropertyName.of("atomix.console"), ConfigurationPropertyName.of("atomix.jobs"),
+			ConfigurationPropertyName.of("atomix.limits"));
 
 	/**
 	 * Creates a handler.

@@ -16,44 +16,48 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.context.properties.bind.BindContext;
-import org.springframework.boot.context.properties.bind.BindHandler;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
+import org.springframework.core.NativeDetector;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.util.ObjectUtils;
+import org.springframework.util.unit.DataSize;
 
 /**
- * Warns of properties that look like ours and set nothing. An unknown name under
- * {@code atomix} fails the start if it stands in a file; one from the environment is
- * forgiven by Spring Boot, and so is everything under {@code spring.atomix}.
+ * Checks the spelling of all properties under {@code atomix}, whether or not their
+ * feature is switched on. An unknown property fails the start. A warning is logged for
+ * what may belong to something else, such as an environment variable, and for values that
+ * probably do not mean what they say.
  */
 final class MisspelledProperties implements BeanFactoryPostProcessor {
 
 	private static final Log logger = LogFactory.getLog(MisspelledProperties.class);
-
-	private static final String ROOT = "atomix";
 
 	private static final String VARIABLE = "ATOMIX_";
 
@@ -69,9 +73,13 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 	private static final Pattern SERVICE_ADDRESS = Pattern.compile("(tcp|udp|sctp)://.*");
 
 	/**
-	 * One typo for so many characters is taken for one.
+	 * The switches that conditions read. A condition compares the text with "true", while
+	 * the binder also understands "yes" and ignores white space.
 	 */
-	private static final int CHARACTERS_PER_TYPO = 5;
+	private static final Pattern SWITCH = Pattern
+		.compile("atomix\\.(?!(ssl|config)\\.enabled)(.+\\.)?(enabled|register)");
+
+	private static final Pattern NUMBER_WITHOUT_UNIT = Pattern.compile("\\s*[1-9]\\d*\\s*");
 
 	private final ConfigurableEnvironment environment;
 
@@ -81,43 +89,130 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
-		find().forEach(logger::warn);
+		// A native image has no reflection data for the groups that are switched off.
+		if (!NativeDetector.inNativeImage()) {
+			find().forEach(logger::warn);
+		}
 	}
 
 	/**
-	 * Finds what sets nothing.
-	 * @return a text for each, with the name that was probably meant
+	 * Checks the properties.
+	 * @return the warnings, each with the right spelling
+	 * @throws InvalidConfigurationException if a property is unknown
 	 */
 	List<String> find() {
-		List<String> found = new ArrayList<>();
-		for (String property : foreignProperties()) {
-			found.add("Property '" + property + "' has no effect: write '" + property.substring("spring.".length())
-					+ "' instead");
-		}
-		Map<String, String> variables = variables();
-		if (!variables.isEmpty()) {
-			Collection<Known> known = known();
-			variables.keySet()
-				.stream()
-				.filter((variable) -> known.stream().noneMatch((property) -> property.isSetBy(variable)))
-				.map((variable) -> describe(variable, known))
-				.forEach(found::add);
-		}
-		return found;
+		List<ConfigurationPropertySource> sources = new ArrayList<>();
+		ConfigurationPropertySources.from(this.environment.getPropertySources()).forEach(sources::add);
+		PropertyNames known = new PropertyNames(sources);
+		List<String> warnings = new ArrayList<>(checkNames(sources, known));
+		sources.stream()
+			.flatMap((source) -> properties(source, FOREIGN_ROOT))
+			.map((property) -> property.getName().toString())
+			.distinct()
+			.sorted()
+			.forEach((name) -> warnings.add("Property '" + name + "' has no effect: write '"
+					+ name.substring("spring.".length()) + "' instead"));
+		variables().stream()
+			.filter((variable) -> !known.isSetBy(variable))
+			.forEach((variable) -> warnings.add(describeVariable(variable, known)));
+		known.types()
+			.forEach((name, type) -> sources.stream()
+				.map((source) -> source.getConfigurationProperty(name))
+				.filter(Objects::nonNull)
+				.findFirst()
+				.flatMap((property) -> checkValue(name.toString(), type, property))
+				.ifPresent(warnings::add));
+		return warnings;
 	}
 
-	private Collection<String> foreignProperties() {
-		Collection<String> names = new TreeSet<>();
-		for (ConfigurationPropertySource source : ConfigurationPropertySources
-			.from(this.environment.getPropertySources())) {
-			if (source instanceof IterableConfigurationPropertySource iterable) {
-				iterable.stream().filter(FOREIGN_ROOT::isAncestorOf).map(String::valueOf).forEach(names::add);
+	private List<String> checkNames(List<ConfigurationPropertySource> sources, PropertyNames known) {
+		List<String> warnings = new ArrayList<>();
+		Set<ConfigurationProperty> unknown = new TreeSet<>();
+		for (ConfigurationPropertySource source : sources) {
+			if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource) {
+				continue;
+			}
+			properties(source, PropertyNames.ROOT).filter((property) -> isUnknown(property, known))
+				.forEach((property) -> {
+					if (isSystemProperties(source) && !looksLikeOurs(property.getName(), known)) {
+						warnings.add(
+								"System property '" + property.getName() + "' sets nothing: there is no such property");
+					}
+					else {
+						unknown.add(property);
+					}
+				});
+		}
+		if (!unknown.isEmpty()) {
+			throw failure(unknown, known);
+		}
+		return warnings;
+	}
+
+	private static Stream<ConfigurationProperty> properties(ConfigurationPropertySource source,
+			ConfigurationPropertyName root) {
+		return (source instanceof IterableConfigurationPropertySource iterable) ? iterable.stream()
+			.filter(root::isAncestorOf)
+			.map(source::getConfigurationProperty)
+			.filter(Objects::nonNull) : Stream.empty();
+	}
+
+	private static boolean isUnknown(ConfigurationProperty property, PropertyNames known) {
+		Object value = property.getValue();
+		return !known.contains(property.getName())
+				|| (known.isGroup(property.getName()) && !ObjectUtils.isEmpty(value) && !(value instanceof Map));
+	}
+
+	private static boolean isSystemProperties(ConfigurationPropertySource source) {
+		return source.getUnderlyingSource() instanceof PropertySource<?> underlying
+				&& StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME.equals(underlying.getName());
+	}
+
+	// Build tools pass their own properties on to tests, atomix.version for example.
+	private static boolean looksLikeOurs(ConfigurationPropertyName name, PropertyNames known) {
+		return known.isGroup(name.chop(2)) || similarTo(name, known).isPresent();
+	}
+
+	private static Optional<ConfigurationPropertyName> similarTo(ConfigurationPropertyName name, PropertyNames known) {
+		return known.similarTo(PropertyNames.variable(name));
+	}
+
+	private static InvalidConfigurationException failure(Set<ConfigurationProperty> unknown, PropertyNames known) {
+		ConfigurationProperty first = unknown.iterator().next();
+		String action = unknown.stream()
+			.map(ConfigurationProperty::getName)
+			.map((name) -> similarTo(name, known).map((meant) -> "Write '" + meant + "' instead of '" + name + "'")
+				.orElse("Correct the name of '" + name + "', or remove it"))
+			.collect(Collectors.joining(". "));
+		String guess = similarTo(first.getName(), known).map((meant) -> " (did you mean '" + meant + "'?)").orElse("");
+		InvalidConfigurationException failure = new InvalidConfigurationException(first.getName().toString(),
+				first.getValue(), "there is no such property" + guess, action);
+		failure.initCause(new UnboundConfigurationPropertiesException(unknown));
+		return failure;
+	}
+
+	private Optional<String> checkValue(String name, Class<?> type, ConfigurationProperty property) {
+		String value = this.environment.resolvePlaceholders(String.valueOf(property.getValue()));
+		String subject = "Property '" + name + "' is '" + value + "', which ";
+		if ((type == boolean.class || type == Boolean.class) && SWITCH.matcher(name).matches()
+				&& !"true".equalsIgnoreCase(value) && !"false".equalsIgnoreCase(value)) {
+			return Optional.of(subject + "switches the feature off: write exactly 'true' or 'false'");
+		}
+		if (NUMBER_WITHOUT_UNIT.matcher(value).matches()) {
+			String number = value.strip();
+			if (type == Duration.class) {
+				return Optional.of(subject + "has no unit and means milliseconds: write '" + number + "ms', or '"
+						+ number + "s' for seconds");
+			}
+			if (type == DataSize.class) {
+				return Optional.of(subject + "has no unit and means bytes: write '" + number + "B', or '" + number
+						+ "MB' for megabytes");
 			}
 		}
-		return names;
+		return Optional.empty();
 	}
 
-	private Map<String, String> variables() {
+	private Set<String> variables() {
 		Map<String, String> variables = new LinkedHashMap<>();
 		this.environment.getPropertySources()
 			.stream()
@@ -131,101 +226,15 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 		variables.entrySet()
 			.removeIf((variable) -> SERVICE.matcher(variable.getKey()).matches()
 					|| (variable.getKey().endsWith("_PORT") && SERVICE_ADDRESS.matcher(variable.getValue()).matches()));
-		return variables;
+		return variables.keySet();
 	}
 
-	private static String describe(String variable, Collection<Known> known) {
-		Known meant = similar(variable, known);
+	private static String describeVariable(String variable, PropertyNames known) {
 		return "Environment variable '" + variable + "' sets nothing: there is no such property. "
-				+ ((meant != null) ? "Did you mean " + meant.variable() + " (" + meant.name() + ")?"
-						: "Correct its name, or give a variable for something else a name that does not begin with "
-								+ VARIABLE);
-	}
-
-	private static @Nullable Known similar(String variable, Collection<Known> known) {
-		String end = variable.substring(VARIABLE.length() - 1);
-		return known.stream()
-			.filter((property) -> property.variable().endsWith(end))
-			.min(Comparator.comparingInt((property) -> property.variable().length()))
-			.or(() -> known.stream()
-				.filter((property) -> typos(variable, property.variable()) <= end.length() / CHARACTERS_PER_TYPO)
-				.min(Comparator.comparingInt((property) -> typos(variable, property.variable()))))
-			.orElse(null);
-	}
-
-	/**
-	 * Counts the characters by which two names differ.
-	 * @param one a name
-	 * @param other another one
-	 * @return how many were added, left out or replaced
-	 */
-	private static int typos(String one, String other) {
-		int[] row = new int[other.length() + 1];
-		for (int j = 0; j < row.length; j++) {
-			row[j] = j;
-		}
-		for (int i = 1; i <= one.length(); i++) {
-			int diagonal = row[0];
-			row[0] = i;
-			for (int j = 1; j < row.length; j++) {
-				int replaced = diagonal + ((one.charAt(i - 1) != other.charAt(j - 1)) ? 1 : 0);
-				diagonal = row[j];
-				row[j] = Math.min(replaced, Math.min(row[j], row[j - 1]) + 1);
-			}
-		}
-		return row[other.length()];
-	}
-
-	/**
-	 * Finds out which properties there are, by binding them to nothing.
-	 * @return the properties
-	 */
-	private static Collection<Known> known() {
-		Map<String, Known> known = new LinkedHashMap<>();
-		ConfigurationPropertySource nothing = (name) -> null;
-		new Binder(nothing).bind(ROOT, Bindable.of(AtomixProperties.class), new BindHandler() {
-
-			@Override
-			public <T> Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target, BindContext context) {
-				if (!name.isLastElementIndexed()) {
-					Class<?> type = target.getType().resolve(Object.class);
-					known.put(name.toString(),
-							new Known(name.toString(), Collection.class.isAssignableFrom(type), Map.class == type));
-				}
-				return target;
-			}
-
-		});
-		return known.values();
-	}
-
-	/**
-	 * A property.
-	 *
-	 * @param name its name
-	 * @param list whether it has elements
-	 * @param open whether what comes below it has any names
-	 */
-	private record Known(String name, boolean list, boolean open) {
-
-		/**
-		 * Returns the variable that sets the property.
-		 * @return the name that Spring Boot recommends
-		 */
-		String variable() {
-			return this.name.replace("-", "").replace('.', '_').toUpperCase(Locale.ROOT);
-		}
-
-		boolean isSetBy(String variable) {
-			return isSetBy(variable, variable())
-					|| isSetBy(variable, this.name.replace('-', '_').replace('.', '_').toUpperCase(Locale.ROOT));
-		}
-
-		private boolean isSetBy(String variable, String own) {
-			return variable.equals(own) || (this.open && variable.startsWith(own + "_")) || (this.list
-					&& variable.startsWith(own + "_") && variable.substring(own.length() + 1).matches("\\d+_?"));
-		}
-
+				+ known.similarTo(variable)
+					.map((meant) -> "Did you mean " + PropertyNames.variable(meant) + " (" + meant + ")?")
+					.orElse("Correct its name, or give a variable for something else a name that does not begin with "
+							+ VARIABLE);
 	}
 
 }

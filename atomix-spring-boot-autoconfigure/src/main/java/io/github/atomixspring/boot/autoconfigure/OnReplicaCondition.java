@@ -16,8 +16,8 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.NoneNestedConditions;
+import org.springframework.context.annotation.Conditional;
 
 /**
  * Matches unless the mode is client, so that a mode that does not exist is told by the
@@ -32,7 +32,7 @@ class OnReplicaCondition extends NoneNestedConditions {
 	/**
 	 * Matches the other mode.
 	 */
-	@ConditionalOnProperty(name = "atomix.mode", havingValue = "client")
+	@Conditional(OnClientCondition.class)
 	static class Client {
 
 	}

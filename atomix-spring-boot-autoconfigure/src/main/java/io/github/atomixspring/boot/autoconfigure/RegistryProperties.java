@@ -37,7 +37,7 @@ public class RegistryProperties {
 	private @Nullable String host;
 
 	/**
-	 * Port of this replica, or 0 for a free one.
+	 * Port of this replica, or 0 for a random free one from 20000 to 29999.
 	 */
 	private int port = 0;
 

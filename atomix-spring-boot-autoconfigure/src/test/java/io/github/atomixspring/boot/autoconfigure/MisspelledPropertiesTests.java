@@ -42,6 +42,8 @@ class MisspelledPropertiesTests {
 			"atomix_cluster_memebrs, ATOMIX_CLUSTER_MEMBERS (atomix.cluster.members)",
 			"ATOMIX_CLUSTER_REGISTY, ATOMIX_CLUSTER_REGISTRY (atomix.cluster.registry)",
 			"ATOMIX_REGISTRY_JDBC_TABLNAME, ATOMIX_REGISTRY_JDBC_TABLENAME (atomix.registry.jdbc.table-name)",
+			"ATOMIX_FENCING_ENABLE, ATOMIX_FENCING_ENABLED (atomix.fencing.enabled)",
+			"ATOMIX_REGISTRY, ATOMIX_CLUSTER_REGISTRY (atomix.cluster.registry)",
 			"ATOMIX_NODEID, ATOMIX_NODE_ID (atomix.node.id)",
 			"ATOMIX_STORAGE_DIR_ECTORY, ATOMIX_STORAGE_DIRECTORY (atomix.storage.directory)" })
 	void variableOfNoPropertyIsToldWithTheOneThatWasMeant(String variable, String meant) {

@@ -43,7 +43,7 @@ class UnguardedMethodsWarning implements ApplicationListener<ApplicationStartedE
 	@Override
 	public void onApplicationEvent(ApplicationStartedEvent event) {
 		ConfigurableApplicationContext context = event.getApplicationContext();
-		if (!"false".equalsIgnoreCase(context.getEnvironment().getProperty("atomix.enabled"))) {
+		if ("true".equalsIgnoreCase(context.getEnvironment().getProperty("atomix.enabled", "true"))) {
 			return;
 		}
 		List<String> beans = Arrays.stream(context.getBeanDefinitionNames())
