@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
@@ -33,7 +33,7 @@ import org.springframework.core.env.Environment;
  * Configures a node without state that uses the cluster of others.
  */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnProperty(name = "atomix.mode", havingValue = "client")
+@Conditional(OnClientCondition.class)
 @ConditionalOnMissingBean(Atomix.class)
 class ClientConfiguration {
 
@@ -53,6 +53,12 @@ class ClientConfiguration {
 		map.from(connectionDetails::getPartitions).to(builder::partitions);
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
 		return builder.build();
+	}
+
+	@Bean
+	SharedClusterWarnings atomixSharedClusterWarnings(Atomix atomix, AtomixConnectionDetails connectionDetails) {
+		return new SharedClusterWarnings(atomix, connectionDetails.getMembers(),
+				SharedClusterWarnings.Development.detect());
 	}
 
 }

@@ -130,4 +130,14 @@ class ReplicaConfiguration {
 		return new SingleNode(replica, meant, CloudPlatform.getActive(environment));
 	}
 
+	@Bean
+	SharedClusterWarnings atomixSharedClusterWarnings(AtomixReplica replica, AtomixConnectionDetails connectionDetails,
+			ObjectProvider<SingleNode.Database> database, Environment environment) {
+		if (replica.registryStatus().isPresent() && database.stream().noneMatch(SingleNode.Database::isInMemory)) {
+			SharedClusterWarnings.warnOfDefaultName(replica.status().cluster(), environment);
+		}
+		return new SharedClusterWarnings(replica, connectionDetails.getMembers(),
+				SharedClusterWarnings.Development.detect());
+	}
+
 }

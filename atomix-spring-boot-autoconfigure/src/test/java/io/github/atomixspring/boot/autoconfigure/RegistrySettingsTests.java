@@ -81,7 +81,8 @@ class RegistrySettingsTests {
 		int port = FreePort.find();
 		this.withBean
 			.withPropertyValues("atomix.node.id=a", "atomix.registry.port=" + port,
-					"atomix.storage.directory=" + this.directory, "spring.main.cloud-platform=kubernetes")
+					"atomix.storage.directory=" + this.directory, "spring.main.cloud-platform=kubernetes",
+					"spring.application.name=shop")
 			.run((replica) -> {
 				replica.getBean(Atomix.class).atomicLong("count").set(7);
 				assertThat(this.directory).isNotEmptyDirectory();
@@ -94,7 +95,9 @@ class RegistrySettingsTests {
 				assertThat(replica.getBean(Atomix.class).session().node()).isEqualTo("a");
 			});
 		assertThat(this.directory).isEmptyDirectory();
-		assertThat(output).doesNotContain("a cluster of its own", "have no effect");
+		assertThat(output).doesNotContain("a cluster of its own", "have no effect")
+			.containsOnlyOnce("'atomix.cluster.name' is not set")
+			.contains("set atomix.cluster.name=shop");
 	}
 
 	@Test
