@@ -59,6 +59,7 @@ record NodeSettings(String id, List<Member> members) {
 	 */
 	static NodeSettings forReplica(AtomixProperties properties, List<Member> members, boolean tls) {
 		checkStillSo(properties, AtomixProperties.Mode.REPLICA);
+		checkPrintable(properties.getCluster().getName().strip());
 		check(properties);
 		checkSingle(properties.getCluster(), members);
 		AtomixProperties.Node node = properties.getNode();
@@ -115,6 +116,7 @@ record NodeSettings(String id, List<Member> members) {
 	 */
 	static @Nullable String replicaIdWithRegistry(AtomixProperties properties, boolean tls) {
 		checkStillSo(properties, AtomixProperties.Mode.REPLICA);
+		checkPrintable(properties.getCluster().getName().strip());
 		check(properties);
 		checkExposure(properties, "this node", RegistrySettings.HOST, properties.getRegistry().getHost(), tls);
 		String id = properties.getNode().getId();
@@ -166,6 +168,15 @@ record NodeSettings(String id, List<Member> members) {
 					"Set atomix.cluster.members to the same list on all members; an environment variable may be set to "
 							+ "nothing. If this node is meant to be alone, leave the property out or set "
 							+ "atomix.cluster.single=true");
+		}
+	}
+
+	private static void checkPrintable(String clusterName) {
+		if (clusterName.chars().anyMatch(Character::isISOControl)) {
+			throw new InvalidConfigurationException("atomix.cluster.name", clusterName,
+					"it has characters that are not printable. Spring Boot reads .properties files as ISO-8859-1, "
+							+ "which garbles other characters",
+					"Use ASCII characters, write the others as \\uXXXX, or set the name in application.yml");
 		}
 	}
 

@@ -16,6 +16,10 @@
 
 package io.github.atomixspring.boot.autoconfigure.diagnostics;
 
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
@@ -27,6 +31,13 @@ import org.springframework.core.env.Environment;
  */
 class ClusterConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<ClusterConfigurationException> {
 
+	private static final Pattern TLS = Pattern.compile("certificate|^TLS");
+
+	private static final List<String> TLS_PROPERTIES = List.of("atomix.ssl.bundle", "atomix.security.members");
+
+	private static final List<String> NODE_PROPERTIES = List.of("atomix.cluster.members", "atomix.cluster.registry",
+			"atomix.registry.host", "atomix.node.id", "atomix.node.bind-host", "atomix.security.insecure");
+
 	private final PropertySource properties;
 
 	ClusterConfigurationFailureAnalyzer(Environment environment) {
@@ -35,15 +46,14 @@ class ClusterConfigurationFailureAnalyzer extends AbstractFailureAnalyzer<Cluste
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, ClusterConfigurationException cause) {
-		return new FailureAnalysis("The Atomix node refuses its configuration: " + cause.getMessage() + ".",
-				"Correct the properties under 'atomix': " + this.properties.describe("atomix.cluster.members") + ", "
-						+ this.properties.describe("atomix.cluster.registry") + ", "
-						+ this.properties.describe("atomix.registry.host") + ", "
-						+ this.properties.describe("atomix.node.id") + ", "
-						+ this.properties.describe("atomix.node.bind-host") + ", "
-						+ this.properties.describe("atomix.security.insecure") + ", "
-						+ this.properties.describe("atomix.ssl.bundle") + ", "
-						+ this.properties.describe("atomix.security.members") + ".",
+		String message = String.valueOf(cause.getMessage());
+		String properties = ((TLS.matcher(message).find()) ? TLS_PROPERTIES : NODE_PROPERTIES).stream()
+			.filter(this.properties::isSet)
+			.map((property) -> "\n    " + this.properties.describe(property))
+			.collect(Collectors.joining());
+		return new FailureAnalysis("The Atomix node refuses its configuration: " + message + ".",
+				"Correct the configuration as described above."
+						+ ((properties.isEmpty()) ? "" : " These properties are involved:\n" + properties),
 				cause);
 	}
 

@@ -80,7 +80,7 @@ final class PropertySource {
 	 * @return whether it is
 	 */
 	boolean isSet(String name) {
-		return find(name) != null;
+		return find(name) != null || find(name + "[0]") != null;
 	}
 
 	private @Nullable ConfigurationProperty find(String name) {
