@@ -274,7 +274,8 @@ public final class AtomixTestCluster
 
 	/**
 	 * Makes the application of a test a client of this cluster. To be called by a
-	 * {@code @DynamicPropertySource} method.
+	 * {@code @DynamicPropertySource} method. The application's TLS is switched off,
+	 * unless the members of this cluster are customized.
 	 * @param registry takes the properties
 	 */
 	public void connect(DynamicPropertyRegistry registry) {
@@ -283,6 +284,10 @@ public final class AtomixTestCluster
 		registry.add("atomix.cluster.name", this.settings::clusterName);
 		registry.add("atomix.cluster.members",
 				() -> members().stream().map(Member::toString).collect(Collectors.joining(",")));
+		// Only a customizer can give the members TLS.
+		if (this.settings.replica() == Builder.UNCHANGED) {
+			registry.add("atomix.ssl.enabled", () -> false);
+		}
 	}
 
 	private TestNodes running() {
@@ -340,14 +345,16 @@ public final class AtomixTestCluster
 	 */
 	public static final class Builder {
 
+		private static final AtomixReplicaCustomizer UNCHANGED = (builder) -> {
+		};
+
 		private int members = 3;
 
 		private String clusterName = "test";
 
 		private Duration sessionTimeout = Duration.ofSeconds(3);
 
-		private AtomixReplicaCustomizer replica = (builder) -> {
-		};
+		private AtomixReplicaCustomizer replica = UNCHANGED;
 
 		private AtomixClientCustomizer client = (builder) -> {
 		};

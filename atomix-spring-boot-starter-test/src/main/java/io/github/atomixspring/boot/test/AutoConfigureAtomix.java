@@ -31,14 +31,15 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
  * {@code @SpringBootTest} and with all test slices, to which it adds the
  * auto-configuration.
  * <p>
- * Each application context has a node, a port and a directory of its own, also contexts
- * of parallel tests. Tests whose contexts are the same share one from the context cache,
- * and with it the state of the cluster. The directory is deleted when the context is
- * closed.
+ * Each application context has a node, a cluster name, a port and a directory of its own,
+ * also contexts of parallel tests. Tests whose contexts are the same share one from the
+ * context cache, and with it the state of the cluster. The directory is deleted when the
+ * context is closed.
  * <p>
- * Mode, members, address and directory of the application's configuration do not count.
- * Everything else does; {@code atomix.raft.election-timeout} is short unless it is
- * configured. {@code atomix.enabled} is true.
+ * Mode, cluster name, registry, members, address and directory of the application's
+ * configuration do not count, and TLS is off. Everything else does;
+ * {@code atomix.raft.election-timeout} is short unless it is configured.
+ * {@code atomix.enabled} is true.
  *
  * @since 0.1.0
  */

@@ -16,19 +16,27 @@
 
 package io.github.atomixspring.boot.test;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.UUID;
 
 import org.springframework.beans.factory.DisposableBean;
 
 /**
- * What the node of one application context needs of the machine: a port and a directory
- * that no other context has.
+ * What the node of one application context needs for itself: a cluster name, a port and a
+ * directory that no other context has.
  */
 final class TestNode implements DisposableBean {
 
 	private static final String HOST = "127.0.0.1";
 
 	private static final String ID = "n1";
+
+	/**
+	 * Fencing tokens are stored by cluster name, and those of two clusters cannot be
+	 * compared. With one name, contexts that share a database would lock each other out.
+	 */
+	private final String clusterName = "test-" + UUID.randomUUID();
 
 	private final ReservedPort port = ReservedPort.reserve();
 
@@ -41,9 +49,19 @@ final class TestNode implements DisposableBean {
 	 */
 	Map<String, Object> properties() {
 		String address = HOST + ":" + this.port.number();
-		return Map.of("atomix.enabled", true, "atomix.mode", "replica", "atomix.cluster.members", ID + "=" + address,
-				"atomix.node.id", ID, "atomix.node.address", address, "atomix.node.bind-host", HOST,
-				"atomix.storage.directory", this.directory.path().toString(), "atomix.cluster.registry", "none");
+		Map<String, Object> properties = new LinkedHashMap<>();
+		properties.put("atomix.enabled", true);
+		properties.put("atomix.mode", "replica");
+		properties.put("atomix.cluster.name", this.clusterName);
+		properties.put("atomix.cluster.registry", "none");
+		properties.put("atomix.cluster.members", ID + "=" + address);
+		properties.put("atomix.cluster.listeners", "");
+		properties.put("atomix.node.id", ID);
+		properties.put("atomix.node.address", address);
+		properties.put("atomix.node.bind-host", HOST);
+		properties.put("atomix.ssl.enabled", false);
+		properties.put("atomix.storage.directory", this.directory.path().toString());
+		return properties;
 	}
 
 	@Override

@@ -56,6 +56,8 @@ class AutoConfigureAtomixTests {
 		assertThat(atomix(one).atomicLong("count").get()).isEqualTo(1);
 		assertThat(member(one).port()).isNotEqualTo(member(other).port());
 		assertThat(directory(one)).isNotEqualTo(directory(other));
+		assertThat(property(one.getApplicationContext(), "atomix.cluster.name"))
+			.isNotEqualTo(property(other.getApplicationContext(), "atomix.cluster.name"));
 		close(one);
 		close(other);
 	}
