@@ -34,11 +34,11 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.io.ResourceLoader;
@@ -54,7 +54,7 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 @AutoConfiguration(before = AtomixAutoConfiguration.class)
 @ConditionalOnClass({ EmbeddedDatabaseConnection.class, ResourceDatabasePopulator.class })
 @ConditionalOnBooleanProperty(name = "atomix.enabled", matchIfMissing = true)
-@ConditionalOnProperty(name = "atomix.cluster.registry", havingValue = "jdbc")
+@Conditional(OnJdbcRegistryCondition.class)
 @ConditionalOnMissingBean(ClusterRegistry.class)
 @Import({ AtomixPropertiesConfiguration.class, DatabaseInitializationDependencyConfigurer.class })
 @ImportRuntimeHints(JdbcRegistryRuntimeHints.class)
