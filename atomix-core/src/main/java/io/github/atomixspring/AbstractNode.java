@@ -402,6 +402,15 @@ abstract sealed class AbstractNode implements Atomix permits AtomixReplica, Atom
 		return sessionsOf(ask(new Query.ListSessions()));
 	}
 
+	@Override
+	public final CompletableFuture<Integer> lowestRevision() {
+		// Each node has a session with each partition, so one of them knows all nodes.
+		return this.sessions.of(0)
+			.expose(this.sessions.of(0)
+				.query(new Query.ListSessions(), ReadConsistency.LINEARIZABLE)
+				.thenApply((result) -> ((Result.Sessions) result).lowestRevision()));
+	}
+
 	static List<SessionInfo> sessionsOf(List<Result> results) {
 		return IntStream.range(0, results.size())
 			.boxed()

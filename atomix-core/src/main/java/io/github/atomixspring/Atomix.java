@@ -18,6 +18,7 @@ package io.github.atomixspring;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.collection.DistributedMultimap;
@@ -421,6 +422,17 @@ public interface Atomix extends AutoCloseable {
 	 * not be reached within the operation timeout
 	 */
 	List<SessionInfo> sessions();
+
+	/**
+	 * Asks for the lowest protocol revision among the nodes that have a session, which
+	 * tells whether a rolling update is over. This release has the revision 1. The method
+	 * is meant for integrations that change the format of what they store.
+	 * @return the revision; 0 while a node of a release without revisions has a session
+	 * or leads
+	 */
+	default CompletableFuture<Integer> lowestRevision() {
+		return CompletableFuture.completedFuture(0);
+	}
 
 	/**
 	 * Returns what this node knows of its registry, without waiting for it.

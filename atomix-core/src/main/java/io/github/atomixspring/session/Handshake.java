@@ -132,7 +132,7 @@ final class Handshake {
 	ClientFrame.Open open() {
 		String current = this.token;
 		if (current == null) {
-			current = UUID.randomUUID().toString();
+			current = Revision.token(UUID.randomUUID().toString());
 			this.token = current;
 			// A repeated request is answered by the first one: the lease counts from it.
 			this.openSentAt = this.section.leaseTime();
