@@ -20,6 +20,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
@@ -32,13 +33,18 @@ import org.springframework.core.env.ConfigurableEnvironment;
 @AutoConfiguration(after = AtomixAutoConfiguration.class)
 public final class AtomixPropertiesCheckAutoConfiguration {
 
-	AtomixPropertiesCheckAutoConfiguration() {
-	}
+	/**
+	 * Adds the check unless the configuration of the node has.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnMissingBean(MisspelledProperties.class)
+	static class CheckConfiguration {
 
-	@Bean
-	@ConditionalOnMissingBean
-	static MisspelledProperties atomixMisspelledProperties(ConfigurableEnvironment environment) {
-		return new MisspelledProperties(environment);
+		@Bean
+		static MisspelledProperties atomixMisspelledProperties(ConfigurableEnvironment environment) {
+			return new MisspelledProperties(environment);
+		}
+
 	}
 
 }
