@@ -457,8 +457,12 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	@Override
-	public CompletableFuture<Boolean> remove(K key, V value) {
+	public CompletableFuture<Boolean> remove(K key, @Nullable V value) {
 		EncodedKey encodedKey = encodeKey(key);
+		if (value == null) {
+			// As in ConcurrentHashMap: remove(key, get(key)) may find the key gone.
+			return CompletableFuture.completedFuture(false);
+		}
 		return exposeUpdated(expect(value).write((condition) -> removeEntry(encodedKey, condition)));
 	}
 

@@ -239,7 +239,8 @@ class MapProxyTests {
 		assertThatNullPointerException().isThrownBy(() -> this.map.put(none, 1)).withMessageContaining("key");
 		assertThatNullPointerException().isThrownBy(() -> this.map.put("a", nothing)).withMessageContaining("value");
 		assertThatNullPointerException().isThrownBy(() -> this.map.remove(none));
-		assertThatNullPointerException().isThrownBy(() -> this.map.remove("a", (Object) null));
+		assertThat(this.map.remove("a", (Object) null)).isFalse();
+		assertThat(this.map.async().remove("a", nothing).join()).isFalse();
 		assertThatNullPointerException().isThrownBy(() -> this.map.containsKey(none));
 		assertThatNullPointerException().isThrownBy(() -> this.map.containsValue(nothing));
 		assertThatNullPointerException().isThrownBy(() -> this.map.compute("a", nothing()));
