@@ -20,13 +20,14 @@ import java.lang.reflect.Type;
 import java.util.Map;
 import java.util.Objects;
 
+import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 
 /**
  * The codecs that come with the library.
  * <p>
  * Two codecs of this class are equal if they are of the same kind and for the same
- * declared type.
+ * declared type. To add Jackson modules, use {@link JsonCodecs}.
  *
  * @since 0.1.0
  */
@@ -59,12 +60,14 @@ public final class Codecs {
 	 * @param type the type
 	 * @return the codec
 	 */
-	@SuppressWarnings("unchecked")
 	public static <T> Codec<T> forType(Type type) {
-		Objects.requireNonNull(type, "'type' must not be null");
+		return JsonCodecs.defaults().forType(type);
+	}
+
+	@SuppressWarnings("unchecked")
+	static <T> @Nullable Codec<T> findNatural(Type type) {
 		Type plain = (type instanceof JavaType javaType && !javaType.hasGenericTypes()) ? javaType.getRawClass() : type;
-		Codec<?> natural = NATURAL.get(plain);
-		return (natural != null) ? (Codec<T>) natural : json(type);
+		return (Codec<T>) NATURAL.get(plain);
 	}
 
 	/**
@@ -87,7 +90,7 @@ public final class Codecs {
 	 * @return the codec
 	 */
 	public static <T> Codec<T> json(Type type) {
-		return new JsonCodec<>(Objects.requireNonNull(type, "'type' must not be null"), false);
+		return JsonCodecs.defaults().json(type);
 	}
 
 	/**
@@ -103,7 +106,33 @@ public final class Codecs {
 	public static <T> Codec<T> forMessages(Class<T> type) {
 		Objects.requireNonNull(type, "'type' must not be null");
 		Codec<?> natural = NATURAL.get(type);
-		return (natural != null) ? (Codec<T>) natural : new JsonCodec<>(type, true);
+		return (natural != null) ? (Codec<T>) natural : JsonCodecs.defaults().create(type, JsonCodec.Use.MESSAGES);
+	}
+
+	/**
+	 * Returns the variant of a codec for keys, in which equal objects always have equal
+	 * bytes. The JSON of a value also keeps what {@code equals} does not look at, such as
+	 * the order of a {@code LinkedHashMap}. Primitives apply this to their keys
+	 * themselves.
+	 * @param <T> the type of the keys
+	 * @param codec the codec
+	 * @return the variant, which is the codec itself unless it writes JSON
+	 */
+	public static <T> Codec<T> forKeys(Codec<T> codec) {
+		return (codec instanceof JsonCodec<T> json) ? json.forKeys() : codec;
+	}
+
+	/**
+	 * Checks the type of a codec that writes JSON, before there is a value. If a property
+	 * can only be stored while it is null or empty, this logs a warning. Other codecs
+	 * always pass.
+	 * @param codec the codec
+	 * @throws CodecException if no value of its type can be stored
+	 */
+	public static void checkType(Codec<?> codec) {
+		if (codec instanceof JsonCodec<?> json) {
+			json.checkType();
+		}
 	}
 
 	/**

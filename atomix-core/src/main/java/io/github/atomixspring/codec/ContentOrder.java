@@ -28,10 +28,13 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.cfg.ContextAttributes;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * An order of the elements of a set and of the keys of a map that equal ones share: their
@@ -48,6 +51,8 @@ final class ContentOrder {
 
 	private static final Object COMPARING = new Object();
 
+	private static final Object MAPPER = new Object();
+
 	/**
 	 * What has been ordered. For the bytes of an element all that is in it is written,
 	 * which happens once more for each container around it.
@@ -56,11 +61,19 @@ final class ContentOrder {
 
 	private final Set<Object> pending = Collections.newSetFromMap(new IdentityHashMap<>());
 
-	private final ObjectWriter writer = JsonMappers.WHOLE.writer()
-		.withAttribute(ContentOrder.class, this)
-		.withAttribute(COMPARING, true);
+	private final ObjectWriter writer;
 
-	private ContentOrder() {
+	private ContentOrder(JsonMapper mapper) {
+		this.writer = mapper.writer().withAttribute(ContentOrder.class, this).withAttribute(COMPARING, true);
+	}
+
+	/**
+	 * Returns the attributes that a mapper needs to order its containers.
+	 * @param mapper supplies the mapper by whose bytes elements are ordered
+	 * @return the attributes
+	 */
+	static ContextAttributes attributes(Supplier<JsonMapper> mapper) {
+		return ContextAttributes.getEmpty().withSharedAttribute(MAPPER, mapper);
 	}
 
 	/**
@@ -71,7 +84,7 @@ final class ContentOrder {
 	static ContentOrder of(SerializationContext context) {
 		ContentOrder order = (ContentOrder) context.getAttribute(ContentOrder.class);
 		if (order == null) {
-			order = new ContentOrder();
+			order = new ContentOrder((JsonMapper) ((Supplier<?>) context.getAttribute(MAPPER)).get());
 			context.setAttribute(ContentOrder.class, order);
 		}
 		return order;
@@ -127,7 +140,10 @@ final class ContentOrder {
 		Map<Object, byte[]> known = new IdentityHashMap<>();
 		Comparator<Object> byBytes = (left, right) -> Arrays.compareUnsigned(known.computeIfAbsent(left, bytes),
 				known.computeIfAbsent(right, bytes));
-		sorted.sort(isNatural(elements) ? natural().thenComparing(byBytes) : byBytes);
+		// Subtypes of a sealed type can have the same properties.
+		Comparator<Object> byContent = byBytes
+			.thenComparing((element) -> (element != null) ? element.getClass().getName() : "");
+		sorted.sort(isNatural(elements) ? natural().thenComparing(byContent) : byContent);
 		return sorted;
 	}
 

@@ -108,8 +108,7 @@ final class ExactTypes {
 			return false;
 		}
 		for (RecordComponent component : raw.getRecordComponents()) {
-			JavaType declared = JsonMappers.WHOLE.getTypeFactory()
-				.resolveMemberType(component.getGenericType(), type.getBindings());
+			JavaType declared = JsonMappers.TYPES.resolveMemberType(component.getGenericType(), type.getBindings());
 			if (!NAMES.matcher(component.getName()).matches() || !isExact(declared)) {
 				return false;
 			}

@@ -19,6 +19,7 @@ package io.github.atomixspring.codec;
 import java.lang.reflect.RecordComponent;
 import java.net.URI;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Collections;
@@ -28,6 +29,7 @@ import java.util.Iterator;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -36,6 +38,7 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.ClassUtil;
 import tools.jackson.databind.util.TokenBuffer;
@@ -51,13 +54,20 @@ import tools.jackson.databind.util.TokenBuffer;
  */
 final class InnerKey {
 
+	private final JsonMappers mappers;
+
 	private final JavaType type;
+
+	private final JsonReader reader;
 
 	/**
 	 * Creates the texts of a type of keys.
+	 * @param mappers the mappers
 	 * @param type the type
 	 */
-	InnerKey(JavaType type) {
+	InnerKey(JsonMappers mappers, JavaType type) {
+		this.mappers = mappers;
+		this.reader = new JsonReader(mappers, type);
 		this.type = type;
 	}
 
@@ -113,15 +123,26 @@ final class InnerKey {
 		if (isSame(key, readAsBefore(former)) && isSame(key, read(former))) {
 			return former;
 		}
-		String json = JsonMappers.WHOLE.writerFor(this.type).writeValueAsString(key);
-		JsonNode tree = JsonMappers.WHOLE.readTree(json);
+		String json = json(key, StateModule.Scope.WHOLE);
+		JsonNode tree = this.mappers.get(StateModule.Scope.WHOLE).readTree(json);
 		if (tree.isObject() && tree.size() == 1) {
 			JsonNode only = tree.iterator().next();
 			if (only.isString() && isSame(key, read(only.asString()))) {
 				return only.asString();
 			}
 		}
-		return isSame(key, read(json)) ? json : null;
+		if (isSame(key, read(json))) {
+			return json;
+		}
+		return Stream.of(StateModule.Scope.EXTENDED, StateModule.Scope.EXACT)
+			.map((form) -> json(key, form))
+			.filter((text) -> isSame(key, read(text)))
+			.findFirst()
+			.orElse(null);
+	}
+
+	private String json(Object key, StateModule.Scope form) {
+		return this.mappers.get(form).writerFor(this.type).writeValueAsString(key);
 	}
 
 	/**
@@ -131,12 +152,13 @@ final class InnerKey {
 	 * @param read what was read
 	 * @return whether it came back
 	 */
-	private static boolean isSame(Object key, @Nullable Object read) {
+	private boolean isSame(Object key, @Nullable Object read) {
 		if (read == null || key.equals(read)) {
 			return read != null;
 		}
-		return !definesEquality(key.getClass()) && key.getClass() == read.getClass()
-				&& Arrays.equals(JsonMappers.WHOLE.writeValueAsBytes(key), JsonMappers.WHOLE.writeValueAsBytes(read));
+		JsonMapper whole = this.mappers.get(StateModule.Scope.WHOLE);
+		return !StateFields.hasEquals(key.getClass()) && key.getClass() == read.getClass()
+				&& Arrays.equals(whole.writeValueAsBytes(key), whole.writeValueAsBytes(read));
 	}
 
 	/**
@@ -156,18 +178,9 @@ final class InnerKey {
 		return (key != null) ? key : readJson(text);
 	}
 
-	private static boolean definesEquality(Class<?> type) {
-		try {
-			return type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
-		}
-		catch (NoSuchMethodException ex) {
-			throw new IllegalStateException("Every class has this method", ex);
-		}
-	}
-
 	private @Nullable Object readJson(String json) {
 		try {
-			return JsonMappers.WHOLE.readerFor(this.type).readValue(json);
+			return this.reader.read(json.getBytes(StandardCharsets.UTF_8));
 		}
 		catch (JacksonException ex) {
 			return null; // one of several forms
@@ -175,11 +188,12 @@ final class InnerKey {
 	}
 
 	private @Nullable Object readAsBefore(String text) {
-		JavaType map = JsonMappers.FORMER.getTypeFactory()
-			.constructMapType(Map.class, this.type, JsonMappers.FORMER.constructType(Object.class));
+		JsonMapper former = this.mappers.former();
+		JavaType map = former.getTypeFactory()
+			.constructMapType(Map.class, this.type, former.constructType(Object.class));
 		try {
-			Map<?, ?> read = JsonMappers.FORMER.readerFor(map)
-				.readValue(JsonMappers.FORMER.writeValueAsBytes(Collections.singletonMap(text, 0)));
+			Map<?, ?> read = former.readerFor(map)
+				.readValue(former.writeValueAsBytes(Collections.singletonMap(text, 0)));
 			Iterator<?> keys = read.keySet().iterator();
 			return keys.hasNext() ? keys.next() : null;
 		}
@@ -201,7 +215,7 @@ final class InnerKey {
 		if (!type.isRecord() || !text.startsWith(start) || !text.endsWith("]")) {
 			return null;
 		}
-		ObjectNode components = JsonMappers.WHOLE.createObjectNode();
+		ObjectNode components = JsonMappers.FORMER.createObjectNode();
 		RecordComponent[] declared = type.getRecordComponents();
 		String rest = ", " + text.substring(start.length(), text.length() - 1);
 		for (int i = 0; i < declared.length; i++) {

@@ -31,11 +31,12 @@ final class InnerKeyDeserializer extends KeyDeserializer {
 
 	/**
 	 * Creates a deserializer.
+	 * @param mappers the mappers
 	 * @param type the type of the keys
 	 */
-	InnerKeyDeserializer(JavaType type) {
+	InnerKeyDeserializer(JsonMappers mappers, JavaType type) {
 		this.type = type;
-		this.keys = new InnerKey(type);
+		this.keys = new InnerKey(mappers, type);
 	}
 
 	@Override

@@ -33,12 +33,13 @@ final class InnerKeySerializer extends StdSerializer<Object> {
 
 	/**
 	 * Creates a serializer.
+	 * @param mappers the mappers
 	 * @param type the type of the keys
 	 * @param former writes them as the first release did
 	 */
-	InnerKeySerializer(JavaType type, ValueSerializer<?> former) {
+	InnerKeySerializer(JsonMappers mappers, JavaType type, ValueSerializer<?> former) {
 		super(type);
-		this.keys = new InnerKey(type);
+		this.keys = new InnerKey(mappers, type);
 		this.former = former;
 	}
 

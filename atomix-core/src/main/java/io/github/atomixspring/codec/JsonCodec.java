@@ -16,19 +16,18 @@
 
 package io.github.atomixspring.codec;
 
-import java.lang.reflect.Type;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 
 import io.github.atomixspring.spelling.Spelling;
 import io.github.atomixspring.spelling.SpellingCodec;
 import io.github.atomixspring.spelling.UnsetFields;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.JavaType;
-import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.ObjectWriter;
-import tools.jackson.databind.type.TypeFactory;
 
 /**
  * Values as JSON, always with the same bytes for the same content. What would not come
@@ -38,101 +37,100 @@ import tools.jackson.databind.type.TypeFactory;
  */
 final class JsonCodec<T> implements EvolvedCodec<T>, SpellingCodec<T> {
 
-	private static final String ADVICE = ". Declare the type that is stored, give its class what JSON needs to make it"
-			+ " (a constructor without parameters, or one that is annotated), or use a codec of your own";
+	private static final Logger logger = LoggerFactory.getLogger(JsonCodec.class);
 
-	// Codecs are made while an application starts, the mappers only for the first value.
-	private static final TypeFactory TYPES = TypeFactory.createDefaultInstance();
+	private final JsonMappers mappers;
 
 	private final JavaType type;
 
-	private final boolean telling;
+	private final Use use;
 
-	private volatile @Nullable ObjectReader reader;
+	private final JsonReader reader;
 
 	/**
 	 * One for each way in which a key can be written.
 	 */
-	private final List<UnsetFields> unsetFields;
+	private final List<UnsetFields> unsetFields = new ArrayList<>();
 
-	private volatile @Nullable Writing writing;
+	private volatile @Nullable JsonWriter writer;
+
+	private volatile @Nullable JsonCodec<T> keyCodec;
 
 	/**
 	 * Creates a codec.
+	 * @param mappers the mappers
 	 * @param type the type of the values
-	 * @param telling whether somebody may read them as another type
+	 * @param use what the values are
 	 */
-	JsonCodec(Type type, boolean telling) {
-		this.type = TYPES.constructType(type);
-		this.telling = telling;
-		this.unsetFields = List.of(new UnsetFields(() -> writing().shown(), this::read),
-				new UnsetFields(() -> writing().whole(), this::read),
-				new UnsetFields(() -> JsonMappers.FORMER.writerFor(this.type), this::read));
+	JsonCodec(JsonMappers mappers, JavaType type, Use use) {
+		this.mappers = mappers;
+		this.type = type;
+		this.use = use;
+		this.reader = new JsonReader(mappers, type);
+		for (StateModule.Scope form : JsonWriter.FORMS) {
+			this.unsetFields.add(new UnsetFields(() -> writer().writer(form), this.reader::read));
+		}
+		this.unsetFields.add(2, new UnsetFields(() -> mappers.former().writerFor(type), this.reader::read));
+	}
+
+	/**
+	 * Returns the codec of this type for keys.
+	 * @return the codec
+	 */
+	JsonCodec<T> forKeys() {
+		JsonCodec<T> codec = (this.use == Use.VALUES) ? this.keyCodec : this;
+		if (codec == null) {
+			codec = new JsonCodec<>(this.mappers, this.type, Use.KEYS);
+			this.keyCodec = codec;
+		}
+		return codec;
+	}
+
+	/**
+	 * Throws if no value of the type can be stored, and warns if some cannot.
+	 */
+	void checkType() {
+		TypeCheck.Problem problem = (this.use != Use.MESSAGES) ? TypeCheck.findProblem(this.mappers, this.type) : null;
+		if (problem != null && problem.total()) {
+			throw new CodecException("No value can be stored as " + this + ": " + problem.loss(),
+					problem.loss().cause());
+		}
+		if (problem != null) {
+			logger.warn("Values of {} will be refused unless a property is null or empty: {}", this.type.toCanonical(),
+					problem.loss());
+		}
 	}
 
 	@Override
 	public byte[] encode(T value) {
-		if (this.telling) {
+		if (this.use == Use.MESSAGES) {
 			return tell(value);
 		}
+		return writer().write(unwrap(value), (loss) -> refusal(value, loss));
+	}
+
+	private Object unwrap(T value) {
 		try {
-			Writing writing = writing();
-			byte[] bytes = writing.shown().writeValueAsBytes(value);
-			return (writing.check() != null) ? check(value, bytes, writing.whole(), writing.check()) : bytes;
+			return Proxies.unwrap(value);
 		}
-		catch (JacksonException ex) {
-			throw new CodecException(describe(value) + RoundTrip.reason(ex), ex);
-		}
-		catch (StackOverflowError ex) {
-			throw new CodecException(describe(value) + "it is nested too deeply, or within itself", ex);
+		catch (RuntimeException ex) {
+			throw refusal(value, new Loss("it is a proxy of Hibernate whose entity cannot be loaded",
+					"Load it before its session is closed, with findById or Hibernate.initialize", ex));
 		}
 	}
 
 	/**
-	 * Returns the bytes from which a value comes back.
-	 * @param value the value
-	 * @param bytes those of what its getters show
-	 * @param wholeWriter writes all fields
-	 * @param check finds out
-	 * @return these bytes, or those with its other fields
+	 * Returns the writer. Many codecs only read, and inspecting a type takes longer than
+	 * that.
+	 * @return the writer
 	 */
-	private byte[] check(T value, byte[] bytes, ObjectWriter wholeWriter, RoundTrip check) {
-		String loss = check.findLoss(value, bytes);
-		if (loss == null) {
-			return bytes;
+	private JsonWriter writer() {
+		JsonWriter writer = this.writer;
+		if (writer == null) {
+			writer = new JsonWriter(this.mappers, this.type, this.reader, this.use == Use.KEYS);
+			this.writer = writer;
 		}
-		try {
-			byte[] whole = wholeWriter.writeValueAsBytes(value);
-			if (!Arrays.equals(whole, bytes)) {
-				loss = check.findLoss(value, whole);
-				if (loss == null) {
-					return whole;
-				}
-			}
-		}
-		catch (JacksonException ex) {
-			// The other fields cannot be written: what is lost without them is the
-			// reason.
-			throw new CodecException(describe(value) + loss + ADVICE, ex);
-		}
-		throw new CodecException(describe(value) + loss + ADVICE, null);
-	}
-
-	/**
-	 * Returns what writing takes. Many codecs only read, and finding out about a type
-	 * takes longer than that.
-	 * @return the writers and the check
-	 */
-	private Writing writing() {
-		Writing writing = this.writing;
-		if (writing == null) {
-			boolean insertionOrder = OrderedContainerSerializer.keepsInsertionOrder(this.type);
-			writing = new Writing(RoundTrip.writer(JsonMappers.SHOWN, this.type, insertionOrder),
-					RoundTrip.writer(JsonMappers.WHOLE, this.type, insertionOrder),
-					ExactTypes.contains(this.type) ? null : new RoundTrip(this::read, this.type, insertionOrder));
-			this.writing = writing;
-		}
-		return writing;
+		return writer;
 	}
 
 	/**
@@ -142,11 +140,15 @@ final class JsonCodec<T> implements EvolvedCodec<T>, SpellingCodec<T> {
 	 */
 	private byte[] tell(T value) {
 		try {
-			return JsonMappers.TOLD.writerFor(this.type).writeValueAsBytes(value);
+			return this.mappers.get(StateModule.Scope.TOLD).writerFor(this.type).writeValueAsBytes(value);
 		}
 		catch (JacksonException | StackOverflowError ex) {
 			return encodeAsBefore(value); // without the fields that cannot be written
 		}
+	}
+
+	private CodecException refusal(T value, Loss loss) {
+		return new CodecException(describe(value) + loss, loss.cause());
 	}
 
 	private String describe(T value) {
@@ -156,10 +158,10 @@ final class JsonCodec<T> implements EvolvedCodec<T>, SpellingCodec<T> {
 	@Override
 	public byte[] encodeAsBefore(T value) {
 		try {
-			return JsonMappers.FORMER.writerFor(this.type).writeValueAsBytes(value);
+			return this.mappers.former().writerFor(this.type).writeValueAsBytes(value);
 		}
 		catch (JacksonException ex) {
-			throw new CodecException(describe(value) + RoundTrip.reason(ex), ex);
+			throw refusal(value, Loss.ofWriting(ex));
 		}
 		catch (ClassCastException ex) {
 			throw new CodecException(describe(value) + "keys of a map cannot be compared", ex);
@@ -178,44 +180,25 @@ final class JsonCodec<T> implements EvolvedCodec<T>, SpellingCodec<T> {
 	}
 
 	@Override
+	@SuppressWarnings("unchecked")
 	public T decode(byte[] bytes) {
 		try {
-			@Nullable T value = read(bytes);
+			Object value = this.reader.read(bytes);
 			if (value == null) {
 				throw new CodecException(bytes.length + " bytes are the null of JSON and no " + this, null);
 			}
-			return value;
+			return (T) value;
 		}
 		catch (JacksonException ex) {
-			throw new CodecException(bytes.length + " bytes cannot be decoded as " + this + ": " + RoundTrip.reason(ex),
+			throw new CodecException(bytes.length + " bytes cannot be decoded as " + this + ": " + Loss.describe(ex),
 					ex);
-		}
-	}
-
-	private @Nullable T read(byte[] bytes) {
-		ObjectReader reader = this.reader;
-		if (reader == null) {
-			reader = JsonMappers.WHOLE.readerFor(this.type);
-			this.reader = reader;
-		}
-		try {
-			return reader.readValue(bytes);
-		}
-		catch (JacksonException ex) {
-			try {
-				// Fields that nothing shows can contradict each other, and then none is
-				// read.
-				return JsonMappers.SHOWN.readerFor(this.type).readValue(bytes);
-			}
-			catch (JacksonException shown) {
-				throw ex;
-			}
 		}
 	}
 
 	@Override
 	public boolean equals(Object other) {
-		return other instanceof JsonCodec<?> codec && codec.type.equals(this.type) && codec.telling == this.telling;
+		return other instanceof JsonCodec<?> codec && codec.type.equals(this.type) && codec.use == this.use
+				&& codec.mappers.modules().equals(this.mappers.modules());
 	}
 
 	@Override
@@ -225,17 +208,29 @@ final class JsonCodec<T> implements EvolvedCodec<T>, SpellingCodec<T> {
 
 	@Override
 	public String toString() {
-		return "JSON of " + this.type.toCanonical();
+		return "JSON of " + this.type.toCanonical() + (this.mappers.modules().isEmpty() ? ""
+				: " with the modules " + this.mappers.modules().stream().map(JacksonModule::getModuleName).toList());
 	}
 
 	/**
-	 * What writing takes.
-	 *
-	 * @param shown writes what getters show
-	 * @param whole writes all fields
-	 * @param check looks at what is written, unless the type makes that needless
+	 * What a codec is used for.
 	 */
-	private record Writing(ObjectWriter shown, ObjectWriter whole, @Nullable RoundTrip check) {
+	enum Use {
+
+		/**
+		 * Values, which keep all of their state.
+		 */
+		VALUES,
+
+		/**
+		 * Keys, which have equal bytes if they are equal.
+		 */
+		KEYS,
+
+		/**
+		 * Messages, which somebody may read as another type.
+		 */
+		MESSAGES
 
 	}
 

@@ -16,14 +16,21 @@
 
 package io.github.atomixspring.codec;
 
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.type.TypeFactory;
 
 /**
  * The mappers behind {@link JsonCodec}. They are our own: what an application does to its
@@ -39,28 +46,48 @@ final class JsonMappers {
 	static final JsonMapper FORMER = common(JsonMapper.builder()).build();
 
 	/**
-	 * Writes the state of values that getters show, in the bytes of {@link #FORMER}
-	 * wherever those were right.
+	 * Resolves types without a mapper, which is only built for the first value.
 	 */
-	static final JsonMapper SHOWN = stateful(StateModule.Scope.SHOWN).build();
+	static final TypeFactory TYPES = TypeFactory.createDefaultInstance();
+
+	private final List<JacksonModule> modules;
+
+	private final Map<StateModule.Scope, JsonMapper> mappers = new ConcurrentHashMap<>();
+
+	private volatile @Nullable JsonMapper former;
 
 	/**
-	 * Writes the fields without a getter too, and reads everything.
+	 * Creates the mappers, each of which is built when it is needed.
+	 * @param modules the modules that the application has added
 	 */
-	static final JsonMapper WHOLE = stateful(StateModule.Scope.WHOLE).build();
+	JsonMappers(List<JacksonModule> modules) {
+		this.modules = modules;
+	}
+
+	List<JacksonModule> modules() {
+		return this.modules;
+	}
 
 	/**
-	 * Writes what somebody may read as another type.
+	 * Returns {@link #FORMER} with the modules of the application.
+	 * @return the mapper
 	 */
-	static final JsonMapper TOLD = stateful(StateModule.Scope.TOLD).build();
+	JsonMapper former() {
+		JsonMapper mapper = this.former;
+		if (mapper == null) {
+			mapper = this.modules.isEmpty() ? FORMER : common(JsonMapper.builder()).addModules(this.modules).build();
+			this.former = mapper;
+		}
+		return mapper;
+	}
 
 	/**
-	 * Writes what two values are compared by: the whole state, and of which type it is.
-	 * This is never stored and never read.
+	 * Returns the mapper of a scope.
+	 * @param scope how much of the state it writes and reads
+	 * @return the mapper
 	 */
-	static final JsonMapper COMPARED = stateful(StateModule.Scope.COMPARED).setDefaultTyping(new KindTyping()).build();
-
-	private JsonMappers() {
+	JsonMapper get(StateModule.Scope scope) {
+		return this.mappers.computeIfAbsent(scope, this::build);
 	}
 
 	private static JsonMapper.Builder common(JsonMapper.Builder builder) {
@@ -75,19 +102,24 @@ final class JsonMappers {
 			.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 	}
 
-	private static JsonMapper.Builder stateful(StateModule.Scope scope) {
+	private JsonMapper build(StateModule.Scope scope) {
 		// What can be written must be readable: the size of values is limited elsewhere.
 		StreamReadConstraints constraints = StreamReadConstraints.builder()
 			.maxNumberLength(Integer.MAX_VALUE)
 			.maxNameLength(Integer.MAX_VALUE)
 			.build();
-		return common(JsonMapper.builder(JsonFactory.builder().streamReadConstraints(constraints).build()))
+		JsonMapper.Builder builder = common(
+				JsonMapper.builder(JsonFactory.builder().streamReadConstraints(constraints).build()))
 			.disable(EnumFeature.WRITE_ENUMS_USING_TO_STRING, EnumFeature.READ_ENUMS_USING_TO_STRING)
 			.enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
 			.disable(DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
 			.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
-			.annotationIntrospector(new StateIntrospector(scope))
-			.addModule(new StateModule(scope));
+			.annotationIntrospector(scope.isExtended() ? new ExtendedIntrospector(scope) : new StateIntrospector(scope))
+			.defaultAttributes(ContentOrder.attributes(() -> get(scope.isExtended() ? scope : StateModule.Scope.WHOLE)))
+			.addModules(scope.isExtended() ? KotlinSupport.modules(this) : List.of())
+			.addModules(this.modules)
+			.addModule(new StateModule(this, scope));
+		return ((scope == StateModule.Scope.COMPARED) ? builder.setDefaultTyping(new KindTyping()) : builder).build();
 	}
 
 }

@@ -16,15 +16,19 @@
 
 package io.github.atomixspring.codec;
 
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.TypeSerializer;
 import tools.jackson.databind.ser.std.StdContainerSerializer;
 
@@ -36,16 +40,25 @@ import tools.jackson.databind.ser.std.StdContainerSerializer;
 abstract class OrderedContainerSerializer<T> extends StdContainerSerializer<T> {
 
 	/**
-	 * The attribute of a writer whose declared type asks for the order of insertion.
+	 * The attribute of a writer whose values are not compared with what comes back. It
+	 * fails on a container that needs this comparison.
 	 */
-	static final Object INSERTION_ORDER = OrderedContainerSerializer.class;
+	static final Object UNCHECKED = new Object();
+
+	/**
+	 * The attribute of a writer of values. Equal keys must have equal bytes, so the order
+	 * of their maps is not kept.
+	 */
+	static final Object VALUES = new Object();
 
 	/**
 	 * The content of the one kind of writer that does not tell it.
 	 */
-	private static final JavaType STRING = JsonMappers.FORMER.constructType(String.class);
+	private static final JavaType STRING = JsonMappers.TYPES.constructType(String.class);
 
 	private final ValueSerializer<T> writer;
+
+	private final Class<?> linked;
 
 	private final boolean insertionOrder;
 
@@ -53,39 +66,59 @@ abstract class OrderedContainerSerializer<T> extends StdContainerSerializer<T> {
 	 * Creates a serializer.
 	 * @param writer writes the ordered container
 	 * @param property the property that holds it, if any
+	 * @param linked the class by which a declared type asks for the order of insertion
 	 */
 	@SuppressWarnings("unchecked")
-	OrderedContainerSerializer(ValueSerializer<?> writer, @Nullable BeanProperty property) {
+	OrderedContainerSerializer(ValueSerializer<?> writer, @Nullable BeanProperty property, Class<?> linked) {
 		super(writer.handledType(), property);
 		this.writer = (ValueSerializer<T>) writer;
-		this.insertionOrder = property != null && keepsInsertionOrder(property.getType());
+		this.linked = linked;
+		this.insertionOrder = property != null && declares(property.getType(), linked);
 	}
 
 	/**
-	 * Returns whether a declared type comes back in the order of insertion. Somebody who
-	 * declares a {@link LinkedHashSet} asks for that.
+	 * Returns a writer that keeps the order of insertion where its type asks for that.
+	 * @param mapper the mapper
 	 * @param type the declared type
-	 * @return whether sets in it are written as they are
+	 * @param values whether it writes values, and not keys
+	 * @return the writer
 	 */
-	static boolean keepsInsertionOrder(JavaType type) {
-		if (type.getRawClass() == LinkedHashSet.class) {
+	static ObjectWriter writer(JsonMapper mapper, JavaType type, boolean values) {
+		ObjectWriter writer = mapper.writerFor(type);
+		for (Class<?> linked : List.of(LinkedHashSet.class, LinkedHashMap.class)) {
+			writer = declares(type, linked) ? writer.withAttribute(linked, true) : writer;
+		}
+		return values ? writer.withAttribute(VALUES, true) : writer;
+	}
+
+	private static boolean declares(JavaType type, Class<?> linked) {
+		Class<?> raw = type.getRawClass();
+		if (raw == linked || (linked == LinkedHashMap.class
+				&& (linked.isAssignableFrom(raw) || raw.getName().equals("java.util.SequencedMap")))) {
 			return true;
 		}
 		for (int i = 0; i < type.containedTypeCount(); i++) {
-			if (keepsInsertionOrder(type.containedType(i))) {
+			if (declares(type.containedType(i), linked)) {
 				return true;
 			}
 		}
-		return type.isArrayType() && keepsInsertionOrder(type.getContentType());
+		return type.isArrayType() && declares(type.getContentType(), linked);
 	}
+
+	/**
+	 * Returns a container that is written in its order of insertion.
+	 * @param value the container
+	 * @param context the context
+	 * @return the container or a copy, or null if it has no such order to keep
+	 */
+	abstract @Nullable T inInsertionOrder(T value, SerializationContext context);
 
 	/**
 	 * Returns whether a container is written in the order that counts as it is.
 	 * @param value the container
-	 * @param insertionOrder whether the order of insertion counts
 	 * @return whether there is nothing to do
 	 */
-	abstract boolean isOrdered(T value, boolean insertionOrder);
+	abstract boolean isOrdered(T value);
 
 	/**
 	 * Returns a container with the same content in the order that counts.
@@ -104,8 +137,15 @@ abstract class OrderedContainerSerializer<T> extends StdContainerSerializer<T> {
 	abstract OrderedContainerSerializer<T> with(ValueSerializer<?> writer, @Nullable BeanProperty property);
 
 	private T order(T value, SerializationContext context) {
-		return isOrdered(value, this.insertionOrder || context.getAttribute(INSERTION_ORDER) != null) ? value
-				: ContentOrder.of(context).order(context, value, this::order);
+		if (Comparators.changesLookups(value) && context.getAttribute(UNCHECKED) != null) {
+			return context.reportBadDefinition(value.getClass(), "A container with a comparator needs to be checked");
+		}
+		T inserted = (this.insertionOrder || context.getAttribute(this.linked) != null)
+				? inInsertionOrder(value, context) : null;
+		if (inserted != null) {
+			return inserted;
+		}
+		return isOrdered(value) ? value : ContentOrder.of(context).order(context, value, this::order);
 	}
 
 	@Override

@@ -16,8 +16,10 @@
 
 package io.github.atomixspring.codec;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,6 +27,7 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 
 /**
@@ -45,7 +48,7 @@ final class OrderedMapSerializer extends OrderedContainerSerializer<Map<?, ?>> {
 	}
 
 	private OrderedMapSerializer(ValueSerializer<?> writer, boolean plainKeys, @Nullable BeanProperty property) {
-		super(writer, property);
+		super(writer, property, LinkedHashMap.class);
 		this.plainKeys = plainKeys;
 	}
 
@@ -55,14 +58,30 @@ final class OrderedMapSerializer extends OrderedContainerSerializer<Map<?, ?>> {
 	}
 
 	@Override
-	boolean isOrdered(Map<?, ?> value, boolean insertionOrder) {
+	@Nullable Map<?, ?> inInsertionOrder(Map<?, ?> value, SerializationContext context) {
+		return (value instanceof LinkedHashMap && context.getAttribute(VALUES) != null)
+				? inOrderOf(value.keySet(), value) : null;
+	}
+
+	@Override
+	boolean isOrdered(Map<?, ?> value) {
 		return value.size() < 2 || isOrderedByJackson(value);
 	}
 
 	@Override
 	Map<?, ?> order(Map<?, ?> value, Function<Object, byte[]> bytes) {
+		return inOrderOf(ContentOrder.sort(value.keySet(), bytes), value);
+	}
+
+	/**
+	 * Returns a copy that is a sorted map, which Jackson does not sort again.
+	 * @param keys the keys in their order
+	 * @param value the map
+	 * @return the copy
+	 */
+	private static Map<?, ?> inOrderOf(Collection<?> keys, Map<?, ?> value) {
 		Map<Object, Integer> places = new IdentityHashMap<>();
-		for (Object key : ContentOrder.sort(value.keySet(), bytes)) {
+		for (Object key : keys) {
 			places.put(key, places.size());
 		}
 		Map<Object, @Nullable Object> ordered = new TreeMap<>(Comparator.comparing(places::get));

@@ -24,6 +24,7 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
 
 /**
@@ -40,7 +41,7 @@ final class OrderedSetSerializer extends OrderedContainerSerializer<Collection<?
 	}
 
 	private OrderedSetSerializer(ValueSerializer<?> writer, @Nullable BeanProperty property) {
-		super(writer, property);
+		super(writer, property, LinkedHashSet.class);
 	}
 
 	@Override
@@ -49,8 +50,13 @@ final class OrderedSetSerializer extends OrderedContainerSerializer<Collection<?
 	}
 
 	@Override
-	boolean isOrdered(Collection<?> value, boolean insertionOrder) {
-		return value.size() < 2 || value instanceof EnumSet || (insertionOrder && value instanceof LinkedHashSet)
+	@Nullable Collection<?> inInsertionOrder(Collection<?> value, SerializationContext context) {
+		return (value instanceof LinkedHashSet) ? value : null;
+	}
+
+	@Override
+	boolean isOrdered(Collection<?> value) {
+		return value.size() < 2 || value instanceof EnumSet
 				|| (value instanceof SortedSet<?> sorted && sorted.comparator() == null);
 	}
 

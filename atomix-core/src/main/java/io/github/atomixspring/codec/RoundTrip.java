@@ -21,68 +21,58 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectWriter;
-import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Finds out whether a value comes back from its bytes as what it was.
+ * Compares a value with what has come back, by the JSON of both with the type of each
+ * part. Earlier releases choose the form of a value by this comparison alone, so a change
+ * here can change the bytes of keys.
  */
 final class RoundTrip {
 
-	private final Function<byte[], @Nullable Object> reader;
+	private final JsonMappers mappers;
 
-	private final List<ObjectWriter> writers;
+	private final JavaType type;
+
+	private volatile @Nullable List<ObjectWriter> writers;
 
 	/**
 	 * Creates a check.
-	 * @param reader reads bytes, as it will when somebody asks for the value
+	 * @param mappers the mappers
 	 * @param type the declared type
-	 * @param insertionOrder whether sets come back in the order of insertion
 	 */
-	RoundTrip(Function<byte[], @Nullable Object> reader, JavaType type, boolean insertionOrder) {
-		this.reader = reader;
-		// Not everything can be written with its kinds, or with its hidden fields.
-		this.writers = List.of(writer(JsonMappers.COMPARED, type, insertionOrder),
-				writer(JsonMappers.WHOLE, type, insertionOrder), writer(JsonMappers.SHOWN, type, insertionOrder));
+	RoundTrip(JsonMappers mappers, JavaType type) {
+		this.mappers = mappers;
+		this.type = type;
 	}
 
-	/**
-	 * Returns a writer of a type.
-	 * @param mapper the mapper
-	 * @param type the declared type
-	 * @param insertionOrder whether sets come back in the order of insertion
-	 * @return the writer
-	 */
-	static ObjectWriter writer(JsonMapper mapper, JavaType type, boolean insertionOrder) {
-		ObjectWriter writer = mapper.writerFor(type);
-		return insertionOrder ? writer.withAttribute(OrderedContainerSerializer.INSERTION_ORDER, true) : writer;
+	private List<ObjectWriter> writers() {
+		List<ObjectWriter> writers = this.writers;
+		if (writers == null) {
+			// Not everything can be written with its kinds, or with its hidden fields.
+			writers = Stream.of(StateModule.Scope.COMPARED, StateModule.Scope.WHOLE, StateModule.Scope.SHOWN)
+				.map((scope) -> OrderedContainerSerializer.writer(this.mappers.get(scope), this.type, false))
+				.toList();
+			this.writers = writers;
+		}
+		return writers;
 	}
 
 	/**
 	 * Returns what a value would lose.
 	 * @param value the value
-	 * @param bytes its bytes
+	 * @param read what has come back
 	 * @return where and what, without its content, or null if nothing
 	 */
-	@Nullable String findLoss(Object value, byte[] bytes) {
-		Object read;
-		try {
-			read = this.reader.apply(bytes);
-		}
-		catch (JacksonException ex) {
-			return describe(ex);
-		}
-		if (read == null) {
-			return "it would come back as null";
-		}
-		for (ObjectWriter writer : this.writers) {
+	@Nullable String findLoss(Object value, Object read) {
+		for (ObjectWriter writer : writers()) {
 			byte[] before;
 			try {
 				before = writer.writeValueAsBytes(value);
@@ -107,7 +97,8 @@ final class RoundTrip {
 		if (Arrays.equals(before, after) || isSame(value, read, writer)) {
 			return null;
 		}
-		return findDifference(JsonMappers.WHOLE.readTree(before), JsonMappers.WHOLE.readTree(after), "");
+		JsonMapper mapper = this.mappers.get(StateModule.Scope.WHOLE);
+		return findDifference(mapper.readTree(before), mapper.readTree(after), "");
 	}
 
 	/**
@@ -120,8 +111,8 @@ final class RoundTrip {
 	 */
 	private boolean isSame(Object value, Object read, ObjectWriter writer) {
 		try {
-			if (value.equals(read) && read.equals(value) && Arrays.equals(this.writers.get(1).writeValueAsBytes(value),
-					this.writers.get(1).writeValueAsBytes(read))) {
+			if (value.equals(read) && read.equals(value) && Arrays.equals(writers().get(1).writeValueAsBytes(value),
+					writers().get(1).writeValueAsBytes(read))) {
 				return true;
 			}
 			return value.hashCode() == read.hashCode() && value.toString().equals(read.toString())
@@ -130,46 +121,6 @@ final class RoundTrip {
 		catch (RuntimeException ex) {
 			return false; // its own methods fail on what came back
 		}
-	}
-
-	/**
-	 * Returns where a value cannot be read, without its content.
-	 * @param ex the exception
-	 * @return the reason
-	 */
-	private static String describe(JacksonException ex) {
-		StringBuilder path = new StringBuilder();
-		for (JacksonException.Reference step : ex.getPath()) {
-			if (step.getPropertyName() == null) {
-				path.append("[").append(step.getIndex()).append("]");
-			}
-			else if (step.from() instanceof Map || step.from() == Map.class) {
-				path.append("[key]");
-			}
-			else {
-				path.append(path.isEmpty() ? "" : ".").append(step.getPropertyName());
-			}
-		}
-		return at(path.toString()) + " could not be read again (" + reason(ex) + ")";
-	}
-
-	/**
-	 * Returns why something could not be written or read, without its content.
-	 * @param ex the exception
-	 * @return the reason
-	 */
-	static String reason(JacksonException ex) {
-		if (ex instanceof InvalidDefinitionException) {
-			// It speaks of a type, and of the content at most behind a colon.
-			String message = ex.getOriginalMessage();
-			int colon = message.indexOf(": ");
-			return (colon >= 0) ? message.substring(0, colon) : message;
-		}
-		return ex.getClass().getSimpleName();
-	}
-
-	private static String at(String path) {
-		return path.isEmpty() ? "it" : "'" + path + "'";
 	}
 
 	/**
@@ -205,13 +156,13 @@ final class RoundTrip {
 			}
 		}
 		if (before.isString() && KindTyping.NULL.equals(before.asString())) {
-			return at(path) + " is null and would come back empty";
+			return Loss.at(path) + " is null and would come back empty";
 		}
 		String other = kind(after);
 		if (after.isMissingNode() || after.isNull()) {
-			return at(path) + " would be lost";
+			return Loss.at(path) + " would be lost";
 		}
-		return at(path) + " would come back " + ((kind != null || other != null)
+		return Loss.at(path) + " would come back " + ((kind != null || other != null)
 				? "as " + name(other, after) + " instead of " + name(kind, before) : "changed");
 	}
 
@@ -221,7 +172,7 @@ final class RoundTrip {
 				return findDifference(before.get(key), after.get(key), path + "[key]");
 			}
 		}
-		return "a key of " + at(path) + " would come back changed";
+		return "a key of " + Loss.at(path) + " would come back changed";
 	}
 
 	private static Iterable<String> names(JsonNode before, JsonNode after) {

@@ -33,15 +33,25 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.KeyDeserializer;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
 
 /**
  * Reads what the first release wrote otherwise, enumerations by {@code toString()}, and
- * the zones of calendars.
+ * the zones of calendars. Singletons are read as their one instance.
  */
 final class StateDeserializers extends ValueDeserializerModifier {
 
 	private static final long serialVersionUID = 1L;
+
+	private final transient JsonMappers mappers;
+
+	private final StateModule.Scope scope;
+
+	StateDeserializers(JsonMappers mappers, StateModule.Scope scope) {
+		this.mappers = mappers;
+		this.scope = scope;
+	}
 
 	@Override
 	public ValueDeserializer<?> modifyEnumDeserializer(DeserializationConfig config, JavaType type,
@@ -68,6 +78,13 @@ final class StateDeserializers extends ValueDeserializerModifier {
 	@Override
 	public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier description,
 			ValueDeserializer<?> deserializer) {
+		if (this.scope.isExtended() && deserializer instanceof BeanDeserializerBase) {
+			KotlinSupport.warnOfDefaults(description.getBeanClass());
+			Object singleton = Creators.findSingleton(description.getBeanClass());
+			if (singleton != null) {
+				return new SingletonDeserializer(deserializer, singleton);
+			}
+		}
 		return Calendar.class.isAssignableFrom(description.getBeanClass()) ? new CalendarDeserializer(deserializer)
 				: deserializer;
 	}
@@ -78,17 +95,17 @@ final class StateDeserializers extends ValueDeserializerModifier {
 	 * @param type the enumeration
 	 * @return the constants
 	 */
-	private static Map<String, Object> labels(Class<?> type) {
+	private Map<String, Object> labels(Class<?> type) {
 		Object[] constants = type.getEnumConstants();
 		if (constants == null) {
 			return Map.of();
 		}
 		Map<String, Object> labels = new HashMap<>();
 		for (Object constant : constants) {
-			JsonNode text = JsonMappers.FORMER.valueToTree(constant);
+			JsonNode text = this.mappers.former().valueToTree(constant);
 			if (text.isString()) {
 				try {
-					labels.put(text.asString(), JsonMappers.FORMER.treeToValue(text, type));
+					labels.put(text.asString(), this.mappers.former().treeToValue(text, type));
 				}
 				catch (JacksonException ex) {
 					// The first release could not read it either.
@@ -97,7 +114,7 @@ final class StateDeserializers extends ValueDeserializerModifier {
 			}
 		}
 		for (Object constant : constants) {
-			JsonNode text = JsonMappers.SHOWN.valueToTree(constant);
+			JsonNode text = this.mappers.get(StateModule.Scope.SHOWN).valueToTree(constant);
 			if (text.isString()) {
 				labels.remove(text.asString());
 			}
@@ -126,6 +143,31 @@ final class StateDeserializers extends ValueDeserializerModifier {
 		public Object deserialize(JsonParser parser, DeserializationContext context) {
 			Object constant = parser.hasToken(JsonToken.VALUE_STRING) ? this.labels.get(parser.getString()) : null;
 			return (constant != null) ? constant : super.deserialize(parser, context);
+		}
+
+	}
+
+	/**
+	 * Returns the one instance of a class in place of a copy.
+	 */
+	private static final class SingletonDeserializer extends DelegatingDeserializer {
+
+		private final Object singleton;
+
+		SingletonDeserializer(ValueDeserializer<?> deserializer, Object singleton) {
+			super(deserializer);
+			this.singleton = singleton;
+		}
+
+		@Override
+		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> deserializer) {
+			return new SingletonDeserializer(deserializer, this.singleton);
+		}
+
+		@Override
+		public Object deserialize(JsonParser parser, DeserializationContext context) {
+			super.deserialize(parser, context);
+			return this.singleton;
 		}
 
 	}

@@ -17,7 +17,6 @@
 package io.github.atomixspring.codec;
 
 import java.lang.reflect.Modifier;
-import java.util.Locale;
 import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
@@ -34,7 +33,7 @@ import tools.jackson.databind.util.ClassUtil;
 /**
  * Finds the fields of classes that belong to their state though no getter shows them.
  */
-final class StateIntrospector extends JacksonAnnotationIntrospector {
+class StateIntrospector extends JacksonAnnotationIntrospector {
 
 	private static final long serialVersionUID = 1L;
 
@@ -55,10 +54,11 @@ final class StateIntrospector extends JacksonAnnotationIntrospector {
 				|| ClassUtil.isJDKClass(type.getAnnotated())) {
 			return super.findAutoDetectVisibility(config, type, checker);
 		}
-		// What a class says itself (@JsonAutoDetect) goes before this.
-		return new StateVisibility(
-				super.findAutoDetectVisibility(config, type, checker.withFieldVisibility(Visibility.ANY)),
-				this.scope == StateModule.Scope.COMPARED);
+		// What a class says itself (@JsonAutoDetect) only yields in the extended forms.
+		VisibilityChecker rules = super.findAutoDetectVisibility(config, type,
+				checker.withFieldVisibility(Visibility.ANY));
+		return new StateVisibility(this.scope.isExtended() ? rules.withFieldVisibility(Visibility.ANY) : rules,
+				this.scope);
 	}
 
 	/**
@@ -96,12 +96,12 @@ final class StateIntrospector extends JacksonAnnotationIntrospector {
 
 		private final VisibilityChecker rules;
 
-		private final boolean all;
+		private final StateModule.Scope scope;
 
-		StateVisibility(VisibilityChecker rules, boolean all) {
+		StateVisibility(VisibilityChecker rules, StateModule.Scope scope) {
 			super(Visibility.DEFAULT);
 			this.rules = rules;
-			this.all = all;
+			this.scope = scope;
 		}
 
 		@Override
@@ -109,19 +109,16 @@ final class StateIntrospector extends JacksonAnnotationIntrospector {
 			if (Modifier.isPublic(field.getModifiers())) {
 				return this.rules.isFieldVisible(field);
 			}
-			return this.rules.isFieldVisible(field) && !ClassUtil.isJDKClass(field.getDeclaringClass())
-					&& !isCachedHash(field) && (this.all || isData(field.getRawType()));
-		}
-
-		/**
-		 * Returns whether a field remembers the hash code, as that of {@code String}
-		 * does. It is there or not, which must not make a difference between equal keys.
-		 * @param field the field
-		 * @return whether it is no state
-		 */
-		private static boolean isCachedHash(AnnotatedField field) {
-			return field.getRawType() == int.class && !Modifier.isFinal(field.getModifiers())
-					&& field.getName().toLowerCase(Locale.ROOT).contains("hash");
+			if (!this.rules.isFieldVisible(field) || ClassUtil.isJDKClass(field.getDeclaringClass())) {
+				return false;
+			}
+			if (this.scope.isExtended()) {
+				return isData(field.getRawType()) || field.getRawType().isSealed();
+			}
+			// A cached hash code must not make a difference between equal keys. If the
+			// field is something else, the comparison asks for an extended form.
+			return !StateFields.mayCacheHash(field.getAnnotated())
+					&& (this.scope == StateModule.Scope.COMPARED || isData(field.getRawType()));
 		}
 
 		@Override
@@ -151,7 +148,7 @@ final class StateIntrospector extends JacksonAnnotationIntrospector {
 
 		@Override
 		public boolean equals(Object other) {
-			return other instanceof StateVisibility visibility && visibility.all == this.all
+			return other instanceof StateVisibility visibility && visibility.scope == this.scope
 					&& visibility.rules.equals(this.rules);
 		}
 

@@ -24,13 +24,17 @@ import tools.jackson.databind.JacksonModule;
  */
 final class StateModule extends JacksonModule {
 
+	private final JsonMappers mappers;
+
 	private final Scope scope;
 
 	/**
 	 * Creates a module.
+	 * @param mappers the mappers to which this one belongs
 	 * @param scope how much of the state is written
 	 */
-	StateModule(Scope scope) {
+	StateModule(JsonMappers mappers, Scope scope) {
+		this.mappers = mappers;
 		this.scope = scope;
 	}
 
@@ -46,10 +50,11 @@ final class StateModule extends JacksonModule {
 
 	@Override
 	public void setupModule(SetupContext context) {
-		context.addSerializerModifier(new StateSerializers(this.scope));
-		context.addDeserializerModifier(new StateDeserializers());
-		context.addKeyDeserializers(
-				(type, config, description) -> InnerKey.isNeeded(type) ? new InnerKeyDeserializer(type) : null);
+		context.addSerializers(new Proxies());
+		context.addSerializerModifier(new StateSerializers(this.mappers, this.scope));
+		context.addDeserializerModifier(new StateDeserializers(this.mappers, this.scope));
+		context.addKeyDeserializers((type, config, description) -> InnerKey.isNeeded(type)
+				? new InnerKeyDeserializer(this.mappers, type) : null);
 	}
 
 	/**
@@ -58,7 +63,8 @@ final class StateModule extends JacksonModule {
 	enum Scope {
 
 		/**
-		 * What getters and public fields show.
+		 * What getters and public fields show, in the bytes of {@link JsonMappers#FORMER}
+		 * wherever those were right.
 		 */
 		SHOWN,
 
@@ -73,9 +79,30 @@ final class StateModule extends JacksonModule {
 		TOLD,
 
 		/**
-		 * Also whether there is something in the fields that cannot be stored.
+		 * Also whether there is something in the fields that cannot be stored, and of
+		 * which type each part is. This is only compared, and never stored or read.
 		 */
-		COMPARED
+		COMPARED,
+
+		/**
+		 * All fields, with the help of {@link ExtendedIntrospector} and of Kotlin's
+		 * module. This reads what the other scopes write.
+		 */
+		EXTENDED,
+
+		/**
+		 * Also what inclusion rules leave out, and the {@link ExactProperties}.
+		 */
+		EXACT,
+
+		/**
+		 * Reads the {@link ExactProperties}, and writes nothing.
+		 */
+		UNFORMATTED;
+
+		boolean isExtended() {
+			return this == EXTENDED || this == EXACT || this == UNFORMATTED;
+		}
 
 	}
 

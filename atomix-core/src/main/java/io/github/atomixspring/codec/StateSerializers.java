@@ -54,13 +54,17 @@ final class StateSerializers extends ValueSerializerModifier {
 
 	private static final long serialVersionUID = 1L;
 
+	private final transient JsonMappers mappers;
+
 	private final StateModule.Scope scope;
 
 	/**
 	 * Creates a modifier.
+	 * @param mappers the mappers
 	 * @param scope how much of the state is written
 	 */
-	StateSerializers(StateModule.Scope scope) {
+	StateSerializers(JsonMappers mappers, StateModule.Scope scope) {
+		this.mappers = mappers;
 		this.scope = scope;
 	}
 
@@ -87,6 +91,13 @@ final class StateSerializers extends ValueSerializerModifier {
 		}
 		else if (!description.getBeanClass().isRecord()) {
 			writers.replaceAll((writer) -> writer.getType().isReferenceType() ? new ReferenceWriter(writer) : writer);
+		}
+		if (this.scope.isExtended()) {
+			writers.replaceAll((writer) -> (writer.getMember() instanceof AnnotatedField field
+					&& StateFields.mayCacheHash(field.getAnnotated())) ? new HashWriter(writer) : writer);
+		}
+		if (this.scope == StateModule.Scope.EXACT) {
+			writers.replaceAll(ExactProperties::addTo);
 		}
 		return writers;
 	}
@@ -181,7 +192,8 @@ final class StateSerializers extends ValueSerializerModifier {
 	@Override
 	public ValueSerializer<?> modifyKeySerializer(SerializationConfig config, JavaType type,
 			BeanDescription.Supplier description, ValueSerializer<?> serializer) {
-		ValueSerializer<?> key = InnerKey.isNeeded(type) ? new InnerKeySerializer(type, serializer) : serializer;
+		ValueSerializer<?> key = InnerKey.isNeeded(type) ? new InnerKeySerializer(this.mappers, type, serializer)
+				: serializer;
 		return (this.scope == StateModule.Scope.COMPARED) ? new KindKeySerializer(key) : key;
 	}
 
@@ -231,6 +243,27 @@ final class StateSerializers extends ValueSerializerModifier {
 		public void serializeAsProperty(Object bean, JsonGenerator generator, SerializationContext context)
 				throws Exception {
 			if (get(bean) != null) {
+				super.serializeAsProperty(bean, generator, context);
+			}
+		}
+
+	}
+
+	/**
+	 * Leaves out a field with "hash" in its name if it does hold the hash code.
+	 */
+	private static final class HashWriter extends BeanPropertyWriter {
+
+		private static final long serialVersionUID = 1L;
+
+		HashWriter(BeanPropertyWriter writer) {
+			super(writer);
+		}
+
+		@Override
+		public void serializeAsProperty(Object bean, JsonGenerator generator, SerializationContext context)
+				throws Exception {
+			if (!Integer.valueOf(bean.hashCode()).equals(get(bean))) {
 				super.serializeAsProperty(bean, generator, context);
 			}
 		}

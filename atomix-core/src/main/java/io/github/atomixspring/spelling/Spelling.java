@@ -109,7 +109,7 @@ public record Spelling(byte[] bytes, @Nullable List<Integer> unset) {
 	 * @param start the offset of its name
 	 * @return the offset of the comma or brace behind its value
 	 */
-	static int endOfField(byte[] json, int start) {
+	public static int endOfField(byte[] json, int start) {
 		int depth = 0;
 		boolean quoted = false;
 		boolean escaped = false;

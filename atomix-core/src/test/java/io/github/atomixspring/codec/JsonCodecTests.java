@@ -530,9 +530,9 @@ class JsonCodecTests {
 
 		private final int y;
 
-		Point(int x, int y) {
-			this.x = x;
-			this.y = y;
+		Point(int column, int row) {
+			this.x = column;
+			this.y = row;
 		}
 
 		public int getX() {

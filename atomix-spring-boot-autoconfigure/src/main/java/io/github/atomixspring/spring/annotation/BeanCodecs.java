@@ -21,7 +21,9 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.codec.JsonCodecs;
 import io.github.atomixspring.codec.OrderedCodec;
 import io.github.atomixspring.codec.OrderedCodecs;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +39,8 @@ import org.springframework.util.Assert;
 /**
  * Finds out how an application writes the values of a type: with the bean of the type
  * {@code Codec} that is declared for just that type, or in the
- * {@linkplain Codecs#forType(Type) natural} form if there is none.
+ * {@linkplain Codecs#forType(Type) natural} form if there is none. A bean of the type
+ * {@link JsonCodecs} adds Jackson modules to that form.
  * <p>
  * Of several such beans the primary one counts. One that is no autowire candidate, or no
  * default candidate, is for those who ask for it by name.
@@ -66,7 +69,35 @@ public final class BeanCodecs {
 	 */
 	public <T> Codec<T> forType(Type type) {
 		Codec<T> codec = find(type);
-		return (codec != null) ? codec : Codecs.forType(type);
+		return (codec != null) ? codec : jsonCodecs().forType(type);
+	}
+
+	/**
+	 * Returns the codec of what a primitive keeps, and checks that it can store its type.
+	 * @param <T> the type of the values, which must be the given one
+	 * @param types the types of the primitive
+	 * @param index the position of the type parameter
+	 * @return the codec
+	 * @throws RuntimeException if no value can be stored, which says where the type is
+	 * declared
+	 */
+	public <T> Codec<T> forElements(ElementTypes types, int index) {
+		Codec<T> codec = forType(types.get(index));
+		try {
+			Codecs.checkType(codec);
+			return codec;
+		}
+		catch (CodecException ex) {
+			throw types.unusable(index, String.valueOf(ex.getMessage()));
+		}
+	}
+
+	/**
+	 * Returns what creates the codecs of all types without a codec bean.
+	 * @return the bean of this type, or the defaults if there is none
+	 */
+	public JsonCodecs jsonCodecs() {
+		return this.beanFactory.getBeanProvider(JsonCodecs.class).getIfAvailable(JsonCodecs::defaults);
 	}
 
 	/**
@@ -103,13 +134,13 @@ public final class BeanCodecs {
 	}
 
 	/**
-	 * Returns whether there is a bean that writes the values of a type, without making
-	 * it.
+	 * Returns whether the codec of a type depends on a bean, without creating that bean.
 	 * @param type the type, without open parameters
 	 * @return whether there is
 	 */
 	public boolean isDeclared(Type type) {
-		return !names(Codec.class, type, false).isEmpty();
+		return !names(Codec.class, type, false).isEmpty() || BeanFactoryUtils
+			.beanNamesForTypeIncludingAncestors(this.beanFactory, JsonCodecs.class, true, false).length > 0;
 	}
 
 	private @Nullable Object find(Class<?> codecType, Type type) {
