@@ -56,8 +56,9 @@ final class PropertyNames {
 	 * their packages depend on this one.
 	 */
 	static final Map<ConfigurationPropertyName, String> GROUPS = Map.ofEntries(
-			group("bucket4j", "bucket4j.AtomixBucket4jProperties"), group("cache", "cache.AtomixCacheProperties"),
-			group("config", "config.AtomixConfigProperties"), group("console", "console.AtomixConsoleProperties"),
+			group("bucket4j", "bucket4j.AtomixBucket4jProperties"), group("limits", "limit.AtomixLimitsProperties"),
+			group("cache", "cache.AtomixCacheProperties"), group("config", "config.AtomixConfigProperties"),
+			group("console", "console.AtomixConsoleProperties"),
 			group("discovery", "discovery.AtomixDiscoveryProperties"),
 			group("fencing", "fencing.AtomixFencingProperties"), group("jobs", "schedule.AtomixJobsProperties"),
 			group("shedlock", "shedlock.AtomixShedLockProperties"));

@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.map.AsyncDistributedMap;
@@ -34,12 +35,14 @@ import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.Versioned;
+import io.github.atomixspring.spring.limit.NameBudget;
 import io.github.bucket4j.TimeMeter;
 import io.github.bucket4j.distributed.proxy.AbstractProxyManager;
 import io.github.bucket4j.distributed.proxy.ClientSideConfig;
 import io.github.bucket4j.distributed.remote.CommandResult;
 import io.github.bucket4j.distributed.remote.MutableBucketEntry;
 import io.github.bucket4j.distributed.remote.Request;
+import io.github.bucket4j.distributed.remote.commands.ConsumeAsMuchAsPossibleCommand;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -64,17 +67,31 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 
 	private final String map;
 
+	private final NameBudget budget;
+
 	/**
-	 * Creates a manager.
+	 * Creates a manager with the default budget, beyond which new buckets have no tokens.
 	 * @param atomix the node
 	 * @param map the name of the map
 	 * @param config the clock, the expiration and the request timeout
 	 */
 	public AtomixProxyManager(Atomix atomix, String map, ClientSideConfig config) {
+		this(atomix, map, config, NameBudget.forBuckets(atomix, null, NameBudget.WhenFull.REJECT));
+	}
+
+	/**
+	 * Creates a manager.
+	 * @param atomix the node
+	 * @param map the name of the map
+	 * @param config the clock, the expiration and the request timeout
+	 * @param budget limits the number of buckets
+	 */
+	public AtomixProxyManager(Atomix atomix, String map, ClientSideConfig config, NameBudget budget) {
 		super(config);
 		Assert.hasText(map, "'map' must not be blank");
 		this.atomix = atomix;
 		this.map = map;
+		this.budget = budget;
 	}
 
 	@Override
@@ -133,18 +150,29 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 			long now = timeAfter(bytes.map((value) -> ByteBuffer.wrap(value).getLong()));
 			MutableBucketEntry entry = new MutableBucketEntry(
 					bytes.map((value) -> Arrays.copyOfRange(value, Long.BYTES, value.length)).orElse(null));
-			CompletableFuture<CommandResult<T>> answer = CompletableFuture
-				.completedFuture(request.getCommand().execute(entry, now));
+			CommandResult<T> answer = request.getCommand().execute(entry, now);
 			if (!entry.isStateModified()) {
-				return answer;
+				return CompletableFuture.completedFuture(answer);
 			}
 			byte[] state = entry.getStateBytes(request.getBackwardCompatibilityVersion());
 			byte[] value = ByteBuffer.allocate(Long.BYTES + state.length).putLong(now).put(state).array();
 			long life = getClientSideConfig().getExpirationAfterWriteStrategy()
 				.map((strategy) -> strategy.calculateTimeToLiveMillis(entry.get(), now))
 				.orElse(-1L);
-			return write(key, stored, value, life).thenCompose((won) -> (won) ? answer : apply(key, request, result));
+			Supplier<CompletableFuture<Optional<CommandResult<T>>>> write = () -> write(key, stored, value, life)
+				.thenApply((won) -> (won) ? Optional.of(answer) : Optional.empty());
+			return ((stored.isPresent()) ? write.get() : this.budget.admit(buckets().async(), key.length(), write,
+					(whenFull) -> Optional
+						.of((whenFull == NameBudget.WhenFull.PERMIT) ? answer : withoutTokens(request, entry, now))))
+				.thenCompose((decided) -> decided.map(CompletableFuture::completedFuture)
+					.orElseGet(() -> apply(key, request, result)));
 		});
+	}
+
+	// Bucket4j has no other way to reject a request than a bucket that is empty.
+	private static <T> CommandResult<T> withoutTokens(Request<T> request, MutableBucketEntry entry, long now) {
+		new ConsumeAsMuchAsPossibleCommand(Long.MAX_VALUE).execute(entry, now);
+		return request.getCommand().execute(entry, now);
 	}
 
 	private long timeAfter(Optional<Long> written) {

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.spring.limit;
 
+import java.time.Duration;
+
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +29,34 @@ import org.jspecify.annotations.Nullable;
  */
 public class PermitNotAcquiredException extends AtomixException {
 
+	private final @Nullable Duration retryAfter;
+
 	/**
 	 * Creates an exception.
 	 * @param message the message
 	 * @param cause the interrupt that ended the wait, or null
 	 */
 	public PermitNotAcquiredException(String message, @Nullable Throwable cause) {
+		this(message, cause, null);
+	}
+
+	/**
+	 * Creates an exception that tells when to try again.
+	 * @param message the message
+	 * @param cause the interrupt that ended the wait, or null
+	 * @param retryAfter an estimate of the time until there is a permit, or null
+	 */
+	public PermitNotAcquiredException(String message, @Nullable Throwable cause, @Nullable Duration retryAfter) {
 		super(message, cause);
+		this.retryAfter = retryAfter;
+	}
+
+	/**
+	 * Returns an estimate of the time until there is a permit.
+	 * @return the time, or null if it is not known, as with a concurrency limit
+	 */
+	public @Nullable Duration getRetryAfter() {
+		return this.retryAfter;
 	}
 
 }

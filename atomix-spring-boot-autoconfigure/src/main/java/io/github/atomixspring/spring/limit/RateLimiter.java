@@ -40,7 +40,10 @@ import org.springframework.util.Assert;
  */
 public final class RateLimiter {
 
-	private static final int FIRST_SWEEP = 1024;
+	private static final int FIRST_SWEEP = 512;
+
+	/** Further names take single permits, so that nothing has to be kept for them. */
+	private static final int MAX_STOCKS_WITH_PERMITS = 1024;
 
 	private static final int POLLS_PER_PERIOD = 40;
 
@@ -49,9 +52,11 @@ public final class RateLimiter {
 	private static final long MAX_PAUSE = TimeUnit.SECONDS.toNanos(1);
 
 	/** Also the monitor for all of them, which is not held while futures complete. */
-	private final Map<String, Stock> stocks = new HashMap<>();
+	private final Map<Long, Stock> stocks = new HashMap<>();
 
 	private final SlidingWindow window;
+
+	private final int blockSize;
 
 	private final long period;
 
@@ -59,13 +64,26 @@ public final class RateLimiter {
 
 	private int nextSweep = FIRST_SWEEP;
 
+	private long swept = System.nanoTime();
+
 	/**
-	 * Creates a limiter.
+	 * Creates a limiter with the default budget, which rejects new names when it is full.
 	 * @param atomix the node
 	 * @param rate the rate, the same on all nodes
 	 */
 	public RateLimiter(Atomix atomix, Rate rate) {
-		this.window = new SlidingWindow(atomix, rate);
+		this(atomix, rate, NameBudget.forRateLimits(atomix, null, NameBudget.WhenFull.REJECT));
+	}
+
+	/**
+	 * Creates a limiter.
+	 * @param atomix the node
+	 * @param rate the rate, the same on all nodes
+	 * @param budget limits the number of names
+	 */
+	public RateLimiter(Atomix atomix, Rate rate, NameBudget budget) {
+		this.window = new SlidingWindow(atomix, rate, budget);
+		this.blockSize = rate.blockSize();
 		this.period = rate.period().toNanos();
 		this.pause = Math.max(MIN_PAUSE, Math.min(MAX_PAUSE, this.period / POLLS_PER_PERIOD));
 	}
@@ -73,69 +91,136 @@ public final class RateLimiter {
 	/**
 	 * Asks for a permit. What depends on the result must not block.
 	 * @param name the name of the limit
-	 * @param maxWait the longest wait; with zero, only the answer of the cluster is
-	 * awaited
+	 * @param maxWait the longest wait while the limit is reached; the answer of the
+	 * cluster is always awaited
 	 * @return whether there is one; fails if the cluster cannot be asked. To cancel it
 	 * ends the wait
 	 */
 	public CompletableFuture<Boolean> tryAcquire(String name, Duration maxWait) {
+		CompletableFuture<RateDecision> decision = decide(name, maxWait);
+		CompletableFuture<Boolean> answer = decision.thenApply(RateDecision::isPermitted);
+		answer.whenComplete((permitted, ex) -> decision.cancel(true));
+		return answer;
+	}
+
+	/**
+	 * Asks for a permit as {@link #tryAcquire} does, and tells why there is none and when
+	 * to try again.
+	 * @param name the name of the limit
+	 * @param maxWait the longest wait while the limit is reached
+	 * @return the decision; fails if the cluster cannot be asked. To cancel it ends the
+	 * wait
+	 */
+	public CompletableFuture<RateDecision> decide(String name, Duration maxWait) {
 		Assert.hasText(name, "'name' must not be blank");
 		Assert.isTrue(!maxWait.isNegative(), "'maxWait' must not be negative");
-		CompletableFuture<Boolean> answer = new CompletableFuture<>();
+		long key = this.window.key(name);
+		Waiter waiter = new Waiter(!maxWait.isZero());
 		Stock stock;
 		boolean first;
 		synchronized (this.stocks) {
 			sweep();
-			stock = this.stocks.computeIfAbsent(name, Stock::new);
+			stock = this.stocks.computeIfAbsent(key, (absent) -> new Stock());
 			if (stock.permits > 0) {
 				stock.permits--;
-				return CompletableFuture.completedFuture(true);
+				return CompletableFuture.completedFuture(RateDecision.PERMITTED);
 			}
-			if (maxWait.isZero() && stock.exhausted && stock.age() < this.pause) {
-				return CompletableFuture.completedFuture(false);
+			if (maxWait.isZero() && isKnownEmpty(stock)) {
+				return CompletableFuture.completedFuture(stock.decision);
 			}
-			stock.waiters.add(new Waiter(answer, !maxWait.isZero()));
+			stock.waiters.add(waiter);
 			first = !stock.refilling;
 			stock.refilling = true;
 		}
 		if (first) {
-			refill(stock);
+			refill(name, stock);
 		}
-		return (maxWait.isZero()) ? answer
-				: answer.completeOnTimeout(false, TimeUnit.NANOSECONDS.convert(maxWait), TimeUnit.NANOSECONDS);
+		if (!maxWait.isZero()) {
+			CompletableFuture<Boolean> timer = new CompletableFuture<Boolean>().completeOnTimeout(true,
+					TimeUnit.NANOSECONDS.convert(maxWait), TimeUnit.NANOSECONDS);
+			timer.thenRun(() -> endWait(stock, waiter));
+			waiter.answer.whenComplete((decision, ex) -> timer.cancel(false));
+		}
+		return waiter.answer;
+	}
+
+	/**
+	 * Takes back a permit that was not used, for the next call with that name on this
+	 * node. It is dropped if the node has a whole block or is asking for one.
+	 * @param name the name of the limit that has given the permit
+	 */
+	public void giveBack(String name) {
+		long key = this.window.key(name);
+		synchronized (this.stocks) {
+			Stock stock = this.stocks.get(key);
+			if (stock != null && !stock.refilling && stock.permits < this.blockSize && hasRoomForPermits()) {
+				stock.permits++;
+			}
+		}
+	}
+
+	private boolean isKnownEmpty(Stock stock) {
+		return !stock.decision.isPermitted() && stock.age() < this.pause;
+	}
+
+	private boolean hasRoomForPermits() {
+		return this.stocks.size() <= MAX_STOCKS_WITH_PERMITS;
+	}
+
+	// From now on the call is one without a wait: only the cluster can reject it.
+	private void endWait(Stock stock, Waiter waiter) {
+		RateDecision decision;
+		synchronized (this.stocks) {
+			waiter.patient = false;
+			if (!isKnownEmpty(stock) || !stock.waiters.remove(waiter)) {
+				return;
+			}
+			decision = stock.decision;
+		}
+		waiter.answer.complete(decision);
 	}
 
 	// Names that are made from arguments come and go without end.
 	private void sweep() {
-		if (this.stocks.size() >= this.nextSweep) {
+		if (this.stocks.size() >= this.nextSweep
+				|| (!hasRoomForPermits() && System.nanoTime() - this.swept > MAX_PAUSE)) {
 			this.stocks.values()
 				.removeIf((stock) -> !stock.refilling && (stock.permits == 0 || stock.age() > this.period));
 			this.nextSweep = Math.max(FIRST_SWEEP, 2 * this.stocks.size());
+			this.swept = System.nanoTime();
 		}
 	}
 
-	private void refill(Stock stock) {
-		CompletableFuture.completedFuture(stock.name).thenCompose(this.window::take).whenComplete((block, ex) -> {
-			if (ex != null) {
-				fail(stock, AtomixException.unwrap(ex));
-			}
-			else {
-				distribute(stock, block);
-			}
-		});
+	private void refill(String name, Stock stock) {
+		CompletableFuture.completedFuture(name)
+			.thenCompose((limit) -> this.window.take(limit, wanted()))
+			.whenComplete((block, ex) -> {
+				if (ex != null) {
+					fail(stock, AtomixException.unwrap(ex));
+				}
+				else {
+					distribute(name, stock, block);
+				}
+			});
 	}
 
-	private void distribute(Stock stock, int block) {
+	private int wanted() {
+		synchronized (this.stocks) {
+			return (hasRoomForPermits()) ? this.blockSize : 1;
+		}
+	}
+
+	private void distribute(String name, Stock stock, SlidingWindow.Block block) {
 		List<Waiter> answered = new ArrayList<>();
 		boolean more;
 		synchronized (this.stocks) {
-			stock.permits = block;
-			stock.exhausted = block == 0;
+			stock.permits = block.permits();
+			stock.decision = block.decision();
 			stock.refilled = System.nanoTime();
-			stock.waiters.removeIf((waiter) -> waiter.answer().isDone());
-			if (stock.exhausted) {
-				stock.waiters.stream().filter((waiter) -> !waiter.patient()).forEach(answered::add);
-				stock.waiters.removeIf((waiter) -> !waiter.patient());
+			stock.waiters.removeIf((waiter) -> waiter.answer.isDone());
+			if (block.permits() == 0) {
+				stock.waiters.stream().filter((waiter) -> !waiter.patient).forEach(answered::add);
+				stock.waiters.removeIf((waiter) -> !waiter.patient);
 			}
 			while (stock.permits > 0 && !stock.waiters.isEmpty()) {
 				stock.permits--;
@@ -145,10 +230,11 @@ public final class RateLimiter {
 			stock.refilling = more;
 		}
 		if (more) {
-			CompletableFuture.delayedExecutor((block > 0) ? 0 : this.pause, TimeUnit.NANOSECONDS, Runnable::run)
-				.execute(() -> refill(stock));
+			CompletableFuture
+				.delayedExecutor((block.permits() > 0) ? 0 : this.pause, TimeUnit.NANOSECONDS, Runnable::run)
+				.execute(() -> refill(name, stock));
 		}
-		answered.forEach((waiter) -> waiter.answer().complete(block > 0));
+		answered.forEach((waiter) -> waiter.answer.complete(block.decision()));
 	}
 
 	private void fail(Stock stock, Throwable failure) {
@@ -158,7 +244,7 @@ public final class RateLimiter {
 			stock.waiters.clear();
 			stock.refilling = false;
 		}
-		failed.forEach((waiter) -> waiter.answer().completeExceptionally(failure));
+		failed.forEach((waiter) -> waiter.answer.completeExceptionally(failure));
 	}
 
 	/**
@@ -166,21 +252,16 @@ public final class RateLimiter {
 	 */
 	private static final class Stock {
 
-		private final String name;
-
 		private final Queue<Waiter> waiters = new ArrayDeque<>(1);
 
 		private int permits;
 
 		private boolean refilling;
 
-		private boolean exhausted;
+		/** The last answer of the cluster. */
+		private RateDecision decision = RateDecision.PERMITTED;
 
 		private long refilled;
-
-		Stock(String name) {
-			this.name = name;
-		}
 
 		long age() {
 			return System.nanoTime() - this.refilled;
@@ -188,7 +269,20 @@ public final class RateLimiter {
 
 	}
 
-	private record Waiter(CompletableFuture<Boolean> answer, boolean patient) {
+	/**
+	 * A call that waits for a permit.
+	 */
+	private static final class Waiter {
+
+		private final CompletableFuture<RateDecision> answer = new CompletableFuture<>();
+
+		/** Whether it goes on waiting when the cluster has no permit. */
+		private boolean patient;
+
+		Waiter(boolean patient) {
+			this.patient = patient;
+		}
+
 	}
 
 }

@@ -16,78 +16,181 @@
 
 package io.github.atomixspring.spring.limit;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.map.AsyncDistributedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The permits that the cluster has handed out. A limit is divided into slots, each an
- * entry that counts what was taken from it and expires one period after the last taking.
- * So no slot gives more than its share in any span of one period, and the only clock is
- * the replicated time, which never runs faster than real time.
- *
- * @param atomix the node
- * @param rate the rate
+ * The permits that the cluster has handed out. A name has one entry with its
+ * {@link Slots}, which nodes change by compare-and-set, and which expires one period
+ * after its last permit. Earlier permits come back by {@link WindowTimers}. So the only
+ * clock is the replicated time, which never runs faster than real time.
+ * <p>
+ * The key is a hash of the name: it is small whatever callers send, and keeps personal
+ * data out of the cluster. The entry does not depend on the limit, so a changed limit
+ * applies to the permits that were already taken.
  */
-record SlidingWindow(Atomix atomix, Rate rate) {
+final class SlidingWindow {
 
-	private static final int SLOTS = 20;
+	static final int SLOTS = 20;
 
-	private static final String MAP = "atomix:rate-limits";
+	static final String MAP = "atomix:rate-windows";
+
+	private final Atomix atomix;
+
+	private final Rate rate;
+
+	private final NameBudget budget;
+
+	private final WindowTimers timers;
+
+	private final LegacyWindow legacy;
+
+	SlidingWindow(Atomix atomix, Rate rate, NameBudget budget) {
+		this.atomix = atomix;
+		this.rate = rate;
+		this.budget = budget;
+		this.timers = new WindowTimers(this::map, rate.period());
+		this.legacy = new LegacyWindow(atomix, rate, budget);
+	}
 
 	static int capacity(int limit, int slot) {
 		return limit / SLOTS + ((slot < limit % SLOTS) ? 1 : 0);
 	}
 
-	/**
-	 * Takes a block, or what is left of a slot.
-	 * @param name the name of the limit
-	 * @return the number of permits, zero if the limit is reached
-	 */
-	CompletableFuture<Integer> take(String name) {
-		AsyncDistributedMap<String, Integer> map = this.atomix.map(MAP, String.class, Integer.class).async();
-		List<String> keys = IntStream.range(0, Math.min(SLOTS, this.rate.limit()))
-			.mapToObj((slot) -> name + "/" + this.rate.period().toMillis() + "/" + slot)
-			.toList();
-		return map.getAll(keys).thenCompose((taken) -> {
-			int slot = choose(keys, taken);
-			if (slot < 0) {
-				return CompletableFuture.completedFuture(0);
-			}
-			String key = keys.get(slot);
-			int before = taken.getOrDefault(key, 0);
-			int block = Math.min(this.rate.blockSize(), capacity(this.rate.limit(), slot) - before);
-			// Replicated time is rounded down to milliseconds.
-			Duration life = this.rate.period().plusMillis(1);
-			CompletableFuture<Boolean> written = (taken.containsKey(key))
-					? map.replace(key, before, before + block, life)
-					: map.putIfAbsent(key, block, life).thenApply(Objects::isNull);
-			return written.thenCompose((won) -> (won) ? CompletableFuture.completedFuture(block) : take(name));
-		});
+	// Replicated time is rounded down to milliseconds.
+	static Duration life(Rate rate) {
+		return rate.period().plusMillis(1);
 	}
 
-	// The fullest with room, so that it can expire soon. Among equals any, so that nodes
-	// rarely collide.
-	private int choose(List<String> keys, Map<String, Integer> taken) {
-		int first = ThreadLocalRandom.current().nextInt(keys.size());
-		int chosen = -1;
-		int most = -1;
-		for (int i = 0; i < keys.size(); i++) {
-			int slot = (first + i) % keys.size();
-			int count = taken.getOrDefault(keys.get(slot), 0);
-			if (count > most && count < capacity(this.rate.limit(), slot)) {
-				chosen = slot;
-				most = count;
-			}
+	/**
+	 * Returns the key of the entry of a name.
+	 * @param name the name
+	 * @return a negative number
+	 */
+	long key(String name) {
+		byte[] text = (name + "/" + this.rate.period().toMillis()).getBytes(StandardCharsets.UTF_8);
+		try {
+			return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text)).getLong() | Long.MIN_VALUE;
 		}
-		return chosen;
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("Each Java platform must support SHA-256", ex);
+		}
+	}
+
+	/**
+	 * Takes permits.
+	 * @param name the name of the limit
+	 * @param wanted the most permits to take
+	 * @return the permits, or why there are none
+	 */
+	CompletableFuture<Block> take(String name, int wanted) {
+		long key = key(name);
+		return this.timers.read(key)
+			.thenCombine(this.legacy.read(name), (stored, taken) -> new Usage(key, stored.orElse(null), taken))
+			.thenCompose((usage) -> take(usage, wanted))
+			.thenCompose((block) -> (block != Block.CONFLICT) ? CompletableFuture.completedFuture(block)
+					: take(name, wanted));
+	}
+
+	private CompletableFuture<Block> take(Usage usage, int wanted) {
+		Slots stored = Slots.decode(usage.stored());
+		// Expired permits only matter when they are in the way.
+		if (stored.total() == 0 || (room(usage, stored) > 0 && !usage.legacy().required())) {
+			return take(usage, stored, Map.of(), wanted);
+		}
+		return this.timers.running(stored.timers())
+			.thenCompose((running) -> take(usage, stored.withoutExpired(running.keySet()), running, wanted));
+	}
+
+	private CompletableFuture<Block> take(Usage usage, Slots slots, Map<Integer, Duration> running, int wanted) {
+		if (usage.legacy().required() && slots.total() > 0 && usage.legacy().total() < this.rate.limit()) {
+			return moveToLegacy(usage, slots);
+		}
+		long room = room(usage, slots);
+		if (room <= 0) {
+			List<Slots.Slot> next = slots.minus(-room).list();
+			return CompletableFuture.completedFuture(Block.none(RateDecision.Outcome.LIMIT_REACHED, (next.isEmpty())
+					? this.rate.period() : running.getOrDefault(next.get(0).timer(), this.rate.period())));
+		}
+		int permits = (int) Math.min(wanted, room);
+		if (usage.legacy().required()) {
+			return this.legacy.take(usage.legacy(), permits)
+				.thenApply((taken) -> (taken > 0) ? Block.of(taken) : Block.CONFLICT);
+		}
+		if (usage.stored() != null || usage.legacy().total() > 0) {
+			return add(usage, slots, permits);
+		}
+		return this.budget.admit(map(), Long.BYTES, () -> add(usage, slots, permits),
+				(whenFull) -> (whenFull == NameBudget.WhenFull.PERMIT) ? Block.of(1)
+						: Block.none(RateDecision.Outcome.TOO_MANY_NAMES, this.rate.period()));
+	}
+
+	private long room(Usage usage, Slots slots) {
+		return this.rate.limit() - slots.total() - usage.legacy().total();
+	}
+
+	private CompletableFuture<Block> add(Usage usage, Slots slots, int permits) {
+		return this.timers.current()
+			.thenCompose((timer) -> write(usage, slots.plus(permits, timer, capacity(this.rate.limit(), 0))))
+			.thenApply((won) -> (won) ? Block.of(permits) : Block.CONFLICT);
+	}
+
+	// After a rollback. The permits are added there before they are removed here, so a
+	// conflict or a crash counts them twice rather than not at all.
+	private CompletableFuture<Block> moveToLegacy(Usage usage, Slots slots) {
+		return this.legacy.take(usage.legacy(), slots.total())
+			.thenCompose((moved) -> (moved > 0) ? write(usage, slots.minus(moved))
+					: CompletableFuture.completedFuture(false))
+			.thenApply((won) -> Block.CONFLICT);
+	}
+
+	private CompletableFuture<Boolean> write(Usage usage, Slots slots) {
+		byte[] stored = usage.stored();
+		if (stored == null) {
+			return map().putIfAbsent(usage.key(), slots.encode(), life(this.rate)).thenApply(Objects::isNull);
+		}
+		return (slots.total() > 0) ? map().replace(usage.key(), stored, slots.encode(), life(this.rate))
+				: map().remove(usage.key(), stored);
+	}
+
+	private AsyncDistributedMap<Long, byte[]> map() {
+		return this.atomix.map(MAP, Long.class, byte[].class).async();
+	}
+
+	/**
+	 * What the cluster has handed out to this node.
+	 *
+	 * @param permits the number of permits
+	 * @param decision the answer for the calls that have waited for them
+	 */
+	record Block(int permits, RateDecision decision) {
+
+		/** The entries have changed since they were read. Compared by identity. */
+		private static final Block CONFLICT = none(RateDecision.Outcome.LIMIT_REACHED, Duration.ZERO);
+
+		static Block of(int permits) {
+			return new Block(permits, RateDecision.PERMITTED);
+		}
+
+		static Block none(RateDecision.Outcome outcome, Duration retryAfter) {
+			return new Block(0, new RateDecision(outcome, retryAfter));
+		}
+
+	}
+
+	private record Usage(long key, byte @Nullable [] stored, LegacyWindow.Taken legacy) {
+
 	}
 
 }

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.docs.SingleMember;
+import io.github.atomixspring.spring.limit.NameBudget;
 import io.github.bucket4j.Bucket;
 import io.github.bucket4j.BucketConfiguration;
 import io.github.bucket4j.TimeMeter;
@@ -32,6 +33,8 @@ import io.github.bucket4j.distributed.ExpirationAfterWriteStrategy;
 import io.github.bucket4j.distributed.proxy.ClientSideConfig;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -82,6 +85,19 @@ class AtomixProxyManagerTests {
 			.withExpirationAfterWriteStrategy(ExpirationAfterWriteStrategy.fixedTimeToLive(Duration.ofMillis(50))));
 		assertThat(manager.getProxy("a", () -> PLAN).tryConsume(1)).isTrue();
 		await().until(() -> manager.getProxyConfiguration("a").isEmpty());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "REJECT,false", "PERMIT,true" })
+	void bucketsBeyondTheBudgetAreNotStored(NameBudget.WhenFull whenFull, boolean permitted) {
+		AtomixProxyManager manager = new AtomixProxyManager(SingleMember.atomix(), this.map, clock(0),
+				NameBudget.forBuckets(SingleMember.atomix(), 2, whenFull));
+		assertThat(manager.getProxy("a", () -> PLAN).tryConsume(1)).isTrue();
+		assertThat(manager.getProxy("long".repeat(1000), () -> PLAN).tryConsume(1)).isEqualTo(permitted);
+		assertThat(manager.getProxy("b", () -> PLAN).tryConsume(1)).isTrue();
+		assertThat(manager.getProxy("c", () -> PLAN).tryConsume(1)).isEqualTo(permitted);
+		assertThat(manager.getProxy("a", () -> PLAN).tryConsumeAsMuchAsPossible()).isEqualTo(39);
+		assertThat(SingleMember.atomix().map(this.map, String.class, byte[].class)).containsOnlyKeys("a", "b");
 	}
 
 	private AtomixProxyManager manager(ClientSideConfig config) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.docs.SingleMember;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link RateLimiter}.
@@ -59,6 +61,40 @@ class RateLimiterTests {
 		assertThat(Stream.generate(() -> limiter.tryAcquire(this.name, Duration.ofMinutes(1))).limit(5).toList())
 			.allMatch(CompletableFuture::join);
 		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofMillis(300));
+	}
+
+	@Test
+	void oldPermitsComeBackWhileTheNameStaysInUse() {
+		RateLimiter limiter = new RateLimiter(SingleMember.atomix(), Rate.of(2, Duration.ofSeconds(1)));
+		long start = System.nanoTime();
+		assertThat(limiter.tryAcquire(this.name, Duration.ZERO).join()).isTrue();
+		await().until(() -> System.nanoTime() - start > Duration.ofMillis(500).toNanos());
+		long second = System.nanoTime();
+		assertThat(limiter.tryAcquire(this.name, Duration.ZERO).join()).isTrue();
+		assertThat(limiter.tryAcquire(this.name, Duration.ofMinutes(1)).join()).isTrue();
+		assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+		assertThat(limiter.tryAcquire(this.name, Duration.ofMinutes(1)).join()).isTrue();
+		assertThat(Duration.ofNanos(System.nanoTime() - second)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+	}
+
+	@Test
+	void changedLimitAppliesToThePermitsThatWereTaken() {
+		assertThat(permitted(100, 50)).isEqualTo(50);
+		assertThat(permitted(10, 10)).isZero();
+		assertThat(permitted(60, 20)).isEqualTo(10);
+	}
+
+	private long permitted(int limit, int calls) {
+		RateLimiter limiter = new RateLimiter(SingleMember.atomix(), Rate.of(limit, Duration.ofHours(1)));
+		return IntStream.range(0, calls).filter((i) -> limiter.tryAcquire(this.name, Duration.ZERO).join()).count();
+	}
+
+	@Test
+	void timeForAskingTheClusterDoesNotCountAsWaiting() {
+		RateLimiter limiter = new RateLimiter(SingleMember.atomix(), Rate.of(20, Duration.ofHours(1)));
+		assertThat(Stream.generate(() -> limiter.tryAcquire(this.name, Duration.ofNanos(1))).limit(25).toList())
+			.filteredOn(CompletableFuture::join)
+			.hasSize(20);
 	}
 
 	@Test

@@ -45,7 +45,11 @@ public final class ChildJvm implements AutoCloseable {
 	private final Process process;
 
 	public ChildJvm(Class<?> main, String... arguments) throws IOException {
-		List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx256m",
+		this("256m", main, arguments);
+	}
+
+	public ChildJvm(String maxHeap, Class<?> main, String... arguments) throws IOException {
+		List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx" + maxHeap,
 				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
 				"-Dspring.devtools.restart.enabled=false", main.getName()));
 		command.addAll(List.of(arguments));

@@ -22,6 +22,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.spring.bucket4j.AtomixProxyManager;
+import io.github.atomixspring.spring.limit.NameBudget;
 import io.github.bucket4j.distributed.ExpirationAfterWriteStrategy;
 import io.github.bucket4j.distributed.proxy.AsyncProxyManager;
 import io.github.bucket4j.distributed.proxy.ClientSideConfig;
@@ -62,8 +63,14 @@ public final class AtomixBucket4jAutoConfiguration {
 			throw new InvalidConfigurationException("atomix.bucket4j.keep-after-refill", keep,
 					"it must not be negative", "Use a duration with a unit, such as 1m");
 		}
+		Integer maxBuckets = properties.getMaxBuckets();
+		if (maxBuckets != null && maxBuckets <= 0) {
+			throw new InvalidConfigurationException("atomix.bucket4j.max-buckets", maxBuckets, "it must be positive",
+					"Set it to the most buckets that the cluster may keep, or leave it out");
+		}
 		return new AtomixProxyManager(atomix, properties.getMap(), ClientSideConfig.getDefault()
-			.withExpirationAfterWriteStrategy(ExpirationAfterWriteStrategy.basedOnTimeForRefillingBucketUpToMax(keep)));
+			.withExpirationAfterWriteStrategy(ExpirationAfterWriteStrategy.basedOnTimeForRefillingBucketUpToMax(keep)),
+				NameBudget.forBuckets(atomix, maxBuckets, properties.getWhenFull()));
 	}
 
 	@Bean

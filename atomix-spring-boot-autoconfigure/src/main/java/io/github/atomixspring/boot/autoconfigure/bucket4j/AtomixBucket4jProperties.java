@@ -18,6 +18,9 @@ package io.github.atomixspring.boot.autoconfigure.bucket4j;
 
 import java.time.Duration;
 
+import io.github.atomixspring.spring.limit.NameBudget;
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
@@ -44,6 +47,17 @@ public class AtomixBucket4jProperties {
 	 */
 	private Duration keepAfterRefill = Duration.ofMinutes(1);
 
+	/**
+	 * Most buckets that the cluster keeps. By default as many as fit in a tenth of the
+	 * heap of this member, at 500 bytes each. A client assumes a heap of 128 MB.
+	 */
+	private @Nullable Integer maxBuckets;
+
+	/**
+	 * What happens to requests for a new bucket while there are that many.
+	 */
+	private NameBudget.WhenFull whenFull = NameBudget.WhenFull.REJECT;
+
 	public boolean isEnabled() {
 		return this.enabled;
 	}
@@ -66,6 +80,22 @@ public class AtomixBucket4jProperties {
 
 	public void setKeepAfterRefill(Duration keepAfterRefill) {
 		this.keepAfterRefill = keepAfterRefill;
+	}
+
+	public @Nullable Integer getMaxBuckets() {
+		return this.maxBuckets;
+	}
+
+	public void setMaxBuckets(@Nullable Integer maxBuckets) {
+		this.maxBuckets = maxBuckets;
+	}
+
+	public NameBudget.WhenFull getWhenFull() {
+		return this.whenFull;
+	}
+
+	public void setWhenFull(NameBudget.WhenFull whenFull) {
+		this.whenFull = whenFull;
 	}
 
 }
