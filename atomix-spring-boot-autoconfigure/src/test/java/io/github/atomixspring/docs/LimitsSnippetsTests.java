@@ -71,6 +71,7 @@ class LimitsSnippetsTests {
 			assertThat(meters.get("atomix.limit.calls").tag("outcome", "permitted").counter().count()).isEqualTo(4);
 			assertThat(meters.get("atomix.limit.calls").tag("outcome", "rejected").counter().count()).isOne();
 			assertThat(services.twice().repeat(4).collectList().block()).hasSize(2);
+			assertThat(services.sendSms("ann")).isEqualTo("Sent to ann");
 		});
 	}
 
@@ -132,6 +133,14 @@ class LimitsSnippetsTests {
 			return "Sent to " + user;
 		}
 		// end::rate[]
+
+		// tag::several[]
+		@RateLimited(name = "sms-#{#user}", limit = 3, period = "1h")
+		@RateLimited(name = "sms", limitString = "${sms.limit:1000}", period = "1d")
+		String sendSms(String user) {
+			return "Sent to " + user;
+		}
+		// end::several[]
 
 		// tag::concurrency[]
 		@ClusterConcurrencyLimit(name = "reports", limit = 4, maxWait = "30s")

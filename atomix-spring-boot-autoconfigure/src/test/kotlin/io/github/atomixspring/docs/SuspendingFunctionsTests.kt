@@ -27,6 +27,7 @@ import io.github.atomixspring.spring.annotation.RateLimited
 import io.github.atomixspring.spring.election.LeaderElections
 import io.github.atomixspring.spring.election.Leadership
 import io.github.atomixspring.spring.election.LeadershipLostException
+import io.github.atomixspring.spring.limit.PermitNotAcquiredException
 import io.github.atomixspring.spring.lock.HeldLock
 import java.io.File
 import kotlinx.coroutines.CompletableDeferred
@@ -174,6 +175,12 @@ class SuspendingFunctionsTests {
 		assertThat(List(3) { orders.limited() }).containsExactly(1, 1, null)
 	}
 
+	@Test
+	fun skippedFunctionThatReturnsAnIntSaysWhy() = runBlocking<Unit> {
+		assertThat(orders.count() + 1).isEqualTo(2)
+		assertThrows<PermitNotAcquiredException> { orders.count() + 1 }
+	}
+
 	open class Orders {
 
 		@Locked("order-#{#id}")
@@ -200,6 +207,9 @@ class SuspendingFunctionsTests {
 		@ClusterConcurrencyLimit(name = "limited", limit = 1)
 		@RateLimited(name = "limited", limit = 2, period = "1h", otherwise = Otherwise.SKIP)
 		open suspend fun limited(): Int? = 1.also { yield() }
+
+		@RateLimited(name = "count", limit = 1, period = "1h", otherwise = Otherwise.SKIP)
+		open suspend fun count(): Int = 1.also { yield() }
 
 	}
 

@@ -21,7 +21,9 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -33,6 +35,7 @@ import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.Advisor;
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
@@ -53,7 +56,7 @@ import org.springframework.util.StringUtils;
  * <p>
  * The advice is put before existing ones, but behind those of method security. With an
  * order before the lowest it is then inside of {@code @Async} and outside of
- * {@code @Transactional}.
+ * {@code @Transactional}. If a method has several of the annotations, a call passes all.
  *
  * @param <A> the type of the annotation
  * @param <P> what is prepared for each method
@@ -67,7 +70,11 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 
 	private final GuardedMethods<A> methods;
 
-	private final Map<MethodClassKey, Optional<P>> prepared = new ConcurrentHashMap<>();
+	private final Map<List<GuardedMethod<A>>, Prepared> prepared = new ConcurrentHashMap<>();
+
+	private final Map<MethodClassKey, Prepared> called = new ConcurrentHashMap<>();
+
+	private final Warnings warnings = new Warnings(getClass());
 
 	private final Advisor guard = new DefaultPointcutAdvisor(new GuardPointcut(), (MethodInterceptor) this::intercept);
 
@@ -96,6 +103,15 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 	abstract P prepare(GuardedMethod<A> method);
 
 	/**
+	 * Decides how a call passes several annotations of one method.
+	 * @param guards what was prepared for each, in the order of their declaration
+	 * @return what a call passes, from the outside to the inside
+	 */
+	List<P> arrange(List<P> guards) {
+		return guards;
+	}
+
+	/**
 	 * Lets a call through, or not.
 	 * @param invocation the call
 	 * @param method what was prepared
@@ -110,7 +126,11 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 		if (!(bean instanceof AopInfrastructureBean) && !this.methods.findAll(type).isEmpty()) {
 			checkProxy(bean, ClassUtils.getUserClass(type));
 			if (this.initialized) {
-				prepareAll(type);
+				this.methods.findAll(type).forEach(this::prepared);
+			}
+			// A bean can be initialized again, as by a refresh of Spring Cloud.
+			if (bean instanceof Advised advised && advised.indexOf(this.guard) >= 0) {
+				return bean;
 			}
 			if (bean instanceof Advised advised && !advised.isFrozen() && isEligible(type)) {
 				advised.addAdvisor(GuardedChain.position(advised.getAdvisors()), this.guard);
@@ -124,7 +144,7 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 		if (!(bean instanceof Advised) && !Proxy.isProxyClass(type) && Modifier.isFinal(type.getModifiers())
 				&& (isProxyTargetClass() || ClassUtils.getAllInterfacesForClass(type).length == 0)) {
 			throw new InvalidAnnotationException(
-					this.methods.findAll(type).iterator().next().describe()
+					this.methods.findAll(type).iterator().next().get(0).describe()
 							+ " would have no effect: the class is final, and a proxy cannot extend it",
 					"Make it a class that is not final, and no record");
 		}
@@ -137,11 +157,38 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.initialized = true;
-		this.methods.found().forEach(this::prepareIfPossible);
+		this.methods.found().forEach(this::prepared);
 	}
 
-	private void prepareAll(Class<?> type) {
-		this.methods.findAll(type).forEach(this::prepareIfPossible);
+	/**
+	 * Prepares all methods again, with the present values of their placeholders. A method
+	 * for which these cannot work keeps what it has.
+	 */
+	void prepareAgain() {
+		this.prepared.forEach((guards, known) -> {
+			try {
+				known.chain = prepareChain(guards);
+			}
+			catch (InvalidAnnotationException ex) {
+				warn("After a refresh, " + guards.get(0).describe() + " keeps its former values. " + ex.getMessage()
+						+ ". " + ex.getAction());
+			}
+		});
+	}
+
+	// Not by computeIfAbsent: preparing a method can create beans, which come here too.
+	private Prepared prepared(List<GuardedMethod<A>> guards) {
+		Prepared known = this.prepared.get(guards);
+		if (known != null) {
+			return known;
+		}
+		Prepared created = new Prepared(prepareChain(guards));
+		return Objects.requireNonNullElse(this.prepared.putIfAbsent(guards, created), created);
+	}
+
+	private List<P> prepareChain(List<GuardedMethod<A>> guards) {
+		List<P> chain = guards.stream().map(this::prepareIfPossible).flatMap(Optional::stream).toList();
+		return (chain.size() > 1) ? arrange(chain) : chain;
 	}
 
 	private Optional<P> prepareIfPossible(GuardedMethod<A> method) {
@@ -196,14 +243,8 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 		}
 	}
 
-	int limit(GuardedMethod<?> method, int limit, String limitString) {
-		String text = (limitString.isEmpty()) ? Integer.toString(limit)
-				: resolve(method, "limitString", limitString).strip();
-		if (!text.matches("[1-9]\\d{0,8}")) {
-			throw new InvalidAnnotationException("The limit of " + method.describe() + " is '" + text + "'",
-					"Set 'limit' or 'limitString' to a number from 1 to 999999999");
-		}
-		return Integer.parseInt(text);
+	void warn(String message) {
+		this.warnings.once(message);
 	}
 
 	@Nullable Duration duration(GuardedMethod<?> method, String attribute, String written) {
@@ -220,6 +261,12 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 		}
 		if (duration.isNegative()) {
 			throw invalid(method, attribute, text, "it must not be negative");
+		}
+		if (!duration.isZero() && text.strip().matches("\\+?\\d+")) {
+			long number = duration.toMillis();
+			warn("The attribute '" + attribute + "' of " + method.describe() + " is '" + text
+					+ "', which has no unit and means " + number + " milliseconds. Write \"" + number
+					+ "s\" for seconds, or \"" + number + "ms\"");
 		}
 		return duration;
 	}
@@ -246,21 +293,41 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 	private @Nullable Object intercept(MethodInvocation invocation) throws Throwable {
 		Object target = invocation.getThis();
 		Class<?> type = (target != null) ? AopUtils.getTargetClass(target) : invocation.getMethod().getDeclaringClass();
-		@Nullable P method = find(invocation.getMethod(), type).orElse(null);
-		return (method != null) ? invoke(invocation, method) : invocation.proceed();
+		return pass(invocation, find(invocation.getMethod(), type).chain);
 	}
 
-	private Optional<P> find(Method method, Class<?> type) {
+	private @Nullable Object pass(MethodInvocation invocation, List<P> chain) throws Throwable {
+		if (chain.size() <= 1) {
+			return (chain.isEmpty()) ? invocation.proceed() : invoke(invocation, chain.get(0));
+		}
+		MethodInterceptor rest = (call) -> pass(call, chain.subList(1, chain.size()));
+		return invoke(new NestedInvocation((ProxyMethodInvocation) invocation, rest), chain.get(0));
+	}
+
+	private Prepared find(Method method, Class<?> type) {
 		// One method can have another meaning in each subclass.
 		MethodClassKey key = new MethodClassKey(method, type);
-		Optional<P> known = this.prepared.get(key);
+		Prepared known = this.called.get(key);
 		if (known == null) {
-			GuardedMethod<A> guarded = this.methods.find(AopUtils.getMostSpecificMethod(method, type), type);
-			Assert.state(guarded != null, "No annotation found");
-			known = prepareIfPossible(guarded);
-			this.prepared.put(key, known);
+			List<GuardedMethod<A>> guards = this.methods.find(AopUtils.getMostSpecificMethod(method, type), type);
+			Assert.state(!guards.isEmpty(), "No annotation found");
+			known = prepared(guards);
+			this.called.put(key, known);
 		}
 		return known;
+	}
+
+	/**
+	 * What the calls of a method pass, from the outside to the inside.
+	 */
+	private final class Prepared {
+
+		private volatile List<P> chain;
+
+		Prepared(List<P> chain) {
+			this.chain = chain;
+		}
+
 	}
 
 	/**
@@ -275,7 +342,7 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 		@Override
 		public boolean matches(Method method, Class<?> targetClass) {
 			Method specific = AopUtils.getMostSpecificMethod(method, targetClass);
-			return AbstractGuardBeanPostProcessor.this.methods.find(specific, targetClass) != null;
+			return !AbstractGuardBeanPostProcessor.this.methods.find(specific, targetClass).isEmpty();
 		}
 
 	}

@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.annotation;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
+import java.lang.annotation.Repeatable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
@@ -31,12 +32,16 @@ import org.springframework.aot.hint.annotation.Reflective;
  * A call holds a permit of a fair semaphore until it has returned, or its future,
  * publisher or coroutine has ended. The permits of a node come back when its session
  * ends. Without an Atomix node the annotation has no effect.
+ * <p>
+ * The annotation can be repeated, and a call then needs a permit of each. Placeholders
+ * are resolved again at a refresh of Spring Cloud.
  *
  * @since 0.1.0
  */
 @Target({ ElementType.METHOD, ElementType.TYPE })
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@Repeatable(ClusterConcurrencyLimits.class)
 @Reflective
 public @interface ClusterConcurrencyLimit {
 

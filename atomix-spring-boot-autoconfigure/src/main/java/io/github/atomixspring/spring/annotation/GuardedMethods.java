@@ -17,26 +17,31 @@
 package io.github.atomixspring.spring.annotation;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.spring.guard.PresentAnnotations;
 import io.github.atomixspring.spring.guard.ResultKind;
-import org.jspecify.annotations.Nullable;
+import io.github.atomixspring.spring.guard.SkippedResult;
 
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodIntrospector;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.Nullness;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
-import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -48,13 +53,18 @@ import org.springframework.util.ReflectionUtils;
  */
 final class GuardedMethods<A extends Annotation> {
 
+	/** The attributes that tell which lock, election or limit an annotation means. */
+	private static final List<String> IDENTITY = List.of("lock", "election", "name", "period");
+
+	private final Warnings warnings = new Warnings(GuardedMethods.class);
+
 	private final Class<A> annotationType;
 
 	private final Function<A, Otherwise> otherwise;
 
 	private final Class<?> claimType;
 
-	private final Map<Class<?>, Set<GuardedMethod<A>>> types = new ConcurrentHashMap<>();
+	private final Map<Class<?>, Set<List<GuardedMethod<A>>>> types = new ConcurrentHashMap<>();
 
 	GuardedMethods(Class<A> annotationType, Function<A, Otherwise> otherwise, Class<?> claimType) {
 		this.annotationType = annotationType;
@@ -65,10 +75,10 @@ final class GuardedMethods<A extends Annotation> {
 	/**
 	 * Finds the methods of a type.
 	 * @param type the type, or a proxy class
-	 * @return the methods
+	 * @return the guards of each method
 	 * @throws InvalidAnnotationException if one of them cannot work
 	 */
-	Set<GuardedMethod<A>> findAll(Class<?> type) {
+	Set<List<GuardedMethod<A>>> findAll(Class<?> type) {
 		if (!PresentAnnotations.contains(type, this.annotationType)) {
 			return Set.of();
 		}
@@ -77,25 +87,68 @@ final class GuardedMethods<A extends Annotation> {
 
 	/**
 	 * Returns all methods that were found so far.
-	 * @return the methods
+	 * @return the guards of each method
 	 */
-	Collection<GuardedMethod<A>> found() {
+	Collection<List<GuardedMethod<A>>> found() {
 		return this.types.values().stream().flatMap(Set::stream).toList();
 	}
 
-	@Nullable GuardedMethod<A> find(Method method, Class<?> type) {
+	/**
+	 * Finds the guards of a method: its own, or else those of its type.
+	 * @param method the method
+	 * @param type the type of the bean
+	 * @return the guards, direct annotations before composed ones
+	 */
+	List<GuardedMethod<A>> find(Method method, Class<?> type) {
 		if (ReflectionUtils.isObjectMethod(method) || method.isSynthetic()) {
-			return null;
+			return List.of();
 		}
-		A annotation = AnnotatedElementUtils.findMergedAnnotation(method, this.annotationType);
-		if (annotation == null && !isHidden(method)) {
-			annotation = AnnotatedElementUtils.findMergedAnnotation(type, this.annotationType);
-			if (annotation != null && isLeftOut(method, type, this.otherwise.apply(annotation))) {
-				return null;
+		List<A> annotations = annotations(method);
+		if (annotations.isEmpty() && !isHidden(method)) {
+			annotations = annotations(type).stream()
+				.filter((annotation) -> !isLeftOut(method, type, this.otherwise.apply(annotation)))
+				.toList();
+		}
+		return annotations.stream().map((annotation) -> guard(method, annotation)).toList();
+	}
+
+	// Those of the nearest declaration that has any, so that a subclass replaces them.
+	private List<A> annotations(AnnotatedElement element) {
+		List<MergedAnnotation<A>> all = MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+			.stream(this.annotationType)
+			.toList();
+		Map<Object, A> distinct = new LinkedHashMap<>();
+		for (MergedAnnotation<A> merged : all) {
+			if (merged.getAggregateIndex() == all.get(0).getAggregateIndex()) {
+				A annotation = merged.synthesize();
+				A first = distinct.putIfAbsent(IDENTITY.stream().map(merged::getValue).toList(), annotation);
+				if (first != null && !first.equals(annotation)) {
+					this.warnings.once("Two annotations on " + element + " have the same name, so only " + first
+							+ " applies. Remove " + annotation + ", or give it another name");
+				}
 			}
 		}
-		return (annotation != null)
-				? new GuardedMethod<>(method, annotation, this.otherwise.apply(annotation), this.claimType) : null;
+		return List.copyOf(distinct.values());
+	}
+
+	private GuardedMethod<A> guard(Method method, A annotation) {
+		GuardedMethod<A> guarded = new GuardedMethod<>(method, annotation, this.otherwise.apply(annotation),
+				this.claimType);
+		if (guarded.otherwise() != Otherwise.SKIP || !KotlinDetector.isKotlinType(method.getDeclaringClass())
+				|| method.getReturnType().isPrimitive() || Nullness.forMethodReturnType(method) != Nullness.NON_NULL) {
+			return guarded;
+		}
+		Class<?> declared = new MethodParameter(method, -1).getParameterType();
+		if (declared == void.class || SkippedResult.of(declared) != null) {
+			return guarded;
+		}
+		// The caller would unbox null, and fail without being told why.
+		boolean unboxed = ClassUtils.isPrimitiveOrWrapper(declared);
+		this.warnings.once(guarded.describe()
+				+ " has no value for a skipped call: Kotlin does not allow null as its result, so a skipped call "
+				+ ((unboxed) ? "throws as with otherwise = THROW" : "can end in a NullPointerException")
+				+ ". Add '?' to the return type, or use otherwise = THROW");
+		return (unboxed) ? new GuardedMethod<>(method, annotation, Otherwise.THROW, this.claimType) : guarded;
 	}
 
 	/**
@@ -126,14 +179,13 @@ final class GuardedMethods<A extends Annotation> {
 			.anyMatch((each) -> ReflectionUtils.findMethod(each, method.getName(), method.getParameterTypes()) != null);
 	}
 
-	private Set<GuardedMethod<A>> select(Class<?> type) {
-		Set<GuardedMethod<A>> selected = MethodIntrospector
-			.selectMethods(type, (MethodIntrospector.MetadataLookup<GuardedMethod<A>>) (method) -> find(method, type))
-			.values()
-			.stream()
-			.collect(Collectors.toSet());
-		selected.forEach(this::check);
-		return selected;
+	private Set<List<GuardedMethod<A>>> select(Class<?> type) {
+		MethodIntrospector.MetadataLookup<List<GuardedMethod<A>>> lookup = (method) -> {
+			List<GuardedMethod<A>> guards = find(method, type);
+			guards.forEach(this::check);
+			return (guards.isEmpty()) ? null : guards;
+		};
+		return Set.copyOf(MethodIntrospector.selectMethods(type, lookup).values());
 	}
 
 	private void check(GuardedMethod<A> guarded) {

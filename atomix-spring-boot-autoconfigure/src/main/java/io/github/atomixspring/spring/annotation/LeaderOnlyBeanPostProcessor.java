@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.annotation;
 
+import java.util.List;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.spring.election.LeaderElections;
@@ -77,6 +78,14 @@ public class LeaderOnlyBeanPostProcessor extends AbstractGuardBeanPostProcessor<
 		LeaderElections elections = this.elections.get();
 		elections.enter(election);
 		return new LeaderOnlyMethod(method, elections, election, this::joinTransactions);
+	}
+
+	@Override
+	List<LeaderOnlyMethod> arrange(List<LeaderOnlyMethod> guards) {
+		warn(guards.get(0).guarded().describe() + " names the elections "
+				+ guards.stream().map(LeaderOnlyMethod::election).toList()
+				+ ", so it runs only on an instance that leads all of them, and there may be none. Keep one of them");
+		return guards;
 	}
 
 	@Override

@@ -16,12 +16,12 @@
 
 package io.github.atomixspring.spring.annotation;
 
-import java.util.Optional;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
@@ -38,48 +38,44 @@ import reactor.core.publisher.Mono;
 /**
  * A method that runs only with a permit.
  *
- * @param <P> the type of the permit
  * @param guarded the method
  * @param limit describes the limit, for messages
  * @param acquire asks for a permit; to cancel the result ends the wait
- * @param release gives a permit back, and never fails; null if permits are used up
- * @param observer is told whether a call was permitted
  */
-record LimitedMethod<P>(GuardedMethod<?> guarded, String limit,
-		Function<MethodInvocation, CompletableFuture<Optional<P>>> acquire,
-		@Nullable Function<P, CompletableFuture<Void>> release, Consumer<Boolean> observer) {
+record LimitedMethod(GuardedMethod<?> guarded, String limit,
+		Function<MethodInvocation, CompletableFuture<LimitAnswer>> acquire) {
 
 	@Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		if (this.guarded.resultKind() == ResultKind.REACTIVE) {
-			return new Reactive<>(this, invocation).invoke();
+			return new Reactive(this, invocation).invoke();
 		}
-		CompletableFuture<Optional<P>> request = this.acquire.apply(invocation);
-		boolean permitted;
+		CompletableFuture<LimitAnswer> request = this.acquire.apply(invocation);
+		LimitAnswer answer;
 		try {
-			permitted = request.get().isPresent();
+			answer = request.get();
 		}
 		catch (InterruptedException ex) {
 			end(request);
 			Thread.currentThread().interrupt();
-			return this.guarded.fail(notPermitted("the wait for " + this.limit + " was interrupted", ex));
+			return this.guarded.fail(notPermitted("the wait for " + this.limit + " was interrupted", ex, null));
 		}
 		catch (ExecutionException ex) {
 			return this.guarded.fail((ex.getCause() instanceof RuntimeException cause) ? cause
 					: new AtomixException("The cluster could not be asked for " + this.limit, ex.getCause()));
 		}
-		if (!permitted) {
-			return this.guarded.reject(rejection());
+		if (answer instanceof LimitAnswer.Rejection rejection) {
+			return rejection.guarded().reject(report(rejection));
 		}
 		Object result;
 		try {
-			this.observer.accept(true);
+			answer.report().run();
 			result = invocation.proceed();
 		}
 		catch (Throwable ex) {
 			end(request).join();
 			throw ex;
 		}
-		if (this.release != null && this.guarded.resultKind() == ResultKind.FUTURE
+		if (release(answer) != null && this.guarded.resultKind() == ResultKind.FUTURE
 				&& result instanceof CompletionStage<?> work) {
 			return FutureResults.follow(work, () -> end(request));
 		}
@@ -88,24 +84,30 @@ record LimitedMethod<P>(GuardedMethod<?> guarded, String limit,
 	}
 
 	// Withdraws the request, or gives back its permit.
-	private CompletableFuture<Void> end(CompletableFuture<Optional<P>> request) {
+	private static CompletableFuture<Void> end(CompletableFuture<LimitAnswer> request) {
 		request.cancel(true);
-		CompletableFuture<Void> nothing = CompletableFuture.completedFuture(null);
-		return (this.release == null || request.isCompletedExceptionally()) ? nothing
-				: request.join().map(this.release).orElse(nothing);
+		Supplier<CompletableFuture<Void>> release = (request.isCompletedExceptionally()) ? null
+				: release(request.join());
+		return (release != null) ? release.get() : CompletableFuture.completedFuture(null);
 	}
 
-	private PermitNotAcquiredException rejection() {
-		this.observer.accept(false);
-		return notPermitted(this.limit + " is reached", null);
+	private static @Nullable Supplier<CompletableFuture<Void>> release(LimitAnswer answer) {
+		return (answer instanceof LimitAnswer.Permit permit) ? permit.release() : null;
 	}
 
-	private PermitNotAcquiredException notPermitted(String reason, @Nullable Throwable cause) {
-		return new PermitNotAcquiredException("Method " + this.guarded.name() + " was not called: " + reason, cause);
+	private PermitNotAcquiredException report(LimitAnswer.Rejection rejection) {
+		rejection.report().run();
+		return notPermitted(rejection.reason(), null, rejection.retryAfter());
+	}
+
+	private PermitNotAcquiredException notPermitted(String reason, @Nullable Throwable cause,
+			@Nullable Duration retryAfter) {
+		return new PermitNotAcquiredException("Method " + this.guarded.name() + " was not called: " + reason, cause,
+				retryAfter);
 	}
 
 	// A class of its own, since Reactor is optional.
-	private record Reactive<P>(LimitedMethod<P> method, MethodInvocation invocation) {
+	private record Reactive(LimitedMethod method, MethodInvocation invocation) {
 
 		Object invoke() {
 			ReactiveCall call = new ReactiveCall(this.invocation, this.method.guarded);
@@ -113,18 +115,17 @@ record LimitedMethod<P>(GuardedMethod<?> guarded, String limit,
 				Unwinding unwinding = new Unwinding();
 				return Flux.usingWhen(Mono.fromSupplier(() -> this.method.acquire.apply(this.invocation)),
 						(request) -> Mono.fromFuture(request, true)
-							.flatMapMany((permit) -> proceed(call, permit, unwinding)),
-						(request) -> Mono.fromFuture(unwinding.ended().thenCompose((ended) -> this.method.end(request)),
-								true));
+							.flatMapMany((answer) -> proceed(call, answer, unwinding)),
+						(request) -> Mono.fromFuture(unwinding.ended().thenCompose((ended) -> end(request)), true));
 			});
 			return call.adapt((call.isMultiValue()) ? result : result.singleOrEmpty());
 		}
 
-		private Publisher<Object> proceed(ReactiveCall call, Optional<P> permit, Unwinding unwinding) {
-			if (permit.isEmpty()) {
-				return call.reject(this.method.rejection());
+		private Publisher<Object> proceed(ReactiveCall call, LimitAnswer answer, Unwinding unwinding) {
+			if (answer instanceof LimitAnswer.Rejection rejection) {
+				return new ReactiveCall(this.invocation, rejection.guarded()).reject(this.method.report(rejection));
 			}
-			this.method.observer.accept(true);
+			answer.report().run();
 			Registration unbound = () -> {
 			};
 			return call.proceed(this, () -> unbound, unwinding);

@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.annotation;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
+import java.lang.annotation.Repeatable;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
@@ -31,12 +32,16 @@ import org.springframework.aot.hint.annotation.Reflective;
  * permitted, whatever the clocks of the nodes say. With a reactive result, each
  * subscription is a call, and no thread waits. Without an Atomix node the annotation has
  * no effect.
+ * <p>
+ * The annotation can be repeated, and a call then needs a permit of each. Placeholders
+ * are resolved again at a refresh of Spring Cloud.
  *
  * @since 0.1.0
  */
 @Target({ ElementType.METHOD, ElementType.TYPE })
 @Retention(RetentionPolicy.RUNTIME)
 @Documented
+@Repeatable(RateLimits.class)
 @Reflective(ReflectiveProcessors.ForLocked.class)
 public @interface RateLimited {
 
@@ -73,7 +78,8 @@ public @interface RateLimited {
 	int blockSize() default 0;
 
 	/**
-	 * Longest wait for a permit, such as {@code 5s}; may have placeholders.
+	 * Longest wait while the limit is reached, such as {@code 5s}; may have placeholders.
+	 * The answer of the cluster is always awaited.
 	 * @return the longest wait
 	 */
 	String maxWait() default "0";

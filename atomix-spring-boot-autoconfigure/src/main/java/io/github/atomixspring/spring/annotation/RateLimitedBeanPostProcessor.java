@@ -20,21 +20,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.spring.limit.LimitObserver;
+import io.github.atomixspring.spring.limit.NameBudget;
 import io.github.atomixspring.spring.limit.Rate;
 import io.github.atomixspring.spring.limit.RateLimiter;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.Ordered;
-import org.springframework.format.annotation.DurationFormat;
-import org.springframework.format.datetime.standard.DurationFormatterUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Applies {@link RateLimited @RateLimited}, inside of locks and concurrency limits: calls
@@ -43,13 +41,13 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  * @since 0.1.0
  */
 @SuppressWarnings("serial")
-public class RateLimitedBeanPostProcessor extends AbstractGuardBeanPostProcessor<RateLimited, LimitedMethod<?>> {
+public class RateLimitedBeanPostProcessor extends AbstractLimitBeanPostProcessor<RateLimited, RateLimitedMethod> {
 
 	private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 4;
 
-	private final Map<List<Object>, Rate> rates = new ConcurrentHashMap<>();
+	private final Map<LimiterKey, RateLimiter> limiters = new ConcurrentHashMap<>();
 
-	private final Map<Rate, RateLimiter> limiters = new ConcurrentHashMap<>();
+	private final SingletonSupplier<NameBudget> budget = SingletonSupplier.of(this::findBudget);
 
 	private final Supplier<Atomix> atomix;
 
@@ -67,27 +65,30 @@ public class RateLimitedBeanPostProcessor extends AbstractGuardBeanPostProcessor
 	}
 
 	@Override
-	@Nullable Object invoke(MethodInvocation invocation, LimitedMethod<?> method) throws Throwable {
+	@Nullable Object invoke(MethodInvocation invocation, RateLimitedMethod method) throws Throwable {
 		return method.invoke(invocation);
 	}
 
 	@Override
-	LimitedMethod<?> prepare(GuardedMethod<RateLimited> method) {
-		RateLimited annotation = method.annotation();
-		String name = resolve(method, "name", annotation.name());
+	RateLimitedMethod prepare(GuardedMethod<RateLimited> method) {
+		String name = name(method);
 		LockName names = LockName.parse(method, "limit", name, beanFactory());
 		Rate rate = rate(method);
-		Rate other = this.rates.putIfAbsent(List.of(name, rate.period()), rate);
-		if (other != null && !other.equals(rate)) {
-			throw new InvalidAnnotationException("The limit '" + name + "' of " + method.describe() + " is " + rate
-					+ ", but " + other + " on another method", "Give them the same rate, or different names");
-		}
-		Duration maxWait = Objects.requireNonNullElse(duration(method, "maxWait", annotation.maxWait()), Duration.ZERO);
-		String description = "the limit '" + name + "' of " + rate.limit() + " calls in "
-				+ DurationFormatterUtils.print(rate.period(), DurationFormat.Style.COMPOSITE);
-		return new LimitedMethod<>(method, description,
-				(call) -> acquire(rate, names.evaluate(call.getArguments()), maxWait), null,
-				(permitted) -> this.observer.onCall("rate", name, permitted));
+		requireOneSize(method, (each) -> "'" + name(each) + "' with the period " + rate(each).period(), this::rate);
+		Duration maxWait = Objects.requireNonNullElse(duration(method, "maxWait", method.annotation().maxWait()),
+				Duration.ZERO);
+		LimiterKey key = new LimiterKey(rate, names.isConstant());
+		return new RateLimitedMethod(List
+			.of(new RateLimitedMethod.Limit(method, name, names, rate, maxWait, () -> limiter(key), this.observer)));
+	}
+
+	@Override
+	List<RateLimitedMethod> arrange(List<RateLimitedMethod> guards) {
+		return List.of(new RateLimitedMethod(guards.stream().flatMap((guard) -> guard.limits().stream()).toList()));
+	}
+
+	private String name(GuardedMethod<RateLimited> method) {
+		return resolve(method, "name", method.annotation().name());
 	}
 
 	private Rate rate(GuardedMethod<RateLimited> method) {
@@ -104,14 +105,25 @@ public class RateLimitedBeanPostProcessor extends AbstractGuardBeanPostProcessor
 		}
 	}
 
-	private CompletableFuture<Optional<Rate>> acquire(Rate rate, String name, Duration maxWait) {
+	private RateLimiter limiter(LimiterKey key) {
+		RateLimiter known = this.limiters.get(key);
+		if (known != null) {
+			return known;
+		}
 		Atomix node = this.atomix.get();
-		CompletableFuture<Boolean> request = this.limiters.computeIfAbsent(rate, (key) -> new RateLimiter(node, key))
-			.tryAcquire(name, maxWait);
-		CompletableFuture<Optional<Rate>> permit = request
-			.thenApply((permitted) -> (permitted) ? Optional.of(rate) : Optional.empty());
-		permit.whenComplete((given, ex) -> request.cancel(true));
-		return permit;
+		// Callers cannot choose a constant name, so they must not be able to crowd it
+		// out.
+		NameBudget names = (key.constant()) ? NameBudget.unlimited() : this.budget.obtain();
+		return this.limiters.computeIfAbsent(key, (absent) -> new RateLimiter(node, key.rate(), names));
+	}
+
+	private NameBudget findBudget() {
+		return beanFactory().getBeanProvider(NameBudget.class)
+			.getIfUnique(() -> NameBudget.forRateLimits(this.atomix.get(), null, NameBudget.WhenFull.REJECT));
+	}
+
+	private record LimiterKey(Rate rate, boolean constant) {
+
 	}
 
 }

@@ -20,6 +20,7 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.messaging.Task;
 
@@ -29,6 +30,7 @@ import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.aot.hint.annotation.ReflectiveProcessor;
 import org.springframework.aot.hint.annotation.SimpleReflectiveProcessor;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -51,10 +53,11 @@ final class ReflectiveProcessors {
 		@Override
 		protected void registerMethodHint(ReflectionHints hints, Method method) {
 			super.registerMethodHint(hints, method);
-			Locked locked = AnnotatedElementUtils.findMergedAnnotation(method, Locked.class);
-			RateLimited limited = AnnotatedElementUtils.findMergedAnnotation(method, RateLimited.class);
-			if ((locked != null && locked.lock().contains("#{"))
-					|| (limited != null && limited.name().contains("#{"))) {
+			MergedAnnotations annotations = MergedAnnotations.from(method,
+					MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
+			Stream<String> names = Stream.concat(annotations.stream(Locked.class).map((lock) -> lock.getString("lock")),
+					annotations.stream(RateLimited.class).map((limit) -> limit.getString("name")));
+			if (names.anyMatch((name) -> name.contains("#{"))) {
 				this.binding.registerReflectionHints(hints, method.getGenericParameterTypes());
 			}
 		}

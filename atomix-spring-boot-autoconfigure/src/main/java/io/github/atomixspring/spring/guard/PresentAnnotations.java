@@ -43,7 +43,7 @@ public final class PresentAnnotations {
 
 	/**
 	 * Returns whether an annotation is on a type, a supertype or one of their methods,
-	 * directly or as a meta-annotation.
+	 * directly, repeated or as a meta-annotation.
 	 * @param type the type
 	 * @param annotation the annotation
 	 * @return whether it is
@@ -73,8 +73,18 @@ public final class PresentAnnotations {
 
 	private static void collect(AnnotatedElement element, Set<Class<?>> found) {
 		for (Annotation annotation : element.getDeclaredAnnotations()) {
-			if (found.add(annotation.annotationType())) {
-				collect(annotation.annotationType(), found);
+			add(annotation.annotationType(), found);
+		}
+	}
+
+	private static void add(Class<?> annotation, Set<Class<?>> found) {
+		if (found.add(annotation)) {
+			collect(annotation, found);
+			// The container of a repeated annotation.
+			Method value = ReflectionUtils.findMethod(annotation, "value");
+			Class<?> repeated = (value != null) ? value.getReturnType().componentType() : null;
+			if (repeated != null && repeated.isAnnotation()) {
+				add(repeated, found);
 			}
 		}
 	}
