@@ -22,16 +22,23 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimitBeanPostProcessor;
 import io.github.atomixspring.spring.annotation.LockedBeanPostProcessor;
 import io.github.atomixspring.spring.annotation.RateLimitedBeanPostProcessor;
+import io.github.atomixspring.spring.guard.jpa.ManualLockWarning;
+import io.github.atomixspring.spring.guard.jpa.SecondLevelCacheBypass;
 import io.github.atomixspring.spring.limit.LimitObserver;
+import jakarta.persistence.EntityManagerFactory;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
+import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -79,6 +86,27 @@ class LockedConfiguration {
 		SingletonSupplier<List<LimitObserver>> observers = SingletonSupplier.of(() -> beans.orderedStream().toList());
 		return (type, name, permitted) -> observers.obtain()
 			.forEach((observer) -> observer.onCall(type, name, permitted));
+	}
+
+	/**
+	 * What locks need with JPA.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ EntityManagerFactory.class, EntityManagerHolder.class })
+	static class JpaConfiguration {
+
+		@Bean
+		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+		static SecondLevelCacheBypass atomixSecondLevelCacheBypass() {
+			return new SecondLevelCacheBypass();
+		}
+
+		@Bean
+		@Lazy(false)
+		ManualLockWarning atomixManualLockWarning(BeanFactory beans) {
+			return new ManualLockWarning(beans);
+		}
+
 	}
 
 }

@@ -39,6 +39,9 @@ import org.springframework.core.annotation.AliasFor;
  * transaction has ended, since nobody else sees before that what was written under the
  * lock. If the lock is lost until then, the transaction is not committed.
  * <p>
+ * With JPA, the entities that the request or the transaction of the caller has loaded
+ * before are {@linkplain #refreshEntities() refreshed} when the lock is acquired.
+ * <p>
  * The lock can be lost while the method runs; then the caller gets a
  * {@link io.github.atomixspring.lock.LockLostException} when the method has returned.
  * Long work takes a parameter of the type
@@ -108,5 +111,15 @@ public @interface Locked {
 	 * @return what happens
 	 */
 	Otherwise otherwise() default Otherwise.THROW;
+
+	/**
+	 * Whether the JPA entities of the calling thread are read again when the lock is
+	 * acquired, so that the method sees what former holders have written. Pending changes
+	 * are kept. The second-level cache is bypassed, and an {@code EntityManager} outside
+	 * of a transaction returns its connection to the pool for the wait. Turn this off if
+	 * the lock guards no entities.
+	 * @return whether entities are refreshed
+	 */
+	boolean refreshEntities() default true;
 
 }

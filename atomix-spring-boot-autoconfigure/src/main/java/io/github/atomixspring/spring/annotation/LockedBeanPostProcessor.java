@@ -22,6 +22,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.spring.guard.ResultKind;
+import io.github.atomixspring.spring.guard.jpa.LockedEntities;
 import io.github.atomixspring.spring.lock.HeldLock;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -73,8 +74,11 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 		if (lease != null && lease.isZero()) {
 			throw invalid(method, "lease", method.annotation().lease(), "it must be longer than zero");
 		}
+		MethodEntities entities = new MethodEntities(
+				new LockedEntities(method.describe(), method.annotation().refreshEntities()),
+				(invocation) -> TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()), beanFactory());
 		return new LockedMethod(method, name, (maxWait != null) ? maxWait : this.defaultMaxWait.get(), lease,
-				this::joinTransactions);
+				this::joinTransactions, entities);
 	}
 
 	@Override

@@ -29,6 +29,7 @@ import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.guard.jpa.LockedEntities.Grant;
 import io.github.atomixspring.spring.lock.HeldLock;
 import io.github.atomixspring.spring.lock.LockNotAcquiredException;
 import org.aopalliance.intercept.MethodInvocation;
@@ -47,9 +48,10 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  * @param maxWait the longest wait
  * @param lease the longest time it is held, or null
  * @param joinTransactions fences the transactions of the caller
+ * @param entities keeps the JPA entities of the caller current
  */
 record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWait, @Nullable Duration lease,
-		Consumer<MethodInvocation> joinTransactions) {
+		Consumer<MethodInvocation> joinTransactions, MethodEntities entities) {
 
 	private static final Log logger = LogFactory.getLog(LockedMethod.class);
 
@@ -84,10 +86,29 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	 * @throws Throwable what the method throws
 	 */
 	@Nullable Object proceed(MethodInvocation invocation, HeldLock held) throws Throwable {
+		return proceed(invocation, held, Grant.FIRST);
+	}
+
+	/**
+	 * Calls the method under a lock that a transaction holds.
+	 * @param invocation the call
+	 * @param held the lock
+	 * @param inTransaction how it relates to the other locks of the transaction
+	 * @return what the method returns
+	 * @throws Throwable what the method throws
+	 */
+	@Nullable Object proceed(MethodInvocation invocation, HeldLock held, Grant inTransaction) throws Throwable {
 		this.guarded.fill(invocation, held);
+		Grant grant = HeldLock.current()
+			.filter((outer) -> inTransaction != Grant.REENTERED)
+			.map((outer) -> (outer.fencingToken() == held.fencingToken()) ? Grant.REENTERED : Grant.ADDITIONAL)
+			.orElse(inTransaction);
 		try (Registration binding = held.bind()) {
+			// First the fence: it waits for a former holder that is still committing.
 			this.joinTransactions.accept(invocation);
-			return invocation.proceed();
+			try (Registration refreshed = this.entities.refresh(invocation, grant)) {
+				return invocation.proceed();
+			}
 		}
 	}
 
@@ -98,7 +119,7 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	 * @throws InterruptedException if the method declares it
 	 */
 	boolean acquire(DistributedLock lock) throws InterruptedException {
-		try {
+		try (Registration waiting = this.entities.beforeWait()) {
 			return (this.lease != null) ? lock.tryLock(this.maxWait, this.lease) : lock.tryLock(this.maxWait);
 		}
 		catch (InterruptedException ex) {
@@ -151,7 +172,9 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	 * @return the handle, or empty if the time ran out
 	 */
 	CompletableFuture<Optional<LockHandle>> acquire(AsyncDistributedLock lock) {
-		return (this.lease != null) ? lock.tryLock(this.maxWait, this.lease) : lock.tryLock(this.maxWait);
+		try (Registration waiting = this.entities.beforeWait()) {
+			return (this.lease != null) ? lock.tryLock(this.maxWait, this.lease) : lock.tryLock(this.maxWait);
+		}
 	}
 
 	/**

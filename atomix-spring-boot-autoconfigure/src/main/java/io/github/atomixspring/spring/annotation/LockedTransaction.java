@@ -25,6 +25,7 @@ import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.spring.guard.ResultKind;
+import io.github.atomixspring.spring.guard.jpa.LockedEntities.Grant;
 import io.github.atomixspring.spring.lock.HeldLock;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;
@@ -137,7 +138,9 @@ final class LockedTransaction implements TransactionSynchronization {
 			return new LockedFuture(invocation, method, name, this.instances, this::acquire).invoke();
 		}
 		ThreadLock lock = this.locks.get(name);
+		Grant grant = Grant.REENTERED;
 		if (lock == null) {
+			grant = (this.locks.isEmpty()) ? Grant.FIRST : Grant.ADDITIONAL;
 			lock = acquireByThread(method, name);
 			if (lock == null) {
 				return method.guarded().reject(method.notAcquired(name));
@@ -148,7 +151,7 @@ final class LockedTransaction implements TransactionSynchronization {
 		held.ensureHeld();
 		Object result;
 		try {
-			result = method.proceed(invocation, held);
+			result = method.proceed(invocation, held, grant);
 		}
 		catch (Throwable ex) {
 			if (!held.isHeld() && !(ex instanceof LockLostException)) {

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.fencing;
 
+import io.github.atomixspring.spring.guard.jpa.LockedEntities;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
@@ -56,6 +57,7 @@ record FencingListener(PlatformTransactionManager manager, FenceTable table) imp
 					TransactionSynchronizationManager.getResource(this.table.dataSource())));
 			TransactionSynchronizationManager.registerSynchronization(new Completion(transaction));
 			transaction.begin();
+			LockedEntities.refreshAfterFencing();
 		}
 		catch (RuntimeException | Error ex) {
 			rollBack(status, ex);

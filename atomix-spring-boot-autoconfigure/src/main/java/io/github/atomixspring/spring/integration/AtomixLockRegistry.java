@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.spring.guard.jpa.LockedEntities;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.integration.support.locks.DistributedLock;
@@ -44,6 +45,9 @@ import org.springframework.util.Assert;
  * time to live: the cluster gives its locks to others when its session has timed out, be
  * the time to live shorter or longer than that. Acquiring a lock again that the thread
  * holds prolongs its time to live if need be, and never shortens it.
+ * <p>
+ * The JPA entities of a thread are refreshed when it acquires a lock, as with
+ * {@code @Locked}.
  * <p>
  * Nothing is kept of a lock that nobody on this node holds or waits for. Whoever kept the
  * lock that was obtained can go on using it.
@@ -71,6 +75,8 @@ public class AtomixLockRegistry
 
 	/** What the threads of this node hold. */
 	private final Map<RegistryLock.Owner, LockHold> holds = new ConcurrentHashMap<>();
+
+	private final LockedEntities entities = new LockedEntities("The lock registry", true);
 
 	private volatile @Nullable TaskScheduler renewalTaskScheduler;
 
@@ -158,6 +164,10 @@ public class AtomixLockRegistry
 	@Override
 	public void expireUnusedOlderThan(long age) {
 		// There are none.
+	}
+
+	LockedEntities entities() {
+		return this.entities;
 	}
 
 	Atomix atomix() {

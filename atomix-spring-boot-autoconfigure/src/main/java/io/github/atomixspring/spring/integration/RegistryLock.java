@@ -28,6 +28,8 @@ import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.lock.Locks;
 import io.github.atomixspring.lock.NotLockOwnerException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
+import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.guard.jpa.LockedEntities.Grant;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -93,6 +95,33 @@ final class RegistryLock implements AtomixLock {
 			}
 			return true;
 		}
+		try (Registration waiting = this.registry.entities().beforeWait()) {
+			if (!acquireFromCluster(request, wait, timeToLive)) {
+				return false;
+			}
+		}
+		refreshEntities();
+		return true;
+	}
+
+	private void refreshEntities() {
+		try {
+			this.registry.entities().refresh(Grant.FIRST, new Object[0], false).close();
+		}
+		catch (RuntimeException ex) {
+			// A caller whose lock() has failed does not call unlock().
+			try {
+				unlock();
+			}
+			catch (RuntimeException unreleased) {
+				ex.addSuppressed(unreleased);
+			}
+			throw ex;
+		}
+	}
+
+	private <E extends Exception> boolean acquireFromCluster(LockRequest<?> request, Wait<E> wait,
+			@Nullable Duration timeToLive) throws E {
 		while (true) {
 			DistributedLock lock = this.registry.atomix().lock(this.name);
 			boolean acquired = false;
