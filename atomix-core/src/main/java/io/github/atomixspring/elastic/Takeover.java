@@ -73,6 +73,11 @@ final class Takeover {
 
 	private ClusterRecord.@Nullable Epoch epoch;
 
+	/**
+	 * Whether the last claim follows a cluster whose nodes have all shut down.
+	 */
+	private boolean followsShutdown;
+
 	Takeover(Parts parts) {
 		this.parts = parts;
 	}
@@ -162,8 +167,7 @@ final class Takeover {
 	private boolean isExpired(Reading reading, ClusterRecord record, Gossip self) {
 		boolean empty = !self.hasData();
 		if (record.voters().isEmpty()) {
-			// Without a lease no session was open, so no other node is waiting.
-			boolean released = Objects.requireNonNull(reading.text()).lease() == 0;
+			boolean released = isReleased(reading);
 			return hasEnded(reading, (empty && !released) ? this.parts.units(PATIENCE) : 0)
 					&& (!empty || hasTriedAll(record, self, (released) ? 1 : CALLS));
 		}
@@ -174,6 +178,11 @@ final class Takeover {
 		long delay = (voter) ? 0 : this.parts.units((empty) ? PATIENCE : 1);
 		return hasEnded(reading, delay)
 				&& !this.parts.calls().hasFailedWithin(this.parts.config().options().lease().toNanos() / 2 + delay);
+	}
+
+	// Without a lease no session was open, so no other node is waiting.
+	private static boolean isReleased(Reading reading) {
+		return Objects.requireNonNull(reading.text()).lease() == 0;
 	}
 
 	private static boolean hasEnded(Reading reading, long nanosAgo) {
@@ -191,6 +200,7 @@ final class Takeover {
 
 	private void claim(Reading reading, Gossip self, long history) {
 		ClusterRecord record = reading.record();
+		this.followsShutdown = record != null && record.voters().isEmpty() && isReleased(reading);
 		if (record != null && this.parts.proof().isCopy()) {
 			// Its voters belong to the original, and must not be kept as former ones.
 			record = record.settled(List.of());
@@ -213,6 +223,9 @@ final class Takeover {
 				+ this.parts.member().cluster() + "'";
 		if (!begun.lossy()) {
 			logger.info("{}{}", text, (inherits) ? " with all that the one before has answered" : "");
+		}
+		else if (this.followsShutdown && !inherits) {
+			logger.info("{} without data, since all its nodes had shut down", text);
 		}
 		else {
 			logger.warn("{}{}", text,

@@ -37,6 +37,7 @@ import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.server.Leftovers;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.testing.LogWatch;
 import io.github.atomixspring.testing.TestCluster;
 import io.github.atomixspring.value.DistributedLong;
 import io.github.atomixspring.value.LongOptions;
@@ -97,8 +98,13 @@ class ElasticClusterIntegrationTests {
 			assertThat(this.directory).isEmptyDirectory();
 			assertThat(Leftovers.threads("eonly")).isEmpty();
 		});
-		node.start();
-		assertThat(node.idGenerator("others").nextId()).isGreaterThan(before);
+		try (LogWatch log = new LogWatch()) {
+			node.start();
+			assertThat(node.idGenerator("others").nextId()).isGreaterThan(before);
+			Fleet.eventually(
+					() -> assertThat(log.lines()).anyMatch((line) -> line.contains("Node 'eonly' begins epoch 2")
+							&& line.endsWith("since all its nodes had shut down")));
+		}
 		assertThat(Fleet.status(node).epoch()).isEqualTo(2);
 	}
 
