@@ -220,8 +220,8 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	}
 
 	@Override
-	public boolean remove(Object element) {
-		return await(this.calls.remove(cast(element)));
+	public boolean remove(@Nullable Object element) {
+		return element != null && await(this.calls.remove(cast(element)));
 	}
 
 	@Override
@@ -242,8 +242,8 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	}
 
 	@Override
-	public boolean contains(Object element) {
-		return await(this.calls.contains(cast(element)));
+	public boolean contains(@Nullable Object element) {
+		return element != null && await(this.calls.contains(cast(element)));
 	}
 
 	@Override

@@ -172,7 +172,7 @@ public interface AsyncDistributedMap<K, V> {
 	 * @param value the expected value
 	 * @return whether it was removed
 	 */
-	CompletableFuture<Boolean> remove(K key, V value);
+	CompletableFuture<Boolean> remove(K key, @Nullable V value);
 
 	/**
 	 * See {@link DistributedMap#removeIfVersion(Object, long)}.

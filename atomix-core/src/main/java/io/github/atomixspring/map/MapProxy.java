@@ -230,9 +230,9 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 	}
 
 	@Override
-	public boolean remove(Object key, Object value) {
+	public boolean remove(Object key, @Nullable Object value) {
 		K typedKey = cast(key);
-		V typedValue = cast(value);
+		@Nullable V typedValue = (value != null) ? MapProxy.<V>cast(value) : null;
 		return await(this.calls.remove(typedKey, typedValue));
 	}
 

@@ -142,7 +142,7 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 	}
 
 	@Override
-	public boolean remove(Object key, Object value) {
+	public boolean remove(Object key, @Nullable Object value) {
 		K known = inside(key);
 		return known != null && this.map.remove(known, value);
 	}

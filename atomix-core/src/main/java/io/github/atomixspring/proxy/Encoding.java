@@ -49,6 +49,8 @@ public final class Encoding<T> {
 
 	private final Codec<T> codec;
 
+	private final Codec<T> keyCodec;
+
 	private final @Nullable EvolvedCodec<T> evolved;
 
 	private final @Nullable SpellingCodec<T> speller;
@@ -70,8 +72,9 @@ public final class Encoding<T> {
 	@SuppressWarnings("unchecked")
 	public Encoding(Codec<T> codec, String what, PrimitiveSession session) {
 		this.codec = codec;
+		this.keyCodec = Codecs.forKeys(codec);
 		this.evolved = (codec instanceof EvolvedCodec<T> changed) ? changed : null;
-		this.speller = (codec instanceof SpellingCodec) ? (SpellingCodec<T>) codec : null;
+		this.speller = (codec instanceof SpellingCodec) ? (SpellingCodec<T>) this.keyCodec : null;
 		this.what = what;
 		this.session = session;
 		this.exact = Codecs.isExact(codec);
@@ -83,17 +86,26 @@ public final class Encoding<T> {
 	 * @return its bytes
 	 */
 	public byte[] encode(T value) {
+		return encode(value, this.codec);
+	}
+
+	private byte[] encode(T value, Codec<T> codec) {
 		// In any case, since this refuses what would not come back.
-		byte[] bytes = write(value, this.codec::encode);
+		byte[] bytes = write(value, codec::encode);
 		if (this.evolved == null || this.session.renewal() != 0) {
 			return bytes;
 		}
 		byte[] former = writeFormer(value, bytes, this.evolved);
-		if (Arrays.equals(former, bytes) || isReadAs(former, bytes)) {
+		if (Arrays.equals(former, bytes) || isReadAs(former, bytes, codec)) {
+			return former;
+		}
+		// What a value keeps beyond its key form must not make it unreadable there.
+		byte[] asKey = write(value, this.keyCodec::encode);
+		if (!Arrays.equals(former, asKey) && isReadAs(former, asKey, this.keyCodec)) {
 			return former;
 		}
 		// A message may be of a class that only others read: nobody here can tell.
-		return isReadAs(bytes, bytes) ? bytes : former;
+		return isReadAs(bytes, bytes, codec) ? bytes : former;
 	}
 
 	private byte[] writeFormer(T value, byte[] bytes, EvolvedCodec<T> evolved) {
@@ -110,11 +122,12 @@ public final class Encoding<T> {
 	 * Returns whether what is read from some bytes is written as others now.
 	 * @param stored the bytes that are read
 	 * @param written the others
+	 * @param codec the codec that has written them
 	 * @return whether it is
 	 */
-	private boolean isReadAs(byte[] stored, byte[] written) {
+	private boolean isReadAs(byte[] stored, byte[] written, Codec<T> codec) {
 		try {
-			return Arrays.equals(write(decode(stored), this.codec::encode), written);
+			return Arrays.equals(write(decode(stored), codec::encode), written);
 		}
 		catch (CodecException ex) {
 			return false;
@@ -149,7 +162,7 @@ public final class Encoding<T> {
 	 * @return its bytes
 	 */
 	public EncodedKey encodeKey(T key) {
-		byte[] bytes = write(key, this.codec::encode);
+		byte[] bytes = write(key, this.keyCodec::encode);
 		byte[] origin = this.origins.find(key, bytes);
 		EncodedKey own = toKey(key, bytes);
 		return (origin != null) ? own.readFrom(origin) : own;
@@ -161,7 +174,7 @@ public final class Encoding<T> {
 	 * @return the bytes
 	 */
 	public byte[] bytesOfKey(T key) {
-		byte[] bytes = write(key, this.codec::encode);
+		byte[] bytes = write(key, this.keyCodec::encode);
 		return Objects.requireNonNullElse(this.origins.find(key, bytes), bytes);
 	}
 
@@ -171,7 +184,7 @@ public final class Encoding<T> {
 	 * @return whether it would write other bytes for it
 	 */
 	public boolean isSpelledOtherwise(byte[] stored) {
-		return this.speller != null && !isReadAs(stored, stored);
+		return this.speller != null && !isReadAs(stored, stored, this.keyCodec);
 	}
 
 	private Spelling spell(T key, byte[] bytes) {
@@ -185,7 +198,7 @@ public final class Encoding<T> {
 		byte[] former = writeFormer(key, bytes, this.evolved);
 		Spelling present = spell(key, bytes);
 		return new EncodedKey(present, Arrays.equals(former, bytes) ? null : new Renewal(former, bytes,
-				isReadAs(former, former), Spellings.of(List.of(spell(key, former), present))));
+				isReadAs(former, former, this.keyCodec), Spellings.of(List.of(spell(key, former), present))));
 	}
 
 	/**
@@ -265,8 +278,8 @@ public final class Encoding<T> {
 		T key = decode(bytes);
 		if (!this.exact) {
 			try {
-				if (!Arrays.equals(encode(key), bytes)) {
-					remember(key, bytes, write(key, this.codec::encode));
+				if (!Arrays.equals(encode(key, this.keyCodec), bytes)) {
+					remember(key, bytes, write(key, this.keyCodec::encode));
 				}
 			}
 			catch (CodecException | ClassCastException ex) {
@@ -292,7 +305,7 @@ public final class Encoding<T> {
 		if (this.evolved != null) {
 			try {
 				T key = decode(stored);
-				EncodedKey known = toKey(key, write(key, this.codec::encode));
+				EncodedKey known = toKey(key, write(key, this.keyCodec::encode));
 				return Arrays.equals(known.former(), stored) ? known : known.readFrom(stored);
 			}
 			catch (CodecException | ClassCastException ex) {
@@ -382,7 +395,28 @@ public final class Encoding<T> {
 		}
 		// What cannot be read here is no value that anybody here can expect. What was
 		// written for one may have its former bytes.
-		return isReadAs(stored, written) || (this.evolved != null && isReadFormerly(stored, written, this.evolved));
+		return isReadAs(stored, written, this.codec) || isSameKey(stored, written)
+				|| (this.evolved != null && isReadFormerly(stored, written, this.evolved));
+	}
+
+	/**
+	 * Returns whether two values are equal and only differ in what a key does not keep,
+	 * such as the order of a {@code LinkedHashMap}.
+	 * @param stored the bytes of one
+	 * @param written the bytes of the other
+	 * @return whether they are
+	 */
+	private boolean isSameKey(byte[] stored, byte[] written) {
+		if (this.keyCodec == this.codec) {
+			return false;
+		}
+		try {
+			T value = decode(written);
+			return value.equals(decode(stored)) && isReadAs(stored, write(value, this.keyCodec::encode), this.keyCodec);
+		}
+		catch (CodecException ex) {
+			return false;
+		}
 	}
 
 	private boolean isReadFormerly(byte[] stored, byte[] written, EvolvedCodec<T> evolved) {

@@ -692,8 +692,8 @@ class QueueProxyTests {
 		assertThatNullPointerException().isThrownBy(() -> this.queue.put(nothing()));
 		assertThatNullPointerException().isThrownBy(() -> this.queue.offer("a", nothing()));
 		assertThatNullPointerException().isThrownBy(() -> this.queue.poll(nothing()));
-		assertThatNullPointerException().isThrownBy(() -> this.queue.remove(nothing()));
-		assertThatNullPointerException().isThrownBy(() -> this.queue.contains(nothing()));
+		assertThat(this.queue.remove(null)).isFalse();
+		assertThat(this.queue.contains(null)).isFalse();
 		assertThatNullPointerException().isThrownBy(() -> this.queue.addAll(nothing()));
 		assertThatNullPointerException().isThrownBy(() -> this.queue.addAll(Arrays.asList("a", null)));
 		assertThatNullPointerException().isThrownBy(() -> this.queue.removeAll(nothing()));

@@ -455,6 +455,21 @@ class MapProxyTests {
 	}
 
 	@Test
+	void orderOfALinkedHashMapIsKeptInValuesAndDoesNotTellKeysOrValuesApart() {
+		record Menu(LinkedHashMap<String, Integer> courses) {
+			Menu(String first, String second) {
+				this(new LinkedHashMap<>(Map.of(first, 1)));
+				this.courses.put(second, 1);
+			}
+		}
+		DistributedMap<Menu, Menu> menus = create(this.session,
+				MapOptions.of(Codecs.forType(Menu.class), Codecs.forType(Menu.class)));
+		menus.put(new Menu("soup", "main"), new Menu("soup", "main"));
+		assertThat(menus.get(new Menu("main", "soup")).courses().keySet()).containsExactly("soup", "main");
+		assertThat(menus.remove(new Menu("soup", "main"), new Menu("main", "soup"))).isTrue();
+	}
+
+	@Test
 	void equalityFollowsTheContractOfMaps() {
 		this.map.put("a", 1);
 		assertThat(this.map.equals(Map.of("a", 1))).isTrue();
