@@ -65,7 +65,7 @@ final class CacheValues {
 	 * @return its bytes
 	 */
 	byte[] encode(Object value) {
-		if (value == NullValue.INSTANCE) {
+		if (value instanceof NullValue) {
 			return new byte[] { NULL };
 		}
 		try {

@@ -26,10 +26,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.BasicOperation;
+import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -38,8 +41,9 @@ import org.springframework.util.ClassUtils;
  */
 final class CoherentCache implements Cache {
 
-	private static final boolean TRANSACTIONS = ClassUtils.isPresent(
-			"org.springframework.transaction.support.TransactionSynchronization", CoherentCache.class.getClassLoader());
+	private static final boolean CAFFEINE = Stream
+		.of("com.github.benmanes.caffeine.cache.Cache", "org.springframework.cache.caffeine.CaffeineCache")
+		.allMatch((name) -> ClassUtils.isPresent(name, CoherentCache.class.getClassLoader()));
 
 	private final String name;
 
@@ -55,10 +59,7 @@ final class CoherentCache implements Cache {
 
 	private final AtomicLong endedLoads = new AtomicLong();
 
-	/**
-	 * The last miss of code that may go on to load and put a value.
-	 */
-	private final ThreadLocal<@Nullable Miss> lastMiss = new ThreadLocal<>();
+	private final CoherentWrites writes;
 
 	private volatile Resolved resolved = new Resolved(-1, List.of());
 
@@ -66,8 +67,9 @@ final class CoherentCache implements Cache {
 		this.name = name;
 		this.target = target;
 		this.evictions = evictions;
-		this.entries = new LocalEntries(target);
 		this.keys = new EvictedKeys(name);
+		this.entries = CAFFEINE ? CaffeineEntries.of(target, this.keys) : new LocalEntries(target);
+		this.writes = new CoherentWrites(name, this.entries, this.keys, evictions);
 		// No one has listened for what is in it.
 		target.invalidate();
 	}
@@ -82,17 +84,30 @@ final class CoherentCache implements Cache {
 		return this.target.getNativeCache();
 	}
 
-	long stamp() {
+	boolean wraps(Cache cache) {
+		return this.target == cache;
+	}
+
+	CoherentWrites writes() {
+		return this.writes;
+	}
+
+	private long stamp() {
 		return this.entries.stamp();
 	}
 
 	/**
-	 * Returns this cache for a call of a {@code @Cacheable} method. All calls between two
-	 * evictions share it, so that a hit allocates nothing here.
+	 * Returns this cache for a call of an annotated method. All calls of
+	 * {@code @Cacheable} methods between two evictions share it, so that a hit allocates
+	 * nothing here.
+	 * @param operation what the annotation says
 	 * @return the one cache, as a resolver returns it
 	 */
-	Collection<Cache> forLoading() {
+	Collection<Cache> forOperation(BasicOperation operation) {
 		long stamp = stamp();
+		if (!(operation instanceof CacheableOperation)) {
+			return List.of(new InvocationCache(this, stamp, false));
+		}
 		Resolved last = this.resolved;
 		if (last.stamp() != stamp) {
 			last = new Resolved(stamp, Collections.singletonList(new InvocationCache(this, stamp, true)));
@@ -101,30 +116,38 @@ final class CoherentCache implements Cache {
 		return last.caches();
 	}
 
-	@Nullable ValueWrapper lookup(Object key) {
-		return this.evictions.isCurrent() ? this.target.get(key) : null;
+	@Nullable ValueWrapper findOrLoad(Object key) {
+		return this.evictions.isCurrent() ? this.entries.findOrLoad(key) : this.entries.reload(key);
+	}
+
+	private @Nullable ValueWrapper lookup(Object key) {
+		return this.evictions.isCurrent() ? this.entries.find(key) : null;
 	}
 
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
-		return noteMiss(key, lookup(key));
-	}
-
-	@Override
-	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
-		return noteMiss(key, this.evictions.isCurrent() ? this.target.get(key, type) : null);
-	}
-
-	private <T> @Nullable T noteMiss(Object key, @Nullable T found) {
+		ValueWrapper found = findOrLoad(key);
 		if (found == null) {
-			this.lastMiss.set(new Miss(key.hashCode(), stamp()));
+			this.writes.missed(key);
 		}
 		return found;
 	}
 
 	@Override
+	@SuppressWarnings("unchecked")
+	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
+		ValueWrapper found = get(key);
+		Object value = (found != null) ? found.get() : null;
+		if (value != null && type != null && !type.isInstance(value)) {
+			throw new IllegalStateException("Cache '" + this.name + "' has a value of the type "
+					+ value.getClass().getName() + ", not of the required type " + type.getName());
+		}
+		return (T) value;
+	}
+
+	@Override
 	public @Nullable CompletableFuture<?> retrieve(Object key) {
-		return this.evictions.isCurrent() ? this.target.retrieve(key) : null;
+		return (this.evictions.isCurrent() && !this.entries.isLoading(key)) ? this.target.retrieve(key) : null;
 	}
 
 	@Override
@@ -204,82 +227,35 @@ final class CoherentCache implements Cache {
 	void fill(Object key, @Nullable Object value, long since) {
 		// From now on, evictions can name its classes.
 		this.keys.encode(key);
-		this.entries.store(key, value, since);
+		this.entries.store(key, value, since, null);
 	}
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
-		Miss miss = this.lastMiss.get();
-		this.lastMiss.remove();
-		replace(key, value, (miss != null && miss.hash() == key.hashCode()) ? miss.stamp() : stamp());
-	}
-
-	/**
-	 * Stores a new value here, and evicts the old one everywhere.
-	 * @param key the key
-	 * @param value the value
-	 * @param since the stamp from before the value was made
-	 */
-	void replace(Object key, @Nullable Object value, long since) {
-		long stamp = this.entries.makeWay(key, since);
-		// A transaction may commit without this value, after a rollback to a savepoint.
-		if (!defer(key)) {
-			this.evictions.send(this.name, this.keys.encode(key));
-			this.entries.store(key, value, stamp);
-		}
+		this.writes.put(key, value);
 	}
 
 	@Override
 	public void evict(Object key) {
-		evictAtCommit(key);
+		this.writes.evict(key, false);
 	}
 
 	@Override
 	public void clear() {
-		evictAtCommit(null);
+		this.writes.evict(null, false);
 	}
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		defer(key);
-		return evictNow(key);
+		return this.writes.evict(key, true);
 	}
 
 	@Override
 	public boolean invalidate() {
-		defer(null);
-		return evictNow(null);
-	}
-
-	private void evictAtCommit(@Nullable Object key) {
-		if (defer(key)) {
-			// The transaction itself reads its own writes.
-			this.entries.evict(key);
-		}
-		else {
-			evictNow(key);
-		}
-	}
-
-	private boolean defer(@Nullable Object key) {
-		return TRANSACTIONS && DeferredEviction.register(() -> evictNow(key), () -> this.entries.evict(key));
-	}
-
-	private boolean evictNow(@Nullable Object key) {
-		this.lastMiss.remove();
-		boolean present = this.entries.evict(key);
-		this.evictions.send(this.name, (key != null) ? this.keys.encode(key) : null);
-		return present;
-	}
-
-	void evictedElsewhere(byte @Nullable [] key) {
-		this.entries.evict((key != null) ? this.keys.decode(key) : null);
+		return this.writes.evict(null, true);
 	}
 
 	private record Resolved(long stamp, Collection<Cache> caches) {
-	}
-
-	private record Miss(int hash, long stamp) {
 	}
 
 	private record Load(long stamp, @Nullable Thread thread, CompletableFuture<@Nullable Object> value) {

@@ -39,8 +39,8 @@ import org.springframework.util.ClassUtils;
  * {@code put} has returned, no node answers the old value. In a transaction, that is so
  * when it has committed.
  * <p>
- * Annotations need a {@link CoherentCacheResolver}, which the auto-configuration gives
- * them.
+ * Annotations need a {@link CoherentCacheResolver} or a {@link CoherentCacheRouting},
+ * which the auto-configuration gives them.
  *
  * @since 0.1.0
  */
@@ -85,13 +85,31 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 		return (known != null) ? known : wrap(name);
 	}
 
-	private @Nullable Cache wrap(String name) {
+	private @Nullable CoherentCache wrap(String name) {
 		Cache cache = this.target.getCache(name);
+		return (cache != null) ? this.caches.computeIfAbsent(name,
+				(absent) -> new CoherentCache(name, undecorated(cache), this.evictions)) : null;
+	}
+
+	private static Cache undecorated(Cache cache) {
 		// A put that the target delays could bring an evicted value back.
-		Cache direct = (DECORATORS && cache instanceof TransactionAwareCacheDecorator decorator)
-				? decorator.getTargetCache() : cache;
-		return (direct != null)
-				? this.caches.computeIfAbsent(name, (absent) -> new CoherentCache(name, direct, this.evictions)) : null;
+		return (DECORATORS && cache instanceof TransactionAwareCacheDecorator decorator)
+				? undecorated(decorator.getTargetCache()) : cache;
+	}
+
+	/**
+	 * Returns the cache of this manager that stands for a cache.
+	 * @param cache a cache of any manager
+	 * @return the cache, or null if it belongs neither to this manager nor to its target
+	 */
+	@Nullable CoherentCache findWrapper(Cache cache) {
+		String name = cache.getName();
+		CoherentCache wrapper = this.caches.get(name);
+		if (wrapper == null && this.target.getCacheNames().contains(name)) {
+			wrapper = wrap(name);
+		}
+		Cache direct = undecorated(cache);
+		return (wrapper != null && (wrapper == direct || wrapper.wraps(direct))) ? wrapper : null;
 	}
 
 	@Override

@@ -26,13 +26,12 @@ import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.BasicOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheResolver;
-import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.util.Assert;
 
 /**
  * Tells the caches of a {@link CoherentCacheManager} what an annotation does. They see
  * the same {@code put} from {@code @Cacheable} as from {@code @CachePut}, and without
- * this resolver they evict on the other nodes for both.
+ * this resolver the other nodes hear of both.
  *
  * @since 0.1.0
  */
@@ -65,8 +64,7 @@ public class CoherentCacheResolver implements CacheResolver {
 	private Collection<Cache> resolve(String name, BasicOperation operation) {
 		Cache cache = this.cacheManager.getCache(name);
 		if (cache instanceof CoherentCache coherent) {
-			return (operation instanceof CacheableOperation) ? coherent.forLoading()
-					: List.of(new InvocationCache(coherent, coherent.stamp(), false));
+			return coherent.forOperation(operation);
 		}
 		Assert.notNull(cache, () -> "There is no cache '" + name + "' for " + operation);
 		return List.of(cache);

@@ -110,12 +110,12 @@ final class Evictions {
 	/**
 	 * Evicts on the other nodes, and waits until none of them answers the old value.
 	 * @param cache the name of the cache
-	 * @param key the key, or null for all
+	 * @param keys the keys, or null for all
 	 */
-	void send(String cache, byte @Nullable [] key) {
+	void send(String cache, @Nullable List<Key> keys) {
 		boolean done = false;
 		try {
-			done = this.topic.publishAndAwait(new Eviction(this.sender, cache, key), this.timeout);
+			done = this.topic.publishAndAwait(Eviction.of(this.sender, cache, keys), this.timeout);
 			if (!done) {
 				throw new UnknownOutcomeException("evict", "Not all nodes have confirmed an eviction from cache '"
 						+ cache + "' within " + this.timeout.toMillis()
@@ -144,7 +144,7 @@ final class Evictions {
 
 	private void clearEverywhere(String cache) {
 		if (isRunning() && this.owed.remove(cache)) {
-			this.topic.async().publish(new Eviction(this.sender, cache, null)).whenComplete((done, failure) -> {
+			this.topic.async().publish(Eviction.of(this.sender, cache, null)).whenComplete((done, failure) -> {
 				if (failure != null) {
 					owe(cache);
 				}
@@ -153,13 +153,51 @@ final class Evictions {
 	}
 
 	/**
-	 * The message.
+	 * The message. Nodes of earlier releases neither send nor read {@code keys}, so they
+	 * clear the cache for a message with several.
 	 *
 	 * @param sender the manager that has evicted already
 	 * @param cache the name of the cache
-	 * @param key the key, or null for all
+	 * @param key the key if there is exactly one, or null
+	 * @param keys the keys, or null if {@code key} says it all
 	 */
-	record Eviction(UUID sender, String cache, byte @Nullable [] key) {
+	record Eviction(UUID sender, String cache, byte @Nullable [] key, @Nullable List<Key> keys) {
+
+		/**
+		 * With more bytes of keys than this, the whole cache is cleared.
+		 */
+		private static final int MAX_BYTES = 256 * 1024;
+
+		/**
+		 * About what the names and the fingerprint of a key add to the message.
+		 */
+		private static final int KEY_OVERHEAD = 50;
+
+		static Eviction of(UUID sender, String cache, @Nullable List<Key> keys) {
+			if (keys == null || keys.stream().mapToLong((key) -> key.bytes().length + KEY_OVERHEAD).sum() > MAX_BYTES) {
+				return new Eviction(sender, cache, null, null);
+			}
+			if (keys.size() != 1) {
+				return new Eviction(sender, cache, null, keys);
+			}
+			Key only = keys.get(0);
+			return new Eviction(sender, cache, only.bytes(), (only.fingerprint() != null) ? keys : null);
+		}
+
+		@Nullable List<Key> evictedKeys() {
+			return (this.keys != null || this.key == null) ? this.keys : List.of(new Key(this.key, null));
+		}
+
+	}
+
+	/**
+	 * A key to evict.
+	 *
+	 * @param bytes the encoded key
+	 * @param fingerprint the {@linkplain ValueFingerprint fingerprint} of the value that
+	 * may stay, or null if none may
+	 */
+	record Key(byte[] bytes, @Nullable UUID fingerprint) {
 	}
 
 	private final class Receiver implements TopicListener<Eviction> {
@@ -168,7 +206,7 @@ final class Evictions {
 		public void onMessage(Eviction eviction) {
 			CoherentCache cache = Evictions.this.caches.get(eviction.cache());
 			if (cache != null && !Evictions.this.sender.equals(eviction.sender())) {
-				cache.evictedElsewhere(eviction.key());
+				cache.writes().received(eviction.evictedKeys());
 			}
 		}
 
@@ -177,7 +215,7 @@ final class Evictions {
 			if (Evictions.this.subscription != null) {
 				logger.info("Local caches are cleared, since this node may have missed evictions");
 			}
-			Evictions.this.caches.values().forEach((cache) -> cache.evictedElsewhere(null));
+			Evictions.this.caches.values().forEach((cache) -> cache.writes().received(null));
 		}
 
 	}

@@ -39,7 +39,7 @@ record InvocationCache(CoherentCache cache, long stamp, boolean loading) impleme
 			this.cache.fill(key, value, this.stamp);
 		}
 		else {
-			this.cache.replace(key, value, this.stamp);
+			this.cache.writes().replace(key, value, this.stamp);
 		}
 	}
 
@@ -55,7 +55,7 @@ record InvocationCache(CoherentCache cache, long stamp, boolean loading) impleme
 
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
-		return this.cache.lookup(key);
+		return this.cache.findOrLoad(key);
 	}
 
 	@Override

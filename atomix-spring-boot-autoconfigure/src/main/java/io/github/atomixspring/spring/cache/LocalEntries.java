@@ -16,18 +16,22 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.Cache.ValueWrapper;
 
 /**
- * Writes to a cache of the application, and keeps out a value that was evicted while it
- * was loaded. Whoever loads takes a stamp first.
+ * Reads and writes a cache of the application, and keeps out a value that was evicted
+ * while it was loaded. Whoever loads takes a stamp first.
  */
-final class LocalEntries {
+class LocalEntries {
 
 	/**
 	 * Keys share the stamps of their evictions, which costs a miss now and then.
@@ -40,6 +44,8 @@ final class LocalEntries {
 
 	private final AtomicLongArray evicted = new AtomicLongArray(SLOTS);
 
+	private final AtomicReferenceArray<@Nullable LastPut> lastPuts = new AtomicReferenceArray<>(SLOTS);
+
 	private volatile long cleared;
 
 	private volatile long stamp;
@@ -48,18 +54,89 @@ final class LocalEntries {
 		this.target = target;
 	}
 
-	long stamp() {
+	/**
+	 * Returns the value of a key, and never loads it.
+	 * @param key the key
+	 * @return the value, or null if there is none
+	 */
+	@Nullable ValueWrapper find(Object key) {
+		return this.target.get(key);
+	}
+
+	/**
+	 * Returns the value of a key, which the target loads if it has a loader of its own.
+	 * @param key the key
+	 * @return the value, or null if there is none
+	 */
+	@Nullable ValueWrapper findOrLoad(Object key) {
+		return find(key);
+	}
+
+	/**
+	 * Returns a value from the loader of the target, as its entries cannot be trusted.
+	 * @param key the key
+	 * @return the value, or null if there is no loader
+	 */
+	@Nullable ValueWrapper reload(Object key) {
+		return null;
+	}
+
+	boolean isLoading(Object key) {
+		return false;
+	}
+
+	/**
+	 * Returns the value of a key, if possible without counting it as a use.
+	 * @param key the key
+	 * @return the value, or null if there is none
+	 */
+	@Nullable ValueWrapper peek(Object key) {
+		return find(key);
+	}
+
+	/**
+	 * Removes a key from the target, while the write lock is held.
+	 * @param key the key
+	 * @return whether something was there
+	 */
+	boolean remove(Object key) {
+		return this.target.evictIfPresent(key);
+	}
+
+	/**
+	 * Returns the lock that keeps evictions out.
+	 * @return the lock
+	 */
+	final Lock readLock() {
+		return this.lock.readLock();
+	}
+
+	final long stamp() {
 		return this.stamp;
 	}
 
-	boolean isUnchanged(Object key, long since) {
-		return this.cleared <= since && this.evicted.get(slot(key)) <= since;
+	final boolean isUnchanged(Object key, long since) {
+		return isUnchanged(key, since, null);
 	}
 
-	void store(Object key, @Nullable Object value, long since) {
+	private boolean isUnchanged(Object key, long since, @Nullable UUID fingerprint) {
+		LastPut put = this.lastPuts.get(slot(key));
+		return (put == null || put.stamp() <= since || put.fingerprint().equals(fingerprint)) && this.cleared <= since
+				&& this.evicted.get(slot(key)) <= since;
+	}
+
+	/**
+	 * Stores a value, unless its key was evicted or got another value meanwhile.
+	 * @param key the key
+	 * @param value the value
+	 * @param since the stamp from before the value was made
+	 * @param fingerprint the fingerprint of the value, or null if it is not known
+	 */
+	final void store(Object key, @Nullable Object value, long since, @Nullable UUID fingerprint) {
 		this.lock.readLock().lock();
 		try {
-			if (isUnchanged(key, since)) {
+			// A put would wait for the loader, and evictions for the put.
+			if (isUnchanged(key, since, fingerprint) && !isLoading(key)) {
 				this.target.put(key, value);
 			}
 		}
@@ -74,7 +151,7 @@ final class LocalEntries {
 	 * @param since the stamp of that value
 	 * @return its new stamp, for which this eviction does not count
 	 */
-	long makeWay(Object key, long since) {
+	final long makeWay(Object key, long since) {
 		this.lock.writeLock().lock();
 		try {
 			boolean unchanged = isUnchanged(key, since);
@@ -91,7 +168,7 @@ final class LocalEntries {
 	 * @param key the key, or null for all
 	 * @return whether something was there
 	 */
-	boolean evict(@Nullable Object key) {
+	final boolean evict(@Nullable Object key) {
 		this.lock.writeLock().lock();
 		try {
 			if (key == null) {
@@ -99,7 +176,31 @@ final class LocalEntries {
 				return this.target.invalidate();
 			}
 			this.evicted.set(slot(key), ++this.stamp);
-			return this.target.evictIfPresent(key);
+			return remove(key);
+		}
+		finally {
+			this.lock.writeLock().unlock();
+		}
+	}
+
+	/**
+	 * Evicts a key, unless it has the value that was just put here or on another node.
+	 * @param key the key
+	 * @param fingerprint the fingerprint of that value
+	 * @return whether another value was there
+	 */
+	final boolean evictUnlessEqual(Object key, UUID fingerprint) {
+		this.lock.writeLock().lock();
+		try {
+			LastPut previous = this.lastPuts.get(slot(key));
+			if (previous != null && !previous.fingerprint().equals(fingerprint)) {
+				// A slot remembers one fingerprint, so the previous put becomes an
+				// eviction.
+				this.evicted.accumulateAndGet(slot(key), previous.stamp(), Math::max);
+			}
+			this.lastPuts.set(slot(key), new LastPut(++this.stamp, fingerprint));
+			ValueWrapper held = peek(key);
+			return (held == null || !fingerprint.equals(ValueFingerprint.of(held.get()))) && remove(key);
 		}
 		finally {
 			this.lock.writeLock().unlock();
@@ -108,6 +209,9 @@ final class LocalEntries {
 
 	private static int slot(Object key) {
 		return Math.floorMod(key.hashCode(), SLOTS);
+	}
+
+	private record LastPut(long stamp, UUID fingerprint) {
 	}
 
 }

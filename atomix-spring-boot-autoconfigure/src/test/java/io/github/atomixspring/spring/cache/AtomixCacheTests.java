@@ -34,11 +34,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.type.TypeFactory;
 
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.Cache.ValueRetrievalException;
 import org.springframework.cache.Cache.ValueWrapper;
+import org.springframework.cache.support.NullValue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -114,6 +116,13 @@ class AtomixCacheTests {
 		assertValue((ValueWrapper) cache.retrieve("tea").get(), null);
 		assertThat(cache.evictIfPresent("tea")).isTrue();
 		assertThat(cache.get("tea")).isNull();
+	}
+
+	@Test
+	void anyNullValueStandsForNull() {
+		AtomixCache cache = cache();
+		cache.put("tea", BeanUtils.instantiateClass(NullValue.class));
+		assertValue(cache.get("tea"), null);
 	}
 
 	@Test

@@ -16,19 +16,28 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Year;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfiguration;
+import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.testing.Cable;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AfterAll;
@@ -36,25 +45,36 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheConfig;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.NamedCacheResolver;
 import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.core.userdetails.UserDetails;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -66,11 +86,14 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests {@link CoherentCacheManager} in two applications with Caffeine.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class CoherentCacheManagerTests {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 	private static OneMember cluster;
+
+	private static Atomix earlier;
 
 	private static ConfigurableApplicationContext first;
 
@@ -82,12 +105,15 @@ class CoherentCacheManagerTests {
 
 	private final Cache cache = first.getBean(CacheManager.class).getCache("prices");
 
+	private final Cache otherCache = second.getBean(CacheManager.class).getCache("prices");
+
 	private final TransactionTemplate transactions = new TransactionTemplate(
 			new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")));
 
 	@BeforeAll
 	static void start() {
 		cluster = OneMember.start();
+		earlier = cluster.client("earlier");
 		first = start(cluster.node());
 		second = start(cluster.client("second"));
 	}
@@ -112,7 +138,9 @@ class CoherentCacheManagerTests {
 
 	@BeforeEach
 	void clear() {
+		// On both nodes, as each remembers the misses of this thread.
 		this.cache.clear();
+		this.otherCache.clear();
 	}
 
 	@Test
@@ -218,6 +246,200 @@ class CoherentCacheManagerTests {
 	}
 
 	@Test
+	void getAndPutOfAnUnchangedValueLoadsOnceOnEachNode() {
+		record Account(String name, Set<DayOfWeek> days, Optional<Year> since) {
+		}
+		Supplier<Object> account = () -> new Account("ann", Set.of(DayOfWeek.MONDAY), Optional.of(Year.of(2026)));
+		assertThat(loadsInTurns((cache) -> cache.put("account", account.get()), "account")).isEqualTo(2);
+		assertThat(loadsInTurns((cache) -> cache.putIfAbsent("user", user("secret")), "user")).isEqualTo(2);
+	}
+
+	@Test
+	void getAndPutInTransactionsLoadsOnceOnEachNode() {
+		AtomicInteger loads = new AtomicInteger();
+		List<String> keys = List.of("tea", "milk");
+		for (int request = 0; request < 6; request++) {
+			Cache cache = (request % 2 == 0) ? this.cache : this.otherCache;
+			this.transactions.executeWithoutResult((status) -> {
+				List<String> missing = keys.stream().filter((key) -> cache.get(key) == null).toList();
+				missing.forEach((key) -> cache.put(key, 1));
+				loads.addAndGet(missing.size());
+			});
+		}
+		assertThat(loads).hasValue(4);
+	}
+
+	private int loadsInTurns(Consumer<Cache> load, String key) {
+		int loads = 0;
+		for (int request = 0; request < 6; request++) {
+			Cache cache = (request % 2 == 0) ? this.cache : this.otherCache;
+			if (cache.get(key) == null) {
+				loads++;
+				load.accept(cache);
+			}
+		}
+		return loads;
+	}
+
+	private static UserDetails user(String password) {
+		return User.withUsername("ann").password(password).roles("USER", "ADMIN").build();
+	}
+
+	@Test
+	void putOfAChangedValueAfterAMissEvictsAlthoughEqualsSeesNoChange() {
+		this.otherCache.put("ann", user("old"));
+		assertThat(this.cache.get("ann")).isNull();
+		this.cache.put("ann", user("new"));
+		assertThat(this.otherCache.get("ann")).isNull();
+		assertThat(this.cache.get("ann", UserDetails.class).getPassword()).isEqualTo("new");
+	}
+
+	@Test
+	void putKeepsOutOnlyOtherValuesThatWereLoadedMeanwhile() {
+		assertThat(this.cache.get("tea")).isNull();
+		assertThat(this.cache.get("milk")).isNull();
+		this.otherCache.put("tea", 1);
+		this.otherCache.put("milk", 2);
+		this.cache.put("tea", 1);
+		this.cache.put("milk", 1);
+		assertThat(this.cache.get("tea", Integer.class)).isEqualTo(1);
+		assertThat(this.cache.get("milk")).isNull();
+	}
+
+	@Test
+	void loadsThatKeepEvictingEachOtherAreReported(CapturedOutput output) {
+		for (int request = 0; request < 42; request++) {
+			((request % 2 == 0) ? first : second).getBean(CacheManager.class).getCache("times").put("now", request);
+		}
+		assertThat(output).contains("Each put into cache 'times'", "Cache.get(key, valueLoader)");
+		Cache threads = first.getBean(CacheManager.class).getCache("threads");
+		threads.putIfAbsent("main", Thread.currentThread());
+		assertThat(output).contains("Each put into cache 'threads'", "cannot be compared");
+		assertThat(threads.get("main")).isNotNull();
+	}
+
+	@Test
+	void valueThatIsPutAndRolledBackToASavepointIsNotStored() {
+		this.transactions.executeWithoutResult((status) -> {
+			Object savepoint = status.createSavepoint();
+			this.cache.putIfAbsent("tea", 1);
+			status.rollbackToSavepoint(savepoint);
+		});
+		assertThat(this.cache.get("tea")).isNull();
+	}
+
+	@Test
+	void evictionsOfATransactionTravelInOneMessageThatEarlierReleasesTakeAsAClear() {
+		List.of(0, 499, "other").forEach((key) -> this.there.get(key, () -> 1));
+		List<EarlierEviction> messages = new CopyOnWriteArrayList<>();
+		try (Registration subscription = earlierTopic().subscribeLeased(messages::add)) {
+			this.transactions
+				.executeWithoutResult((status) -> IntStream.range(0, 1000).forEach((i) -> this.cache.evict(i % 500)));
+			assertThat(messages).singleElement().satisfies((message) -> assertThat(message.key()).isNull());
+		}
+		assertThat(this.otherCache.get(0)).isNull();
+		assertThat(this.otherCache.get(499)).isNull();
+		assertThat(this.otherCache.get("other")).isNotNull();
+	}
+
+	@Test
+	void transactionWithVeryManyEvictionsClearsTheCache() {
+		this.there.get(20_000, () -> 1);
+		this.transactions.executeWithoutResult((status) -> IntStream.rangeClosed(0, 20_000).forEach(this.cache::evict));
+		assertThat(this.otherCache.get(20_000)).isNull();
+	}
+
+	@Test
+	void innerTransactionEvictsAtItsOwnCommit() {
+		TransactionTemplate inner = new TransactionTemplate(this.transactions.getTransactionManager());
+		inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		List.of("tea", "milk").forEach((key) -> this.there.get(key, () -> 1));
+		this.transactions.executeWithoutResult((status) -> {
+			this.cache.evict("tea");
+			inner.executeWithoutResult((innerStatus) -> this.cache.evict("milk"));
+			status.setRollbackOnly();
+		});
+		assertThat(this.otherCache.get("milk")).isNull();
+		assertThat(this.otherCache.get("tea")).isNotNull();
+	}
+
+	@Test
+	void singleKeysTravelToAndFromEarlierReleases() throws InterruptedException {
+		byte[] tea = "stea".getBytes(StandardCharsets.UTF_8);
+		List<EarlierEviction> messages = new CopyOnWriteArrayList<>();
+		try (Registration subscription = earlierTopic().subscribeLeased(messages::add)) {
+			this.cache.evict("tea");
+			this.cache.put("tea", 1);
+			this.transactions.executeWithoutResult((status) -> List.of("tea", "tea").forEach(this.cache::evict));
+			assertThat(messages).extracting(EarlierEviction::key).containsExactly(tea, tea, tea);
+		}
+		List.of("tea", "milk").forEach((key) -> this.here.get(key, () -> 1));
+		earlierTopic().publishAndAwait(new EarlierEviction(UUID.randomUUID(), "prices", tea));
+		assertThat(this.cache.get("tea")).isNull();
+		assertThat(this.cache.get("milk")).isNotNull();
+		earlierTopic().publishAndAwait(new EarlierEviction(UUID.randomUUID(), "prices", null));
+		assertThat(this.cache.get("milk")).isNull();
+	}
+
+	private static DistributedTopic<EarlierEviction> earlierTopic() {
+		return earlier.topic("cache-evictions", EarlierEviction.class);
+	}
+
+	@Test
+	void annotationsThatNameTheWrappedManagerOrAResolverEvictEverywhere() {
+		try (ConfigurableApplicationContext context = start(cluster.node(), OwnResolver.class, NamedPrices.class)) {
+			NamedPrices named = context.getBean(NamedPrices.class);
+			for (Runnable eviction : List.<Runnable>of(() -> named.evictByManager("tea"), named::clearByResolver,
+					() -> context.getBean(Prices.class).evict("tea"))) {
+				assertThat(this.there.get("tea", () -> 1)).isEqualTo(1);
+				assertThat(named.get("tea", 2)).isEqualTo(2);
+				assertThat(named.get("tea", 3)).isEqualTo(2);
+				assertThat(this.otherCache.get("tea")).isNotNull();
+				eviction.run();
+				assertThat(this.otherCache.get("tea")).isNull();
+			}
+			assertThat(named.get("tea", -1)).isEqualTo(-1);
+			assertThat(named.get("tea", 4)).isEqualTo(4);
+			this.there.evict("tea");
+			assertThat(named.get("tea", 5)).isEqualTo(5);
+		}
+	}
+
+	@Test
+	void managerOfACachingConfigurerThatIsNoBeanIsReportedAtTheStart(CapturedOutput output) {
+		start(cluster.node(), HiddenManager.class).close();
+		assertThat(output).contains("ConcurrentMapCacheManager that no CoherentCacheManager wraps");
+	}
+
+	@Test
+	void valueOfACacheLoaderIsNotStoredIfItIsEvictedWhileItLoads() {
+		for (Runnable eviction : List.<Runnable>of(this.otherCache::clear, () -> this.otherCache.evict("tea"))) {
+			AtomicInteger loads = new AtomicInteger();
+			CaffeineCacheManager target = new CaffeineCacheManager();
+			target.setCacheLoader((key) -> {
+				if (loads.incrementAndGet() == 1) {
+					eviction.run();
+				}
+				return loads.get();
+			});
+			CoherentCacheManager manager = new CoherentCacheManager(cluster.node(), target, "cache-evictions", TIMEOUT);
+			manager.start();
+			Cache loading = manager.getCache("prices");
+			try {
+				await().atMost(TIMEOUT).until(manager::isCurrent);
+				assertThat(loading.get("tea", Integer.class)).isEqualTo(1);
+				assertThat(loading.get("tea", Integer.class)).isEqualTo(2);
+				assertThat(loading.get("tea", Integer.class)).isEqualTo(2);
+				assertThat(loading.get("milk", () -> 9)).isEqualTo(9);
+			}
+			finally {
+				manager.stop();
+			}
+			assertThat(loading.get("tea", Integer.class)).isEqualTo(3);
+		}
+	}
+
+	@Test
 	void stoppedManagerFindsNothingAndStartsEmpty() {
 		CoherentCacheManager manager = second.getBean(CoherentCacheManager.class);
 		this.there.get("tea", () -> 1);
@@ -260,6 +482,62 @@ class CoherentCacheManagerTests {
 	@EnableCaching
 	@ImportAutoConfiguration({ CacheAutoConfiguration.class, AtomixLocalCacheAutoConfiguration.class })
 	static class Caching {
+
+	}
+
+	/**
+	 * The message as earlier releases send and read it.
+	 */
+	record EarlierEviction(UUID sender, String cache, byte[] key) {
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class OwnResolver implements CachingConfigurer {
+
+		private final CaffeineCacheManager manager = new CaffeineCacheManager();
+
+		@Bean
+		CacheManager caffeine() {
+			return this.manager;
+		}
+
+		@Bean
+		CacheResolver named() {
+			return new NamedCacheResolver(this.manager, "prices");
+		}
+
+		@Override
+		public CacheResolver cacheResolver() {
+			return (context) -> List.of(this.manager.getCache("prices"));
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class HiddenManager implements CachingConfigurer {
+
+		@Override
+		public CacheManager cacheManager() {
+			return new ConcurrentMapCacheManager();
+		}
+
+	}
+
+	@CacheConfig(cacheNames = "prices", cacheManager = "caffeine")
+	public static class NamedPrices {
+
+		@Cacheable(key = "#p0", unless = "#result < 0")
+		public int get(String key, int value) {
+			return value;
+		}
+
+		@CacheEvict
+		public void evictByManager(String key) {
+		}
+
+		@CacheEvict(cacheResolver = "named", allEntries = true)
+		public void clearByResolver() {
+		}
 
 	}
 

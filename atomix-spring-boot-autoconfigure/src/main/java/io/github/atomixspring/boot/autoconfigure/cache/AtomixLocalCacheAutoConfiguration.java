@@ -23,9 +23,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.CoherentCacheManager;
-import io.github.atomixspring.spring.cache.CoherentCacheResolver;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
+import io.github.atomixspring.spring.cache.CoherentCacheRouting;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -39,8 +37,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
-import org.springframework.cache.interceptor.CacheResolver;
-import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
@@ -56,38 +52,21 @@ import org.springframework.context.annotation.Primary;
 @ConditionalOnBean({ Atomix.class, CacheManager.class })
 public final class AtomixLocalCacheAutoConfiguration {
 
-	private static final Log logger = LogFactory.getLog(AtomixLocalCacheAutoConfiguration.class);
-
 	private static final String ENABLED = "atomix.cache.local.enabled";
+
+	private static final String MANAGER = "atomixCoherentCacheManager";
 
 	@Bean
 	SmartInitializingSingleton atomixCoherentCacheResolution(ObjectProvider<CacheAspectSupport> aspects,
-			ObjectProvider<CoherentCacheManager> managers) {
+			ObjectProvider<CoherentCacheManager> managers, ConfigurableListableBeanFactory beanFactory) {
 		return () -> {
 			List<CoherentCacheManager> coherent = managers.stream().toList();
 			if (!coherent.isEmpty()) {
-				aspects.forEach((aspect) -> setResolver(aspect, coherent));
+				// An application that declares the wrappers itself may have other caches.
+				aspects.forEach(
+						new CoherentCacheRouting(beanFactory, coherent, beanFactory.containsBean(MANAGER))::applyTo);
 			}
 		};
-	}
-
-	private static void setResolver(CacheAspectSupport aspect, List<CoherentCacheManager> managers) {
-		// The aspect makes its default when all beans are there, perhaps later than this.
-		aspect.afterSingletonsInstantiated();
-		CacheResolver resolver = aspect.getCacheResolver();
-		if (resolver != null && resolver.getClass() == SimpleCacheResolver.class) {
-			CacheManager used = ((SimpleCacheResolver) resolver).getCacheManager();
-			// A CachingConfigurer names the manager of the application.
-			aspect.setCacheResolver(new CoherentCacheResolver(managers.stream()
-				.filter((manager) -> manager.getTarget() == used)
-				.map(CacheManager.class::cast)
-				.findFirst()
-				.orElse(used)));
-		}
-		else if (!(resolver instanceof CoherentCacheResolver)) {
-			logger.warn(
-					"The application has its own CacheResolver. Let it delegate to a CoherentCacheResolver, or each value that @Cacheable loads is evicted on the other nodes");
-		}
 	}
 
 	/**
@@ -98,7 +77,7 @@ public final class AtomixLocalCacheAutoConfiguration {
 	@EnableConfigurationProperties(AtomixCacheProperties.class)
 	static class ManagerConfiguration {
 
-		@Bean
+		@Bean(MANAGER)
 		@Primary
 		@ConditionalOnMissingBean
 		CoherentCacheManager atomixCoherentCacheManager(Atomix atomix, Map<String, CacheManager> managers,
