@@ -26,6 +26,8 @@ import java.util.function.Supplier;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;
@@ -53,6 +55,10 @@ import org.springframework.util.Assert;
  * again. So it is, with a warning in the log, if the cluster cannot be reached to store
  * it.
  * <p>
+ * A cache that is {@linkplain AtomixCacheManager.Builder#maxSize full} stores no new
+ * keys: loaders run for each call, {@code put} only replaces values, and
+ * {@code putIfAbsent} fails with {@link LimitExceededException}.
+ * <p>
  * Where the cluster cannot be reached, operations fail with {@link UnavailableException}
  * or, if a write may have happened, with {@link UnknownOutcomeException}; those that load
  * a value return what the loader does, and do not store it. The first ones wait for the
@@ -79,6 +85,8 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	private final CacheValues values;
 
+	private final CacheUsage usage;
+
 	private final CacheLoads loads;
 
 	private final CacheCounters counters = new CacheCounters();
@@ -93,9 +101,10 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	 * @param options the options
 	 * @param outageDetector notices that the cluster does not answer the caches of this
 	 * node, or null to fail at once while the node is not connected
+	 * @param budget the heap that all caches of the manager share
 	 */
 	AtomixCache(String name, Atomix atomix, String mapName, AtomixCacheOptions options,
-			@Nullable OutageDetector outageDetector) {
+			@Nullable OutageDetector outageDetector, CacheBudget budget) {
 		super(options.allowNullValues());
 		this.name = name;
 		this.atomix = atomix;
@@ -105,8 +114,9 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 		this.timeToLive = options.timeToLive();
 		this.keys = new CacheKeys(name, options.keyCodec());
 		this.values = new CacheValues(name, options.valueCodec());
-		this.loads = new CacheLoads(new CacheClaims(atomix, name, this.map, this.values, options), this.values,
-				this.counters, options);
+		this.usage = budget.add(name, () -> this.map.async().size());
+		this.loads = new CacheLoads(new CacheClaims(atomix, name, this.map, this.values, this.usage, options),
+				this.values, this.counters, options);
 	}
 
 	@Override
@@ -159,6 +169,9 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 		try {
 			Object value = lookup(key);
 			while (value == null) {
+				if (!this.usage.hasRoom()) {
+					return this.loads.call(loader);
+				}
 				value = this.loads.load(key, loader);
 				if (value == null) {
 					value = this.values.decode(read(key));
@@ -218,6 +231,9 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	}
 
 	private CompletableFuture<Object> load(byte[] key, Supplier<CompletableFuture<Object>> loader) {
+		if (!this.usage.hasRoom()) {
+			return this.loads.callAsync(loader);
+		}
 		return this.loads.loadAsync(key, loader).thenCompose((loaded) -> {
 			if (loaded != null) {
 				return CompletableFuture.completedFuture(loaded);
@@ -239,16 +255,55 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	public void put(Object key, @Nullable Object value) {
 		byte[] encodedKey = encode(key);
 		byte[] encodedValue = this.values.encode(toStoreValue(value));
+		if (putIfRoom(encodedKey, encodedValue)) {
+			return;
+		}
+		// The old value must not stay, also if there is no room for the new one.
+		if (!this.usage.admitReplacement(encodedKey, encodedValue)) {
+			evict(key);
+			return;
+		}
 		Duration lifetime = this.timeToLive;
-		write((map) -> (lifetime != null) ? map.put(encodedKey, encodedValue, lifetime)
-				: map.put(encodedKey, encodedValue));
+		byte[] old = write((map) -> (lifetime != null) ? map.replace(encodedKey, encodedValue, lifetime)
+				: map.replace(encodedKey, encodedValue));
+		this.usage.release(encodedKey, (old != null) ? old : encodedValue);
+		if (old != null) {
+			this.counters.put();
+		}
+	}
+
+	/**
+	 * Stores what was loaded after a miss, unless the cache is full.
+	 * @param key the key
+	 * @param value the value
+	 */
+	void fill(Object key, @Nullable Object value) {
+		putIfRoom(encode(key), this.values.encode(toStoreValue(value)));
+	}
+
+	private boolean putIfRoom(byte[] key, byte[] value) {
+		if (!this.usage.admit(key, value)) {
+			return false;
+		}
+		Duration lifetime = this.timeToLive;
+		this.usage.release(key,
+				write((map) -> (lifetime != null) ? map.put(key, value, lifetime) : map.put(key, value)));
 		this.counters.put();
+		return true;
 	}
 
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object newValue) {
 		byte[] encodedKey = encode(key);
 		byte[] encodedValue = this.values.encode(toStoreValue(newValue));
+		if (!this.usage.admit(encodedKey, encodedValue)) {
+			// Null would tell the caller that its value is the one that counts.
+			Object found = this.values.decode(ask(() -> this.map.get(encodedKey, ReadConsistency.LINEARIZABLE)));
+			if (found == null) {
+				throw new LimitExceededException(this.usage.describeShortage());
+			}
+			return toValueWrapper(found);
+		}
 		byte[] present = putIfAbsent(encodedKey, encodedValue);
 		Object value = this.values.decode(present);
 		while (present != null && value == null) {
@@ -258,6 +313,9 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 		}
 		if (present == null) {
 			this.counters.put();
+		}
+		else {
+			this.usage.release(encodedKey, encodedValue);
 		}
 		return toValueWrapper(value);
 	}
@@ -282,6 +340,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	public boolean evictIfPresent(Object key) {
 		byte[] encoded = encode(key);
 		byte[] removed = write((map) -> map.remove(encoded));
+		this.usage.release(encoded, removed);
 		boolean present = removed != null && CacheValues.isValue(removed);
 		if (present) {
 			this.counters.removed();
@@ -295,6 +354,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 			map.clear();
 			return null;
 		});
+		this.usage.cleared();
 	}
 
 	@Override
@@ -382,6 +442,10 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	 */
 	CacheCounters counters() {
 		return this.counters;
+	}
+
+	CacheUsage usage() {
+		return this.usage;
 	}
 
 	@Override

@@ -34,6 +34,7 @@ import org.springframework.cache.transaction.AbstractTransactionSupportingCacheM
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.unit.DataSize;
 
 /**
  * {@link CacheManager} whose caches are {@link AtomixCache}s.
@@ -64,6 +65,8 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 	/** Shared by all caches, or null to fail at once. */
 	private final @Nullable OutageDetector outageDetector;
 
+	private final CacheBudget budget;
+
 	private final Function<String, @Nullable Type> valueTypes;
 
 	/** One for each name, however often the manager is initialized. */
@@ -77,6 +80,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		builder.names.forEach((name) -> this.known.putIfAbsent(name, builder.defaults));
 		this.dynamic = builder.dynamic;
 		this.outageDetector = (builder.failFast) ? null : OutageDetector.of(builder.atomix.session());
+		this.budget = new CacheBudget(builder.maxBytes);
 		this.valueTypes = builder.valueTypes;
 		setTransactionAware(builder.transactionAware);
 	}
@@ -102,7 +106,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 
 	private AtomixCache create(String name, AtomixCacheOptions options) {
 		return this.caches.computeIfAbsent(name, (key) -> new AtomixCache(key, this.atomix, this.prefix + key,
-				complete(key, options), this.outageDetector));
+				complete(key, options), this.outageDetector, this.budget));
 	}
 
 	private AtomixCacheOptions complete(String name, AtomixCacheOptions options) {
@@ -135,11 +139,14 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 
 		private boolean transactionAware;
 
+		private long maxBytes;
+
 		private Function<String, @Nullable Type> valueTypes = (name) -> null;
 
 		private Builder(Atomix atomix) {
 			Assert.notNull(atomix, "'atomix' must not be null");
 			this.atomix = atomix;
+			this.maxBytes = CacheBudget.defaultMaxBytes(atomix);
 		}
 
 		/**
@@ -209,6 +216,19 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		 */
 		public Builder failFast(boolean failFast) {
 			this.failFast = failFast;
+			return this;
+		}
+
+		/**
+		 * Sets about how much heap all caches together may take on each member. Beyond
+		 * that, values of new keys are not cached. The default is a tenth of the heap on
+		 * a member, and a tenth of 128 MB on a client.
+		 * @param maxSize the size, positive
+		 * @return this builder
+		 */
+		public Builder maxSize(DataSize maxSize) {
+			Assert.isTrue(maxSize.toBytes() > 0, () -> "'maxSize' must be positive, not " + maxSize);
+			this.maxBytes = maxSize.toBytes();
 			return this;
 		}
 

@@ -32,6 +32,8 @@ public class AtomixCacheMetrics extends CacheMeterBinder<AtomixCache> {
 
 	private final CacheCounters counters;
 
+	private final CacheUsage usage;
+
 	/**
 	 * Creates a binder.
 	 * @param cache the cache
@@ -40,6 +42,7 @@ public class AtomixCacheMetrics extends CacheMeterBinder<AtomixCache> {
 	public AtomixCacheMetrics(AtomixCache cache, Iterable<Tag> tags) {
 		super(cache, cache.getName(), tags);
 		this.counters = cache.counters();
+		this.usage = cache.usage();
 	}
 
 	@Override
@@ -72,6 +75,10 @@ public class AtomixCacheMetrics extends CacheMeterBinder<AtomixCache> {
 		FunctionCounter.builder("cache.removals", this.counters, CacheCounters::removals)
 			.tags(getTagsWithCacheName())
 			.description("Entries that were evicted by this node")
+			.register(registry);
+		FunctionCounter.builder("cache.rejections", this.usage, CacheUsage::rejections)
+			.tags(getTagsWithCacheName())
+			.description("Writes of this node for which the cache had no room for a new key")
 			.register(registry);
 		FunctionCounter.builder("cache.loads", this.counters, CacheCounters::loads)
 			.tags(getTagsWithCacheName())

@@ -62,15 +62,18 @@ final class CacheClaims {
 
 	private final CacheValues values;
 
+	private final CacheUsage usage;
+
 	private final AtomixCacheOptions options;
 
-	CacheClaims(Atomix atomix, String cache, DistributedMap<byte[], byte[]> map, CacheValues values,
+	CacheClaims(Atomix atomix, String cache, DistributedMap<byte[], byte[]> map, CacheValues values, CacheUsage usage,
 			AtomixCacheOptions options) {
 		this.atomix = atomix;
 		this.cache = cache;
 		this.lockPrefix = map.name() + "/";
 		this.map = map;
 		this.values = values;
+		this.usage = usage;
 		this.options = options;
 	}
 
@@ -168,12 +171,16 @@ final class CacheClaims {
 		}
 
 		/**
-		 * Stores the value that was loaded, unless the claim is not there any more.
+		 * Stores the value that was loaded, unless the claim is gone or the cache is
+		 * full.
 		 * @param value the value
 		 * @return whether it is surely stored. That the cluster cannot be reached is no
 		 * failure: the caller has its value
 		 */
 		CompletableFuture<Boolean> store(byte[] value) {
+			if (!CacheClaims.this.usage.admit(this.key, value)) {
+				return CompletableFuture.completedFuture(false);
+			}
 			AsyncDistributedMap<byte[], byte[]> map = async();
 			Duration timeToLive = CacheClaims.this.options.timeToLive();
 			CompletableFuture<Boolean> stored = (timeToLive != null)

@@ -112,7 +112,7 @@ final class OptionalCache implements Cache {
 			return;
 		}
 		try {
-			this.cache.put(key, value);
+			this.cache.fill(key, value);
 		}
 		catch (UnavailableException | UnknownOutcomeException ex) {
 			logger.warn("Cache '" + getName() + "': a value was loaded and perhaps not stored: " + ex.getMessage());

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.util.Assert;
+import org.springframework.util.unit.DataSize;
 
 /**
  * Configuration properties of the caches.
@@ -49,6 +50,12 @@ public class AtomixCacheProperties {
 	 * Time to live of entries. By default they stay.
 	 */
 	private @Nullable Duration timeToLive;
+
+	/**
+	 * Heap that all caches together may take on each member, beyond which new keys are
+	 * not cached. By default a tenth of the heap, and on a client a tenth of 128 MB.
+	 */
+	private @Nullable DataSize maxSize;
 
 	/**
 	 * Whether null is cached. If not, a method that returns null fails.
@@ -110,6 +117,14 @@ public class AtomixCacheProperties {
 
 	public void setTimeToLive(@Nullable Duration timeToLive) {
 		this.timeToLive = timeToLive;
+	}
+
+	public @Nullable DataSize getMaxSize() {
+		return this.maxSize;
+	}
+
+	public void setMaxSize(@Nullable DataSize maxSize) {
+		this.maxSize = maxSize;
 	}
 
 	public boolean isCacheNullValues() {

@@ -27,6 +27,8 @@ import io.github.atomixspring.spring.cache.AtomixCacheOptions;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.type.TypeFactory;
 
+import org.springframework.util.unit.DataSize;
+
 /**
  * Makes options of caches from properties and checks their rules.
  *
@@ -40,6 +42,14 @@ record CacheSettings(AtomixCacheProperties properties, @Nullable ClassLoader cla
 
 	void applyTo(AtomixCacheManager.Builder builder) {
 		builder.prefix(this.properties.getPrefix()).failFast(this.properties.isFailFast()).defaults(defaults());
+		DataSize maxSize = this.properties.getMaxSize();
+		if (maxSize != null) {
+			if (maxSize.toKilobytes() < 1) {
+				throw new InvalidConfigurationException(ROOT + ".max-size", maxSize, "it must be at least 1KB",
+						"Use a size with a unit, such as 64MB");
+			}
+			builder.maxSize(maxSize);
+		}
 		if (this.properties.isTransactionAware()) {
 			try {
 				builder.transactionAware(true);

@@ -147,6 +147,19 @@ class AtomixCacheAutoConfigurationTests {
 	}
 
 	@Test
+	void methodsGoOnWhenTheCachesAreFull() {
+		this.contextRunner.withBean(Shop.class)
+			.withPropertyValues("atomix.cache.prefix=full:", "atomix.cache.max-size=4KB")
+			.run((context) -> {
+				Shop shop = context.getBean(Shop.class);
+				for (int grams = 0; grams < 50; grams++) {
+					assertThat(shop.price("tea", grams)).isEqualTo(new Price("tea", grams));
+				}
+				assertThat(client.map("full:prices", byte[].class, byte[].class).size()).isBetween(1, 10);
+			});
+	}
+
+	@Test
 	void codecThatIsABeanWritesItsType() {
 		this.contextRunner.withBean(PriceCodec.class)
 			.withPropertyValues("atomix.cache.caches.coded.key-type=" + Price.class.getName(),
@@ -343,7 +356,7 @@ class AtomixCacheAutoConfigurationTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|',
 			value = { "atomix.cache.time-to-live|0s|longer than zero", "atomix.cache.load-timeout|-1s|longer than zero",
-					"atomix.cache.near-cache-entries|-1|must not be negative",
+					"atomix.cache.near-cache-entries|-1|must not be negative", "atomix.cache.max-size|64|at least 1KB",
 					"atomix.cache.caches.tea.time-to-live|0s|longer than zero",
 					"atomix.cache.caches.tea.near-cache-entries|-1|must not be negative",
 					"atomix.cache.caches.tea.value-type|com.example.Missing|com.example.Missing",
