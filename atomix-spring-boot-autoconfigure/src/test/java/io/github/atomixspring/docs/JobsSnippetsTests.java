@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.docs;
 
+import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.sql.DataSource;
@@ -23,6 +24,7 @@ import javax.sql.DataSource;
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobExecution;
@@ -72,6 +74,18 @@ class JobsSnippetsTests {
 			// end::operate[]
 			await().untilTrue(context.getBean(After.class).written);
 		});
+	}
+
+	@Test
+	void jobIsCalledInAUnitTest() {
+		After reports = new After();
+		// tag::unit[]
+		JobRun run = JobRun.of("report", Instant.parse("2027-01-15T01:00:00Z"));
+		try (Registration bound = run.bind()) {
+			reports.report();
+		}
+		// end::unit[]
+		assertThat(reports.written).isTrue();
 	}
 
 	@Test

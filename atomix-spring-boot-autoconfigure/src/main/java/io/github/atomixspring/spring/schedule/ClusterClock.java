@@ -24,8 +24,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -54,11 +55,24 @@ final class ClusterClock extends AbstractLoop {
 
 	private static final Duration TIME_TO_LIVE = INTERVAL.multipliedBy(3);
 
-	private final String process = UUID.randomUUID().toString();
+	/**
+	 * How long a stop waits for the removal of the reading, if the cluster is slow or
+	 * unavailable.
+	 */
+	private static final Duration REMOVAL_TIMEOUT = Duration.ofSeconds(3);
+
+	private final CompletableFuture<Void> ended = new CompletableFuture<>();
+
+	/**
+	 * The nodes that have left while a question was open, and will not answer it.
+	 */
+	private final Set<String> departed = ConcurrentHashMap.newKeySet();
 
 	private final Map<String, Heard> others = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean mustAsk = new AtomicBoolean(true);
+
+	private final String process;
 
 	private final Session session;
 
@@ -72,8 +86,9 @@ final class ClusterClock extends AbstractLoop {
 
 	private volatile @Nullable Question question;
 
-	ClusterClock(Atomix atomix, Clock own, Runnable changed) {
+	ClusterClock(Atomix atomix, String application, Clock own, Runnable changed) {
 		super("This node cannot compare its clock with the others, which its jobs need");
+		this.process = Declarers.newProcess(application);
 		this.session = atomix.session();
 		this.readings = atomix.map(JobStore.PREFIX + "clocks", String.class, Reading.class);
 		this.own = own;
@@ -83,6 +98,19 @@ final class ClusterClock extends AbstractLoop {
 	@Override
 	public void run() {
 		super.run();
+		// On this thread, the removal cannot overtake the last reading.
+		try {
+			Reading last = this.readings.get(this.session.node());
+			if (last != null && last.process().equals(this.process)) {
+				this.readings.remove(this.session.node(), last);
+			}
+		}
+		catch (RuntimeException ex) {
+			logger.debug("The reading of this clock stays until it expires", ex);
+		}
+		finally {
+			this.ended.complete(null);
+		}
 		if (this.listener != null) {
 			this.listener.close();
 		}
@@ -94,6 +122,10 @@ final class ClusterClock extends AbstractLoop {
 			this.listener = this.readings.addListener(this::hear);
 		}
 		boolean asks = this.mustAsk.getAndSet(false) || failure() != null;
+		Question asked = this.question;
+		if (asks || asked == null || !asked.isOpen()) {
+			this.departed.clear();
+		}
 		this.readings.put(this.session.node(), new Reading(this.process, this.own.instant(), asks), TIME_TO_LIVE);
 		if (asks) {
 			Set<String> heardBefore = Set.copyOf(this.others.keySet());
@@ -114,6 +146,7 @@ final class ClusterClock extends AbstractLoop {
 			wake();
 		}
 		else if (reading == null) {
+			this.departed.add(node);
 			this.others.remove(node);
 			this.changed.run();
 		}
@@ -138,7 +171,7 @@ final class ClusterClock extends AbstractLoop {
 			return false;
 		}
 		Map<String, Heard> heard = Map.copyOf(this.others);
-		return asked.unanswered(heard) <= heard.size();
+		return asked.unanswered(heard, this.departed) <= heard.size();
 	}
 
 	Instant now() {
@@ -148,7 +181,7 @@ final class ClusterClock extends AbstractLoop {
 			.toList();
 		// Clocks that are still to be heard count as behind all others.
 		Question asked = this.question;
-		int unheard = (asked != null) ? asked.unanswered(heard) : 0;
+		int unheard = (asked != null) ? asked.unanswered(heard, this.departed) : 0;
 		return times.get(Math.max(0, (times.size() + unheard - 1) / 2 - unheard)).truncatedTo(ChronoUnit.MILLIS);
 	}
 
@@ -164,14 +197,13 @@ final class ClusterClock extends AbstractLoop {
 		return this.readings.values().stream().anyMatch((reading) -> reading.process().equals(other));
 	}
 
-	@Override
-	void stop() {
-		super.stop();
-		this.readings.async().remove(this.session.node()).whenComplete((removed, ex) -> {
-			if (ex != null) {
-				logger.debug("The reading of this clock stays until it expires", ex);
-			}
-		});
+	/**
+	 * Stops, and removes the reading of this node so that no other node waits for it.
+	 * @return what completes when the reading is gone, or after a short timeout
+	 */
+	CompletableFuture<Void> leave() {
+		stop();
+		return this.ended.completeOnTimeout(null, REMOVAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	/**
@@ -195,9 +227,14 @@ final class ClusterClock extends AbstractLoop {
 
 	private record Question(Set<String> nodes, long deadline) {
 
-		int unanswered(Map<String, Heard> heard) {
-			return (System.nanoTime() - this.deadline < 0)
-					? (int) this.nodes.stream().filter((node) -> !heard.containsKey(node)).count() : 0;
+		boolean isOpen() {
+			return System.nanoTime() - this.deadline < 0;
+		}
+
+		int unanswered(Map<String, Heard> heard, Set<String> departed) {
+			return (isOpen()) ? (int) this.nodes.stream()
+				.filter((node) -> !heard.containsKey(node) && !departed.contains(node))
+				.count() : 0;
 		}
 
 	}

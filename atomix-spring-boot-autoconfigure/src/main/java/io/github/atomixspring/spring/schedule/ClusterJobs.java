@@ -35,8 +35,16 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.ContextStartedEvent;
+import org.springframework.context.event.ContextStoppedEvent;
 import org.springframework.util.Assert;
 
 /**
@@ -45,11 +53,15 @@ import org.springframework.util.Assert;
  * <p>
  * Those methods ask the cluster, and fail as operations of primitives do. For a name that
  * the cluster does not know they throw {@link NoSuchJobException}.
+ * <p>
+ * As with Spring's own scheduling, no run begins before the application context is
+ * refreshed, or after it has begun to close.
  *
  * @since 0.1.0
  */
 @ImportRuntimeHints(JobRuntimeHints.class)
-public class ClusterJobs implements SmartLifecycle {
+public class ClusterJobs
+		implements SmartLifecycle, ApplicationContextAware, ApplicationListener<ApplicationContextEvent> {
 
 	private static final Log logger = LogFactory.getLog(ClusterJobs.class);
 
@@ -74,6 +86,14 @@ public class ClusterJobs implements SmartLifecycle {
 	private volatile boolean running;
 
 	private volatile @Nullable JobScheduler scheduler;
+
+	private volatile @Nullable ApplicationContext context;
+
+	private volatile String application = "";
+
+	private volatile boolean contextReady = true;
+
+	private CompletableFuture<Void> drained = CompletableFuture.completedFuture(null);
 
 	/**
 	 * Creates an instance without jobs.
@@ -171,14 +191,26 @@ public class ClusterJobs implements SmartLifecycle {
 				return false;
 			}
 			this.observers.forEach((observer) -> observer.added(job.name()));
-			if (this.running) {
-				schedule(job);
-			}
+			schedule(job);
 			return true;
 		}
 		finally {
 			this.lock.unlock();
 		}
+	}
+
+	void replace(JobDefinition job) {
+		locked(() -> {
+			this.definitions.put(job.name(), job);
+			schedule(job);
+		});
+	}
+
+	void remove(String name) {
+		locked(() -> {
+			this.definitions.remove(name);
+			scheduler().ifPresent((started) -> started.remove(name));
+		});
 	}
 
 	void observe(JobObserver observer) {
@@ -207,24 +239,52 @@ public class ClusterJobs implements SmartLifecycle {
 	}
 
 	private void schedule(JobDefinition job) {
-		JobScheduler started = scheduler()
-			.orElseGet(() -> new JobScheduler(this.atomix, this.store, this.clock, this.threads));
-		this.scheduler = started;
-		started.add(job);
+		if (this.running && this.contextReady && job.work().prepare()) {
+			JobScheduler started = scheduler()
+				.orElseGet(() -> new JobScheduler(this.atomix, this.application, this.store, this.clock, this.threads));
+			this.scheduler = started;
+			started.put(job);
+		}
+	}
+
+	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		this.context = context;
+		this.application = context.getEnvironment().getProperty("spring.application.name", "");
+		this.contextReady = false;
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationContextEvent event) {
+		if (event.getApplicationContext() != this.context) {
+			return;
+		}
+		locked(() -> {
+			if (event instanceof ContextClosedEvent || event instanceof ContextStoppedEvent) {
+				this.contextReady = false;
+				stopScheduler();
+			}
+			else if (!this.contextReady
+					&& (event instanceof ContextRefreshedEvent || event instanceof ContextStartedEvent)) {
+				this.contextReady = true;
+				this.definitions.values().forEach(this::schedule);
+			}
+		});
+	}
+
+	@Override
+	public boolean supportsAsyncExecution() {
+		return false;
 	}
 
 	@Override
 	public void start() {
-		this.lock.lock();
-		try {
+		locked(() -> {
 			if (!this.running) {
 				this.running = true;
 				this.definitions.values().forEach(this::schedule);
 			}
-		}
-		finally {
-			this.lock.unlock();
-		}
+		});
 	}
 
 	@Override
@@ -240,10 +300,27 @@ public class ClusterJobs implements SmartLifecycle {
 	private CompletableFuture<Void> drain() {
 		this.lock.lock();
 		try {
-			JobScheduler stopping = this.scheduler;
 			this.running = false;
+			stopScheduler();
+			return this.drained;
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	private void stopScheduler() {
+		JobScheduler stopping = this.scheduler;
+		if (stopping != null) {
 			this.scheduler = null;
-			return (stopping != null) ? stopping.stop(this.shutdownTimeout) : CompletableFuture.completedFuture(null);
+			this.drained = stopping.stop(this.shutdownTimeout);
+		}
+	}
+
+	private void locked(Runnable action) {
+		this.lock.lock();
+		try {
+			action.run();
 		}
 		finally {
 			this.lock.unlock();

@@ -56,14 +56,16 @@ public @interface ClusterScheduled {
 	String value() default "";
 
 	/**
-	 * The name of the job in the whole cluster.
+	 * The name of the job in the whole cluster: up to 200 letters, digits and characters
+	 * of {@code _$.:-}, of which the last three must not come first.
 	 * @return the name, by default the qualified name of the method
 	 */
 	@AliasFor("value")
 	String name() default "";
 
 	/**
-	 * A {@link CronExpression}, or {@code -} if this node is not to run the job.
+	 * A {@link CronExpression}, or {@code -} if this node is not to run the job. A time
+	 * of day has one tick on each day, also when daylight saving time begins or ends.
 	 * @return the expression
 	 */
 	String cron() default "";
@@ -88,7 +90,7 @@ public @interface ClusterScheduled {
 
 	/**
 	 * The time from when the cluster learns of the job to its first tick, for a fixed
-	 * rate or delay.
+	 * rate or delay. Without any other schedule, the job runs once in the cluster.
 	 * @return the duration
 	 */
 	String initialDelay() default "";

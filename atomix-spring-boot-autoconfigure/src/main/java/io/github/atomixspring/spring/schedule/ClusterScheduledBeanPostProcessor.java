@@ -20,30 +20,32 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
-import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.guard.PresentAnnotations;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
-import org.springframework.scheduling.config.Task;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -53,18 +55,28 @@ import org.springframework.util.ReflectionUtils;
  * <p>
  * It handles merged bean definitions only because such post-processors come last, when
  * beans have their proxies.
+ * <p>
+ * When a refresh by Spring Cloud initializes a bean again or replaces it, its jobs go on
+ * with the values that their annotations have then.
  *
  * @since 0.1.0
  */
-public class ClusterScheduledBeanPostProcessor
-		implements MergedBeanDefinitionPostProcessor, SmartInitializingSingleton, SchedulingConfigurer, Ordered {
+public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPostProcessor, SmartInitializingSingleton,
+		SchedulingConfigurer, SmartApplicationListener {
 
-	private final Queue<JobMethod> waiting = new ConcurrentLinkedQueue<>();
+	private static final Log logger = LogFactory.getLog(ClusterScheduledBeanPostProcessor.class);
 
-	/**
-	 * How many local tasks Spring makes of each method.
-	 */
-	private final Map<JobMethod, Integer> springTasks = new ConcurrentHashMap<>();
+	private static final String REFRESH_SCOPE = "refresh";
+
+	private static final String REFRESH_EVENT = "org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent";
+
+	private final List<Runnable> waiting = new ArrayList<>();
+
+	private final Map<BeanMethod, Registered> registered = new ConcurrentHashMap<>();
+
+	private final Set<String> refreshScoped = ConcurrentHashMap.newKeySet();
+
+	private final LocalTasks localTasks = new LocalTasks();
 
 	private final Set<Class<?>> typesWithout = ConcurrentHashMap.newKeySet();
 
@@ -72,9 +84,7 @@ public class ClusterScheduledBeanPostProcessor
 
 	private final ConfigurableBeanFactory beanFactory;
 
-	private volatile boolean initialized;
-
-	private volatile boolean springSchedules;
+	private boolean initialized;
 
 	/**
 	 * Creates a post-processor.
@@ -125,83 +135,102 @@ public class ClusterScheduledBeanPostProcessor
 		if (methods.isEmpty()) {
 			this.typesWithout.add(type);
 		}
-		methods.forEach((method) -> found(new JobMethod(bean, type, method), beanName));
+		methods.forEach((method) -> found(new BeanMethod(beanName, method),
+				new JobMethod(bean, lookup(bean, beanName), type, method)));
 		return bean;
 	}
 
-	private void found(JobMethod method, String beanName) {
-		if (this.beanFactory.containsBean(beanName) && !this.beanFactory.isSingleton(beanName)) {
+	private Supplier<Object> lookup(Object bean, String beanName) {
+		return (isRefreshScoped(beanName)) ? () -> this.beanFactory.getBean(beanName) : () -> bean;
+	}
+
+	private boolean isRefreshScoped(String beanName) {
+		return this.beanFactory.containsBean(beanName) && !this.beanFactory.isSingleton(beanName)
+				&& REFRESH_SCOPE.equals(this.beanFactory.getMergedBeanDefinition(beanName).getScope());
+	}
+
+	private void found(BeanMethod key, JobMethod method) {
+		String beanName = key.beanName();
+		if (isRefreshScoped(beanName)) {
+			this.refreshScoped.add(beanName);
+		}
+		else if (this.beanFactory.containsBean(beanName) && !this.beanFactory.isSingleton(beanName)) {
 			throw method.invalid("belongs to the bean '" + beanName + "', which is no singleton",
 					"Make it a singleton, or move the method to one");
 		}
-		if (this.springSchedules && !method.scheduled().isEmpty()) {
-			throw notTakenOver(method, "its bean is created after the start");
+		synchronized (this.waiting) {
+			if (!this.initialized) {
+				this.waiting.add(() -> register(key, method));
+				return;
+			}
 		}
-		this.waiting.add(method);
-		if (this.initialized) {
-			addWaiting();
-		}
+		register(key, method);
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.initialized = true;
+		synchronized (this.waiting) {
+			this.initialized = true;
+		}
 		this.typesWithout.clear();
-		addWaiting();
+		this.waiting.forEach(Runnable::run);
+		this.waiting.clear();
 	}
 
-	private void addWaiting() {
-		JobMethod method;
-		while ((method = this.waiting.poll()) != null) {
-			JobAnnotations annotations = new JobAnnotations(method, new EmbeddedValueResolver(this.beanFactory));
-			JobDefinition job = annotations.read();
-			if (job != null && !this.jobs.get().add(job)) {
+	private void register(BeanMethod key, JobMethod found) {
+		JobAnnotations annotations = new JobAnnotations(found, new EmbeddedValueResolver(this.beanFactory));
+		Registered before = this.registered.get(key);
+		Set<String> formerNames = (before != null) ? before.names() : Set.of();
+		// A singleton that is initialized again keeps the proxy that it got first.
+		JobMethod method = (before != null && this.beanFactory.containsSingleton(key.beanName())) ? before.method()
+				: found;
+		List<JobDefinition> definitions = annotations.read(new ScheduledWork(method, annotations.scheduler(),
+				new SchedulingSetup(this.beanFactory, this.localTasks)));
+		for (JobDefinition job : definitions) {
+			if (formerNames.contains(job.name())) {
+				this.jobs.get().replace(job);
+			}
+			else if (!this.jobs.get().add(job)) {
 				throw method.invalid("has the name '" + job.name() + "' of another job",
 						"Give each job a name of its own");
 			}
-			if (annotations.springTasks() > 0) {
-				this.springTasks.put(method, annotations.springTasks());
-			}
 		}
+		Set<String> names = definitions.stream().map(JobDefinition::name).collect(Collectors.toSet());
+		formerNames.stream().filter((name) -> !names.contains(name)).forEach((name) -> this.jobs.get().remove(name));
+		this.registered.put(key, new Registered(method, names));
+		this.localTasks.suppress(found, annotations.springTasks());
 	}
 
 	@Override
 	public void configureTasks(ScheduledTaskRegistrar registrar) {
-		this.springSchedules = true;
-		if (this.springTasks.isEmpty()) {
-			return;
-		}
-		List<Task> removed = new ArrayList<>();
-		registrar.setCronTasksList(withoutJobs(registrar.getCronTaskList(), removed));
-		registrar.setFixedRateTasksList(withoutJobs(registrar.getFixedRateTaskList(), removed));
-		registrar.setFixedDelayTasksList(withoutJobs(registrar.getFixedDelayTaskList(), removed));
-		// One too few would run on all nodes, one too many on none.
-		for (JobMethod method : this.springTasks.keySet()) {
-			List<Task> tasks = removed.stream().filter(method::isTargetOf).toList();
-			if (tasks.isEmpty() || tasks.size() != expected(tasks.get(0))) {
-				throw notTakenOver(method, "its task cannot be told from the others");
+		this.localTasks.removeFrom(registrar);
+	}
+
+	@Override
+	public boolean supportsEventType(Class<? extends ApplicationEvent> eventType) {
+		return REFRESH_EVENT.equals(eventType.getName());
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		// The scope would only create a bean for its next run, by the former schedule.
+		for (String beanName : this.refreshScoped) {
+			try {
+				this.beanFactory.getBean(beanName);
+			}
+			catch (BeansException ex) {
+				logger.error("The bean '" + beanName + "' cannot be created after the refresh. Runs of its jobs"
+						+ " fail on this node until its configuration is corrected", ex);
 			}
 		}
 	}
 
-	private <T extends Task> List<T> withoutJobs(List<T> tasks, List<Task> removed) {
-		List<T> kept = new ArrayList<>(tasks);
-		tasks.stream().filter((task) -> expected(task) > 0).forEach(removed::add);
-		kept.removeAll(removed);
-		return kept;
+	private record BeanMethod(String beanName, Method method) {
+
 	}
 
-	private int expected(Task task) {
-		return this.springTasks.entrySet()
-			.stream()
-			.filter((entry) -> entry.getKey().isTargetOf(task))
-			.mapToInt(Map.Entry::getValue)
-			.sum();
-	}
+	private record Registered(JobMethod method, Set<String> names) {
 
-	private static InvalidAnnotationException notTakenOver(JobMethod method, String reason) {
-		return method.invalid("cannot take the method away from the local scheduler: " + reason,
-				"Remove @Scheduled, and move its schedule into @ClusterScheduled");
 	}
 
 }

@@ -20,20 +20,24 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.BeansException;
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
@@ -42,14 +46,19 @@ import org.springframework.util.StringValueResolver;
  */
 final class JobAnnotations {
 
+	private static final Log logger = LogFactory.getLog(JobAnnotations.class);
+
+	private static final int MAX_NAME = 200;
+
+	private static final String NAME_CHARACTERS = "\\p{L}\\p{N}_$.:-";
+
 	/**
 	 * What fits into the name of a lock and into a path of the endpoint.
 	 */
-	private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_$][\\p{L}\\p{N}_$.:-]{0,199}");
+	private static final Pattern NAME = Pattern
+		.compile("[\\p{L}\\p{N}_$][" + NAME_CHARACTERS + "]{0," + (MAX_NAME - 1) + "}");
 
 	private static final Duration SHORTEST = Duration.ofMillis(1);
-
-	private static final Duration LONGEST = Duration.ofDays(36_500);
 
 	private final JobMethod method;
 
@@ -64,34 +73,66 @@ final class JobAnnotations {
 	}
 
 	/**
-	 * Reads the job.
-	 * @return the job, or null if it is switched off on this node
+	 * Reads the jobs of the method: one for all its cron expressions, and one for each
+	 * other schedule.
+	 * @param work what a run does
+	 * @return the jobs, without those that are switched off on this node
 	 */
-	@Nullable JobDefinition read() {
+	List<JobDefinition> read(JobDefinition.Work work) {
 		List<Trigger> triggers = triggers();
 		if (triggers.isEmpty()) {
-			return null;
+			logger.warn(this.method + " never runs: the method overrides one with @Scheduled, which Spring does not"
+					+ " inherit. Repeat @Scheduled on the overriding method if it is to run");
 		}
+		List<JobDefinition> jobs = new ArrayList<>();
+		List<Schedule.Cron> crons = triggers.stream()
+			.filter((trigger) -> !trigger.cron().isEmpty() && !trigger.isDisabled())
+			.flatMap((trigger) -> cron(trigger).stream())
+			.toList();
+		if (!crons.isEmpty()) {
+			jobs.add(define(name(), Schedule.of(crons), Duration.ZERO, work));
+		}
+		for (int i = 0; i < triggers.size(); i++) {
+			Trigger trigger = triggers.get(i);
+			Duration initialDelay = Objects.requireNonNullElse(initialDelay(trigger), Duration.ZERO);
+			if (trigger.cron().isEmpty() && initialDelay.compareTo(Schedule.NEVER) < 0) {
+				String name = (jobs.isEmpty()) ? name() : name() + JobDefinition.FURTHER_SCHEDULE + (i + 1);
+				jobs.add(define(name, interval(trigger), initialDelay, work));
+			}
+		}
+		return jobs;
+	}
+
+	private JobDefinition define(String name, Schedule schedule, Duration initialDelay, JobDefinition.Work work) {
 		if (this.annotation.reruns() < 0) {
 			throw this.method.invalid("has reruns = " + this.annotation.reruns(), "Use 0 or more");
 		}
-		Trigger first = triggers.get(0);
-		Duration initialDelay = (first.initialDelay().isEmpty()) ? Duration.ZERO
-				: duration("initialDelay", first.initialDelay(), first.unit(), Duration.ZERO);
 		String timeout = resolve(this.annotation.timeout());
-		return new JobDefinition(name(), schedule(triggers), initialDelay, this.annotation.missed(),
-				duration("missedAfter", resolve(this.annotation.missedAfter()), TimeUnit.MILLISECONDS, SHORTEST),
+		return new JobDefinition(name, schedule, initialDelay, this.annotation.missed(),
+				positive("missedAfter", resolve(this.annotation.missedAfter()), TimeUnit.MILLISECONDS),
 				this.annotation.overrun(), this.annotation.reruns(),
-				(timeout.isEmpty()) ? null : duration("timeout", timeout, TimeUnit.MILLISECONDS, SHORTEST),
-				this.method);
+				(timeout.isEmpty()) ? null : positive("timeout", timeout, TimeUnit.MILLISECONDS), work);
 	}
 
 	int springTasks() {
-		return (this.method.scheduled().isEmpty()) ? 0 : triggers().size();
+		return (int) this.method.scheduled().stream().filter((scheduled) -> !trigger(scheduled).isDisabled()).count();
+	}
+
+	/**
+	 * Returns the qualifier of the scheduler that {@link Scheduled} names.
+	 * @return the qualifier, or empty for the default scheduler
+	 */
+	String scheduler() {
+		return this.method.scheduled().stream().map(Scheduled::scheduler).map(this::resolve).findFirst().orElse("");
 	}
 
 	private String name() {
-		String name = (this.annotation.name().isEmpty()) ? this.method.name() : resolve(this.annotation.name());
+		if (this.annotation.name().isEmpty()) {
+			// The name of a Kotlin function can contain spaces and punctuation.
+			String qualified = this.method.name().replaceAll("[^" + NAME_CHARACTERS + "]", "_");
+			return qualified.substring(Math.max(0, qualified.length() - MAX_NAME));
+		}
+		String name = resolve(this.annotation.name());
 		if (!NAME.matcher(name).matches()) {
 			throw this.method.invalid("has the name '" + name + "'",
 					"Use up to 200 letters, digits and characters of '_$.:-', beginning with a letter or digit");
@@ -104,18 +145,23 @@ final class JobAnnotations {
 				resolve(this.annotation.fixedRate()), resolve(this.annotation.fixedDelay()),
 				resolve(this.annotation.initialDelay()), TimeUnit.MILLISECONDS);
 		List<Trigger> triggers = this.method.scheduled().stream().map(this::trigger).toList();
-		if (triggers.isEmpty()) {
-			triggers = List.of(own);
-		}
-		else if (own.kinds() > 0 || !own.zone().isEmpty() || !own.initialDelay().isEmpty()) {
+		boolean hasOwn = own.kinds() > 0 || !own.zone().isEmpty() || !own.initialDelay().isEmpty();
+		if (hasOwn && !triggers.isEmpty()) {
 			throw this.method.invalid("has a schedule, and so has @Scheduled beside it",
 					"Keep the whole schedule in one of them");
 		}
-		if (triggers.stream().anyMatch((trigger) -> trigger.kinds() != 1)) {
-			throw this.method.invalid("needs exactly one of cron, fixedRate and fixedDelay",
-					"Set one of them, there or in @Scheduled");
+		if (hasOwn || (triggers.isEmpty() && !this.method.overridesScheduled())) {
+			triggers = List.of(own);
 		}
-		return triggers.stream().filter((trigger) -> !Scheduled.CRON_DISABLED.equals(trigger.cron())).toList();
+		if (!triggers.stream().allMatch(this::isComplete)) {
+			throw this.method.invalid("needs exactly one of cron, fixedRate and fixedDelay",
+					"Set one of them, there or in @Scheduled, or only an initialDelay for a single run");
+		}
+		return triggers;
+	}
+
+	private boolean isComplete(Trigger trigger) {
+		return trigger.kinds() == 1 || (trigger.kinds() == 0 && initialDelay(trigger) != null);
 	}
 
 	private Trigger trigger(Scheduled scheduled) {
@@ -129,32 +175,25 @@ final class JobAnnotations {
 		return (number >= 0) ? Long.toString(number) : resolve(text);
 	}
 
-	private Schedule schedule(List<Trigger> triggers) {
-		if (triggers.stream().noneMatch((trigger) -> trigger.cron().isEmpty())) {
-			return Schedule.of(triggers.stream().map(this::cron).toList());
+	private Schedule interval(Trigger trigger) {
+		if (!trigger.fixedRate().isEmpty()) {
+			return Schedule.of(Schedule.Kind.FIXED_RATE, positive("fixedRate", trigger.fixedRate(), trigger.unit()));
 		}
-		if (triggers.size() > 1) {
-			throw this.method.invalid("has several schedules that are not all cron expressions",
-					"Use a method for each");
-		}
-		Trigger trigger = triggers.get(0);
-		return (trigger.fixedRate().isEmpty())
-				? Schedule.of(Schedule.Kind.FIXED_DELAY,
-						duration("fixedDelay", trigger.fixedDelay(), trigger.unit(), SHORTEST))
-				: Schedule.of(Schedule.Kind.FIXED_RATE,
-						duration("fixedRate", trigger.fixedRate(), trigger.unit(), SHORTEST));
+		return Schedule.of(Schedule.Kind.FIXED_DELAY, (trigger.fixedDelay().isEmpty()) ? Schedule.NEVER
+				: positive("fixedDelay", trigger.fixedDelay(), trigger.unit()));
 	}
 
-	private Schedule.Cron cron(Trigger trigger) {
-		if (!trigger.initialDelay().isEmpty()) {
+	private Optional<Schedule.Cron> cron(Trigger trigger) {
+		if (initialDelay(trigger) != null) {
 			throw this.method.invalid("has an initialDelay and a cron expression", "Remove the initialDelay");
 		}
 		try {
-			ZoneId zone = (trigger.zone().isEmpty()) ? ZoneId.systemDefault()
-					: ZoneId.of(trigger.zone(), ZoneId.SHORT_IDS);
-			Schedule.Cron cron = new Schedule.Cron(trigger.cron(), zone.getId());
-			cron.after(Instant.now());
-			return cron;
+			Schedule.Cron cron = new Schedule.Cron(trigger.cron(), zone(trigger.zone()).getId());
+			if (cron.parse().after(Instant.now()) != null) {
+				return Optional.of(cron);
+			}
+			logger.info(this.method + " has the cron expression '" + trigger.cron() + "', which matches no date");
+			return Optional.empty();
 		}
 		catch (IllegalArgumentException | DateTimeException ex) {
 			throw new InvalidAnnotationException(this.method + " has an invalid cron or zone: " + ex.getMessage(),
@@ -162,16 +201,38 @@ final class JobAnnotations {
 		}
 	}
 
-	private Duration duration(String attribute, String text, TimeUnit unit, Duration least) {
+	private static ZoneId zone(String text) {
 		try {
-			Duration duration = DurationFormatterUtils.detectAndParse(text,
-					DurationFormat.Unit.fromChronoUnit(unit.toChronoUnit()));
-			Assert.isTrue(duration.compareTo(least) >= 0 && duration.compareTo(LONGEST) <= 0, "Out of range");
-			return duration;
+			return (text.isEmpty()) ? ZoneId.systemDefault() : ZoneId.of(text, ZoneId.SHORT_IDS);
+		}
+		catch (DateTimeException ex) {
+			// Spring reads a TimeZone, which has further forms such as GMT+5:30.
+			return StringUtils.parseTimeZoneString(text).toZoneId();
+		}
+	}
+
+	private @Nullable Duration initialDelay(Trigger trigger) {
+		Duration delay = (trigger.initialDelay().isEmpty()) ? null
+				: duration("initialDelay", trigger.initialDelay(), trigger.unit());
+		// For Spring, a negative delay means that there is none.
+		return (delay != null && !delay.isNegative()) ? delay : null;
+	}
+
+	private Duration positive(String attribute, String text, TimeUnit unit) {
+		Duration duration = duration(attribute, text, unit);
+		if (duration.isNegative() || duration.isZero()) {
+			throw this.method.invalid("has " + attribute + " = '" + text + "'", "Use a positive duration, such as 5m");
+		}
+		return Collections.min(List.of(Collections.max(List.of(duration, SHORTEST)), Schedule.NEVER));
+	}
+
+	private Duration duration(String attribute, String text, TimeUnit unit) {
+		try {
+			return DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.fromChronoUnit(unit.toChronoUnit()));
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidAnnotationException(this.method + " has " + attribute + " = '" + text + "'",
-					"Use a duration from " + least.toMillis() + " ms to 100 years, such as 5m", ex);
+					"Use a duration such as 5m or PT5M", ex);
 		}
 	}
 
@@ -188,6 +249,10 @@ final class JobAnnotations {
 
 	private record Trigger(String cron, String zone, String fixedRate, String fixedDelay, String initialDelay,
 			TimeUnit unit) {
+
+		boolean isDisabled() {
+			return Scheduled.CRON_DISABLED.equals(this.cron);
+		}
 
 		long kinds() {
 			return Stream.of(this.cron, this.fixedRate, this.fixedDelay).filter(StringUtils::hasLength).count();

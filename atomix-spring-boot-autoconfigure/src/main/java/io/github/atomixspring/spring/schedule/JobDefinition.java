@@ -17,6 +17,7 @@
 package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
+import java.time.Instant;
 
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +38,30 @@ record JobDefinition(String name, Schedule schedule, Duration initialDelay, Miss
 		Overrun overrun, int reruns, @Nullable Duration timeout, Work work) {
 
 	/**
+	 * Separates the name of a method's job from the number of a further schedule of that
+	 * method. Names that users choose cannot contain it.
+	 */
+	static final char FURTHER_SCHEDULE = '~';
+
+	boolean isTooLate(Instant tick, Instant now) {
+		return this.missed == MissedTicks.SKIP && tick.plus(this.missedAfter).isBefore(now);
+	}
+
+	/**
 	 * What a run does.
 	 */
 	@FunctionalInterface
 	interface Work {
 
 		void run(JobRun run) throws Throwable;
+
+		/**
+		 * Prepares for runs, once the application has started.
+		 * @return false if this node is not to run the job
+		 */
+		default boolean prepare() {
+			return true;
+		}
 
 	}
 

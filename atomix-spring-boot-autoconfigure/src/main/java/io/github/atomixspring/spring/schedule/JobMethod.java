@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.schedule;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit;
@@ -35,6 +37,8 @@ import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.lock.HeldLock;
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 
@@ -45,15 +49,22 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
-import org.springframework.scheduling.config.Task;
+import org.springframework.scheduling.support.DefaultScheduledTaskObservationConvention;
+import org.springframework.scheduling.support.ScheduledTaskObservationContext;
+import org.springframework.scheduling.support.ScheduledTaskObservationConvention;
+import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
 import org.springframework.util.ClassUtils;
 
 /**
  * A {@link ClusterScheduled} method of a bean, which is called through the bean's proxy.
  */
-final class JobMethod implements JobDefinition.Work {
+final class JobMethod {
 
-	private final Object bean;
+	private static final ScheduledTaskObservationConvention CONVENTION = new DefaultScheduledTaskObservationConvention();
+
+	private final Supplier<Object> bean;
+
+	private final Class<?> exposedType;
 
 	private final Class<?> type;
 
@@ -61,23 +72,31 @@ final class JobMethod implements JobDefinition.Work {
 
 	private final Method invocable;
 
-	JobMethod(Object bean, Class<?> type, Method method) {
+	/**
+	 * Checks a method.
+	 * @param instance the bean as it is now
+	 * @param bean gives the bean for each run, as a refresh may replace it
+	 * @param type the class of the bean, without a proxy
+	 * @param method the method
+	 */
+	JobMethod(Object instance, Supplier<Object> bean, Class<?> type, Method method) {
 		this.bean = bean;
+		this.exposedType = instance.getClass();
 		this.type = type;
 		this.method = method;
 		try {
-			this.invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
+			this.invocable = AopUtils.selectInvocableMethod(method, this.exposedType);
 		}
 		catch (IllegalStateException ex) {
 			throw new InvalidAnnotationException(this + " cannot be called through the proxy of its bean",
 					"Make the method public, and part of an interface if the proxy is one of interfaces", ex);
 		}
-		checkSignature();
+		checkSignature(instance);
 		checkOtherAnnotations();
 	}
 
-	private void checkSignature() {
-		if (AopUtils.isCglibProxy(this.bean) && Modifier.isFinal(this.method.getModifiers())) {
+	private void checkSignature(Object instance) {
+		if (AopUtils.isCglibProxy(instance) && Modifier.isFinal(this.method.getModifiers())) {
 			throw invalid("is final, and its bean has a proxy", "Make the method overridable");
 		}
 		for (Class<?> parameter : this.method.getParameterTypes()) {
@@ -121,28 +140,47 @@ final class JobMethod implements JobDefinition.Work {
 		return AnnotatedElementUtils.getMergedRepeatableAnnotations(this.method, Scheduled.class, Schedules.class);
 	}
 
+	boolean overridesScheduled() {
+		return !AnnotatedElementUtils.findMergedRepeatableAnnotations(this.method, Scheduled.class, Schedules.class)
+			.isEmpty();
+	}
+
 	String name() {
 		return ClassUtils.getQualifiedMethodName(this.method, this.type);
 	}
 
 	/**
-	 * Returns whether a task is one that Spring has made for this method. A task only
-	 * tells that by its text, which is also what the endpoint of scheduled tasks shows.
-	 * @param task the task
-	 * @return whether it calls this method
+	 * Returns the texts that Spring's tasks for this method can have. A task only tells
+	 * its method by its text, which is also what the endpoint of scheduled tasks shows.
+	 * @return the texts
 	 */
-	boolean isTargetOf(Task task) {
-		return Stream.of(this.method, this.invocable)
-			.map(ClassUtils::getQualifiedMethodName)
-			.anyMatch(task.toString()::equals);
+	List<String> taskNames() {
+		return List.of(ClassUtils.getQualifiedMethodName(this.method),
+				ClassUtils.getQualifiedMethodName(this.invocable),
+				ClassUtils.getQualifiedMethodName(this.method, this.exposedType));
 	}
 
-	@Override
-	public void run(JobRun run) throws Throwable {
+	/**
+	 * Calls the method, within the observation that Spring makes of a scheduled method.
+	 * @param run the run
+	 * @param observations the registry of the observation
+	 * @throws Throwable what the method throws, or what its result fails with
+	 */
+	void call(JobRun run, ObservationRegistry observations) throws Throwable {
+		Object target = this.bean.get();
+		ScheduledTaskObservationContext context = new ScheduledTaskObservationContext(target, this.invocable);
+		Observation observation = ScheduledTaskObservationDocumentation.TASKS_SCHEDULED_EXECUTION.observation(null,
+				CONVENTION, () -> context, observations);
 		Object[] arguments = Stream.of(this.method.getParameterTypes())
 			.map((parameter) -> (parameter == JobRun.class) ? run : null)
 			.toArray();
-		Future<?> work = asFuture(AopUtils.invokeJoinpointUsingReflection(this.bean, this.invocable, arguments));
+		observation.<Throwable>observeChecked(() -> {
+			await(asFuture(AopUtils.invokeJoinpointUsingReflection(target, this.invocable, arguments), observation));
+			context.setComplete(true);
+		});
+	}
+
+	private static void await(Future<?> work) throws Throwable {
 		try {
 			work.get();
 		}
@@ -155,7 +193,7 @@ final class JobMethod implements JobDefinition.Work {
 		}
 	}
 
-	private static Future<?> asFuture(@Nullable Object result) {
+	private static Future<?> asFuture(@Nullable Object result, Observation observation) {
 		if (result instanceof CompletionStage<?> stage) {
 			return stage.toCompletableFuture();
 		}
@@ -164,7 +202,8 @@ final class JobMethod implements JobDefinition.Work {
 		}
 		ReactiveAdapter adapter = (result != null)
 				? ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass()) : null;
-		return (adapter != null) ? Reactive.subscribe(adapter, result) : CompletableFuture.completedFuture(null);
+		return (adapter != null) ? Reactive.subscribe(adapter, result, observation)
+				: CompletableFuture.completedFuture(null);
 	}
 
 	InvalidAnnotationException invalid(String problem, String action) {
@@ -181,8 +220,17 @@ final class JobMethod implements JobDefinition.Work {
 	 */
 	private static final class Reactive {
 
-		static Future<?> subscribe(ReactiveAdapter adapter, @Nullable Object result) {
-			return Flux.from(adapter.toPublisher(result)).then().toFuture();
+		/**
+		 * The key of Micrometer's {@code ObservationThreadLocalAccessor}, a class that
+		 * needs an optional library.
+		 */
+		private static final String OBSERVATION_KEY = "micrometer.observation";
+
+		static Future<?> subscribe(ReactiveAdapter adapter, @Nullable Object result, Observation observation) {
+			return Flux.from(adapter.toPublisher(result))
+				.contextWrite((context) -> context.put(OBSERVATION_KEY, observation))
+				.then()
+				.toFuture();
 		}
 
 	}

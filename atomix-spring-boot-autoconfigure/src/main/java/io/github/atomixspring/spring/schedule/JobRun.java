@@ -20,6 +20,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 import io.github.atomixspring.lock.LockLostException;
+import io.github.atomixspring.primitive.Registration;
+
+import org.springframework.util.Assert;
 
 /**
  * One run of a {@link ClusterScheduled} method, as that method sees it.
@@ -76,11 +79,34 @@ public interface JobRun {
 	}
 
 	/**
-	 * Returns the run for which the calling thread was started.
+	 * Makes this the {@linkplain #current() current} run of the calling thread: in a unit
+	 * test, or in a thread to which a run hands its work. A run of the cluster also
+	 * fences the transactions that the thread then begins.
+	 * @return closes to restore what was current before; to be closed by the same thread
+	 */
+	default Registration bind() {
+		return CurrentRun.bind(this);
+	}
+
+	/**
+	 * Returns the run that the calling thread works for.
 	 * @return the run, or empty in other threads
 	 */
 	static Optional<JobRun> current() {
-		return LocalRun.current();
+		return Optional.ofNullable(CurrentRun.get());
+	}
+
+	/**
+	 * Creates a run without a cluster, to call the method of a job in a unit test. It is
+	 * the first attempt of run 1, has the fencing token 1, and never loses its claim.
+	 * @param job the name of the job
+	 * @param planned the tick
+	 * @return a run to pass to the method, or to {@link #bind()}
+	 */
+	static JobRun of(String job, Instant planned) {
+		Assert.hasText(job, "'job' must not be empty");
+		Assert.notNull(planned, "'planned' must not be null");
+		return new SimpleJobRun(job, 1, 1, planned, 1, true);
 	}
 
 }

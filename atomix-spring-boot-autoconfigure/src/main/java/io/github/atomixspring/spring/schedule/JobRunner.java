@@ -49,15 +49,17 @@ final class JobRunner extends AbstractLoop {
 
 	private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
-	private final JobDefinition job;
-
 	private final JobStore store;
 
 	private final ClusterClock clock;
 
 	private final ThreadFactory threads;
 
-	private boolean declared;
+	private final Declarers declarers;
+
+	private volatile JobDefinition job;
+
+	private @Nullable Schedule declared;
 
 	private volatile boolean ahead;
 
@@ -75,6 +77,7 @@ final class JobRunner extends AbstractLoop {
 		this.store = store;
 		this.clock = clock;
 		this.threads = threads;
+		this.declarers = new Declarers(clock.process(), clock::isAlive);
 	}
 
 	@Override
@@ -89,7 +92,12 @@ final class JobRunner extends AbstractLoop {
 		}
 		see(state);
 		if (mustDeclare(state)) {
-			declare(state.schedule());
+			declare(state);
+			return Duration.ZERO;
+		}
+		this.declarers.checkSchedule(this.job, state.schedule());
+		if (state.needsCorrection(this.clock.now())) {
+			update(null, JobState::correctNextTick);
 			return Duration.ZERO;
 		}
 		if (state.mode() == JobState.Mode.RESUMED) {
@@ -109,13 +117,22 @@ final class JobRunner extends AbstractLoop {
 
 	private void create() {
 		if (this.store.states().putIfAbsent(this.job.name(), JobState.create(this.job, this.clock.now())) == null) {
-			logger.info("Job '" + this.job.name() + "' is new to the cluster, with " + this.job.schedule());
-			this.declared = false;
+			this.declared = null;
+			if (this.store.hasLostData()) {
+				logger.warn("Job '" + this.job.name() + "' is new to a cluster that has lost its data, and starts with "
+						+ this.job.schedule() + ". If it existed before, its history and a pause are gone, ticks"
+						+ " that were missed are not made up for, and a fixed rate or delay begins again."
+						+ " With a registry, keep one instance running at all times, or use fixed members");
+			}
+			else {
+				logger.info("Job '" + this.job.name() + "' is new to the cluster, with " + this.job.schedule());
+			}
 		}
 	}
 
 	private void see(JobState state) {
 		this.seen = state.describe(this.job.name());
+		this.declarers.checkApplication(this.job.name(), state.declarer());
 		boolean before = this.ahead;
 		this.ahead = state.previous().isAfter(this.clock.now().plus(CLOCK_TOLERANCE));
 		if (this.ahead && !before) {
@@ -126,16 +143,20 @@ final class JobRunner extends AbstractLoop {
 	private boolean mustDeclare(JobState state) {
 		// The node that started last decides while it lives, so that a rolling update and
 		// its rollback both end with the schedule of the nodes that are left.
-		return !this.declared
+		return !this.job.schedule().equals(this.declared)
 				|| (!state.schedule().equals(this.job.schedule()) && !this.clock.isAlive(state.declarer()));
 	}
 
-	private void declare(Schedule before) {
-		update(null, (state, step) -> state.declare(this.job.schedule(), this.clock.process(), step));
-		this.declared = true;
-		if (!before.equals(this.job.schedule())) {
-			logger.info("Job '" + this.job.name() + "' changes from " + before + " to " + this.job.schedule()
+	private void declare(JobState before) {
+		Schedule schedule = this.job.schedule();
+		update(null, (state, step) -> state.declare(schedule, this.clock.process(), step));
+		this.declared = schedule;
+		if (!before.schedule().equals(schedule)) {
+			logger.info("Job '" + this.job.name() + "' changes from " + before.schedule() + " to " + schedule
 					+ " on all nodes");
+		}
+		else if (schedule.runsOnce() && before.describe(this.job.name()).last() != null) {
+			logger.info("Job '" + this.job.name() + "' has had its one run in this cluster, and does not run again");
 		}
 	}
 
@@ -214,6 +235,11 @@ final class JobRunner extends AbstractLoop {
 				new JobState.Step(this.store.node(), this.clock.now(), history)));
 	}
 
+	void redefine(JobDefinition job) {
+		this.job = job;
+		wake();
+	}
+
 	void changed(@Nullable JobState state) {
 		if (state != null) {
 			this.seen = state.describe(this.job.name());
@@ -231,6 +257,10 @@ final class JobRunner extends AbstractLoop {
 		CompletableFuture<Void> last = this.turn;
 		last.copy().completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS).thenRun(this::abandon);
 		return last;
+	}
+
+	boolean hasEnded() {
+		return isStopped() && this.turn.isDone();
 	}
 
 	private void abandon() {
@@ -260,6 +290,10 @@ final class JobRunner extends AbstractLoop {
 		}
 		if (this.ahead) {
 			return describeAhead();
+		}
+		String shared = this.declarers.problem(this.job.name());
+		if (shared != null) {
+			return shared;
 		}
 		if (overdue().compareTo(this.job.missedAfter()) > 0) {
 			return "The tick of " + info.next() + " is not claimed yet";

@@ -16,14 +16,23 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.util.stream.Stream;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
+import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.core.task.SimpleAsyncTaskExecutor;
+import org.springframework.scheduling.concurrent.ConcurrentTaskExecutor;
+import org.springframework.scheduling.concurrent.ConcurrentTaskScheduler;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 /**
- * Makes known what jobs store as JSON.
+ * Makes known what jobs store as JSON, and the {@link PrivateFields} that they read.
  */
 class JobRuntimeHints implements RuntimeHintsRegistrar {
 
@@ -32,6 +41,10 @@ class JobRuntimeHints implements RuntimeHintsRegistrar {
 		// The state has no getters by which the types of its fields would be found.
 		new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), JobState.class,
 				JobState.Mode.class, JobState.OwedRun.class, Schedule.class, Claim.class, ClusterClock.Reading.class);
+		Stream
+			.of(ScheduledTaskRegistrar.class, ThreadPoolTaskScheduler.class, SimpleAsyncTaskScheduler.class,
+					SimpleAsyncTaskExecutor.class, ConcurrentTaskScheduler.class, ConcurrentTaskExecutor.class)
+			.forEach((type) -> hints.reflection().registerType(type, MemberCategory.ACCESS_DECLARED_FIELDS));
 	}
 
 }

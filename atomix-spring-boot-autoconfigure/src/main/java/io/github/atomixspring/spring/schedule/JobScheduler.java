@@ -20,9 +20,11 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.map.MapEvent;
@@ -37,6 +39,11 @@ final class JobScheduler {
 
 	private final Map<String, JobRunner> runners = new ConcurrentHashMap<>();
 
+	/**
+	 * The runners of removed jobs, for whose last runs a stop has to wait.
+	 */
+	private final Set<JobRunner> removed = ConcurrentHashMap.newKeySet();
+
 	private final JobStore store;
 
 	private final ThreadFactory threads;
@@ -47,10 +54,10 @@ final class JobScheduler {
 
 	private final KeepAlive keepAlive;
 
-	JobScheduler(Atomix atomix, JobStore store, Clock clock, ThreadFactory threads) {
+	JobScheduler(Atomix atomix, String application, JobStore store, Clock clock, ThreadFactory threads) {
 		this.store = store;
 		this.threads = threads;
-		this.clock = new ClusterClock(atomix, clock, this::wakeAll);
+		this.clock = new ClusterClock(atomix, application, clock, this::wakeAll);
 		this.listener = StandingRegistration.ofListener("The listener for changes of jobs",
 				() -> store.states().async().addListener(this::changed));
 		this.listener.registered().thenRun(this::wakeAll);
@@ -59,10 +66,24 @@ final class JobScheduler {
 		this.keepAlive = KeepAlive.start("atomix-jobs");
 	}
 
-	void add(JobDefinition job) {
+	void put(JobDefinition job) {
+		JobRunner existing = this.runners.get(job.name());
+		if (existing != null) {
+			existing.redefine(job);
+			return;
+		}
 		JobRunner runner = new JobRunner(job, this.store, this.clock, this.threads);
 		this.runners.put(job.name(), runner);
 		start(runner, "atomix-job-" + job.name());
+	}
+
+	void remove(String job) {
+		this.removed.removeIf(JobRunner::hasEnded);
+		JobRunner runner = this.runners.remove(job);
+		if (runner != null) {
+			runner.stop();
+			this.removed.add(runner);
+		}
 	}
 
 	private void start(AbstractLoop loop, String name) {
@@ -93,13 +114,14 @@ final class JobScheduler {
 	}
 
 	CompletableFuture<Void> stop(Duration timeout) {
-		return CompletableFuture.allOf(
-				this.runners.values().stream().map((runner) -> runner.drain(timeout)).toArray(CompletableFuture[]::new))
-			.thenRun(() -> {
-				this.keepAlive.close();
-				this.listener.close();
-				this.clock.stop();
-			});
+		CompletableFuture<?>[] runs = Stream.concat(this.runners.values().stream(), this.removed.stream())
+			.map((runner) -> runner.drain(timeout))
+			.toArray(CompletableFuture[]::new);
+		return CompletableFuture.allOf(runs).thenCompose((drained) -> {
+			this.keepAlive.close();
+			this.listener.close();
+			return this.clock.leave();
+		});
 	}
 
 }

@@ -86,6 +86,7 @@ final class JobState {
 	 * @param step the circumstances
 	 */
 	void declare(Schedule declared, String process, Step step) {
+		correctNextTick(step);
 		endPause(step);
 		this.declarer = process;
 		if (declared.equals(this.schedule)) {
@@ -112,6 +113,7 @@ final class JobState {
 	 * @return the claim, or null if nothing is to run
 	 */
 	@Nullable Claim claim(JobDefinition job, long token, Step step) {
+		correctNextTick(step);
 		Claim lost = this.running;
 		if (lost != null) {
 			end(lost, lost.execution().end(step.now(), JobOutcome.ABANDONED, "Its node died or lost its claim"),
@@ -129,8 +131,12 @@ final class JobState {
 	}
 
 	private @Nullable OwedRun nextRun(JobDefinition job, Step step) {
-		if (!this.owed.isEmpty()) {
-			return this.owed.remove(0);
+		while (!this.owed.isEmpty()) {
+			OwedRun run = this.owed.remove(0);
+			if (run.manual() || run.attempt() > 1 || !job.isTooLate(run.planned(), step.now())) {
+				return run;
+			}
+			recordWithoutRun(run.planned(), 1, JobOutcome.MISSED, tooLate(job), step);
 		}
 		if (this.requested) {
 			this.requested = false;
@@ -140,11 +146,34 @@ final class JobState {
 		if (tick == null) {
 			return null;
 		}
-		if (job.missed() == MissedTicks.SKIP && tick.plus(job.missedAfter()).isBefore(step.now())) {
-			leaveOut(step.now(), JobOutcome.MISSED, "More than " + Schedule.print(job.missedAfter()) + " late", step);
+		if (job.isTooLate(tick, step.now())) {
+			leaveOut(step.now(), JobOutcome.MISSED, tooLate(job), step);
 			return null;
 		}
 		return take(tick);
+	}
+
+	private static String tooLate(JobDefinition job) {
+		return "More than " + Schedule.print(job.missedAfter()) + " late";
+	}
+
+	/**
+	 * Returns whether an earlier release has planned the next tick wrongly around a
+	 * change of daylight saving time. Its nodes claim whichever tick is stored, so a
+	 * correction holds for them too.
+	 * @param now the time
+	 * @return whether {@link #correctNextTick(Step)} would change the tick
+	 */
+	boolean needsCorrection(Instant now) {
+		return !Objects.equals(this.next, correctedNextTick(now));
+	}
+
+	void correctNextTick(Step step) {
+		this.next = correctedNextTick(step.now());
+	}
+
+	private @Nullable Instant correctedNextTick(Instant now) {
+		return (this.next != null) ? this.schedule.corrected(this.next, this.previous, now) : null;
 	}
 
 	private OwedRun take(Instant tick) {
@@ -242,10 +271,14 @@ final class JobState {
 			Schedule.Ticks ticks = this.schedule.ticks(first, until);
 			this.previous = ticks.last();
 			this.next = ticks.next();
-			step.history()
-				.put(this.nextEntry++, new JobExecution(0, 0, false, ticks.count(), first, null, null, step.node(), 0,
-						outcome, reason));
+			recordWithoutRun(first, ticks.count(), outcome, reason, step);
 		}
+	}
+
+	private void recordWithoutRun(Instant first, long ticks, JobOutcome outcome, String reason, Step step) {
+		step.history()
+			.put(this.nextEntry++,
+					new JobExecution(0, 0, false, ticks, first, null, null, step.node(), 0, outcome, reason));
 	}
 
 	private @Nullable Instant due(Instant now) {

@@ -27,6 +27,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.transaction.Transaction;
 import io.github.atomixspring.transaction.TransactionalMap;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,13 @@ final class JobStore {
 	}
 
 	DistributedLock lock(String job) {
-		return this.atomix.lock(PREFIX + job);
+		// The jobs of one method share a lock, so that the method never overlaps itself.
+		int suffix = job.indexOf(JobDefinition.FURTHER_SCHEDULE);
+		return this.atomix.lock(PREFIX + ((suffix < 0) ? job : job.substring(0, suffix)));
+	}
+
+	boolean hasLostData() {
+		return this.atomix.registryStatus().filter(RegistryStatus::lossy).isPresent();
 	}
 
 	DistributedMap<String, JobState> states() {

@@ -18,7 +18,6 @@ package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -38,8 +37,6 @@ final class LocalRun implements JobRun {
 
 	private static final Log logger = LogFactory.getLog(LocalRun.class);
 
-	private static final ThreadLocal<@Nullable JobRun> current = new ThreadLocal<>();
-
 	/**
 	 * How long an interrupted run has to end before the next one may begin.
 	 */
@@ -57,10 +54,6 @@ final class LocalRun implements JobRun {
 		this.job = job;
 		this.execution = execution;
 		this.lock = lock;
-	}
-
-	static Optional<JobRun> current() {
-		return Optional.ofNullable(current.get());
 	}
 
 	End execute(ThreadFactory threads) throws InterruptedException {
@@ -86,8 +79,7 @@ final class LocalRun implements JobRun {
 	}
 
 	private void work() {
-		current.set(this);
-		try (Registration fence = new Fence("job", job(), fencingToken(), this::isHeld).bind()) {
+		try (Registration bound = bind()) {
 			this.job.work().run(this);
 			this.end.complete(new End(JobOutcome.SUCCEEDED, null));
 		}
@@ -100,6 +92,20 @@ final class LocalRun implements JobRun {
 					.complete(new End((this.lock.isHeld()) ? JobOutcome.FAILED : JobOutcome.ABANDONED, ex.toString()));
 			}
 		}
+	}
+
+	@Override
+	public Registration bind() {
+		if (CurrentRun.get() == this) {
+			return () -> {
+			};
+		}
+		Registration run = CurrentRun.bind(this);
+		Registration fence = new Fence("job", job(), fencingToken(), this::isHeld).bind();
+		return () -> {
+			fence.close();
+			run.close();
+		};
 	}
 
 	void abandon() {

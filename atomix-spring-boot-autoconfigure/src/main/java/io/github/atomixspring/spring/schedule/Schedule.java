@@ -18,15 +18,12 @@ package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
-import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.Assert;
 
 /**
@@ -38,6 +35,12 @@ import org.springframework.util.Assert;
  * @param interval the rate or delay, zero for cron
  */
 record Schedule(Kind kind, List<Cron> crons, Duration interval) {
+
+	/**
+	 * The longest interval, which stands for "never again". Earlier releases could not
+	 * read another {@link Kind}.
+	 */
+	static final Duration NEVER = Duration.ofDays(36_500);
 
 	private static final int MAX_COUNTED = 10_000;
 
@@ -54,6 +57,32 @@ record Schedule(Kind kind, List<Cron> crons, Duration interval) {
 			.map((cron) -> cron.after(time))
 			.min(Comparator.naturalOrder())
 			.orElseGet(() -> time.plus(this.interval));
+	}
+
+	/**
+	 * Corrects a next tick that an earlier release has planned. Those can repeat a time
+	 * of day, or leave it out, when the clocks change. Any other tick stays, so that
+	 * nodes with different time zone data do not correct each other forever.
+	 * @param planned the next tick, as it is stored
+	 * @param previous the last tick that was dealt with
+	 * @param now the time, up to which no tick is added
+	 * @return the next tick
+	 */
+	Instant corrected(Instant planned, Instant previous, Instant now) {
+		if (this.kind == Kind.CRON && !planned.isAfter(previous)) {
+			// CronExpression gets stuck where the clocks do not change on the hour.
+			return after(previous);
+		}
+		List<ZonedCron> zoned = this.crons.stream().map(Cron::parse).toList();
+		Instant next = (zoned.stream().anyMatch((cron) -> cron.isRepeatedTime(planned))) ? after(planned.minusNanos(1))
+				: planned;
+		Instant first = after((now.isAfter(previous)) ? now : previous);
+		return (first.isBefore(next) && zoned.stream().anyMatch((cron) -> cron.isWithinADayOfAChange(first))) ? first
+				: next;
+	}
+
+	boolean runsOnce() {
+		return this.interval.equals(NEVER);
 	}
 
 	/**
@@ -99,6 +128,9 @@ record Schedule(Kind kind, List<Cron> crons, Duration interval) {
 
 	@Override
 	public String toString() {
+		if (runsOnce()) {
+			return "one run";
+		}
 		return switch (this.kind) {
 			case CRON -> this.crons.stream().map(Cron::toString).collect(Collectors.joining(", "));
 			case FIXED_RATE -> "fixed rate " + print(this.interval);
@@ -128,9 +160,13 @@ record Schedule(Kind kind, List<Cron> crons, Duration interval) {
 	record Cron(String expression, String zone) {
 
 		Instant after(Instant time) {
-			ZonedDateTime next = CronExpression.parse(this.expression).next(time.atZone(ZoneId.of(this.zone)));
+			Instant next = parse().after(time);
 			Assert.notNull(next, () -> "'" + this.expression + "' has no tick after " + time);
-			return next.toInstant();
+			return next;
+		}
+
+		ZonedCron parse() {
+			return new ZonedCron(this.expression, this.zone);
 		}
 
 		@Override

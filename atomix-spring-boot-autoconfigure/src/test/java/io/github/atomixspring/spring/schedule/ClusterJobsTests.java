@@ -19,9 +19,11 @@ package io.github.atomixspring.spring.schedule;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -31,7 +33,9 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.lock.LockLostException;
+import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
+import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.spring.testing.Cable;
 import io.github.atomixspring.spring.testing.OneMember;
 import io.github.atomixspring.transaction.Transaction;
@@ -43,9 +47,17 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.AdditionalAnswers;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.test.util.ReflectionTestUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -60,6 +72,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests for {@link ClusterJobs} on a member and its clients.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class ClusterJobsTests {
 
 	private static final Duration OFTEN = Duration.ofMillis(50);
@@ -146,11 +159,12 @@ class ClusterJobsTests {
 	}
 
 	@Test
-	void scheduleIsThatOfTheNewestNodeWhileItLives() {
+	void scheduleIsThatOfTheNewestNodeWhileItLives(CapturedOutput output) {
 		ClusterJobs old = start(nodes.get(0), DAILY, this.runs::add);
 		awaitOutcomes(old, JobOutcome.SUCCEEDED);
 		ClusterJobs updated = start(nodes.get(1), Duration.ofHours(2), this.runs::add);
 		await().during(OFTEN.multipliedBy(4)).until(() -> old.job(this.name).schedule().equals("fixed rate 2h"));
+		await().until(() -> output.getAll().contains("with fixed rate 2h instead of fixed rate 1d"));
 		updated.stop();
 		await().until(() -> old.job(this.name).schedule().equals("fixed rate 1d"));
 		assertThat(this.runs).hasSize(1);
@@ -272,6 +286,69 @@ class ClusterJobsTests {
 			.noneMatch((key) -> key.startsWith(this.name));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "2027-10-31T00:00:00Z, 2027-10-31T01:00:00Z, 2027-11-01T01:00:00Z",
+			"2027-03-27T01:00:00Z, 2027-03-29T00:00:00Z, 2027-03-28T01:00:00Z" })
+	void tickThatAnEarlierReleasePlansAcrossDaylightSavingTimeIsCorrected(Instant now, Instant planned,
+			Instant corrected) {
+		Schedule nightly = Schedule.of(List.of(new Schedule.Cron("0 0 2 * * *", "Europe/Paris")));
+		ClusterJobs jobs = create(nodes.get(0), Clock.fixed(now, ZoneOffset.UTC), nightly, this.runs::add);
+		jobs.start();
+		DistributedMap<String, JobState> states = nodes.get(0)
+			.map(JobStore.PREFIX + "states", String.class, JobState.class);
+		JobState state = await().until(() -> states.get(this.name),
+				(stored) -> stored != null && !stored.declarer().isEmpty());
+		ReflectionTestUtils.setField(state, "next", planned);
+		states.put(this.name, state);
+		await().until(() -> jobs.job(this.name).next(), corrected::equals);
+	}
+
+	@Test
+	void stopEndsOnlyWhenTheReadingOfTheClockIsGone() {
+		try (Atomix node = cluster.client("leaving")) {
+			ClusterJobs jobs = start(node, DAILY, this.runs::add);
+			awaitOutcomes(jobs, JobOutcome.SUCCEEDED);
+			jobs.stop();
+		}
+		assertThat(nodes.get(0).map(JobStore.PREFIX + "clocks", String.class, ClusterClock.Reading.class).keySet())
+			.doesNotContain("leaving");
+	}
+
+	@Test
+	void jobOfTwoApplicationsIsReportedByBothWhileTheyRun(CapturedOutput output) {
+		ClusterJobs billing = startIn("billing", nodes.get(0));
+		awaitOutcomes(billing, JobOutcome.SUCCEEDED);
+		ClusterJobs shop = startIn("shop", nodes.get(1));
+		await().untilAsserted(() -> assertThat(List.of(problems(billing), problems(shop)))
+			.allSatisfy((problems) -> assertThat(problems.toString()).contains("'billing'", "'shop'")));
+		assertThat(output).containsOnlyOnce("applications 'billing' and 'shop'")
+			.containsOnlyOnce("applications 'shop' and 'billing'");
+		shop.stop();
+		await().until(() -> problems(billing).isEmpty());
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void newJobWarnsIfTheClusterHasLostItsData(boolean lossy, CapturedOutput output) {
+		Atomix node = mock(Atomix.class, AdditionalAnswers.delegatesTo(nodes.get(0)));
+		willReturn(Optional
+			.of(new RegistryStatus("jdbc", null, 2, 2, lossy, List.of(), List.of(), true, DAILY, false, 1, 0)))
+			.given(node)
+			.registryStatus();
+		awaitOutcomes(start(node, DAILY, this.runs::add), JobOutcome.SUCCEEDED);
+		assertThat(output.getAll().contains("is new to a cluster that has lost its data")).isEqualTo(lossy);
+	}
+
+	private ClusterJobs startIn(String application, Atomix node) {
+		ClusterJobs jobs = create(node, Clock.systemUTC(), Schedule.of(Schedule.Kind.FIXED_RATE, DAILY),
+				this.runs::add);
+		GenericApplicationContext context = new GenericApplicationContext();
+		TestPropertyValues.of("spring.application.name=" + application).applyTo(context);
+		context.registerBean(ClusterJobs.class, () -> jobs);
+		context.refresh();
+		return jobs;
+	}
+
 	private void block(JobRun run) throws Exception {
 		this.runs.add(run);
 		this.proceed.get();
@@ -282,12 +359,17 @@ class ClusterJobsTests {
 	}
 
 	private ClusterJobs start(Atomix node, Duration skew, Duration rate, JobDefinition.Work work) {
-		ClusterJobs jobs = new ClusterJobs(node, Clock.offset(Clock.systemUTC(), skew), Thread::new, this.historySize,
-				this.shutdownTimeout);
-		jobs.add(new JobDefinition(this.name, Schedule.of(Schedule.Kind.FIXED_RATE, rate), Duration.ZERO,
-				MissedTicks.RUN_ALL, Duration.ofMinutes(1), Overrun.WAIT, this.reruns, this.timeout, work));
-		this.started.add(jobs);
+		ClusterJobs jobs = create(node, Clock.offset(Clock.systemUTC(), skew),
+				Schedule.of(Schedule.Kind.FIXED_RATE, rate), work);
 		jobs.start();
+		return jobs;
+	}
+
+	private ClusterJobs create(Atomix node, Clock clock, Schedule schedule, JobDefinition.Work work) {
+		ClusterJobs jobs = new ClusterJobs(node, clock, Thread::new, this.historySize, this.shutdownTimeout);
+		jobs.add(new JobDefinition(this.name, schedule, Duration.ZERO, MissedTicks.RUN_ALL, Duration.ofMinutes(1),
+				Overrun.WAIT, this.reruns, this.timeout, work));
+		this.started.add(jobs);
 		return jobs;
 	}
 

@@ -55,7 +55,6 @@ import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -136,25 +135,15 @@ class ClusterScheduledTests {
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("'later' of another job"));
 	}
 
-	@Test
-	void beanThatComesTooLateToBeTakenOverIsRefused() {
-		this.runner.withUserConfiguration(Scheduling.class)
-			.withBean(Existing.class, Existing::new, (definition) -> definition.setLazyInit(true))
-			.run((context) -> {
-				assertThatThrownBy(() -> context.getBean(Existing.class))
-					.hasMessageContaining("created after the start");
-				assertThat(context.getBean(ScheduledTaskHolder.class).getScheduledTasks()).isEmpty();
-			});
-	}
-
 	@ParameterizedTest
-	@CsvSource({ "none, exactly one of", "twice, so has @Scheduled", "never, has no tick", "zone, Mars",
-			"zero, fixedRate = '0'", "name, 'a/b'", "parameter, java.lang.String", "leader, @LeaderOnly",
-			"skipped, @Locked", "async, @Async" })
+	@CsvSource({ "none, exactly one of", "twice, so has @Scheduled", "zone, Mars", "zero, fixedRate = '0'",
+			"name, 'a/b'", "parameter, java.lang.String", "leader, @LeaderOnly", "skipped, @Locked", "async, @Async" })
 	void whatCannotWorkIsRefused(String name, String message) {
 		Method method = ReflectionUtils.findMethod(Invalid.class, name, (Class<?>[]) null);
-		assertThatExceptionOfType(InvalidAnnotationException.class).isThrownBy(
-				() -> new JobAnnotations(new JobMethod(new Invalid(), Invalid.class, method), (text) -> text).read())
+		assertThatExceptionOfType(InvalidAnnotationException.class)
+			.isThrownBy(() -> new JobAnnotations(new JobMethod(new Invalid(), Invalid::new, Invalid.class, method),
+					(text) -> text)
+				.read(JobRun::ensureHeld))
 			.withMessageContainingAll("Invalid." + name, message);
 	}
 
@@ -255,10 +244,6 @@ class ClusterScheduledTests {
 		@Scheduled(fixedRate = 1)
 		@ClusterScheduled(cron = "@daily")
 		void twice() {
-		}
-
-		@ClusterScheduled(cron = "0 0 0 30 2 *")
-		void never() {
 		}
 
 		@ClusterScheduled(cron = "@daily", zone = "Mars")

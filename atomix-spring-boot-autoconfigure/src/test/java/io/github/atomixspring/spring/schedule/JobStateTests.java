@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -138,6 +139,39 @@ class JobStateTests {
 		this.state.declare(cron("*/4 * * * * *", "UTC"), "behind", at(9));
 		runAt(16, 20);
 		assertThat(entries()).containsExactly("10 SUCCEEDED", "16 SUCCEEDED", "20 SUCCEEDED");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "11, 11, 10 SUCCEEDED", "15, 15, 10 MISSED", "11, 15, 10 MISSED" })
+	void dueTickOfAChangedScheduleIsSkippedWhenItIsLate(int changed, int claimed, String expected) {
+		create(cron("*/10 * * * * *", "UTC"), MissedTicks.SKIP, Overrun.WAIT, 0);
+		this.state.declare(cron("@daily", "UTC"), "new", at(changed));
+		runAt(claimed, claimed);
+		assertThat(entries()).containsExactly(expected);
+	}
+
+	@Test
+	void rerunIsNotSkippedWhenItIsLate() {
+		create(RATE, MissedTicks.SKIP, Overrun.WAIT, 1);
+		claim(0);
+		runAt(8);
+		assertThat(entries()).containsExactly("0 ABANDONED", "0 SUCCEEDED");
+	}
+
+	@Test
+	void stateOfAnEarlierReleaseIsReadAndWrittenAlike() {
+		String stored = """
+				{"declarer":"p","firstEntry":0,"last":null,"lastSuccess":null,"mode":"ACTIVE",\
+				"next":"2027-10-31T01:00:00Z","nextEntry":1,"owed":[],"previous":"2027-10-31T00:00:00Z",\
+				"requested":false,"running":{"entry":0,"execution":{"number":1,"attempt":1,"manual":false,\
+				"ticks":1,"planned":"2027-10-31T00:00:00Z","started":"2027-10-31T00:00:00Z","ended":null,\
+				"node":"a","fencingToken":7,"outcome":"RUNNING","message":null},"rerun":false},"runs":1,\
+				"schedule":{"kind":"CRON","crons":[{"expression":"0 0 2 * * *","zone":"Europe/Paris"}],\
+				"interval":"PT0S"}}""";
+		Codec<JobState> codec = Codecs.json(JobState.class);
+		JobState read = codec.decode(stored.getBytes(StandardCharsets.UTF_8));
+		assertThat(read.describe("job").next()).isEqualTo("2027-10-31T01:00:00Z");
+		assertThat(codec.encode(read)).asString(StandardCharsets.UTF_8).isEqualTo(stored);
 	}
 
 	@Test
