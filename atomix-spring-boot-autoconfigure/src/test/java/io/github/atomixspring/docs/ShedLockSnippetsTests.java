@@ -72,7 +72,7 @@ class ShedLockSnippetsTests {
 		private final AtomicInteger written = new AtomicInteger();
 
 		// tag::job[]
-		@Scheduled(fixedRate = 100)
+		@Scheduled(fixedRateString = "1m")
 		@SchedulerLock(name = "report", lockAtMostFor = "5m", lockAtLeastFor = "30s")
 		public void report() {
 			write();
