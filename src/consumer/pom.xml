@@ -49,4 +49,26 @@
 			</plugin>
 		</plugins>
 	</build>
+	<profiles>
+		<!-- With -Dother-boot.version, that Spring Boot replaces the one that the starter brings. -->
+		<profile>
+			<id>other-boot</id>
+			<activation>
+				<property>
+					<name>other-boot.version</name>
+				</property>
+			</activation>
+			<dependencyManagement>
+				<dependencies>
+					<dependency>
+						<groupId>org.springframework.boot</groupId>
+						<artifactId>spring-boot-dependencies</artifactId>
+						<version>${other-boot.version}</version>
+						<type>pom</type>
+						<scope>import</scope>
+					</dependency>
+				</dependencies>
+			</dependencyManagement>
+		</profile>
+	</profiles>
 </project>

@@ -47,6 +47,7 @@ public class ConsumerApplication {
 
 	public static void main(String[] args) throws InterruptedException {
 		try (ConfigurableApplicationContext context = SpringApplication.run(ConsumerApplication.class, args)) {
+			context.getBean("work", DistributedLock.class); // Declared in application.yml
 			if (!WORKED.await(1, TimeUnit.MINUTES)) {
 				throw new IllegalStateException("The leader has not worked within a minute");
 			}

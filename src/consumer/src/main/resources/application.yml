@@ -1,0 +1,3 @@
+atomix:
+  cluster.name: consumer
+  locks.work.name: work
