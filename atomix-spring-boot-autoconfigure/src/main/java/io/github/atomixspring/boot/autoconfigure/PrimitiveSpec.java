@@ -44,7 +44,7 @@ record PrimitiveSpec<P extends DeclaredPrimitive>(String path, String name, P pr
 	 * @return the codec
 	 */
 	Codec<Object> codec(int index) {
-		return this.codecs.forType(this.elementTypes.get(index));
+		return this.codecs.forElements(this.elementTypes, index);
 	}
 
 	/**

@@ -17,7 +17,6 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.lang.reflect.Modifier;
-import java.lang.reflect.Type;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -27,7 +26,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
-import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import io.github.atomixspring.spring.annotation.Clustered;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
@@ -138,7 +136,7 @@ final class ClusteredTypes {
 		check(type);
 		Codec<Object> codec = this.beanCodecs.find(type);
 		return Optional.of((codec != null) ? new TextCodec(codec, StandardCharsets.ISO_8859_1)
-				: new TextCodec(Codecs.json((Type) type), StandardCharsets.UTF_8));
+				: new TextCodec(this.beanCodecs.jsonCodecs().json(type), StandardCharsets.UTF_8));
 	}
 
 	private Optional<TextCodec> codec(String type) {
