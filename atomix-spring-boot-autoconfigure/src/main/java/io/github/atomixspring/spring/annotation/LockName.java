@@ -21,6 +21,8 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +101,8 @@ final class LockName {
 		LockName parsed = new LockName(method, noun, (expression instanceof CompositeStringExpression composite)
 				? List.of(composite.getExpressions()) : List.of(expression), beanFactory);
 		parsed.check(name);
+		NameSpelling.check("The " + noun + " '" + name + "' of " + method.describe(), parsed.parts, parsed.parameters(),
+				beanFactory);
 		return parsed;
 	}
 
@@ -134,6 +138,15 @@ final class LockName {
 					place + String.join(", ", variables) + ", but the parameters are " + Arrays.toString(names),
 					"Correct the name in the expression, or that of the parameter");
 		}
+	}
+
+	private List<String> parameters() {
+		Method method = this.method.method();
+		String[] names = PARAMETER_NAMES.getParameterNames(method);
+		return Stream
+			.concat((names != null) ? Arrays.stream(names) : Stream.empty(),
+					IntStream.range(0, method.getParameterCount()).boxed().flatMap((i) -> Stream.of("p" + i, "a" + i)))
+			.toList();
 	}
 
 	private static void collectVariables(SpelNode node, Set<String> variables) {

@@ -20,8 +20,14 @@ import java.lang.reflect.Method;
 
 import io.github.atomixspring.spring.lock.HeldLock;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -32,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 /**
  * Tests for {@link LockName}.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class LockNameTests {
 
 	private final DefaultListableBeanFactory beanFactory = new DefaultListableBeanFactory();
@@ -91,6 +98,32 @@ class LockNameTests {
 			.withMessageContaining("names of the parameters are not known")
 			.satisfies((ex) -> assertThat(ex.getAction()).contains("-parameters").contains("#{#p0}"));
 		assertThat(parse(concat, "order-#{#p0}").evaluate(new Object[] { "7" })).isEqualTo("order-7");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"',
+			value = { "#id | #{#id}", "'account-' + #id | account-#{#id}", "account-#id | account-#{#id}",
+					"account-#{id} | account-#{#id}", "account-{id} | account-#{#id}", "#p0.trim() | #{#p0.trim()}",
+					"#{#id}-#amount | #{#id}-#{#amount}", "#{id.trim() + amount} | #{#id.trim() + #amount}",
+					"'a-'.concat(#id) | #{'a-'.concat(#id)}" })
+	void misspelledNameWarnsOnceWithTheRightSpelling(String wrong, String right, CapturedOutput output) {
+		parse(wrong);
+		parse(wrong);
+		assertThat(parse(right).evaluate(arguments("7"))).contains("7");
+		assertThat(output).containsOnlyOnce("Write \"").contains("Write \"" + right + "\"");
+	}
+
+	@Test
+	void misspelledNameKeepsItsMeaning() {
+		assertThat(parse("#id").evaluate(arguments("7"))).isEqualTo("#id");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "room-#1", "#identity", "{jobs}", "id", "#{#id}", "#{amount}", "#{#root.id}" })
+	void otherNamesDoNotWarn(String name, CapturedOutput output) {
+		this.beanFactory.registerSingleton("amount", "a bean");
+		parse(name);
+		assertThat(output).doesNotContain("Write \"");
 	}
 
 	@Test
