@@ -47,6 +47,8 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 
 	private final LockInstances instances;
 
+	private final LockQueue queue = new LockQueue();
+
 	/**
 	 * Creates a post-processor.
 	 * @param atomix the node, asked for when the first method is called
@@ -78,7 +80,7 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 				new LockedEntities(method.describe(), method.annotation().refreshEntities()),
 				(invocation) -> TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()), beanFactory());
 		return new LockedMethod(method, name, (maxWait != null) ? maxWait : this.defaultMaxWait.get(), lease,
-				this::joinTransactions, entities);
+				this::joinTransactions, entities, this.queue);
 	}
 
 	@Override

@@ -29,6 +29,7 @@ import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.annotation.LockQueue.Place;
 import io.github.atomixspring.spring.guard.jpa.LockedEntities.Grant;
 import io.github.atomixspring.spring.lock.HeldLock;
 import io.github.atomixspring.spring.lock.LockNotAcquiredException;
@@ -49,9 +50,10 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  * @param lease the longest time it is held, or null
  * @param joinTransactions fences the transactions of the caller
  * @param entities keeps the JPA entities of the caller current
+ * @param queue the calls of all locked methods
  */
 record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWait, @Nullable Duration lease,
-		Consumer<MethodInvocation> joinTransactions, MethodEntities entities) {
+		Consumer<MethodInvocation> joinTransactions, MethodEntities entities, LockQueue queue) {
 
 	private static final Log logger = LogFactory.getLog(LockedMethod.class);
 
@@ -63,9 +65,13 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	 * @throws Throwable what the caller gets
 	 */
 	@Nullable Object invoke(MethodInvocation invocation, DistributedLock lock) throws Throwable {
-		if (!acquire(lock)) {
-			return this.guarded.reject(notAcquired(lock.name()));
+		try (Place place = this.queue.join(lock.name())) {
+			return (acquire(lock, place)) ? proceedAndRelease(invocation, lock)
+					: this.guarded.reject(notAcquired(lock.name(), place));
 		}
+	}
+
+	private @Nullable Object proceedAndRelease(MethodInvocation invocation, DistributedLock lock) throws Throwable {
 		Object result;
 		try {
 			result = proceed(invocation, HeldLock.of(lock));
@@ -115,12 +121,18 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	/**
 	 * Acquires the lock for the calling thread.
 	 * @param lock the lock
+	 * @param place the place of the call
 	 * @return whether it is held
 	 * @throws InterruptedException if the method declares it
 	 */
-	boolean acquire(DistributedLock lock) throws InterruptedException {
+	boolean acquire(DistributedLock lock, Place place) throws InterruptedException {
 		try (Registration waiting = this.entities.beforeWait()) {
-			return (this.lease != null) ? lock.tryLock(this.maxWait, this.lease) : lock.tryLock(this.maxWait);
+			Duration wait = (lock.isHeldByCurrentThread()) ? this.maxWait : place.awaitTurn(this.maxWait);
+			boolean held = wait != null && ((this.lease != null) ? lock.tryLock(wait, this.lease) : lock.tryLock(wait));
+			if (held) {
+				place.hold();
+			}
+			return held;
 		}
 		catch (InterruptedException ex) {
 			if (declaresInterruption()) {
@@ -199,6 +211,16 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 			throw new LockLostException("Lock '" + lock + "': was lost because this instance or the node was closed");
 		}
 		logger.warn("Release of lock '" + lock + "' is not confirmed and goes on in the background: " + ex);
+	}
+
+	LockNotAcquiredException notAcquired(String lock, Place place) {
+		if (!place.gaveWay()) {
+			return notAcquired(lock);
+		}
+		return new LockNotAcquiredException("Method " + this.guarded.name() + " has stopped waiting for the lock '"
+				+ lock
+				+ "', since its holder gets no database connection: callers that wait within their transactions have "
+				+ "all of the pool. Begin the transaction inside of @Locked, or enlarge the pool");
 	}
 
 	LockNotAcquiredException notAcquired(String lock) {

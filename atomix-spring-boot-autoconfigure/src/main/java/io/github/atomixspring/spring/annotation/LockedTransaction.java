@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
+import io.github.atomixspring.spring.annotation.LockQueue.Place;
 import io.github.atomixspring.spring.guard.ResultKind;
 import io.github.atomixspring.spring.guard.jpa.LockedEntities.Grant;
 import io.github.atomixspring.spring.lock.HeldLock;
@@ -141,9 +142,10 @@ final class LockedTransaction implements TransactionSynchronization {
 		Grant grant = Grant.REENTERED;
 		if (lock == null) {
 			grant = (this.locks.isEmpty()) ? Grant.FIRST : Grant.ADDITIONAL;
-			lock = acquireByThread(method, name);
+			Place place = method.queue().join(name);
+			lock = acquireByThread(method, name, place);
 			if (lock == null) {
-				return method.guarded().reject(method.notAcquired(name));
+				return method.guarded().reject(method.notAcquired(name, place));
 			}
 			this.locks.put(name, lock);
 		}
@@ -165,25 +167,27 @@ final class LockedTransaction implements TransactionSynchronization {
 		return result;
 	}
 
-	private @Nullable ThreadLock acquireByThread(LockedMethod method, String name) throws InterruptedException {
-		DistributedLock lock = this.instances.open(name, method);
+	private @Nullable ThreadLock acquireByThread(LockedMethod method, String name, Place place)
+			throws InterruptedException {
 		ThreadLock acquired = null;
 		try {
-			if (method.acquire(lock)) {
-				acquired = hold(method, lock);
+			DistributedLock lock = this.instances.open(name, method);
+			if (method.acquire(lock, place)) {
+				acquired = hold(method, lock, place);
 			}
 			return acquired;
 		}
 		finally {
 			if (acquired == null) {
+				place.close();
 				this.instances.close(name, method);
 			}
 		}
 	}
 
-	private static ThreadLock hold(LockedMethod method, DistributedLock lock) {
+	private static ThreadLock hold(LockedMethod method, DistributedLock lock, Place place) {
 		try {
-			return new ThreadLock(method, lock, HeldLock.of(lock));
+			return new ThreadLock(method, lock, HeldLock.of(lock), place);
 		}
 		catch (RuntimeException ex) {
 			method.releaseAfter(ex, lock);
@@ -245,6 +249,7 @@ final class LockedTransaction implements TransactionSynchronization {
 			}
 		}
 		finally {
+			held.place().close();
 			this.instances.close(lock.name(), held.method());
 		}
 	}
@@ -269,8 +274,9 @@ final class LockedTransaction implements TransactionSynchronization {
 	 * @param method the method for which it was acquired
 	 * @param lock the lock
 	 * @param held the grant
+	 * @param place the place of the transaction among the calls for the lock
 	 */
-	private record ThreadLock(LockedMethod method, DistributedLock lock, HeldLock held) {
+	private record ThreadLock(LockedMethod method, DistributedLock lock, HeldLock held, Place place) {
 
 	}
 

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.guard.jpa;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +43,7 @@ import io.github.atomixspring.spring.guard.jpa.Bank.Booking;
 import io.github.atomixspring.spring.guard.jpa.Bank.Contract;
 import io.github.atomixspring.spring.guard.jpa.Bank.Rate;
 import io.github.atomixspring.spring.integration.AtomixLockRegistry;
+import io.github.atomixspring.spring.lock.LockNotAcquiredException;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.Hibernate;
@@ -73,6 +75,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
@@ -442,6 +445,38 @@ class LockedEntitiesTests {
 		});
 		waiters.forEach((waiter) -> assertThat(waiter).succeedsWithin(TIMEOUT));
 		assertThat(stored("balance")).isEqualTo("4");
+	}
+
+	@Test
+	void waiterInATransactionGivesWayToAHolderWithoutAConnection() {
+		this.request.close();
+		List<Future<?>> waiters = new ArrayList<>();
+		this.work.withoutTransaction("a", () -> {
+			IntStream.range(0, CONNECTIONS)
+				.forEach((waiter) -> waiters.add(this.threads.submit(() -> this.transaction
+					.executeWithoutResult((status) -> this.work.locked("a", () -> account(1).deposit(1))))));
+			await().atMost(TIMEOUT).until(() -> this.pool.getHikariPoolMXBean().getActiveConnections() == CONNECTIONS);
+			this.work.locked("a", () -> account(1).deposit(100));
+		});
+		List<Throwable> failures = waiters.stream()
+			.map((waiter) -> catchThrowable(waiter::get))
+			.filter(Objects::nonNull)
+			.toList();
+		assertThat(failures).hasSizeBetween(1, 2)
+			.allSatisfy((failure) -> assertThat(failure).hasCauseInstanceOf(LockNotAcquiredException.class)
+				.hasMessageContaining("its holder gets no database connection"));
+		assertThat(stored("balance")).isEqualTo(Integer.toString(100 + CONNECTIONS - failures.size()));
+	}
+
+	@Test
+	void waitersInTransactionsMayFillThePoolIfTheHolderHasAConnection() {
+		this.request.close();
+		IntStream.range(0, 3 * CONNECTIONS)
+			.mapToObj((waiter) -> this.threads.submit(() -> this.transaction
+				.executeWithoutResult((status) -> this.work.locked("a", () -> account(1).deposit(1)))))
+			.toList()
+			.forEach((waiter) -> assertThat(waiter).succeedsWithin(TIMEOUT));
+		assertThat(stored("balance")).isEqualTo("9");
 	}
 
 	@Test
