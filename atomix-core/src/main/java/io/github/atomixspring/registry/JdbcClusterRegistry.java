@@ -63,6 +63,8 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 	private static final String SELECT = "SELECT E.VERSION, E.CONTENT, %2$s - E.WRITTEN_AT, S.IS_STANDBY"
 			+ " FROM (%3$s) S LEFT JOIN %1$s E ON E.NAME = ?";
 
+	private static final String SELECT_VERSION = "SELECT VERSION FROM %s WHERE NAME = ? AND VERSION = ?";
+
 	private static final String INSERT = "INSERT INTO %s (VERSION, CONTENT, NAME, WRITTEN_AT) VALUES (?, ?, ?, %s)";
 
 	private static final String UPDATE = "UPDATE %s SET VERSION = ?, CONTENT = ?, WRITTEN_AT = %s"
@@ -138,17 +140,19 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 		// A counter would repeat itself after the row was deleted or restored.
 		String version = UUID.randomUUID().toString();
 		String name = EntryName.of(cluster);
-		Execution<String> write = (statement, dialect) -> (update(statement, dialect)) ? Optional.of(version)
-				: Optional.empty();
+		Execution<String> write = (statement, dialect) -> (update(statement, dialect, name, version))
+				? Optional.of(version) : Optional.empty();
 		if (expectedVersion == null) {
 			return call("write", INSERT, List.of(version, content, name), write).orElse(null);
 		}
 		return call("write", UPDATE, List.of(version, content, name, expectedVersion), write).orElse(null);
 	}
 
-	private static boolean update(PreparedStatement statement, SqlDialect dialect) throws SQLException {
+	private boolean update(PreparedStatement statement, SqlDialect dialect, String name, String version)
+			throws SQLException {
 		long start = System.nanoTime();
-		if (statement.executeUpdate() <= 0) {
+		if (statement.executeUpdate() <= 0
+				&& !(dialect.mayHideUpdateCounts() && isStored(statement.getConnection(), dialect, name, version))) {
 			return false;
 		}
 		for (SQLWarning warning = statement.getWarnings(); warning != null; warning = warning.getNextWarning()) {
@@ -163,6 +167,17 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 					+ QUERY_TIMEOUT_SECONDS + " s, so a failover may lose it. Check its synchronous standby");
 		}
 		return true;
+	}
+
+	private boolean isStored(Connection connection, SqlDialect dialect, String name, String version)
+			throws SQLException {
+		return execute(connection, dialect, SELECT_VERSION.formatted(this.table), List.of(name, version),
+				(select, ignored) -> {
+					try (ResultSet row = select.executeQuery()) {
+						return (row.next()) ? Optional.of(version) : Optional.empty();
+					}
+				})
+			.isPresent();
 	}
 
 	private <T> Optional<T> call(String verb, String sql, List<String> values, Execution<T> execution) {

@@ -97,6 +97,15 @@ enum SqlDialect {
 		return this == POSTGRESQL && hasState(warning, "01000");
 	}
 
+	/**
+	 * Returns whether a write may report no rows although it has changed one, as with the
+	 * option {@code NOCOUNT} of SQL Server.
+	 * @return whether it may
+	 */
+	boolean mayHideUpdateCounts() {
+		return this == SQLSERVER;
+	}
+
 	boolean canReadUncommitted() {
 		return this != POSTGRESQL && this != ORACLE;
 	}
@@ -148,7 +157,10 @@ enum SqlDialect {
 	 * @return whether the user is refused
 	 */
 	static boolean isRefusedLogin(SQLException failure) {
-		return hasState(failure, "28000", "28P01") || (hasState(failure, "42000") && hasCode(failure, 1044));
+		// The states of Oracle and SQL Server say no more than that something has failed.
+		return hasState(failure, "28000", "28P01") || (hasState(failure, "42000") && hasCode(failure, 1044))
+				|| (hasState(failure, "72000", "99999") && hasCode(failure, 1017, 1045, 28000, 28001))
+				|| (hasState(failure, "S0001") && hasCode(failure, 18456));
 	}
 
 	private static boolean hasState(SQLException failure, String... states) {

@@ -21,6 +21,8 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.Statement;
@@ -34,13 +36,17 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.AdditionalAnswers;
+import org.mockito.Answers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.ArgumentMatchers.anyString;
+import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willDoNothing;
 import static org.mockito.Mockito.mock;
@@ -197,6 +203,33 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 			assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(this::read)
 				.withMessageContaining("Correct the user and password");
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "72000, 1017", "99999, 28000", "S0001, 18456" })
+	void refusedLoginOfOracleOrSqlServerNeedsAPerson(String state, int code) {
+		this.connections = () -> {
+			throw new SQLException("login refused", state, code);
+		};
+		assertThatExceptionOfType(RegistrySetupException.class)
+			.isThrownBy(() -> new JdbcClusterRegistry(this.dataSource).read(this.cluster));
+	}
+
+	@Test
+	void writeWithoutAnUpdateCountIsReadBackFromSqlServer() throws SQLException {
+		Connection connection = mock(Connection.class, Answers.RETURNS_DEEP_STUBS);
+		PreparedStatement statement = mock(PreparedStatement.class);
+		ResultSet row = mock(ResultSet.class);
+		given(connection.getMetaData().getDatabaseProductName()).willReturn("Microsoft SQL Server");
+		given(connection.prepareStatement(anyString())).willReturn(statement);
+		given(statement.getConnection()).willReturn(connection);
+		given(statement.executeUpdate()).willReturn(-1);
+		given(statement.executeQuery()).willReturn(row);
+		given(row.next()).willReturn(true, false);
+		this.connections = () -> connection;
+		ClusterRegistry registry = new JdbcClusterRegistry(this.dataSource);
+		assertThat(registry.compareAndSet(this.cluster, "expected", "stored")).isNotNull();
+		assertThat(registry.compareAndSet(this.cluster, "expected", "refused")).isNull();
 	}
 
 	@Test

@@ -41,6 +41,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 
@@ -64,7 +65,8 @@ public final class AtomixJdbcRegistryAutoConfiguration {
 
 	@Bean
 	RegistryDatabase atomixRegistryDatabase(AtomixProperties properties,
-			@AtomixDataSource ObjectProvider<DataSource> qualified, ObjectProvider<DataSource> dataSources) {
+			@AtomixDataSource ObjectProvider<DataSource> qualified, ObjectProvider<DataSource> dataSources,
+			Environment environment) {
 		RegistryProperties.Type type = properties.getCluster().getRegistry();
 		if (type != RegistryProperties.Type.JDBC) {
 			throw new InvalidConfigurationException(REGISTRY,
@@ -84,6 +86,11 @@ public final class AtomixJdbcRegistryAutoConfiguration {
 			throw new InvalidConfigurationException(REGISTRY, "jdbc",
 					"the application has several DataSource beans, and none is primary",
 					"Annotate the one for the registry with @AtomixDataSource");
+		}
+		if (environment.containsProperty("spring.r2dbc.url")) {
+			throw new InvalidConfigurationException(REGISTRY, "jdbc",
+					"the application has no DataSource, since Spring Boot creates none beside R2DBC",
+					"Add the JDBC driver of the database, and define a DataSource bean with @AtomixDataSource");
 		}
 		throw new InvalidConfigurationException(REGISTRY, "jdbc", "the application has no DataSource",
 				"Set spring.datasource.url to a database that all instances share, or define a DataSource bean "

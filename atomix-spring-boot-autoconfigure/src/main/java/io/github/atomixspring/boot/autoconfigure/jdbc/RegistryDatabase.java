@@ -16,9 +16,14 @@
 
 package io.github.atomixspring.boot.autoconfigure.jdbc;
 
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.function.Function;
+
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.DriverDataSource;
 import io.github.atomixspring.boot.autoconfigure.SingleNode;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -28,6 +33,7 @@ import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
 
@@ -93,9 +99,37 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	@Override
 	public boolean isInMemory() {
 		if (this.inMemory == null) {
-			this.inMemory = EmbeddedDatabaseConnection.isEmbedded(this.dataSource);
+			try {
+				this.inMemory = withAutoCommit(EmbeddedDatabaseConnection::isEmbedded);
+			}
+			catch (SQLException ex) {
+				logger.debug("The database of the registry cannot be reached, so it is not in memory", ex);
+				this.inMemory = false;
+			}
 		}
 		return this.inMemory;
+	}
+
+	/**
+	 * Works with one connection whose statements commit by themselves. A pool without
+	 * auto-commit may have set the schema in a transaction that is still open, and a
+	 * rollback would undo that.
+	 * @param <T> the type of the result
+	 * @param work gets a data source of that connection
+	 * @return the result of the work
+	 * @throws SQLException if there is no connection
+	 */
+	<T> T withAutoCommit(Function<DataSource, T> work) throws SQLException {
+		try (Connection connection = this.dataSource.getConnection()) {
+			boolean autoCommit = connection.getAutoCommit();
+			connection.setAutoCommit(true);
+			try {
+				return work.apply(new SingleConnectionDataSource(connection, true));
+			}
+			finally {
+				connection.setAutoCommit(autoCommit);
+			}
+		}
 	}
 
 	@Override
@@ -125,6 +159,11 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 			pool.setRegisterMbeans(false);
 			pool.setMaximumPoolSize(CONNECTIONS);
 			pool.setMinimumIdle(0);
+			pool.setAutoCommit(true);
+			DataSource driver = driver(original);
+			if (driver != null) {
+				pool.setDataSource(new OwnLoginTimeout(driver));
+			}
 			pool.setConnectionTimeout(Math.min(original.getConnectionTimeout(), CONNECTION_TIMEOUT_MILLIS));
 			pool.setValidationTimeout(Math.min(original.getValidationTimeout(), VALIDATION_TIMEOUT_MILLIS));
 			if (pool.getCredentialsProvider() == null) {
@@ -132,6 +171,17 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 				pool.setCredentialsProvider(original::getCredentials);
 			}
 			return new RegistryDatabase(pool, pool::close);
+		}
+
+		// Null if each pool creates or looks up its own.
+		private static @Nullable DataSource driver(HikariDataSource original) {
+			String url = original.getJdbcUrl();
+			if (original.getDataSource() != null || original.getDataSourceClassName() != null || url == null) {
+				return original.getDataSource();
+			}
+			return new DriverDataSource(url, original.getDriverClassName(),
+					OwnLoginTimeout.addTo(original.getDataSourceProperties(), url), original.getUsername(),
+					original.getPassword());
 		}
 
 	}

@@ -18,10 +18,13 @@ package io.github.atomixspring.boot.autoconfigure.jdbc;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+
+import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
@@ -83,31 +86,41 @@ final class RegistrySchema {
 			case EMBEDDED -> this.database.isInMemory();
 			case NEVER -> false;
 		};
-		if (!wanted || exists()) {
-			return;
+		try {
+			if (wanted && this.database.withAutoCommit(this::createIfMissing)) {
+				logger.info("Initialized the table " + this.table + " of the registry");
+			}
 		}
-		ResourceDatabasePopulator populator = new ResourceDatabasePopulator(script());
+		catch (SQLException ex) {
+			throw notCreated(new CannotGetJdbcConnectionException("Failed to obtain JDBC Connection", ex),
+					"Start the database or correct spring.datasource");
+		}
+	}
+
+	private boolean createIfMissing(DataSource connection) {
+		if (exists(connection)) {
+			return false;
+		}
+		ResourceDatabasePopulator populator = new ResourceDatabasePopulator(script(connection));
 		populator.setSqlScriptEncoding(StandardCharsets.UTF_8.name());
 		try {
-			populator.execute(this.database.dataSource());
-			logger.info("Initialized the table " + this.table + " of the registry");
+			populator.execute(connection);
+			return true;
 		}
 		catch (ScriptException ex) {
-			if (!exists()) {
+			if (!exists(connection)) {
 				throw notCreated(ex, "Let the user of the database create tables");
 			}
 			logger.info("The table " + this.table + " of the registry is there, though its script failed; another "
 					+ "instance may have been faster: " + ex.getMostSpecificCause().getMessage());
+			return false;
 		}
 	}
 
-	private boolean exists() {
+	private boolean exists(DataSource connection) {
 		try {
-			new JdbcTemplate(this.database.dataSource()).execute("SELECT 1 FROM " + this.table + " WHERE 1 = 0");
+			new JdbcTemplate(connection).execute("SELECT 1 FROM " + this.table + " WHERE 1 = 0");
 			return true;
-		}
-		catch (CannotGetJdbcConnectionException ex) {
-			throw notCreated(ex, "Start the database or correct spring.datasource");
 		}
 		catch (DataAccessException ex) {
 			logger.debug("The table " + this.table + " cannot be read", ex);
@@ -115,13 +128,13 @@ final class RegistrySchema {
 		}
 	}
 
-	private Resource script() {
+	private Resource script(DataSource connection) {
 		String schema = this.properties.getSchema().strip();
 		String platform = this.properties.getPlatform();
 		PlatformPlaceholderDatabaseDriverResolver resolver = new PlatformPlaceholderDatabaseDriverResolver();
 		try {
 			String location = ((StringUtils.hasText(platform)) ? resolver.resolveAll(platform.strip(), schema)
-					: resolver.resolveAll(this.database.dataSource(), schema))
+					: resolver.resolveAll(connection, schema))
 				.get(0);
 			String script = this.resources.getResource(location).getContentAsString(StandardCharsets.UTF_8);
 			String renamed = DEFAULT_TABLE.matcher(script).replaceAll(Matcher.quoteReplacement(this.table));

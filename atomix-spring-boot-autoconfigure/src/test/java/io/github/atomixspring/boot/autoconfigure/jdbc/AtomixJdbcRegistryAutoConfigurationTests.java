@@ -20,6 +20,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
+import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -112,6 +114,33 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 					assertWorks(context);
 				}
 			});
+	}
+
+	@Test
+	void ownPoolLeavesTheLoginTimeoutOfTheJvm() {
+		DriverManager.setLoginTimeout(30);
+		this.runner.run((context) -> {
+			assertWorks(context);
+			assertThat(DriverManager.getLoginTimeout()).isEqualTo(30);
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "jdbc:postgresql:shop, loginTimeout, 10", "jdbc:mariadb://db/shop, connectTimeout, 10000" })
+	void loginsOfTheOwnPoolAreLimitedByTheDriver(String url, String property, String value) {
+		Properties application = new Properties();
+		assertThat(OwnLoginTimeout.addTo(application, url)).containsEntry(property, value);
+		assertThat(application).isEmpty();
+		application.put(property, "3");
+		assertThat(OwnLoginTimeout.addTo(application, url)).containsEntry(property, "3");
+	}
+
+	@Test
+	void applicationWithR2dbcIsToldToDefineADataSource() {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class))
+			.withPropertyValues("atomix.cluster.registry=jdbc", "spring.r2dbc.url=r2dbc:postgresql:shop")
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("creates none beside R2DBC"));
 	}
 
 	@Test

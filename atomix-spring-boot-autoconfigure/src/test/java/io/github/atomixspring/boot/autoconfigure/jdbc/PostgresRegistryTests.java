@@ -23,6 +23,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.registry.RegistryException;
@@ -37,10 +38,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.io.ClassPathResource;
+import org.springframework.core.io.DefaultResourceLoader;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -205,6 +209,24 @@ class PostgresRegistryTests {
 		requireStandby("*");
 		this.target = this.primary + "&options=-c%20client_min_messages=debug5";
 		assertThat(create()).isNotNull();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void theTableIsCreatedInTheSchemaOfAPoolWithoutAutoCommit(boolean ownPool) {
+		String schema = "shop_" + ownPool;
+		this.operator.execute("CREATE SCHEMA " + schema);
+		this.pool.setSchema(schema);
+		this.pool.setAutoCommit(false);
+		RegistryProperties.Jdbc properties = new RegistryProperties.Jdbc();
+		properties.setInitializeSchema(RegistryProperties.SchemaInitialization.ALWAYS);
+		try (RegistryDatabase database = (ownPool) ? RegistryDatabase.derivedFrom(this.pool)
+				: RegistryDatabase.of(this.pool)) {
+			assertThat(database.isInMemory()).isFalse();
+			new RegistrySchema(database, properties, new DefaultResourceLoader()).initialize();
+			new JdbcClusterRegistry(database.dataSource()).compareAndSet("shop", null, "text");
+		}
+		assertThat(this.operator.queryForList("SELECT * FROM " + schema + ".ATOMIX_CLUSTER")).hasSize(1);
 	}
 
 	private String create() {
