@@ -21,10 +21,14 @@ import java.util.UUID;
 
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
+import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.election.LeaderElections;
+import io.github.atomixspring.spring.fencing.Fence;
+import io.github.atomixspring.spring.fencing.ForeignTokens;
 import io.github.atomixspring.spring.fencing.StaleTokenException;
 import io.github.atomixspring.spring.lock.HeldLock;
 import org.junit.jupiter.api.Test;
@@ -33,6 +37,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.health.contributor.CompositeHealthContributor;
+import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -91,6 +97,35 @@ class FencingSnippetsTests {
 			assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> accounts.lead(this::balance));
 			assertThat(balance()).isEqualTo(10);
 		});
+	}
+
+	@Test
+	void tokenOfAnotherClusterIsToldWithTheWayOut() {
+		this.runner.withConfiguration(AutoConfigurations.of(AtomixHealthContributorAutoConfiguration.class))
+			.run((context) -> {
+				Accounts accounts = context.getBean(Accounts.class);
+				HealthIndicator health = (HealthIndicator) context.getBean(CompositeHealthContributor.class)
+					.getContributor("fencing");
+				accounts.deposit(1, 5);
+				this.first.update("UPDATE ATOMIX_FENCE SET TOKEN = TOKEN + 1000000000");
+				assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> accounts.deposit(1, 5))
+					.withMessageContainingAll("Another cluster named 'atomix'", "atomix.cluster.name", "DELETE FROM");
+				context.getBean(ForeignTokens.class).checkAgain();
+				String problem = (String) health.health().getDetails().get("problem");
+				assertThat(problem).contains("lock 'account-1'", "Another cluster named 'atomix'");
+				assertThat(this.first.update(problem.substring(problem.indexOf("DELETE FROM")))).isOne();
+				context.getBean(ForeignTokens.class).checkAgain();
+				assertThat(health.health().getDetails()).isEmpty();
+				accounts.deposit(1, 5);
+				// A holder that has not yet heard of its successor blames no other
+				// cluster.
+				try (Registration overtaken = new Fence(Fence.LOCK, "account-1", 1, () -> true).bind()) {
+					assertThatExceptionOfType(StaleTokenException.class)
+						.isThrownBy(() -> accounts.separately(this::balance))
+						.withMessageEndingWith("of a successor");
+				}
+				assertThat(health.health().getDetails()).isEmpty();
+			});
 	}
 
 	@Test

@@ -45,11 +45,24 @@ enum FenceDialect {
 		return (this == MYSQL) ? "UNIX_TIMESTAMP()" : "CAST(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) AS BIGINT)";
 	}
 
-	// Takes a name and a token, and keeps the greater token.
+	// Answers alike on all connections that reach the same table, through whatever pool.
+	String locate(String table) {
+		boolean qualified = table.contains(".");
+		return switch (this) {
+			case POSTGRESQL -> "SELECT CONCAT_WS('/', EXTRACT(EPOCH FROM PG_POSTMASTER_START_TIME()),"
+					+ " CURRENT_DATABASE(), CAST(CAST('" + table + "' AS REGCLASS) AS OID))";
+			case MYSQL -> "SELECT CONCAT_WS('/', @@HOSTNAME, @@PORT, @@DATADIR" + ((qualified) ? ")" : ", DATABASE())");
+			case H2 -> "SELECT CONCAT_WS('/', DATABASE_PATH(), DATABASE()" + ((qualified) ? ")" : ", CURRENT_SCHEMA)");
+		};
+	}
+
+	// Takes a name and a token, and keeps the greater token. PostgreSQL only locks a row
+	// that has this token, since a new version of it would fail concurrent snapshots.
 	String raise(String table) {
 		String sql = switch (this) {
 			case POSTGRESQL -> "INSERT INTO %1$s AS F (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, %2$s) ON CONFLICT (NAME)"
-					+ " DO UPDATE SET TOKEN = GREATEST(F.TOKEN, EXCLUDED.TOKEN), WRITTEN_AT = %2$s RETURNING TOKEN";
+					+ " DO UPDATE SET TOKEN = GREATEST(F.TOKEN, EXCLUDED.TOKEN), WRITTEN_AT = %2$s"
+					+ " WHERE F.TOKEN <> EXCLUDED.TOKEN RETURNING TOKEN";
 			case MYSQL -> "INSERT INTO %1$s (NAME, TOKEN, WRITTEN_AT) VALUES (?, ?, %2$s)"
 					+ " ON DUPLICATE KEY UPDATE TOKEN = GREATEST(TOKEN, VALUES(TOKEN)), WRITTEN_AT = %2$s";
 			case H2 -> "UPDATE %1$s SET TOKEN = GREATEST(TOKEN, ?2), WRITTEN_AT = %2$s WHERE NAME = ?1";

@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.util.Assert;
@@ -59,9 +61,17 @@ public final class FenceTable {
 
 	private static final int PAGE = 1000;
 
-	private static final int DELETE_TIMEOUT_SECONDS = 10;
+	private static final int HOUSEKEEPING_TIMEOUT_SECONDS = 10;
 
 	private static final String DUPLICATE_KEY = "23505";
+
+	// At that level a read leaves a predicate lock on more than its row, and the writes
+	// of
+	// unrelated fences would fail each other. The transactions of an election rarely
+	// write.
+	private static final String UNLESS_SERIALIZABLE = " AND CURRENT_SETTING('transaction_isolation') <> 'serializable'";
+
+	private static final String ELECTION = "election";
 
 	private final DataSource dataSource;
 
@@ -92,7 +102,18 @@ public final class FenceTable {
 	 * @param manager a manager that uses the data source of this table
 	 */
 	public void fence(AbstractPlatformTransactionManager manager) {
-		manager.addListener(new FencingListener(manager, this));
+		fence(manager, null);
+	}
+
+	/**
+	 * Fences the transactions of a manager from now on, and reports the tokens of other
+	 * clusters that they meet.
+	 * @param manager a manager that uses the data source of this table
+	 * @param foreignTokens recognizes such tokens, or null to take each for that of a
+	 * successor
+	 */
+	public void fence(AbstractPlatformTransactionManager manager, @Nullable ForeignTokens foreignTokens) {
+		manager.addListener(new FencingListener(manager, this, LazyRouting.install(this.dataSource), foreignTokens));
 	}
 
 	/**
@@ -107,8 +128,16 @@ public final class FenceTable {
 		return this.dataSource;
 	}
 
+	String name() {
+		return this.table;
+	}
+
+	String cluster() {
+		return this.cluster;
+	}
+
 	private FenceDialect setUp(BooleanSupplier create) {
-		try (Connection connection = this.dataSource.getConnection()) {
+		try (Connection connection = connect()) {
 			FenceDialect found = FenceDialect.of(connection.getMetaData().getDatabaseProductName());
 			String probe = "SELECT NAME, TOKEN, WRITTEN_AT FROM " + this.table + " WHERE 1 = 0";
 			SQLException missing = attempt(connection, probe);
@@ -125,6 +154,22 @@ public final class FenceTable {
 		}
 		catch (SQLException ex) {
 			throw translate("Looking for the table " + this.table, ex);
+		}
+	}
+
+	// A pool without auto-commit may have set the schema in a transaction that is still
+	// open. The rollback of a probe, or that of the pool itself, would undo that.
+	private Connection connect() throws SQLException {
+		Connection connection = this.dataSource.getConnection();
+		try {
+			// A lazy proxy ignores a commit until it has fetched its connection.
+			connection.getMetaData();
+			commit(connection);
+			return connection;
+		}
+		catch (SQLException | RuntimeException ex) {
+			JdbcUtils.closeConnection(connection);
+			throw ex;
 		}
 	}
 
@@ -149,8 +194,11 @@ public final class FenceTable {
 		try {
 			if (sql == FenceDialect.POSTGRESQL) {
 				// Once its token is stored, the transactions of a holder share the row.
-				long stored = execute(connection, timeout, select + " AND TOKEN >= ? FOR SHARE", key, fence.token());
-				return (stored != 0) ? stored : execute(connection, timeout, sql.raise(this.table), key, fence.token());
+				String share = select + " AND TOKEN >= ?" + ((ELECTION.equals(fence.kind())) ? "" : UNLESS_SERIALIZABLE)
+						+ " FOR SHARE";
+				long stored = execute(connection, timeout, share, key, fence.token());
+				return (stored != 0) ? stored : Math.max(fence.token(),
+						execute(connection, timeout, sql.raise(this.table), key, fence.token()));
 			}
 			long raised;
 			do {
@@ -162,6 +210,27 @@ public final class FenceTable {
 		}
 		catch (SQLException ex) {
 			throw translate("Taking the row of the " + fence + " in " + this.table, ex);
+		}
+	}
+
+	String locate(Connection connection) {
+		try (PreparedStatement statement = connection.prepareStatement(this.dialect.obtain().locate(this.table));
+				ResultSet row = statement.executeQuery()) {
+			row.next();
+			return row.getString(1);
+		}
+		catch (SQLException ex) {
+			throw translate("Finding the database of " + this.table, ex);
+		}
+	}
+
+	boolean hasToken(Fence fence, long token) {
+		try (Connection connection = connect()) {
+			return execute(connection, HOUSEKEEPING_TIMEOUT_SECONDS,
+					"SELECT TOKEN FROM " + this.table + " WHERE NAME = ?", key(fence)) >= token;
+		}
+		catch (SQLException ex) {
+			throw translate("Reading the row of the " + fence + " in " + this.table, ex);
 		}
 	}
 
@@ -208,13 +277,14 @@ public final class FenceTable {
 		String last = "";
 		List<String> page;
 		do {
-			page = new JdbcTemplate(this.dataSource).queryForList(
-					"SELECT NAME" + old + " AND NAME > ? AND NAME LIKE ? ORDER BY NAME LIMIT " + PAGE, String.class,
-					last, Fence.LOCK + ":%");
-			try (Connection connection = this.dataSource.getConnection()) {
+			try (Connection connection = connect()) {
+				page = new JdbcTemplate(new SingleConnectionDataSource(connection, true)).queryForList(
+						"SELECT NAME" + old + " AND NAME > ? AND NAME LIKE ? ORDER BY NAME LIMIT " + PAGE, String.class,
+						last, Fence.LOCK + ":%");
+				commit(connection);
 				// One by one: what locks several rows can deadlock with the application.
 				for (String key : page) {
-					deleted += execute(connection, DELETE_TIMEOUT_SECONDS, "DELETE" + old + " AND NAME = ?", key);
+					deleted += execute(connection, HOUSEKEEPING_TIMEOUT_SECONDS, "DELETE" + old + " AND NAME = ?", key);
 					commit(connection);
 					last = key;
 				}

@@ -16,6 +16,9 @@
 
 package io.github.atomixspring.spring.fencing;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,19 +49,46 @@ final class FencedTransaction {
 	/** The fences whose rows a suspended transaction has locked for this one. */
 	private final Map<Fence, FencedTransaction> borrowed = new LinkedHashMap<>();
 
+	/** The fences whose rows wait for the first statement of the application. */
+	private final List<Fence> deferred = new ArrayList<>();
+
 	private final Rows database;
+
+	private boolean connected;
+
+	private @Nullable String location;
 
 	private @Nullable RuntimeException failure;
 
 	FencedTransaction(Rows database) {
 		this.database = database;
+		this.connected = database.routing() == null;
 	}
 
 	static void join(Fence fence) {
+		// The outermost first, so that the others can borrow its row.
+		Deque<FencedTransaction> active = new ArrayDeque<>();
 		for (FencedTransaction open = innermost.get(); open != null; open = open.outer) {
 			if (!open.database.isSuspended()) {
-				open.enter(fence);
+				active.push(open);
 			}
+		}
+		active.forEach((open) -> open.enter(fence));
+	}
+
+	static void beforeStatement(Object routing) {
+		for (FencedTransaction open = innermost.get(); open != null; open = open.outer) {
+			if (open.database.routing() == routing && !open.database.isSuspended()) {
+				open.connect();
+				return;
+			}
+		}
+	}
+
+	private void connect() {
+		if (!this.connected) {
+			this.connected = true;
+			this.deferred.forEach(this::enter);
 		}
 	}
 
@@ -70,7 +100,10 @@ final class FencedTransaction {
 	// Also if the row was taken before: a rollback to a savepoint may have freed it.
 	private void enter(Fence fence) {
 		try {
-			if (!borrow(fence)) {
+			if (!this.connected) {
+				this.deferred.add(fence);
+			}
+			else if (!borrow(fence)) {
 				take(fence);
 			}
 			// Only with the row locked: whoever comes after this look waits for the end
@@ -84,16 +117,37 @@ final class FencedTransaction {
 		}
 	}
 
-	// REQUIRES_NEW would wait forever for a row that its own thread has locked.
+	// REQUIRES_NEW, or a second pool of the same database, would wait forever for a row
+	// that its own thread has locked.
 	private boolean borrow(Fence fence) {
 		for (FencedTransaction open = this.outer; open != null; open = open.outer) {
-			if (open.database.source() == this.database.source() && open.rows.contains(row(fence))
-					&& open.stillLocks(fence)) {
+			if (open.rows.contains(row(fence)) && sharesTableWith(open) && open.stillLocks(fence)) {
 				this.borrowed.put(fence, open);
 				return true;
 			}
 		}
 		return false;
+	}
+
+	private boolean sharesTableWith(FencedTransaction other) {
+		if (other.database.source() == this.database.source()) {
+			return true;
+		}
+		String own = location();
+		try {
+			return own.equals(other.location());
+		}
+		catch (RuntimeException ex) {
+			logger.debug("The outer transaction has failed, and locks no row any more", ex);
+			return false;
+		}
+	}
+
+	private String location() {
+		if (this.location == null) {
+			this.location = this.database.locate();
+		}
+		return this.location;
 	}
 
 	private boolean stillLocks(Fence fence) {
@@ -115,7 +169,7 @@ final class FencedTransaction {
 		long greatest = this.database.take(fence);
 		this.rows.add(row(fence));
 		if (greatest > fence.token()) {
-			throw fence.stale("the database has seen the token " + greatest + " of a successor");
+			throw fence.stale(this.database.explain(fence, greatest));
 		}
 	}
 
@@ -124,6 +178,8 @@ final class FencedTransaction {
 	}
 
 	void beforeCommit() {
+		// JPA may send its first statement only during the commit.
+		connect();
 		if (this.failure != null) {
 			throw (this.failure instanceof StaleTokenException) ? this.failure : new AtomixException(
 					"The transaction is rolled back: its fencing token could not be compared", this.failure);
@@ -157,6 +213,19 @@ final class FencedTransaction {
 
 		Object source();
 
+		/**
+		 * Returns what reports the statements of the transaction, if the first of them
+		 * chooses its database.
+		 * @return the data source that does, or null
+		 */
+		@Nullable Object routing();
+
+		/**
+		 * Tells where the table is.
+		 * @return a text that is equal for all transactions that reach the same table
+		 */
+		String locate();
+
 		boolean isSuspended();
 
 		/**
@@ -165,6 +234,14 @@ final class FencedTransaction {
 		 * @return the token of the row
 		 */
 		long take(Fence fence);
+
+		/**
+		 * Tells why a fence is rejected.
+		 * @param fence the fence
+		 * @param token the greater token of its row
+		 * @return the reason
+		 */
+		String explain(Fence fence, long token);
 
 		void flush();
 

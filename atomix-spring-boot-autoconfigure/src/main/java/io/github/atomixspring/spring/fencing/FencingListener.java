@@ -32,8 +32,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  *
  * @param manager the manager
  * @param table the table in its database
+ * @param routing reports statements if the first one chooses the database, or null
+ * @param foreignTokens recognizes the tokens of other clusters, or null
  */
-record FencingListener(PlatformTransactionManager manager, FenceTable table) implements TransactionExecutionListener {
+record FencingListener(PlatformTransactionManager manager, FenceTable table, @Nullable LazyRouting routing,
+		@Nullable ForeignTokens foreignTokens) implements TransactionExecutionListener {
 
 	/** For the row, in transactions without a timeout. */
 	private static final int MAX_WAIT_SECONDS = 60;
@@ -53,8 +56,9 @@ record FencingListener(PlatformTransactionManager manager, FenceTable table) imp
 		}
 		DefaultTransactionStatus status = (DefaultTransactionStatus) execution;
 		try {
-			FencedTransaction transaction = new FencedTransaction(new JdbcRows(this.table, status,
-					TransactionSynchronizationManager.getResource(this.table.dataSource())));
+			FencedTransaction transaction = new FencedTransaction(
+					new JdbcRows(this.table, this.routing, this.foreignTokens, status,
+							TransactionSynchronizationManager.getResource(this.table.dataSource())));
 			TransactionSynchronizationManager.registerSynchronization(new Completion(transaction));
 			transaction.begin();
 			LockedEntities.refreshAfterFencing();
@@ -81,8 +85,8 @@ record FencingListener(PlatformTransactionManager manager, FenceTable table) imp
 		}
 	}
 
-	private record JdbcRows(FenceTable table, DefaultTransactionStatus status,
-			@Nullable Object resource) implements FencedTransaction.Rows {
+	private record JdbcRows(FenceTable table, @Nullable LazyRouting routing, @Nullable ForeignTokens foreignTokens,
+			DefaultTransactionStatus status, @Nullable Object resource) implements FencedTransaction.Rows {
 
 		@Override
 		public Object source() {
@@ -95,15 +99,35 @@ record FencingListener(PlatformTransactionManager manager, FenceTable table) imp
 		}
 
 		@Override
+		public String locate() {
+			return this.table.locate(holder().getConnection());
+		}
+
+		@Override
 		public long take(Fence fence) {
-			if (!(this.resource instanceof ConnectionHolder holder)) {
-				throw new IllegalStateException("The transaction under the " + fence
-						+ " does not expose its JDBC connection. Give the transaction manager the JpaDialect of "
-						+ "your provider, or leave it out of atomix.fencing.transaction-managers");
-			}
+			ConnectionHolder holder = holder();
 			// A suspended transaction keeps its row beyond its timeout.
 			int timeout = (holder.hasTimeout() && !isSuspended()) ? holder.getTimeToLiveInSeconds() : MAX_WAIT_SECONDS;
-			return this.table.take(holder.getConnection(), timeout, fence);
+			long greatest = this.table.take(holder.getConnection(), timeout, fence);
+			if (this.foreignTokens != null && greatest <= fence.token()) {
+				this.foreignTokens.accepted(this.table, fence);
+			}
+			return greatest;
+		}
+
+		private ConnectionHolder holder() {
+			if (this.resource instanceof ConnectionHolder holder) {
+				return holder;
+			}
+			throw new IllegalStateException("The fenced transaction does not expose its JDBC connection. Give the "
+					+ "transaction manager the JpaDialect of your provider, or leave it out of "
+					+ "atomix.fencing.transaction-managers");
+		}
+
+		@Override
+		public String explain(Fence fence, long token) {
+			String foreign = (this.foreignTokens != null) ? this.foreignTokens.explain(this.table, fence, token) : null;
+			return (foreign != null) ? foreign : "the database has seen the token " + token + " of a successor";
 		}
 
 		@Override

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.fencing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -28,6 +29,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+
+import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.primitive.Registration;
@@ -40,6 +43,9 @@ import org.junit.jupiter.api.TestInstance;
 
 import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
@@ -205,6 +211,63 @@ class FenceTableTests {
 	}
 
 	@Test
+	void secondPoolOfTheSameDatabaseDoesNotWaitForTheFirst() {
+		DataSource second = new DriverManagerDataSource(this.pool.getJdbcUrl());
+		TransactionTemplate reports = fencedTemplate(second);
+		reports.setTimeout(20);
+		Runnable add = () -> new JdbcTemplate(second).update("UPDATE tally SET amount = amount + 1");
+		fenced(1, () -> reports.executeWithoutResult((status) -> add.run()));
+		inNewTransaction(() -> reports.executeWithoutResult((status) -> under("a", 2, () -> {
+			Fence.joinTransactions();
+			add.run();
+		})));
+		assertThat(amount()).isEqualTo(2);
+	}
+
+	@Test
+	void secondDatabaseHasItsOwnRow() {
+		DataSource other = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+		TransactionTemplate template = fencedTemplate(other);
+		fenced(1,
+				() -> template.executeWithoutResult((status) -> assertThat(
+						new JdbcTemplate(other).queryForList("SELECT TOKEN FROM ATOMIX_FENCE", Long.class))
+					.containsExactly(1L)));
+	}
+
+	@Test
+	void lazilyRoutedTransactionIsFencedInTheDatabaseOfItsFirstStatement() {
+		AtomicReference<String> tenant = new AtomicReference<>();
+		AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
+
+			@Override
+			protected Object determineCurrentLookupKey() {
+				return tenant.get();
+			}
+
+		};
+		routing.setDefaultTargetDataSource(new DriverManagerDataSource(this.pool.getJdbcUrl().startsWith("jdbc:h2")
+				? "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1" : this.pool.getJdbcUrl()));
+		routing.setTargetDataSources(Map.of("tenant", this.pool));
+		routing.afterPropertiesSet();
+		DataSource lazy = new LazyConnectionDataSourceProxy(routing);
+		TransactionTemplate template = fencedTemplate(lazy);
+		Runnable deposit = () -> template.executeWithoutResult((status) -> {
+			tenant.set("tenant");
+			try {
+				new JdbcTemplate(lazy).update("UPDATE tally SET amount = amount + 1");
+				assertThat(this.pool.getHikariPoolMXBean().getActiveConnections()).isOne();
+			}
+			finally {
+				tenant.set(null);
+			}
+		});
+		under("a", 2, deposit);
+		assertThat(rows()).hasSize(1);
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> under("a", 1, deposit));
+		assertThat(amount()).isOne();
+	}
+
+	@Test
 	void rejectedNewTransactionResumesTheSuspendedOne() {
 		fenced(2, this::increment);
 		inNewTransaction(() -> {
@@ -265,7 +328,13 @@ class FenceTableTests {
 		template.executeWithoutResult((status) -> work.run());
 	}
 
-	private static void under(String name, long token, Runnable work) {
+	static TransactionTemplate fencedTemplate(DataSource dataSource) {
+		JdbcTransactionManager manager = new JdbcTransactionManager(dataSource);
+		new FenceTable(dataSource, "ATOMIX_FENCE", "test", () -> true).fence(manager);
+		return new TransactionTemplate(manager);
+	}
+
+	static void under(String name, long token, Runnable work) {
 		try (Registration fence = new Fence(Fence.LOCK, name, token, () -> true).bind()) {
 			work.run();
 		}

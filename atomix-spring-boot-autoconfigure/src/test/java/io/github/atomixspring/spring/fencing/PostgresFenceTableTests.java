@@ -17,11 +17,19 @@
 package io.github.atomixspring.spring.fencing;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Phaser;
+import java.util.stream.Stream;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,6 +46,37 @@ class PostgresFenceTableTests extends FenceTableTests {
 		fenced(1, this::increment);
 		fenced(1, () -> assertThat(this.threads.submit(() -> fenced(1, this::increment)))
 			.succeedsWithin(Duration.ofMinutes(1)));
+	}
+
+	@Test
+	void serializableTransactionsOfUnrelatedLocksDoNotFailEachOther() {
+		TransactionTemplate serializable = fencedTemplate(this.pool);
+		serializable.setIsolationLevel(TransactionDefinition.ISOLATION_SERIALIZABLE);
+		for (long token = 1; token <= 2; token++) {
+			long both = token;
+			// With two locks each, both read the table before the other writes to it.
+			Phaser begun = new Phaser(2);
+			Stream.of("a", "b").map((name) -> this.threads.submit(() -> serializable.executeWithoutResult((status) -> {
+				for (String lock : List.of(name + 1, name + 2)) {
+					under(lock, both, Fence::joinTransactions);
+					begun.arriveAndAwaitAdvance();
+				}
+			}))).toList().forEach((transaction) -> assertThat(transaction).succeedsWithin(Duration.ofMinutes(1)));
+		}
+	}
+
+	@Test
+	void probesKeepTheSchemaOfAPoolWithoutAutoCommit() {
+		this.jdbc.execute("CREATE SCHEMA shop");
+		try (HikariDataSource shop = new HikariDataSource()) {
+			shop.setJdbcUrl(this.pool.getJdbcUrl());
+			shop.setSchema("shop");
+			shop.setAutoCommit(false);
+			shop.setMaximumPoolSize(1);
+			new FenceTable(shop, "SHOP_FENCE", "test", () -> true).deleteUnused(Duration.ofDays(1));
+			assertThat(new JdbcTemplate(shop).queryForObject("SELECT CURRENT_SCHEMA", String.class)).isEqualTo("shop");
+		}
+		assertThat(this.jdbc.queryForList("SELECT * FROM shop.SHOP_FENCE")).isEmpty();
 	}
 
 	@Override

@@ -18,10 +18,12 @@ package io.github.atomixspring.boot.autoconfigure.fencing;
 
 import java.util.Objects;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixConnectionDetails;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
+import io.github.atomixspring.spring.fencing.ForeignTokens;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -61,12 +63,18 @@ public final class AtomixFencingAutoConfiguration {
 
 		@Bean
 		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+		static ForeignTokens atomixForeignTokens(ObjectProvider<Atomix> atomix) {
+			return new ForeignTokens(atomix::getObject);
+		}
+
+		@Bean
+		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 		static FencedManagers atomixFencedManagers(ObjectProvider<AtomixFencingProperties> properties,
 				ObjectProvider<AtomixConnectionDetails> details, ObjectProvider<AtomixProperties> node,
-				ListableBeanFactory beans) {
+				ObjectProvider<ForeignTokens> foreignTokens, ListableBeanFactory beans) {
 			return new FencedManagers(properties::getObject, () -> Objects
 				.requireNonNullElse(details.getObject().getClusterName(), node.getObject().getCluster().getName()),
-					beans);
+					foreignTokens::getObject, beans);
 		}
 
 	}

@@ -17,6 +17,7 @@
 package io.github.atomixspring.boot.autoconfigure.fencing;
 
 import java.lang.reflect.Method;
+import java.sql.Connection;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -34,12 +35,14 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.spring.fencing.FenceTable;
+import io.github.atomixspring.spring.fencing.ForeignTokens;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.hint.ExecutableMode;
+import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.DisposableBean;
@@ -68,17 +71,23 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 
 	private static final Duration INTERVAL = Duration.ofHours(1);
 
+	private static final int FOREIGN_TOKENS_INTERVAL_SECONDS = 10;
+
 	private final Map<String, FenceTable> tables = new ConcurrentHashMap<>();
 
 	private final Supplier<AtomixFencingProperties> properties;
 
 	private final Supplier<String> cluster;
 
+	private final Supplier<ForeignTokens> foreignTokens;
+
 	private final ListableBeanFactory beans;
 
 	private final ScheduledExecutorService cleaner;
 
-	FencedManagers(Supplier<AtomixFencingProperties> properties, Supplier<String> cluster, ListableBeanFactory beans) {
+	FencedManagers(Supplier<AtomixFencingProperties> properties, Supplier<String> cluster,
+			Supplier<ForeignTokens> foreignTokens, ListableBeanFactory beans) {
+		this.foreignTokens = foreignTokens;
 		this.properties = properties;
 		this.cluster = cluster;
 		this.beans = beans;
@@ -95,7 +104,7 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 			Method getter = ClassUtils.getMethodIfAvailable(manager.getClass(), GETTER);
 			if (getter != null && ReflectionUtils.invokeMethod(getter, manager) instanceof DataSource dataSource) {
 				FenceTable table = table(dataSource);
-				table.fence(manager);
+				table.fence(manager, this.foreignTokens.get());
 				this.tables.put(name, table);
 			}
 		}
@@ -133,6 +142,8 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 		checkManagers();
 		this.tables.forEach(FencedManagers::prepare);
 		logger.info("Fencing the transactions of " + this.tables.keySet());
+		this.cleaner.scheduleWithFixedDelay(this.foreignTokens.get()::checkAgain, FOREIGN_TOKENS_INTERVAL_SECONDS,
+				FOREIGN_TOKENS_INTERVAL_SECONDS, TimeUnit.SECONDS);
 		if (!retention.isZero()) {
 			this.cleaner.scheduleWithFixedDelay(() -> deleteUnused(retention), 1, INTERVAL.toMinutes(),
 					TimeUnit.MINUTES);
@@ -193,12 +204,15 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 	}
 
 	/**
-	 * Makes known how managers are asked for their data sources.
+	 * Makes known how managers are asked for their data sources, and the proxy of lazily
+	 * routed connections.
 	 */
 	static class Hints implements RuntimeHintsRegistrar {
 
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+			hints.proxies().registerJdkProxy(Connection.class);
+			hints.reflection().registerType(Connection.class, MemberCategory.INVOKE_PUBLIC_METHODS);
 			for (String manager : List.of("jdbc.datasource.DataSourceTransactionManager",
 					"orm.jpa.JpaTransactionManager", "orm.jpa.hibernate.HibernateTransactionManager")) {
 				hints.reflection()

@@ -24,6 +24,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.SingleNode;
+import io.github.atomixspring.spring.fencing.ForeignTokens;
 import io.github.atomixspring.spring.health.AtomixClusterHealthIndicator;
 import io.github.atomixspring.spring.health.AtomixRegistryHealthIndicator;
 import io.github.atomixspring.spring.health.AtomixSessionHealthIndicator;
@@ -68,7 +69,7 @@ public final class AtomixHealthContributorAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(name = { "atomixHealthIndicator", "atomixHealthContributor" })
 	CompositeHealthContributor atomixHealthContributor(Atomix atomix, ObjectProvider<SingleNode> singleNode,
-			ObjectProvider<ClusterJobs> clusterJobs) {
+			ObjectProvider<ForeignTokens> foreignTokens, ObjectProvider<ClusterJobs> clusterJobs) {
 		Map<String, HealthContributor> contributors = new LinkedHashMap<>();
 		if (atomix instanceof AtomixReplica replica) {
 			SingleNode single = singleNode.getIfAvailable();
@@ -82,6 +83,7 @@ public final class AtomixHealthContributorAutoConfiguration {
 									: Optional.empty()));
 		}
 		contributors.put("session", new AtomixSessionHealthIndicator(atomix));
+		foreignTokens.ifAvailable((tokens) -> contributors.put("fencing", new FencingHealthIndicator(tokens)));
 		CompositeHealthContributor node = CompositeHealthContributor.fromMap(contributors);
 		ClusterJobs jobs = clusterJobs.getIfAvailable();
 		return (jobs != null) ? new HealthWithJobs(node, new JobsHealthIndicator(jobs)) : node;
