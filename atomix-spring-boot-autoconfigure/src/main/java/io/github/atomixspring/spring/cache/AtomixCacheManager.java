@@ -26,8 +26,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.codec.Codec;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.transaction.AbstractTransactionSupportingCacheManager;
@@ -44,8 +46,9 @@ import org.springframework.util.unit.DataSize;
  *
  * @since 0.1.0
  */
-@ImportRuntimeHints(StableKeyRuntimeHints.class)
-public class AtomixCacheManager extends AbstractTransactionSupportingCacheManager {
+@ImportRuntimeHints({ StableKeyRuntimeHints.class, SurrogateRuntimeHints.class })
+public class AtomixCacheManager extends AbstractTransactionSupportingCacheManager
+		implements SmartInitializingSingleton {
 
 	/**
 	 * What the names of the maps begin with unless another prefix is given.
@@ -95,6 +98,13 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 	}
 
 	@Override
+	public void afterSingletonsInstantiated() {
+		if (this.valueTypes instanceof CachedReturnTypes returnTypes) {
+			returnTypes.check((name) -> this.known.getOrDefault(name, this.defaults).valueCodec() == null);
+		}
+	}
+
+	@Override
 	protected Collection<AtomixCache> loadCaches() {
 		return this.known.entrySet().stream().map((cache) -> create(cache.getKey(), cache.getValue())).toList();
 	}
@@ -110,7 +120,14 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 	}
 
 	private AtomixCacheOptions complete(String name, AtomixCacheOptions options) {
-		Type type = (options.valueCodec() == null) ? this.valueTypes.apply(name) : null;
+		if (options.valueCodec() != null) {
+			return options;
+		}
+		if (this.valueTypes instanceof CachedReturnTypes returnTypes) {
+			Codec<?> codec = returnTypes.codec(name);
+			return (codec != null) ? options.withValueCodec(codec) : options;
+		}
+		Type type = this.valueTypes.apply(name);
 		return (type != null) ? options.withValueType(type) : options;
 	}
 

@@ -103,7 +103,7 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	 * @return the options
 	 */
 	public AtomixCacheOptions withValueType(Type type) {
-		return withValueCodec(Codecs.forType(type));
+		return withValueCodec(CacheCodecs.DEFAULTS.forType(type));
 	}
 
 	/**

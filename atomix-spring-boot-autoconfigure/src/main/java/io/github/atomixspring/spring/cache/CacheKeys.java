@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.cache;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
+import io.github.atomixspring.codec.Codecs;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,7 @@ final class CacheKeys {
 	CacheKeys(String cache, @Nullable Codec<?> codec) {
 		this.cache = cache;
 		this.declared = (codec != null);
-		this.codec = (codec != null) ? (Codec<Object>) codec : new StableKeyCodec();
+		this.codec = (codec != null) ? Codecs.forKeys((Codec<Object>) codec) : new StableKeyCodec();
 	}
 
 	byte[] encode(Object key) {

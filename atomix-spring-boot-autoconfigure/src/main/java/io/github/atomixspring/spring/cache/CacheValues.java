@@ -18,6 +18,11 @@ package io.github.atomixspring.spring.cache;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.codec.Codec;
@@ -82,12 +87,24 @@ final class CacheValues {
 		if (failure instanceof ClassCastException) {
 			return "its values are declared as " + this.codec;
 		}
-		if (!(this.codec instanceof SimpleTypeCodec)) {
-			return String.valueOf(failure.getMessage());
-		}
 		String property = "atomix.cache.caches"
 				+ ((this.cache.matches("[\\w-]+")) ? "." + this.cache : "[" + this.cache + "]") + ".value-type";
-		return failure.getMessage() + ". Set " + property + ", for instance to " + value.getClass().getTypeName();
+		if (!(this.codec instanceof SimpleTypeCodec)) {
+			return failure.getMessage() + ". The cache uses a Codec bean for the type that " + property + " names";
+		}
+		return failure.getMessage() + ". Set " + property + ", for instance to " + suggestType(value);
+	}
+
+	private static String suggestType(@Nullable Object value) {
+		if (value instanceof Map<?, ?> map && !map.isEmpty()) {
+			Map.Entry<?, ?> entry = map.entrySet().iterator().next();
+			return Map.class.getName() + "<" + suggestType(entry.getKey()) + "," + suggestType(entry.getValue()) + ">";
+		}
+		Class<?> type = (value instanceof List) ? List.class : (value instanceof Set) ? Set.class
+				: (value instanceof Map) ? Map.class : (value != null) ? value.getClass() : Object.class;
+		Iterator<?> elements = (value instanceof Iterable<?> iterable && type.getTypeParameters().length == 1)
+				? iterable.iterator() : Collections.emptyIterator();
+		return type.getTypeName() + (elements.hasNext() ? "<" + suggestType(elements.next()) + ">" : "");
 	}
 
 	/**

@@ -20,7 +20,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,9 +28,12 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.spring.annotation.ElementTypes;
+import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.spring.annotation.BeanCodecs;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -47,12 +50,13 @@ import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.StringUtils;
 
 /**
  * The types of the values of caches as the methods with {@code @Cacheable} and
  * {@code @CachePut} declare what they return. A cache has one only if all its methods
- * return the same, and values of that type cannot do without a declaration.
+ * return the same concrete type, and values of that type cannot do without a declaration.
+ * An {@link AtomixCacheManager} with this function also stores the results of methods
+ * that return abstract or different types.
  *
  * @since 0.1.0
  */
@@ -66,7 +70,9 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 
 	private final ReentrantLock lock = new ReentrantLock();
 
-	private @Nullable Map<String, Optional<ResolvableType>> types;
+	private final CacheCodecs codecs;
+
+	private @Nullable Map<String, List<CachedMethod>> methods;
 
 	/**
 	 * Creates an instance.
@@ -74,23 +80,85 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 	 */
 	public CachedReturnTypes(ConfigurableListableBeanFactory beanFactory) {
 		this.beanFactory = beanFactory;
+		this.codecs = new CacheCodecs(new BeanCodecs(beanFactory));
 	}
 
 	@Override
 	public @Nullable Type apply(String cache) {
-		return types().getOrDefault(cache, Optional.empty())
-			.filter((type) -> !SimpleType.isSimple(type.toClass()) && isReadable(type))
-			.map(ElementTypes::resolve)
-			.orElse(null);
+		CachedMethod method = findDecidingMethod(cache);
+		return (method != null) ? method.type() : null;
 	}
 
-	private Map<String, Optional<ResolvableType>> types() {
+	private @Nullable CachedMethod findDecidingMethod(String cache) {
+		List<CachedMethod> deciding = methods(cache).filter((method) -> !method.namesManager()).toList();
+		boolean same = deciding.stream().map((method) -> method.result().toString()).distinct().count() == 1;
+		return (same && deciding.get(0).needsCodec() && deciding.get(0).isConcrete()) ? deciding.get(0) : null;
+	}
+
+	/**
+	 * Returns the codec for the results of the methods of a cache.
+	 * @param cache the name of the cache
+	 * @return the codec, or null if there are only values of simple types
+	 */
+	@Nullable Codec<?> codec(String cache) {
+		CachedMethod method = findDecidingMethod(cache);
+		if (method != null) {
+			// Where JSON works, nodes of earlier releases write it in spite of a bean.
+			boolean needsBean = new BeanCodecs(this.beanFactory).isDeclared(method.type())
+					&& method.findProblem(this.codecs) != null;
+			return needsBean ? this.codecs.forType(method.type()) : this.codecs.natural(method.type());
+		}
+		List<Type> types = methods(cache).filter(CachedMethod::needsCodec).map(CachedMethod::type).toList();
+		return types.isEmpty() ? null : new ReturnTypesCodec(types, this.codecs);
+	}
+
+	/**
+	 * Logs a warning for each method whose results cannot be stored, or perhaps not. It
+	 * is no error, since the method may never be called.
+	 * @param caches selects the names of the caches to check
+	 */
+	void check(Predicate<String> caches) {
+		for (String cache : methods().keySet().stream().filter(caches).toList()) {
+			methods(cache).filter(CachedMethod::needsCodec).forEach(this::check);
+		}
+	}
+
+	private void check(CachedMethod method) {
+		String subject = "The results of " + method.name() + " in cache '" + method.cache() + "' ";
+		try {
+			Class<?> raw = method.result().toClass();
+			String problem = (SimpleType.isSupertype(raw) || this.codecs.findBean(method.type()) != null) ? null
+					: method.findProblem(this.codecs);
+			if (problem == null) {
+				return;
+			}
+			String remedy = "declare a bean of the type Codec<" + method.type().getTypeName() + ">";
+			if (Modifier.isAbstract(raw.getModifiers()) && !raw.isArray() && !method.result().hasGenerics()) {
+				logger.warn(subject + "are stored by their class, since " + raw.getName()
+						+ " is abstract. A call fails "
+						+ "if JSON cannot create that class, as with a projection of Spring Data. To have it checked at "
+						+ "the start, return a class or a sealed type, or " + remedy);
+			}
+			else {
+				logger.warn(subject + "may not be storable, and then its calls fail: " + problem + ". Or " + remedy);
+			}
+		}
+		catch (RuntimeException | LinkageError ex) {
+			logger.warn(subject + "could not be checked", ex);
+		}
+	}
+
+	private Stream<CachedMethod> methods(String cache) {
+		return methods().getOrDefault(cache, List.of()).stream();
+	}
+
+	private Map<String, List<CachedMethod>> methods() {
 		this.lock.lock();
 		try {
-			Map<String, Optional<ResolvableType>> found = this.types;
+			Map<String, List<CachedMethod>> found = this.methods;
 			if (found == null) {
 				found = find();
-				this.types = found;
+				this.methods = found;
 			}
 			return found;
 		}
@@ -99,44 +167,52 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 		}
 	}
 
-	private Map<String, Optional<ResolvableType>> find() {
-		Map<String, Optional<ResolvableType>> found = new HashMap<>();
+	private Map<String, List<CachedMethod>> find() {
+		Set<Class<?>> types = new LinkedHashSet<>();
 		for (String name : this.beanFactory.getBeanNamesForType(Object.class, true, false)) {
 			Class<?> type = AutoProxyUtils.determineTargetClass(this.beanFactory, name);
 			if (type != null && this.operations.isCandidateClass(type)) {
-				methods(ClassUtils.getUserClass(type)).forEach((method, caches) -> {
-					ResolvableType returned = unwrap(ResolvableType.forMethodReturnType(method, type));
-					caches.forEach((cache) -> found.merge(cache, Optional.of(returned),
-							(one, other) -> one.filter((same) -> same.toString().equals(returned.toString()))));
-				});
+				types.add(ClassUtils.getUserClass(type));
 			}
 		}
-		return found;
+		return types.stream().flatMap(this::find).collect(Collectors.groupingBy(CachedMethod::cache));
 	}
 
-	private Map<Method, List<String>> methods(Class<?> type) {
+	private Stream<CachedMethod> find(Class<?> type) {
 		try {
-			return MethodIntrospector.selectMethods(type,
-					(MetadataLookup<List<String>>) (method) -> caches(method, type));
+			return MethodIntrospector
+				.selectMethods(type, (MetadataLookup<List<CachedMethod>>) (method) -> find(method, type))
+				.values()
+				.stream()
+				.flatMap(List::stream);
 		}
 		catch (LinkageError ex) {
 			// As for Spring: a class with methods that need an absent library.
 			logger.debug("The caches of " + type.getName() + " are not known", ex);
-			return Map.of();
+			return Stream.empty();
 		}
 	}
 
-	private @Nullable List<String> caches(Method method, Class<?> type) {
+	private @Nullable List<CachedMethod> find(Method method, Class<?> type) {
 		Collection<CacheOperation> declared = this.operations.getCacheOperations(method, type);
 		if (declared == null) {
 			return null;
 		}
+		String name = ClassUtils.getQualifiedMethodName(method);
+		ResolvableType result = unwrap(ResolvableType.forMethodReturnType(method, type));
 		return declared.stream()
 			.filter((operation) -> operation instanceof CacheableOperation || operation instanceof CachePutOperation)
-			.filter((operation) -> !StringUtils.hasText(operation.getCacheManager())
-					&& !StringUtils.hasText(operation.getCacheResolver()))
-			.flatMap((operation) -> operation.getCacheNames().stream())
+			.filter((operation) -> !CacheOperations.namesBean(operation) || namesAtomixCacheManager(operation))
+			.flatMap((operation) -> operation.getCacheNames()
+				.stream()
+				.map((cache) -> new CachedMethod(name, cache, result, CacheOperations.namesBean(operation))))
 			.toList();
+	}
+
+	private boolean namesAtomixCacheManager(CacheOperation operation) {
+		String name = operation.getCacheManager();
+		Class<?> type = this.beanFactory.containsBean(name) ? this.beanFactory.getType(name, false) : null;
+		return type != null && AtomixCacheManager.class.isAssignableFrom(type);
 	}
 
 	/**
@@ -158,22 +234,6 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 		}
 		return (adapter.isMultiValue()) ? ResolvableType.forClassWithGenerics(List.class, returned.getGeneric())
 				: returned.getGeneric();
-	}
-
-	/**
-	 * Returns whether values of a type can be made again by their declaration alone.
-	 * @param type the type
-	 * @return whether they can
-	 */
-	private static boolean isReadable(ResolvableType type) {
-		Class<?> raw = type.toClass();
-		if (type.isArray()) {
-			return isReadable(type.getComponentType());
-		}
-		boolean concrete = raw.isPrimitive() || !Modifier.isAbstract(raw.getModifiers()) || raw == List.class
-				|| raw == Set.class || raw == Map.class || raw == Collection.class;
-		return concrete && raw != Object.class && raw != void.class && !type.hasUnresolvableGenerics()
-				&& Stream.of(type.getGenerics()).allMatch(CachedReturnTypes::isReadable);
 	}
 
 }

@@ -110,6 +110,7 @@ final class EvictedKeys {
 			case StableKeyCodec.LIST -> Arrays.asList(elements(bytes));
 			case StableKeyCodec.SIMPLE_KEY -> new SimpleKey(elements(bytes));
 			case StableKeyCodec.LOCALE -> locale(bytes);
+			case StableKeyCodec.PAGING -> CacheCodecs.SPRING_DATA ? SpringDataTypes.key(elements(bytes)) : null;
 			case StableKeyCodec.TEXT -> Objects.requireNonNull(PARSERS.get(type(bytes))).apply(text(bytes));
 			case StableKeyCodec.ENUM -> constant(type(bytes), text(bytes));
 			case StableKeyCodec.ARRAY -> array(type(bytes), elements(bytes));

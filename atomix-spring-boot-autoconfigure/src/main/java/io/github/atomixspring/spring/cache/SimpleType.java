@@ -84,6 +84,15 @@ record SimpleType(char tag, Class<?> type, Function<String, Object> parser) {
 		return BY_TYPE.containsKey(ClassUtils.resolvePrimitiveIfNecessary(type));
 	}
 
+	/**
+	 * Returns whether values of a simple type fit a declared one, such as {@code Number}.
+	 * @param type the type
+	 * @return whether they do
+	 */
+	static boolean isSupertype(Class<?> type) {
+		return BY_TYPE.keySet().stream().anyMatch(type::isAssignableFrom);
+	}
+
 	static @Nullable SimpleType of(char tag) {
 		return BY_TAG.get(tag);
 	}

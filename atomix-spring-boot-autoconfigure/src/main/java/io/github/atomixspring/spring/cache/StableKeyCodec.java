@@ -47,9 +47,10 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Keys of undeclared types, as the key generator of Spring makes them: simple types,
- * enumeration constants, and records, lists, arrays and {@link SimpleKey}s of such. Keys
- * have the same bytes exactly if they are equal, on every node. What cannot promise that,
- * such as a set or an object with fields, is refused.
+ * enumeration constants, page requests of Spring Data, and records, lists, arrays and
+ * {@link SimpleKey}s of such. Keys have the same bytes exactly if they are equal, on
+ * every node. What cannot promise that, such as a set or an object with fields, is
+ * refused.
  * <p>
  * Only {@link EvictedKeys} turns the bytes back into a key.
  */
@@ -70,6 +71,8 @@ final class StableKeyCodec implements Codec<Object> {
 	static final char LOCALE = 'w';
 
 	static final char TEXT = 'x';
+
+	static final char PAGING = 'p';
 
 	/**
 	 * Types with one text for equal values, and another for others.
@@ -132,15 +135,23 @@ final class StableKeyCodec implements Codec<Object> {
 						IntStream.range(0, Array.getLength(key)).mapToObj((index) -> Array.get(key, index)).toList());
 			}
 			else {
-				throw new CodecException(key.getClass().getName()
-						+ " has no stable form that is the same on all nodes, as strings, numbers, booleans, UUIDs, "
-						+ "dates, times, locales and enumeration constants have, and records and lists of them", null);
+				writeAll(out, PAGING, null, pagingParts(key));
 			}
 			return bytes.toByteArray();
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
+	}
+
+	private static List<Object> pagingParts(Object key) {
+		List<Object> parts = CacheCodecs.SPRING_DATA ? SpringDataTypes.keyParts(key) : null;
+		if (parts == null) {
+			throw new CodecException(key.getClass().getName()
+					+ " has no stable form that is the same on all nodes, as strings, numbers, booleans, UUIDs, "
+					+ "dates, times, locales and enumeration constants have, and records and lists of them", null);
+		}
+		return parts;
 	}
 
 	private void writeAll(DataOutputStream out, char tag, @Nullable Class<?> type,

@@ -70,6 +70,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.data.domain.PageRequest;
+import org.springframework.data.domain.Pageable;
+import org.springframework.data.domain.Sort;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.security.core.userdetails.User;
@@ -163,7 +166,8 @@ class CoherentCacheManagerTests {
 		}
 		this.there.get("other", () -> 1);
 		for (Object key : List.of(1, 1L, "1", SimpleKey.EMPTY, new SimpleKey("a", null, new int[] { 1 }),
-				new Article(1, DayOfWeek.MONDAY, List.of("a")), Locale.GERMANY, Year.of(2026))) {
+				new Article(1, DayOfWeek.MONDAY, List.of("a")), Locale.GERMANY, Year.of(2026), Pageable.unpaged(),
+				Sort.by("a"), PageRequest.of(1, 2, Sort.by("a").descending()))) {
 			assertThat(this.there.get(key, () -> 1)).isEqualTo(1);
 			this.here.evict(key);
 			assertThat(this.there.get(key, () -> 2)).isEqualTo(2);

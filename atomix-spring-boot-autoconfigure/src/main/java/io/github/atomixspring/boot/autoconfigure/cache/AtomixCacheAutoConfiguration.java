@@ -23,6 +23,7 @@ import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.AtomixCacheResolver;
+import io.github.atomixspring.spring.cache.CacheCodecs;
 import io.github.atomixspring.spring.cache.CachedReturnTypes;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +76,9 @@ public final class AtomixCacheAutoConfiguration {
 			ObjectProvider<CacheManagerCustomizer<?>> customizers) {
 		AtomixCacheManager.Builder builder = AtomixCacheManager.builder(atomix)
 			.valueTypes(new CachedReturnTypes(beanFactory));
-		new CacheSettings(properties, resourceLoader.getClassLoader(), new BeanCodecs(beanFactory)).applyTo(builder);
+		BeanCodecs codecs = new BeanCodecs(beanFactory);
+		new CacheSettings(properties, resourceLoader.getClassLoader(), codecs, new CacheCodecs(codecs))
+			.applyTo(builder);
 		List<String> names = Binder.get(environment)
 			.bind("spring.cache.cache-names", Bindable.listOf(String.class))
 			.orElse(List.of());

@@ -24,6 +24,7 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.cache.AtomixCacheOptions;
+import io.github.atomixspring.spring.cache.CacheCodecs;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.type.TypeFactory;
 
@@ -34,9 +35,11 @@ import org.springframework.util.unit.DataSize;
  *
  * @param properties the properties
  * @param classLoader finds the declared types
- * @param codecs write these types
+ * @param codecs write the types of keys
+ * @param valueCodecs write the types of values
  */
-record CacheSettings(AtomixCacheProperties properties, @Nullable ClassLoader classLoader, BeanCodecs codecs) {
+record CacheSettings(AtomixCacheProperties properties, @Nullable ClassLoader classLoader, BeanCodecs codecs,
+		CacheCodecs valueCodecs) {
 
 	private static final String ROOT = "atomix.cache";
 
@@ -79,7 +82,8 @@ record CacheSettings(AtomixCacheProperties properties, @Nullable ClassLoader cla
 			options = options.withKeyCodec(this.codecs.forType(type(path + ".key-type", cache.getKeyType())));
 		}
 		if (cache.getValueType() != null) {
-			options = options.withValueCodec(this.codecs.forType(type(path + ".value-type", cache.getValueType())));
+			options = options
+				.withValueCodec(this.valueCodecs.forType(type(path + ".value-type", cache.getValueType())));
 		}
 		if (cache.getCacheNullValues() != null) {
 			options = options.withNullValues(cache.getCacheNullValues());

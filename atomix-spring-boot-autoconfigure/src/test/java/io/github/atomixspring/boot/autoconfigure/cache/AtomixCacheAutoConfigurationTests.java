@@ -183,8 +183,11 @@ class AtomixCacheAutoConfigurationTests {
 				assertThat(typed.number("tea")).isEqualTo(4);
 			}
 			assertThat(typed.calls()).isEqualTo(4);
-			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> typed.one("tea"))
-				.withMessageContaining("atomix.cache.caches.typed-mixed.value-type");
+			Cache untyped = context.getBean(CacheManager.class).getCache("untyped");
+			assertThatExceptionOfType(CodecException.class)
+				.isThrownBy(() -> untyped.put("tea", List.of(new Price("tea", 1))))
+				.withMessageEndingWith("Set atomix.cache.caches.untyped.value-type, for instance to java.util.List<%s>",
+						Price.class.getName());
 		});
 	}
 
@@ -538,16 +541,6 @@ class AtomixCacheAutoConfigurationTests {
 		@Cacheable("typed-numbers")
 		public Number number(String sort) {
 			return this.calls.incrementAndGet();
-		}
-
-		@Cacheable("typed-mixed")
-		public Price one(String sort) {
-			return new Price(sort, 1);
-		}
-
-		@Cacheable("typed-mixed")
-		public List<Price> several(String sort) {
-			return List.of(new Price(sort, 1));
 		}
 
 	}
