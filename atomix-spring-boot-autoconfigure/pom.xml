@@ -304,6 +304,7 @@
 								</goals>
 								<configuration>
 									<jvmTarget>${java.version}</jvmTarget>
+									<javaParameters>true</javaParameters>
 									<sourceDirs>
 										<sourceDir>src/test/kotlin</sourceDir>
 									</sourceDirs>
