@@ -112,6 +112,8 @@ class Everything {
 		autoConfigurations().filter((type) -> !type.getSimpleName().contains("JdbcRegistry"))
 			// Fencing needs a database.
 			.filter((type) -> !type.getSimpleName().contains("Fencing"))
+			// That endpoint needs local caches.
+			.filter((type) -> !type.getSimpleName().contains("CachesEndpoint"))
 			.forEach((type) -> assertThat(context.getBeanNamesForType(type)).as(type.getName()).hasSize(1));
 		LeaderElections elections = context.getBean(LeaderElections.class);
 		await().atMost(PATIENCE).until(() -> elections.isLeader("main"));

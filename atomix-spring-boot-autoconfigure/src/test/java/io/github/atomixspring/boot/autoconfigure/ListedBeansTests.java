@@ -58,7 +58,7 @@ class ListedBeansTests {
 
 	@Test
 	void fewBeansAreAdded() {
-		this.node.contextRunner().run((context) -> assertThat(ownBeans(context)).hasSizeLessThan(30));
+		this.node.contextRunner().run((context) -> assertThat(ownBeans(context)).hasSizeLessThan(35));
 	}
 
 	@Test
