@@ -32,7 +32,6 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.interceptor.AbstractCacheResolver;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
@@ -98,18 +97,16 @@ public final class CoherentCacheRouting {
 	}
 
 	private CacheResolver coherent(CacheResolver resolver) {
-		if (resolver instanceof AbstractCacheResolver based) {
-			CacheManager used = based.getCacheManager();
+		if (resolver.getClass() == SimpleCacheResolver.class) {
+			CacheManager used = ((SimpleCacheResolver) resolver).getCacheManager();
 			CoherentCacheManager manager = this.managers.stream()
 				.filter((candidate) -> candidate == used || candidate.getTarget() == used)
 				.findFirst()
 				.orElse(null);
-			if (manager == null) {
-				warn("a " + used.getClass().getName());
-			}
-			else if (resolver.getClass() == SimpleCacheResolver.class) {
+			if (manager != null) {
 				return new CoherentCacheResolver(manager);
 			}
+			warn("a " + used.getClass().getName());
 		}
 		return (context) -> substitute(resolver.resolveCaches(context), context);
 	}
