@@ -169,9 +169,10 @@ final class LockedTransaction implements TransactionSynchronization {
 
 	private @Nullable ThreadLock acquireByThread(LockedMethod method, String name, Place place)
 			throws InterruptedException {
+		DistributedLock lock = null;
 		ThreadLock acquired = null;
 		try {
-			DistributedLock lock = this.instances.open(name, method);
+			lock = this.instances.open(name, method);
 			if (method.acquire(lock, place)) {
 				acquired = hold(method, lock, place);
 			}
@@ -180,6 +181,8 @@ final class LockedTransaction implements TransactionSynchronization {
 		finally {
 			if (acquired == null) {
 				place.close();
+			}
+			if (acquired == null && lock != null) {
 				this.instances.close(name, method);
 			}
 		}
