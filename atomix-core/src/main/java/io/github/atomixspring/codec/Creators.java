@@ -20,17 +20,17 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonValue;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Finds a way to create the objects of a class for which Jackson finds none.
@@ -50,27 +50,24 @@ final class Creators {
 		if (!needsHelp(type) || (KotlinSupport.isKotlin(type) && !KotlinSupport.isMissingFor(type))) {
 			return null;
 		}
-		Set<String> fields = StateFields.of(type)
-			.stream()
-			.map(StateFields.StateField::name)
-			.collect(Collectors.toSet());
-		return constructors(type)
-			.filter((constructor) -> Stream.of(constructor.getParameters())
-				.allMatch((parameter) -> parameter.isNamePresent() && fields.contains(parameter.getName())))
+		return constructors(type).filter(
+				(constructor) -> Stream.of(constructor.getParameters()).allMatch((parameter) -> sets(parameter, type)))
 			// The order of reflection is not the same on all nodes.
 			.max(Comparator.<Constructor<?>>comparingInt(Constructor::getParameterCount)
-				.thenComparingLong((constructor) -> countFieldTypes(type, constructor))
 				.thenComparing(Constructor::toString))
 			.orElse(null);
 	}
 
-	private static long countFieldTypes(Class<?> type, Constructor<?> constructor) {
-		return Stream.of(constructor.getParameters())
-			.filter((parameter) -> StateFields.of(type)
-				.stream()
-				.anyMatch((field) -> field.name().equals(parameter.getName())
-						&& field.field().getType() == parameter.getType()))
-			.count();
+	private static boolean sets(Parameter parameter, Class<?> type) {
+		return parameter.isNamePresent() && StateFields.of(type)
+			.stream()
+			.anyMatch((field) -> field.name().equals(parameter.getName())
+					&& isRelated(field.field().getType(), parameter.getType()));
+	}
+
+	private static boolean isRelated(Class<?> one, Class<?> other) {
+		return one.isAssignableFrom(other) || other.isAssignableFrom(one) || ClassUtil.primitiveType(one) == other
+				|| ClassUtil.primitiveType(other) == one;
 	}
 
 	/**

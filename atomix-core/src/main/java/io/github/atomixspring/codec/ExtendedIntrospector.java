@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -79,6 +80,12 @@ final class ExtendedIntrospector extends StateIntrospector {
 	@Override
 	public JsonProperty.@Nullable Access findPropertyAccess(MapperConfig<?> config, Annotated annotated) {
 		return null;
+	}
+
+	@Override
+	public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated annotated) {
+		JsonIgnoreProperties.Value ignored = super.findPropertyIgnoralByName(config, annotated);
+		return (ignored.getAllowGetters() || ignored.getAllowSetters()) ? ignored.withoutIgnored() : ignored;
 	}
 
 	@Override

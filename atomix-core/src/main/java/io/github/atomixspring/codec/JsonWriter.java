@@ -188,7 +188,8 @@ final class JsonWriter {
 		/**
 		 * Returns whether earlier releases write the first form too. They write all
 		 * fields if they cannot read the value without them, although this release may be
-		 * able to.
+		 * able to. Kotlin classes have no fields that are caches, and without their
+		 * fields they would depend on their default values.
 		 * @param shown the bytes of the first form
 		 * @return whether these bytes may be used
 		 */
@@ -196,7 +197,8 @@ final class JsonWriter {
 			byte[] whole = write(StateModule.Scope.WHOLE);
 			return whole == null || Arrays.equals(whole, shown)
 					|| readBack(shown, JsonWriter.this.reader::readWithoutExtensions) != null
-					|| readBack(whole, JsonWriter.this.reader::readWithoutExtensions) == null;
+					|| (!KotlinSupport.hasKotlin(JsonWriter.this.type)
+							&& readBack(whole, JsonWriter.this.reader::readWithoutExtensions) == null);
 		}
 
 		private byte @Nullable [] write(StateModule.Scope form) {

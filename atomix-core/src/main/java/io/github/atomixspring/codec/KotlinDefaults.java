@@ -28,12 +28,15 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import kotlin.reflect.KFunction;
 import kotlin.reflect.jvm.ReflectJvmMapping;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
 import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationConfig;
+import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
@@ -74,6 +77,7 @@ final class KotlinDefaults extends ValueDeserializerModifier {
 		// Properties keep the names and the nulls that they have without the module.
 		KotlinModule kotlin = new KotlinModule.Builder().disable(KotlinFeature.KotlinPropertyNameAsImplicitName)
 			.disable(KotlinFeature.StrictNullChecks)
+			.enable(KotlinFeature.UseJavaDurationConversion)
 			.build();
 		return List.of(kotlin, new SimpleModule("atomix-kotlin").setDeserializerModifier(new KotlinDefaults(mappers)));
 	}
@@ -89,6 +93,13 @@ final class KotlinDefaults extends ValueDeserializerModifier {
 			}
 		}
 		return builder;
+	}
+
+	@Override
+	public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier description,
+			ValueDeserializer<?> deserializer) {
+		return (description.getBeanClass() == kotlin.time.Duration.class) ? new DurationDeserializer(deserializer)
+				: deserializer;
 	}
 
 	private Set<String> findOmitted(JavaType type) {
@@ -135,6 +146,31 @@ final class KotlinDefaults extends ValueDeserializerModifier {
 		KFunction<?> function = (parameter.getOwner().getAnnotated() instanceof Constructor<?> constructor)
 				? ReflectJvmMapping.getKotlinFunction(constructor) : null;
 		return function != null && function.getParameters().get(parameter.getIndex()).getType().isMarkedNullable();
+	}
+
+	/**
+	 * Refuses a number as a duration. It is the internal form, which is written without
+	 * the module, and which the module would take for seconds.
+	 */
+	private static final class DurationDeserializer extends ValueDeserializer<Object> {
+
+		private final ValueDeserializer<?> durations;
+
+		DurationDeserializer(ValueDeserializer<?> durations) {
+			this.durations = durations;
+		}
+
+		@Override
+		public ValueDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property) {
+			return new DurationDeserializer(this.durations.createContextual(context, property));
+		}
+
+		@Override
+		public Object deserialize(JsonParser parser, DeserializationContext context) {
+			return parser.currentToken().isNumeric() ? context.handleUnexpectedToken(kotlin.time.Duration.class, parser)
+					: this.durations.deserialize(parser, context);
+		}
+
 	}
 
 	/**

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.JavaType;
 
 /**
  * Finds Kotlin classes, and Jackson's module for them, which is optional.
@@ -54,6 +55,11 @@ final class KotlinSupport {
 			.anyMatch((annotation) -> annotation.annotationType().getName().equals("kotlin.Metadata"));
 	}
 
+	static boolean hasKotlin(JavaType type) {
+		return isKotlin(type.getRawClass()) || (type.isArrayType() && hasKotlin(type.getContentType()))
+				|| type.getBindings().getTypeParameters().stream().anyMatch(KotlinSupport::hasKotlin);
+	}
+
 	static boolean isMissingFor(Class<?> type) {
 		return !PRESENT && isKotlin(type);
 	}
@@ -77,7 +83,13 @@ final class KotlinSupport {
 	}
 
 	private static boolean isPresent(String name) {
-		return KotlinSupport.class.getResource("/" + name.replace('.', '/') + ".class") != null;
+		try {
+			Class.forName(name, false, KotlinSupport.class.getClassLoader());
+			return true;
+		}
+		catch (ClassNotFoundException | LinkageError ex) {
+			return false;
+		}
 	}
 
 }

@@ -147,7 +147,7 @@ final class StateComparison {
 		for (StateFields.StateField field : StateFields.of(before.getClass())) {
 			Place inner = new Place(place, field.name(), field.ignoredWithin());
 			try {
-				if (field.leftOut() || place.ignored().contains(field.name())) {
+				if (field.leftOut() || place.ignores(field.name())) {
 					compareLeftOut(field.field(), field.get(before), field.get(after), inner);
 				}
 				else if (!StateFields.isCachedHash(field.field(), before)) {
@@ -316,6 +316,10 @@ final class StateComparison {
 
 		Place element(Object index) {
 			return new Place(this, List.of(index), this.ignored);
+		}
+
+		boolean ignores(String field) {
+			return !this.ignored.isEmpty() && this.ignored.contains(StateFields.normalize(field));
 		}
 
 		String path() {

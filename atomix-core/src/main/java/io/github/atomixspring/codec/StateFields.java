@@ -153,7 +153,7 @@ final class StateFields {
 	private static StateField describe(Class<?> type, Field field) {
 		String name = field.getName();
 		List<AnnotatedElement> members = new ArrayList<>(List.of(field));
-		Set<String> names = new HashSet<>(Set.of(name));
+		Set<String> names = new HashSet<>(Set.of(normalize(name)));
 		boolean shown = Modifier.isPublic(field.getModifiers());
 		boolean leftOut = field.getType().isAnnotationPresent(JsonIgnoreType.class);
 		List<Class<?>> hierarchy = new ArrayList<>(List.of(type));
@@ -181,6 +181,7 @@ final class StateFields {
 			ignoredWithin.addAll(ignoredBy(member));
 			Optional.ofNullable(member.getAnnotation(JsonProperty.class))
 				.map(JsonProperty::value)
+				.map(StateFields::normalize)
 				.ifPresent(names::add);
 		}
 		leftOut |= Modifier.isTransient(field.getModifiers())
@@ -196,7 +197,17 @@ final class StateFields {
 
 	private static List<String> ignoredBy(AnnotatedElement element) {
 		JsonIgnoreProperties ignored = element.getAnnotation(JsonIgnoreProperties.class);
-		return (ignored != null) ? List.of(ignored.value()) : List.of();
+		return (ignored != null && !ignored.allowGetters() && !ignored.allowSetters())
+				? Stream.of(ignored.value()).map(StateFields::normalize).toList() : List.of();
+	}
+
+	/**
+	 * Returns what the names of a property have in common under all naming strategies.
+	 * @param name the name of a field or property
+	 * @return its letters and digits in lower case
+	 */
+	static String normalize(String name) {
+		return name.replaceFirst("^is(?=\\p{Lu})", "").replaceAll("[-_.]", "").toLowerCase(Locale.ROOT);
 	}
 
 	private record Layout(boolean readable, Class<?> equality, List<StateField> fields) {
@@ -208,7 +219,8 @@ final class StateFields {
 	 * @param field the field, which is accessible
 	 * @param shown whether it is public or has a getter
 	 * @param leftOut whether the class says that it is not to be stored
-	 * @param ignoredWithin the fields of its content that are not to be stored
+	 * @param ignoredWithin the normalized names of the fields of its content that are not
+	 * to be stored
 	 */
 	record StateField(Field field, boolean shown, boolean leftOut, Set<String> ignoredWithin) {
 

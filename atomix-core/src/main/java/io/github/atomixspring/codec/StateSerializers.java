@@ -16,7 +16,9 @@
 
 package io.github.atomixspring.codec;
 
+import java.io.File;
 import java.lang.reflect.Modifier;
+import java.nio.file.Path;
 import java.util.Calendar;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +44,7 @@ import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.std.StdSerializer;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 import tools.jackson.databind.type.CollectionType;
 import tools.jackson.databind.type.MapType;
 import tools.jackson.databind.util.ClassUtil;
@@ -172,6 +175,10 @@ final class StateSerializers extends ValueSerializerModifier {
 			ValueSerializer<?> serializer) {
 		if (this.scope == StateModule.Scope.COMPARED && description.getType().isReferenceType()) {
 			return new ReferenceSerializer(serializer);
+		}
+		if (this.scope == StateModule.Scope.EXACT && (description.getBeanClass() == File.class
+				|| Path.class.isAssignableFrom(description.getBeanClass()))) {
+			return ToStringSerializer.instance; // Jackson makes a relative path absolute
 		}
 		return Calendar.class.isAssignableFrom(description.getBeanClass()) ? new CalendarSerializer(serializer)
 				: serializer;

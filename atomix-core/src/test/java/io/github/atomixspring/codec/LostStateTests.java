@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.codec;
 
+import java.io.File;
+import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -38,7 +40,9 @@ import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -50,8 +54,10 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.annotation.JsonNaming;
 import tools.jackson.databind.annotation.JsonSerialize;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,6 +77,35 @@ class LostStateTests {
 		Account account = new Account("ann", "digest", 7);
 		assertThat(StoredValues.readBack(account)).isEqualTo(account);
 		assertThat(StoredValues.readByFirstRelease(Account.class, account).password()).isEqualTo("digest");
+	}
+
+	@Test
+	void propertiesThatAreHiddenInOneDirectionOrByAListComeBack() {
+		@JsonIgnoreProperties(value = "created", allowGetters = true)
+		record Audited(String created) {
+		}
+		@JsonIncludeProperties("name")
+		record Listed(String name, String note) {
+		}
+		assertThat(StoredValues.readBack(new Audited("today"))).isEqualTo(new Audited("today"));
+		assertThat(StoredValues.readBack(new Listed("ann", "new"))).isEqualTo(new Listed("ann", "new"));
+	}
+
+	@Test
+	void relativePathsStayRelative() {
+		record Files(File file, Path path) {
+		}
+		Files files = new Files(new File("a"), Path.of("b"));
+		assertThat(StoredValues.readBack(files)).isEqualTo(files);
+	}
+
+	@Test
+	void propertyThatIsIgnoredByItsJsonNameIsLeftOut() {
+		@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+		@JsonIgnoreProperties("api_key")
+		record Partner(String name, String apiKey) {
+		}
+		assertThat(StoredValues.readBack(new Partner("ann", "secret"))).isEqualTo(new Partner("ann", null));
 	}
 
 	@Test
