@@ -22,6 +22,7 @@ import java.util.List;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.codec.JsonCodecs;
 import io.github.atomixspring.codec.OrderedCodec;
 import io.github.atomixspring.codec.OrderedCodecs;
 import io.github.atomixspring.map.DistributedMap;
@@ -34,6 +35,7 @@ import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.module.SimpleModule;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -100,6 +102,38 @@ class BeanCodecsTests {
 	}
 
 	@Test
+	void beanOfJsonCodecsAddsModulesToWhatIsInjectedDeclaredAndListenedTo() {
+		JsonCodecs codecs = JsonCodecs.defaults().withModules(new SimpleModule("prices"));
+		this.node.contextRunner()
+			.withPropertyValues("atomix.maps.declared.value-type=" + Price.class.getName())
+			.withBean(JsonCodecs.class, () -> codecs)
+			.withUserConfiguration(Shop.class)
+			.run((context) -> {
+				Codec<Price> codec = codecs.forType(Price.class);
+				assertThat(context.getBean("declared", DistributedMap.class).name()).isEqualTo("declared");
+				then(this.node.atomix()).should().map("injected", MapOptions.of(Codecs.strings(), codec));
+				then(this.node.atomix()).should().map("declared", MapOptions.of(Codecs.strings(), codec));
+				then(this.node.atomix()).should(atLeastOnce()).topic("news", codec);
+			});
+	}
+
+	@Test
+	void typeOfWhichNoValueCanBeStoredFailsTheStart() {
+		this.node.contextRunner()
+			.withPropertyValues("atomix.maps.declared.value-type=" + Shape.class.getName())
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("atomix.maps.declared.value-type", "make that type sealed"));
+		for (Class<?> bean : List.of(Drawings.class, ShapeListener.class)) {
+			this.node.contextRunner()
+				.withUserConfiguration(bean)
+				.run((context) -> assertThat(context).getFailure()
+					.rootCause()
+					.isInstanceOf(InvalidAnnotationException.class)
+					.hasMessageContainingAll(bean.getSimpleName(), Shape.class.getName(), "make that type sealed"));
+		}
+	}
+
+	@Test
 	void twoCodecsForOneTypeAreRefused() {
 		this.node.contextRunner()
 			.withUserConfiguration(PriceCodecs.class, OtherCodec.class, Shop.class)
@@ -122,6 +156,25 @@ class BeanCodecsTests {
 
 	private static Codec<Price> codec(ApplicationContext context) {
 		return new BeanCodecs(context.getAutowireCapableBeanFactory()).forType(Price.class);
+	}
+
+	interface Shape {
+
+	}
+
+	static class Drawings {
+
+		Drawings(@Primitive("shapes") DistributedMap<String, Shape> shapes) {
+		}
+
+	}
+
+	static class ShapeListener {
+
+		@TopicListener("shapes")
+		void draw(Shape shape) {
+		}
+
 	}
 
 	record Price(long cents) {
