@@ -99,7 +99,9 @@ final class Comparators {
 		else if (container instanceof PriorityBlockingQueue<?> queue) {
 			comparator = queue.comparator();
 		}
-		return Comparator.naturalOrder().equals(comparator) ? null : comparator;
+		// The JDK, Guava and Kotlin each have a comparator of this name.
+		return (comparator == null || comparator.getClass().getSimpleName().startsWith("NaturalOrder")) ? null
+				: comparator;
 	}
 
 }

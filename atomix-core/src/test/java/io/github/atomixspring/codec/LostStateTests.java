@@ -48,6 +48,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
+import com.google.common.collect.ImmutableSortedSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
@@ -207,6 +208,7 @@ class LostStateTests {
 		StoredValues.assertRefused(new Sorted(headers), "'values'", "comparator");
 		StoredValues.assertRefused(new Plain(headers), "'values'", "comparator");
 		StoredValues.assertRefused(new Ranks(new TreeSet<>(Comparator.reverseOrder())), "'ranks'", "comparator");
+		assertThat(StoredValues.readBack(new Ranks(ImmutableSortedSet.of(2, 1))).ranks()).containsExactly(1, 2);
 		StoredValues.assertRefused(new Work(new PriorityQueue<>(List.of(3, 1, 2))), "'tasks'", "priority");
 		assertThat(StoredValues.keyJson(new Sorted(headers))).isEqualTo("{\"values\":{\"Accept\":\"secret\"}}");
 	}

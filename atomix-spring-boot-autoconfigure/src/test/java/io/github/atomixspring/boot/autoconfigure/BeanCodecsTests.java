@@ -41,6 +41,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.ResolvableType;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -126,8 +127,7 @@ class BeanCodecsTests {
 		for (Class<?> bean : List.of(Drawings.class, ShapeListener.class)) {
 			this.node.contextRunner()
 				.withUserConfiguration(bean)
-				.run((context) -> assertThat(context).getFailure()
-					.rootCause()
+				.run((context) -> assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))
 					.isInstanceOf(InvalidAnnotationException.class)
 					.hasMessageContainingAll(bean.getSimpleName(), Shape.class.getName(), "make that type sealed"));
 		}
