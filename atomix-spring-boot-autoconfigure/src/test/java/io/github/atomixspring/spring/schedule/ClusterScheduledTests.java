@@ -34,6 +34,7 @@ import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Otherwise;
+import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.lock.HeldLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -137,7 +138,8 @@ class ClusterScheduledTests {
 
 	@ParameterizedTest
 	@CsvSource({ "none, exactly one of", "twice, so has @Scheduled", "zone, Mars", "zero, fixedRate = '0'",
-			"name, 'a/b'", "parameter, java.lang.String", "leader, @LeaderOnly", "skipped, @Locked", "async, @Async" })
+			"name, 'a/b'", "parameter, java.lang.String", "leader, @LeaderOnly", "skipped, @Locked",
+			"secondSkipped, @RateLimited", "async, @Async" })
 	void whatCannotWorkIsRefused(String name, String message) {
 		Method method = ReflectionUtils.findMethod(Invalid.class, name, (Class<?>[]) null);
 		assertThatExceptionOfType(InvalidAnnotationException.class)
@@ -270,6 +272,12 @@ class ClusterScheduledTests {
 		@Locked(lock = "lock", otherwise = Otherwise.SKIP)
 		@ClusterScheduled(cron = "@daily")
 		void skipped() {
+		}
+
+		@RateLimited(name = "first", limit = 1)
+		@RateLimited(name = "second", limit = 1, otherwise = Otherwise.SKIP)
+		@ClusterScheduled(cron = "@daily")
+		void secondSkipped() {
 		}
 
 		@Async
