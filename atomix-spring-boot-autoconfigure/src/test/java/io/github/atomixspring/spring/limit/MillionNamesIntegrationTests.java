@@ -33,6 +33,7 @@ import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.FreePort;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.annotation.RateLimited;
@@ -62,7 +63,7 @@ class MillionNamesIntegrationTests {
 
 	private static final int NAMES = 1_000_000;
 
-	private static final int STEP = 25_000;
+	private static final int STEP = 10_000;
 
 	@Test
 	@Timeout(value = 30, unit = TimeUnit.MINUTES)
@@ -76,6 +77,7 @@ class MillionNamesIntegrationTests {
 				permitted += ask(member, "call " + from + " " + Math.min(STEP, NAMES - from) + " 1");
 				assertThat(ask(member, "lock")).isOne();
 				await().until(() -> ask(member, "runs") > runs);
+				System.out.printf("%d of %d names were permitted%n", permitted, Math.min(NAMES, from + STEP));
 			}
 			assertThat(permitted).isBetween(40_000L, 45_000L);
 			assertThat(ask(member, "call 0 1 1")).as("calls of a name that has reached its limit").isZero();
@@ -118,8 +120,9 @@ class MillionNamesIntegrationTests {
 				.web(WebApplicationType.NONE)
 				.run(arguments);
 			Shop shop = context.getBean(Shop.class);
-			DistributedMap<Long, byte[]> map = context.getBean(Atomix.class)
-				.map(SlidingWindow.MAP, Long.class, byte[].class);
+			Atomix atomix = context.getBean(Atomix.class);
+			await().atMost(Duration.ofMinutes(2)).until(() -> atomix.session().state() == SessionState.CONNECTED);
+			DistributedMap<Long, byte[]> map = atomix.map(SlidingWindow.MAP, Long.class, byte[].class);
 			ChildJvm.commands().map((line) -> line.split(" ")).map((command) -> switch (command[0]) {
 				case "call" -> Flux.range(Integer.parseInt(command[1]), Integer.parseInt(command[2]))
 					.flatMap((i) -> shop.call("2001:db8::" + i).repeat(Integer.parseInt(command[3]) - 1), 200)
