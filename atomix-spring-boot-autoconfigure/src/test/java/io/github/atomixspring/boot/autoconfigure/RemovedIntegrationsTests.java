@@ -59,7 +59,8 @@ class RemovedIntegrationsTests {
 			Map.entry("spring-integration-core", INTEGRATION),
 			Map.entry("micrometer-core", "|micrometer-registry-.*|spring-boot-micrometer-.*"),
 			Map.entry("shedlock-core", "|shedlock-.*"), Map.entry("spring-cloud-commons", CLOUD),
-			Map.entry("spring-cloud-context", CLOUD), Map.entry("kotlinx-coroutines-core-jvm", "|kotlin.*"),
+			Map.entry("spring-cloud-context", CLOUD),
+			Map.entry("kotlinx-coroutines-core-jvm", "|kotlin.*|jackson-module-kotlin"),
 			Map.entry("micrometer-observation", "|micrometer-.*|spring-boot-micrometer-.*" + INTEGRATION),
 			Map.entry("spring-tx", "|spring-jdbc|spring-boot-(jdbc|transaction|persistence)" + INTEGRATION));
 
