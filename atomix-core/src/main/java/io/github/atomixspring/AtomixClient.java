@@ -27,16 +27,16 @@ import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
-import io.github.atomixspring.elastic.RegistryConnector;
-import io.github.atomixspring.link.ClientConnector;
-import io.github.atomixspring.link.KnownClusterId;
-import io.github.atomixspring.link.LocalReader;
+import io.github.atomixspring.internal.elastic.RegistryConnector;
+import io.github.atomixspring.internal.link.ClientConnector;
+import io.github.atomixspring.internal.link.KnownClusterId;
+import io.github.atomixspring.internal.link.LocalReader;
+import io.github.atomixspring.internal.server.ClusterProbe;
+import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.session.SessionClient;
+import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryStatus;
-import io.github.atomixspring.server.ClusterProbe;
-import io.github.atomixspring.server.ServerConfig;
-import io.github.atomixspring.session.SessionClient;
-import io.github.atomixspring.session.SessionConfig;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -34,18 +34,18 @@ import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.TlsConfig;
-import io.github.atomixspring.elastic.ElasticConfig;
-import io.github.atomixspring.elastic.OwnAddress;
-import io.github.atomixspring.link.LocalReader;
+import io.github.atomixspring.internal.elastic.ElasticConfig;
+import io.github.atomixspring.internal.elastic.OwnAddress;
+import io.github.atomixspring.internal.link.LocalReader;
+import io.github.atomixspring.internal.server.RaftMember;
+import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.session.SessionClient;
+import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.metrics.ReplicaStatistics;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryOptions;
 import io.github.atomixspring.registry.RegistryStatus;
-import io.github.atomixspring.server.RaftMember;
-import io.github.atomixspring.server.ServerConfig;
-import io.github.atomixspring.session.SessionClient;
-import io.github.atomixspring.session.SessionConfig;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -24,8 +24,8 @@ import java.util.concurrent.Executor;
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
-import io.github.atomixspring.elastic.ElasticConfig;
-import io.github.atomixspring.session.SessionConfig;
+import io.github.atomixspring.internal.elastic.ElasticConfig;
+import io.github.atomixspring.internal.session.SessionConfig;
 import org.jspecify.annotations.Nullable;
 
 /**

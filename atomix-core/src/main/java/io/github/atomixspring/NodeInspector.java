@@ -29,13 +29,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.ClusterReport;
-import io.github.atomixspring.link.LocalReader;
+import io.github.atomixspring.internal.link.LocalReader;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.Query;
+import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.primitive.PrimitiveSummary;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.Query;
-import io.github.atomixspring.protocol.Result;
 import io.github.atomixspring.session.Sessions;
 
 /**

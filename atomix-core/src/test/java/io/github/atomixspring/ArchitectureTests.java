@@ -189,13 +189,13 @@ class ArchitectureTests {
 	@Test
 	void onlyLeasesAndTheBirthOfAClusterReadTheWallClock() {
 		noClasses().that()
-			.doNotHaveFullyQualifiedName("io.github.atomixspring.link.LeaseClock")
+			.doNotHaveFullyQualifiedName("io.github.atomixspring.internal.runtime.LeaseClock")
 			.and()
 			.doNotHaveFullyQualifiedName(BASE + ".messaging.LeasedSubscriptions")
 			.and()
-			.doNotHaveFullyQualifiedName("io.github.atomixspring.raft.Engine")
+			.doNotHaveFullyQualifiedName("io.github.atomixspring.internal.raft.Engine")
 			.and()
-			.doNotHaveFullyQualifiedName("io.github.atomixspring.elastic.Reading")
+			.doNotHaveFullyQualifiedName("io.github.atomixspring.internal.elastic.Reading")
 			.and()
 			// It sets the times of files, which decide nothing here.
 			.doNotHaveFullyQualifiedName(BASE + ".raft.FileWatch")

@@ -30,10 +30,10 @@ import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.internal.session.Placement;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.messaging.DistributedTopic;
-import io.github.atomixspring.session.Placement;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 

@@ -28,7 +28,7 @@ import java.util.Random;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.cluster.StorageException;
-import io.github.atomixspring.storage.TemporaryDirectories;
+import io.github.atomixspring.internal.storage.TemporaryDirectories;
 
 /**
  * Compares systems on this machine: each runs as three member processes and one client

@@ -19,9 +19,9 @@ package io.github.atomixspring.codec;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.atomixspring.spelling.Spelling;
-import io.github.atomixspring.spelling.SpellingCodec;
-import io.github.atomixspring.spelling.UnsetFields;
+import io.github.atomixspring.internal.spelling.Spelling;
+import io.github.atomixspring.internal.spelling.SpellingCodec;
+import io.github.atomixspring.internal.spelling.UnsetFields;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

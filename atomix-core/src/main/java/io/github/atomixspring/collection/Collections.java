@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.collection;
 
-import io.github.atomixspring.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.proxy.TransactionalCells;
 import io.github.atomixspring.session.PrimitiveSession;
 

@@ -20,8 +20,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.atomixspring.protocol.Setting;
-import io.github.atomixspring.proxy.Durations;
+import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.proxy.Durations;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -24,11 +24,11 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.proxy.PageIterator;
 import io.github.atomixspring.primitive.PrimitiveType;
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.protocol.Setting;
-import io.github.atomixspring.proxy.AbstractPrimitive;
-import io.github.atomixspring.proxy.PageIterator;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 

@@ -23,8 +23,8 @@ import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
 
-import io.github.atomixspring.proxy.EncodedKey;
-import io.github.atomixspring.proxy.Encoding;
+import io.github.atomixspring.internal.proxy.EncodedKey;
+import io.github.atomixspring.internal.proxy.Encoding;
 
 /**
  * Splits encoded elements where they do not fit into one message.

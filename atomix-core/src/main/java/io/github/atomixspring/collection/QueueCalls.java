@@ -25,16 +25,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.QueueMessages;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.proxy.Lane;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.protocol.QueueMessages;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.proxy.Durations;
-import io.github.atomixspring.proxy.Encoding;
-import io.github.atomixspring.proxy.EventFeed;
-import io.github.atomixspring.proxy.Lane;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -23,18 +23,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.QueueMessages;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.proxy.Cleanup;
+import io.github.atomixspring.internal.proxy.Mailbox;
+import io.github.atomixspring.internal.proxy.Wait;
+import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.Event;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.QueueMessages;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.protocol.Setting;
-import io.github.atomixspring.proxy.Cleanup;
-import io.github.atomixspring.proxy.Mailbox;
-import io.github.atomixspring.proxy.Wait;
-import io.github.atomixspring.proxy.WaitList;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 

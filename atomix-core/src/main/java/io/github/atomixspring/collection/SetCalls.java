@@ -28,20 +28,20 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.SetMessages;
+import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.internal.proxy.EncodedKey;
+import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.Wording;
+import io.github.atomixspring.internal.spelling.Spelling;
+import io.github.atomixspring.internal.spelling.Spellings;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.protocol.SetMessages;
-import io.github.atomixspring.proxy.Durations;
-import io.github.atomixspring.proxy.EncodedKey;
-import io.github.atomixspring.proxy.Encoding;
-import io.github.atomixspring.proxy.EventFeed;
-import io.github.atomixspring.proxy.Lane;
-import io.github.atomixspring.proxy.Wording;
-import io.github.atomixspring.spelling.Spelling;
-import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -26,17 +26,17 @@ import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.SetMessages;
+import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.spelling.Spellings;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.Event;
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.protocol.SetMessages;
-import io.github.atomixspring.proxy.Encoding;
-import io.github.atomixspring.proxy.EventFeed;
 import io.github.atomixspring.proxy.TransactionalCells;
 import io.github.atomixspring.session.PrimitiveSession;
-import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -18,10 +18,10 @@ package io.github.atomixspring.election;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.ElectionMessages;
+import io.github.atomixspring.internal.proxy.Lane;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.ElectionMessages;
-import io.github.atomixspring.proxy.Lane;
 
 /**
  * The operations of an election: its async API, and what the blocking one waits for.

@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.election;
 
-import io.github.atomixspring.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**

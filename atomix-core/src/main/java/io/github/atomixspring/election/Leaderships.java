@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.election;
 
-import io.github.atomixspring.protocol.ElectionMessages;
+import io.github.atomixspring.internal.protocol.ElectionMessages;
 
 /**
  * Makes what users see of what the cluster tells.

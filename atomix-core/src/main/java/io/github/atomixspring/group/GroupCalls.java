@@ -23,10 +23,10 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.GroupMessages;
+import io.github.atomixspring.internal.proxy.Lane;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.GroupMessages;
-import io.github.atomixspring.proxy.Lane;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -20,7 +20,7 @@ import java.util.Objects;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.proxy.Names;
+import io.github.atomixspring.internal.proxy.Names;
 
 /**
  * The name under which producers and consumers of a group find each other, and how their

@@ -22,16 +22,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongFunction;
 
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.GroupMessages;
+import io.github.atomixspring.internal.protocol.GroupMessages.Send;
+import io.github.atomixspring.internal.protocol.GroupMessages.Sent;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.proxy.Mailbox;
+import io.github.atomixspring.internal.proxy.Wait;
+import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.GroupMessages;
-import io.github.atomixspring.protocol.GroupMessages.Send;
-import io.github.atomixspring.protocol.GroupMessages.Sent;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.proxy.Mailbox;
-import io.github.atomixspring.proxy.Wait;
-import io.github.atomixspring.proxy.WaitList;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**

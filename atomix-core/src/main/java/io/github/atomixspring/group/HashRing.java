@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import io.github.atomixspring.session.StableHash;
+import io.github.atomixspring.internal.session.StableHash;
 
 /**
  * A consistent hash ring: it tells which member is in charge of a key, and when a member

@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.GroupMessages;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -19,8 +19,8 @@ package io.github.atomixspring.group;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.proxy.ListenerSet;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.proxy.ListenerSet;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -19,12 +19,12 @@ package io.github.atomixspring.group;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.github.atomixspring.protocol.GroupMessages;
-import io.github.atomixspring.protocol.GroupMessages.Outcome;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.proxy.Cleanup;
-import io.github.atomixspring.proxy.Encoding;
-import io.github.atomixspring.proxy.Mailbox;
+import io.github.atomixspring.internal.protocol.GroupMessages;
+import io.github.atomixspring.internal.protocol.GroupMessages.Outcome;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.proxy.Cleanup;
+import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

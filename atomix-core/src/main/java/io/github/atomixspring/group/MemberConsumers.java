@@ -23,11 +23,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.protocol.GroupMessages;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.proxy.Cleanup;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.GroupMessages;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.proxy.Cleanup;
-import io.github.atomixspring.proxy.Mailbox;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**

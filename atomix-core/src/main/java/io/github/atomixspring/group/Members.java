@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.github.atomixspring.protocol.GroupMessages;
-import io.github.atomixspring.protocol.GroupMessages.Attribute;
-import io.github.atomixspring.proxy.Names;
+import io.github.atomixspring.internal.protocol.GroupMessages;
+import io.github.atomixspring.internal.protocol.GroupMessages.Attribute;
+import io.github.atomixspring.internal.proxy.Names;
 
 /**
  * Turns what users see of members into messages and back.

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 
-import io.github.atomixspring.session.StableHash;
+import io.github.atomixspring.internal.session.StableHash;
 
 /**
  * Which members are in charge of which partition, by rendezvous hashing: each partition

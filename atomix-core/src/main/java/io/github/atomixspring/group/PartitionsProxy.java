@@ -24,8 +24,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.proxy.ListenerSet;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.proxy.ListenerSet;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -23,11 +23,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
-import io.github.atomixspring.protocol.GroupMessages.Outcome;
-import io.github.atomixspring.protocol.GroupMessages.Sent;
-import io.github.atomixspring.proxy.Encoding;
-import io.github.atomixspring.proxy.Lane;
-import io.github.atomixspring.proxy.Wait;
+import io.github.atomixspring.internal.protocol.GroupMessages.Outcome;
+import io.github.atomixspring.internal.protocol.GroupMessages.Sent;
+import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.Wait;
 
 /**
  * A producer of a group.

@@ -22,11 +22,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.protocol.LockMessages;
+import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.protocol.LockMessages;
-import io.github.atomixspring.proxy.Durations;
-import io.github.atomixspring.proxy.Lane;
-import io.github.atomixspring.proxy.Wait;
 
 /**
  * The operations of a lock: its async API, and what the blocking one waits for. That

@@ -18,8 +18,8 @@ package io.github.atomixspring.lock;
 
 import java.util.function.BooleanSupplier;
 
-import io.github.atomixspring.link.LeaseClock;
-import io.github.atomixspring.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.runtime.LeaseClock;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**

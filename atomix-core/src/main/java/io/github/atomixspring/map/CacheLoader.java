@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.proxy.Mailbox;
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;

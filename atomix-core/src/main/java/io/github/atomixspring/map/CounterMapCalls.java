@@ -21,16 +21,16 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.Condition;
+import io.github.atomixspring.internal.protocol.CounterMapMessages;
+import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.Result.Updated;
+import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.Wording;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.Versioned;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.Condition;
-import io.github.atomixspring.protocol.CounterMapMessages;
-import io.github.atomixspring.protocol.LongMessages;
-import io.github.atomixspring.protocol.Result.Updated;
-import io.github.atomixspring.proxy.Lane;
-import io.github.atomixspring.proxy.Wording;
 import org.jspecify.annotations.Nullable;
 
 /**

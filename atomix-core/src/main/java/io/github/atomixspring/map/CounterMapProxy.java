@@ -20,16 +20,16 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.ObjLongConsumer;
 
+import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.proxy.KeyedListener;
+import io.github.atomixspring.internal.proxy.PageIterator;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.Event;
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.proxy.AbstractPrimitive;
-import io.github.atomixspring.proxy.Encoding;
-import io.github.atomixspring.proxy.EventFeed;
-import io.github.atomixspring.proxy.KeyedListener;
-import io.github.atomixspring.proxy.PageIterator;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**

@@ -30,10 +30,10 @@ import java.util.Spliterators;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
-import io.github.atomixspring.protocol.Condition;
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.proxy.EncodedKey;
-import io.github.atomixspring.proxy.PageIterator;
+import io.github.atomixspring.internal.protocol.Condition;
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.proxy.EncodedKey;
+import io.github.atomixspring.internal.proxy.PageIterator;
 
 /**
  * The views of a map. They are live, iterate in pages and are weakly consistent.

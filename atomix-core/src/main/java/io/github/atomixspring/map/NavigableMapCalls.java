@@ -23,12 +23,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.protocol.NavigableMapMessages;
-import io.github.atomixspring.protocol.NavigableMapMessages.Range;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.proxy.Encoding;
-import io.github.atomixspring.proxy.Lane;
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.NavigableMapMessages;
+import io.github.atomixspring.internal.protocol.NavigableMapMessages.Range;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.proxy.Lane;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -22,8 +22,8 @@ import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentNavigableMap;
 
 import io.github.atomixspring.codec.OrderedCodec;
+import io.github.atomixspring.internal.protocol.NavigableMapMessages.Range;
 import io.github.atomixspring.primitive.PrimitiveType;
-import io.github.atomixspring.protocol.NavigableMapMessages.Range;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 

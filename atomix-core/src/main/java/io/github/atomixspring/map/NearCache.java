@@ -29,9 +29,9 @@ import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.protocol.Event.EntryChanged;
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.proxy.Encoding;
+import io.github.atomixspring.internal.protocol.Event.EntryChanged;
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.proxy.Encoding;
 import org.jspecify.annotations.Nullable;
 
 /**

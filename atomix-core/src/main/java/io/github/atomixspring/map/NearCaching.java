@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
-import io.github.atomixspring.protocol.Event;
+import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.session.SessionState;
 
 /**

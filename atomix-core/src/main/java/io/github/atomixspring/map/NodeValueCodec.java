@@ -20,8 +20,8 @@ import java.util.Arrays;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
-import io.github.atomixspring.proxy.Encoding;
-import io.github.atomixspring.proxy.Expected;
+import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.proxy.Expected;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 

@@ -31,9 +31,9 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.protocol.NavigableMapMessages.Range;
-import io.github.atomixspring.proxy.PageIterator;
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.NavigableMapMessages.Range;
+import io.github.atomixspring.internal.proxy.PageIterator;
 import org.jspecify.annotations.Nullable;
 
 /**

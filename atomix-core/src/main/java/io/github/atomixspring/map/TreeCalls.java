@@ -24,17 +24,17 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.Condition;
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.TreeMessages;
+import io.github.atomixspring.internal.protocol.TreeMessages.Outcome;
+import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.proxy.Lane;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.Condition;
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.protocol.TreeMessages;
-import io.github.atomixspring.protocol.TreeMessages.Outcome;
-import io.github.atomixspring.proxy.Durations;
-import io.github.atomixspring.proxy.Encoding;
-import io.github.atomixspring.proxy.EventFeed;
-import io.github.atomixspring.proxy.Lane;
 import org.jspecify.annotations.Nullable;
 
 /**

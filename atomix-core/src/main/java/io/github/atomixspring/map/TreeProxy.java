@@ -20,13 +20,13 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
+import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.TreeMessages;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.Event;
-import io.github.atomixspring.protocol.TreeMessages;
-import io.github.atomixspring.proxy.AbstractPrimitive;
-import io.github.atomixspring.proxy.EventFeed;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 

@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.messaging;
 
-import io.github.atomixspring.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**

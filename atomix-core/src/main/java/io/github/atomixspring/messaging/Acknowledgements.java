@@ -20,10 +20,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.protocol.TopicMessages;
-import io.github.atomixspring.proxy.Mailbox;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.TopicMessages;
+import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 

@@ -18,7 +18,7 @@ package io.github.atomixspring.messaging;
 
 import java.util.Objects;
 
-import io.github.atomixspring.protocol.TaskMessages;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 
 /**
  * How a consumer takes tasks.

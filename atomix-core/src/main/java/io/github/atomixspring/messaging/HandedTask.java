@@ -19,8 +19,8 @@ package io.github.atomixspring.messaging;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.TaskMessages;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**

@@ -20,8 +20,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.codec.CodecException;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.TaskMessages;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**

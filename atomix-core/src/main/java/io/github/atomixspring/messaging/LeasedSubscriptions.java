@@ -22,8 +22,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.proxy.CallbackQueue;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.proxy.CallbackQueue;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

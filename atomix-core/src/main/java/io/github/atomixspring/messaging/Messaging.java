@@ -17,7 +17,7 @@
 package io.github.atomixspring.messaging;
 
 import io.github.atomixspring.codec.Codec;
-import io.github.atomixspring.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**

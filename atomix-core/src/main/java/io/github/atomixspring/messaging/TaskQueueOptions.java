@@ -19,7 +19,7 @@ package io.github.atomixspring.messaging;
 import java.util.Objects;
 
 import io.github.atomixspring.codec.Codec;
-import io.github.atomixspring.protocol.TaskMessages;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 
 /**
  * How one instance of a task queue works, and the configuration it wants the queue to

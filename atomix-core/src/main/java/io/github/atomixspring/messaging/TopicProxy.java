@@ -24,17 +24,17 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.ReceiptMessages;
+import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
+import io.github.atomixspring.internal.protocol.TopicMessages;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.Event;
-import io.github.atomixspring.protocol.ReceiptMessages;
-import io.github.atomixspring.protocol.ReceiptMessages.Receipt;
-import io.github.atomixspring.protocol.TopicMessages;
-import io.github.atomixspring.proxy.AbstractPrimitive;
-import io.github.atomixspring.proxy.Encoding;
-import io.github.atomixspring.proxy.EventFeed;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 

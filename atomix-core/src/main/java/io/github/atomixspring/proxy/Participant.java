@@ -19,7 +19,7 @@ package io.github.atomixspring.proxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**

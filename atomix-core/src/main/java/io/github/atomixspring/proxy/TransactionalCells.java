@@ -19,9 +19,10 @@ package io.github.atomixspring.proxy;
 import java.util.List;
 import java.util.function.Function;
 
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.Query;
-import io.github.atomixspring.spelling.Spelling;
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.Query;
+import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.spelling.Spelling;
 import org.jspecify.annotations.Nullable;
 
 /**

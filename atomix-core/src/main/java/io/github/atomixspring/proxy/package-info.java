@@ -15,8 +15,8 @@
  */
 
 /**
- * What the implementations of the primitives share: order, listeners and commands that
- * must not get lost. Internal: public only for the other packages of this library.
+ * Two types that signatures of an earlier release name. Applications have no use for
+ * them.
  */
 @NullMarked
 package io.github.atomixspring.proxy;

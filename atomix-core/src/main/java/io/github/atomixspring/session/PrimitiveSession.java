@@ -21,12 +21,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.Query;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.Query;
-import io.github.atomixspring.protocol.Result;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +50,7 @@ public interface PrimitiveSession extends Session {
 
 	/**
 	 * Submits a command that is another one from
-	 * {@link io.github.atomixspring.protocol.FeatureLevel#RENEWAL} on. Which of them
+	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL} on. Which of them
 	 * takes effect is decided where it does.
 	 * @param command the command below that level
 	 * @param renewed the command from there on, or null if it is the same
@@ -72,7 +73,7 @@ public interface PrimitiveSession extends Session {
 	 * Returns since when the cluster takes keys and values as the present codecs write
 	 * them. This node may hear of it a moment later.
 	 * @return the first version that was given at
-	 * {@link io.github.atomixspring.protocol.FeatureLevel#RENEWAL}, or 0 below that level
+	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}, or 0 below that level
 	 */
 	long renewal();
 

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.session;
 
+import io.github.atomixspring.internal.session.Placement;
+
 /**
  * The sessions of a node, one with each partition of its cluster. Internal.
  */

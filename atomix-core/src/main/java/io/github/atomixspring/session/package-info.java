@@ -15,8 +15,7 @@
  */
 
 /**
- * The session of a node with its cluster: the command lane, event delivery, keep-alive,
- * the local lease and recovery.
+ * The session of a node with its cluster.
  */
 @NullMarked
 package io.github.atomixspring.session;

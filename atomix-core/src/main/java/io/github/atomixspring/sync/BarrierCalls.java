@@ -23,12 +23,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.protocol.BarrierMessages;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.protocol.BarrierMessages;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.proxy.Lane;
-import io.github.atomixspring.proxy.Wait;
 
 /**
  * The operations of a barrier: its async API, and what the blocking one waits for.

@@ -18,7 +18,7 @@ package io.github.atomixspring.sync;
 
 import java.util.concurrent.CompletableFuture;
 
-import io.github.atomixspring.proxy.Lane;
+import io.github.atomixspring.internal.proxy.Lane;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

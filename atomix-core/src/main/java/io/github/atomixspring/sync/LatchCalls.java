@@ -21,13 +21,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.LatchMessages;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.Wait;
+import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.protocol.LatchMessages;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.proxy.Durations;
-import io.github.atomixspring.proxy.Lane;
-import io.github.atomixspring.proxy.Wait;
-import io.github.atomixspring.proxy.WaitList;
 
 /**
  * The operations of a latch: its async API, and what the blocking one waits for.

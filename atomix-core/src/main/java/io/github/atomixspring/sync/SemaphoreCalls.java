@@ -22,11 +22,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ToIntFunction;
 
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.SemaphoreMessages;
+import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.protocol.SemaphoreMessages;
-import io.github.atomixspring.proxy.Lane;
-import io.github.atomixspring.proxy.Wait;
 
 /**
  * The operations of a semaphore: its async API, and what the blocking one waits for. That

@@ -21,14 +21,14 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
+import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.proxy.ListenerSet;
+import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.Event;
-import io.github.atomixspring.protocol.Setting;
-import io.github.atomixspring.proxy.AbstractPrimitive;
-import io.github.atomixspring.proxy.ListenerSet;
-import io.github.atomixspring.proxy.Wait;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 

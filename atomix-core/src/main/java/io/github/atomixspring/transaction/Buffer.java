@@ -22,14 +22,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
+import io.github.atomixspring.internal.protocol.TransactionMessages.Expectation;
+import io.github.atomixspring.internal.proxy.Wording;
+import io.github.atomixspring.internal.spelling.Spelling;
+import io.github.atomixspring.internal.spelling.Spellings;
 import io.github.atomixspring.primitive.LimitExceededException;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.TransactionMessages.Commit;
-import io.github.atomixspring.protocol.TransactionMessages.Expectation;
-import io.github.atomixspring.proxy.Wording;
-import io.github.atomixspring.spelling.Spelling;
-import io.github.atomixspring.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -25,16 +25,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.proxy.EncodedKey;
+import io.github.atomixspring.internal.proxy.Wording;
+import io.github.atomixspring.internal.spelling.Spelling;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.protocol.MapMessages;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.proxy.EncodedKey;
 import io.github.atomixspring.proxy.TransactionalCells;
-import io.github.atomixspring.proxy.Wording;
 import io.github.atomixspring.session.PrimitiveSession;
-import io.github.atomixspring.spelling.Spelling;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -18,14 +18,14 @@ package io.github.atomixspring.transaction;
 
 import java.time.Duration;
 
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.internal.proxy.Wording;
+import io.github.atomixspring.internal.spelling.Spelling;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.LongMessages;
-import io.github.atomixspring.proxy.Durations;
 import io.github.atomixspring.proxy.Participant;
-import io.github.atomixspring.proxy.Wording;
 import io.github.atomixspring.session.PrimitiveSession;
-import io.github.atomixspring.spelling.Spelling;
 import org.jspecify.annotations.Nullable;
 
 /**

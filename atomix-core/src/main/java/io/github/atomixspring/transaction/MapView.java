@@ -21,7 +21,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Objects;
 
-import io.github.atomixspring.proxy.Durations;
+import io.github.atomixspring.internal.proxy.Durations;
 import org.jspecify.annotations.Nullable;
 
 /**

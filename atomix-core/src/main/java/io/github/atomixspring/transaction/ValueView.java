@@ -19,7 +19,7 @@ package io.github.atomixspring.transaction;
 import java.time.Duration;
 import java.util.Objects;
 
-import io.github.atomixspring.proxy.Durations;
+import io.github.atomixspring.internal.proxy.Durations;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.value;
 
-import io.github.atomixspring.protocol.IdMessages;
+import io.github.atomixspring.internal.protocol.IdMessages;
 
 /**
  * How one instance of a generator of ids works.

@@ -18,12 +18,12 @@ package io.github.atomixspring.value;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.IdMessages;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
-import io.github.atomixspring.protocol.Event;
-import io.github.atomixspring.protocol.IdMessages;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.proxy.AbstractPrimitive;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**

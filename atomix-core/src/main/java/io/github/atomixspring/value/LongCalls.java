@@ -24,15 +24,15 @@ import java.util.function.Function;
 import java.util.function.LongBinaryOperator;
 import java.util.function.LongUnaryOperator;
 
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.LongMessages.Updated;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.proxy.Lane;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.LongMessages;
-import io.github.atomixspring.protocol.LongMessages.Updated;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.proxy.Durations;
-import io.github.atomixspring.proxy.EventFeed;
-import io.github.atomixspring.proxy.Lane;
 
 /**
  * The operations of a number: its async API, and what the blocking one waits for. That

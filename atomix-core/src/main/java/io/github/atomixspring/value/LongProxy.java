@@ -21,13 +21,13 @@ import java.util.Objects;
 import java.util.function.LongBinaryOperator;
 import java.util.function.LongUnaryOperator;
 
+import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.proxy.AbstractPrimitive;
+import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.protocol.Event;
-import io.github.atomixspring.protocol.LongMessages;
-import io.github.atomixspring.proxy.AbstractPrimitive;
-import io.github.atomixspring.proxy.EventFeed;
 import io.github.atomixspring.proxy.Participant;
 import io.github.atomixspring.session.PrimitiveSession;
 

@@ -25,17 +25,17 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
+import io.github.atomixspring.internal.protocol.Condition;
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.Result.Updated;
+import io.github.atomixspring.internal.protocol.ValueMessages;
+import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.proxy.Lane;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.Versioned;
-import io.github.atomixspring.protocol.Condition;
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.protocol.Result.Updated;
-import io.github.atomixspring.protocol.ValueMessages;
-import io.github.atomixspring.proxy.Durations;
-import io.github.atomixspring.proxy.Encoding;
-import io.github.atomixspring.proxy.EventFeed;
-import io.github.atomixspring.proxy.Lane;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.protocol.FeatureLevel;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

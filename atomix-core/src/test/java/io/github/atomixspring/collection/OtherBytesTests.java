@@ -25,10 +25,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.codec.UnreadableResultException;
-import io.github.atomixspring.protocol.QueueMessages;
-import io.github.atomixspring.proxy.Article;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
+import io.github.atomixspring.internal.protocol.QueueMessages;
+import io.github.atomixspring.internal.proxy.Article;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 

@@ -27,11 +27,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.protocol.QueueMessages;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.ShakyNode;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.protocol.QueueMessages;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
-import io.github.atomixspring.proxy.ShakyNode;
 import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 

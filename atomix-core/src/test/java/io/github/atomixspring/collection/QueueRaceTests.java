@@ -31,9 +31,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.protocol.QueueMessages;
-import io.github.atomixspring.proxy.FakeSession;
-import io.github.atomixspring.proxy.Races;
+import io.github.atomixspring.internal.protocol.QueueMessages;
+import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.Races;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

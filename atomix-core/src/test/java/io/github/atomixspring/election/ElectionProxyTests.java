@@ -24,18 +24,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.election.LeadershipEvent.Type;
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.ElectionMessages;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.ShakyNode;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.ElectionMessages;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
-import io.github.atomixspring.proxy.ShakyNode;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

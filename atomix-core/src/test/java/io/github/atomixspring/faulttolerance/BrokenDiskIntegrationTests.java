@@ -30,12 +30,12 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.StorageException;
-import io.github.atomixspring.link.ClientConnector;
+import io.github.atomixspring.internal.link.ClientConnector;
+import io.github.atomixspring.internal.server.TestMembers;
+import io.github.atomixspring.internal.session.SessionClient;
+import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.InsufficientStorageException;
-import io.github.atomixspring.server.TestMembers;
 import io.github.atomixspring.session.PrimitiveSession;
-import io.github.atomixspring.session.SessionClient;
-import io.github.atomixspring.session.SessionConfig;
 import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;

@@ -16,10 +16,10 @@
 
 package io.github.atomixspring.faulttolerance;
 
+import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.linearizability.CounterModel;
 import io.github.atomixspring.linearizability.CounterModel.Input;
 import io.github.atomixspring.linearizability.HistoryFormat;
-import io.github.atomixspring.session.SessionClient;
 
 /**
  * Adds to counters and reads them.

@@ -24,11 +24,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.lock.Locks;
-import io.github.atomixspring.session.SessionClient;
 import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;

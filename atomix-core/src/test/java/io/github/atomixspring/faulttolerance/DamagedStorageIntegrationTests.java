@@ -30,8 +30,8 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.StorageException;
-import io.github.atomixspring.session.SessionClient;
-import io.github.atomixspring.session.SessionConfig;
+import io.github.atomixspring.internal.session.SessionClient;
+import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.util.MD5FileUtil;
 import org.awaitility.Awaitility;

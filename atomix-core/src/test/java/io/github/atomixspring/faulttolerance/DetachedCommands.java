@@ -20,13 +20,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-import io.github.atomixspring.link.Link;
-import io.github.atomixspring.link.LinkAcceptor;
-import io.github.atomixspring.link.LinkHandler;
-import io.github.atomixspring.protocol.ClientFrame;
-import io.github.atomixspring.protocol.NumberedResult;
-import io.github.atomixspring.protocol.Sequenced;
-import io.github.atomixspring.protocol.ServerFrame;
+import io.github.atomixspring.internal.link.Link;
+import io.github.atomixspring.internal.link.LinkAcceptor;
+import io.github.atomixspring.internal.link.LinkHandler;
+import io.github.atomixspring.internal.protocol.ClientFrame;
+import io.github.atomixspring.internal.protocol.NumberedResult;
+import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -18,9 +18,9 @@ package io.github.atomixspring.faulttolerance;
 
 import java.util.function.UnaryOperator;
 
+import io.github.atomixspring.internal.link.LinkAcceptor;
+import io.github.atomixspring.internal.server.EngineSeams;
 import io.github.atomixspring.linearizability.Verdict;
-import io.github.atomixspring.link.LinkAcceptor;
-import io.github.atomixspring.server.EngineSeams;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

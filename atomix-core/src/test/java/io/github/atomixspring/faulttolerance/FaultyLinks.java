@@ -21,11 +21,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
-import io.github.atomixspring.link.Link;
-import io.github.atomixspring.link.LinkAcceptor;
-import io.github.atomixspring.link.LinkHandler;
-import io.github.atomixspring.protocol.ClientFrame;
-import io.github.atomixspring.protocol.ServerFrame;
+import io.github.atomixspring.internal.link.Link;
+import io.github.atomixspring.internal.link.LinkAcceptor;
+import io.github.atomixspring.internal.link.LinkHandler;
+import io.github.atomixspring.internal.protocol.ClientFrame;
+import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
 /**

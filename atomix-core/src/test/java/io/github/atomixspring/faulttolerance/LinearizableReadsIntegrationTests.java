@@ -19,14 +19,14 @@ package io.github.atomixspring.faulttolerance;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
+import io.github.atomixspring.internal.server.EngineSeams;
+import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.linearizability.HistoryFormat;
 import io.github.atomixspring.linearizability.LinearizabilityAssertions;
 import io.github.atomixspring.linearizability.LinearizabilityChecker;
 import io.github.atomixspring.linearizability.RegisterModel;
 import io.github.atomixspring.linearizability.ValueResult;
 import io.github.atomixspring.linearizability.Verdict;
-import io.github.atomixspring.server.EngineSeams;
-import io.github.atomixspring.server.TestMembers;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.server.RaftServer;

@@ -24,8 +24,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
+import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.linearizability.Verdict;
-import io.github.atomixspring.session.SessionClient;
 import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
 

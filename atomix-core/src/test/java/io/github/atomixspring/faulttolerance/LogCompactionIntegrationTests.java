@@ -24,12 +24,12 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.server.RaftMember;
+import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestMembers;
+import io.github.atomixspring.internal.session.SessionClient;
+import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.InsufficientStorageException;
-import io.github.atomixspring.server.RaftMember;
-import io.github.atomixspring.server.ServerConfig;
-import io.github.atomixspring.server.TestMembers;
-import io.github.atomixspring.session.SessionClient;
-import io.github.atomixspring.session.SessionConfig;
 import io.github.atomixspring.testing.Firewall;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestCluster;

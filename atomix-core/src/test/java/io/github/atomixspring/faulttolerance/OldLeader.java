@@ -28,14 +28,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.linearizability.History;
 import io.github.atomixspring.linearizability.Operation;
 import io.github.atomixspring.linearizability.RegisterModel;
 import io.github.atomixspring.linearizability.ValueResult;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.server.ServerConfig;
-import io.github.atomixspring.session.SessionClient;
 import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
 

@@ -20,16 +20,16 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.Condition;
+import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.ValueMessages;
 import io.github.atomixspring.linearizability.ValueResult;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.protocol.Condition;
-import io.github.atomixspring.protocol.KeyValue;
-import io.github.atomixspring.protocol.LongMessages;
-import io.github.atomixspring.protocol.MapMessages;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.protocol.ValueMessages;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 

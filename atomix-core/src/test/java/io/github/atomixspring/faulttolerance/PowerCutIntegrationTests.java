@@ -25,10 +25,10 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.link.ClientConnector;
-import io.github.atomixspring.server.TestMembers;
-import io.github.atomixspring.session.SessionClient;
-import io.github.atomixspring.session.SessionConfig;
+import io.github.atomixspring.internal.link.ClientConnector;
+import io.github.atomixspring.internal.server.TestMembers;
+import io.github.atomixspring.internal.session.SessionClient;
+import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.server.RaftServer;
 import org.awaitility.Awaitility;

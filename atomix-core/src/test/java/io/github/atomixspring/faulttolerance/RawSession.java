@@ -21,16 +21,16 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.github.atomixspring.link.Link;
-import io.github.atomixspring.link.LinkAcceptor;
-import io.github.atomixspring.link.LinkHandler;
-import io.github.atomixspring.protocol.ClientFrame;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.LockMessages;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.protocol.Sequenced;
-import io.github.atomixspring.protocol.ServerFrame;
-import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.internal.link.Link;
+import io.github.atomixspring.internal.link.LinkAcceptor;
+import io.github.atomixspring.internal.link.LinkHandler;
+import io.github.atomixspring.internal.protocol.ClientFrame;
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.LockMessages;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.protocol.Wire;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -20,10 +20,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.server.EngineSeams;
-import io.github.atomixspring.server.RaftMember;
-import io.github.atomixspring.server.ServerConfig;
-import io.github.atomixspring.server.TestMembers;
+import io.github.atomixspring.internal.server.EngineSeams;
+import io.github.atomixspring.internal.server.RaftMember;
+import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.server.RaftServer;
 import org.awaitility.Awaitility;

@@ -26,12 +26,12 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.internal.protocol.LockMessages;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.primitive.InsufficientStorageException;
 import io.github.atomixspring.primitive.PrimitiveType;
-import io.github.atomixspring.protocol.LockMessages;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.server.TestMembers;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.TestCluster;

@@ -23,6 +23,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.GroupMessages;
+import io.github.atomixspring.internal.protocol.Query;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.ShakyNode;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -30,12 +36,6 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.GroupMessages;
-import io.github.atomixspring.protocol.Query;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
-import io.github.atomixspring.proxy.ShakyNode;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -24,11 +24,11 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.github.atomixspring.protocol.GroupMessages;
-import io.github.atomixspring.protocol.GroupMessages.Send;
-import io.github.atomixspring.protocol.GroupMessages.Sent;
-import io.github.atomixspring.proxy.FakeSession;
-import io.github.atomixspring.proxy.Races;
+import io.github.atomixspring.internal.protocol.GroupMessages;
+import io.github.atomixspring.internal.protocol.GroupMessages.Send;
+import io.github.atomixspring.internal.protocol.GroupMessages.Sent;
+import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.Races;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -23,11 +23,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.Place;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.protocol.FeatureLevel;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
-import io.github.atomixspring.proxy.Place;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

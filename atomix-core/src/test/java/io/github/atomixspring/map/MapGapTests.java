@@ -22,10 +22,10 @@ import java.util.Map;
 import java.util.Random;
 
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.ShakyNode;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
-import io.github.atomixspring.proxy.ShakyNode;
 import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 

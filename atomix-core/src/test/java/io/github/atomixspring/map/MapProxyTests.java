@@ -33,6 +33,10 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.map.MapEvent.Type;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -41,10 +45,6 @@ import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.primitive.Versioned;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.MapMessages;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 

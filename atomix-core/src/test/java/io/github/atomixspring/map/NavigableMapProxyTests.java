@@ -32,11 +32,11 @@ import java.util.stream.IntStream;
 
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.codec.OrderedCodecs;
+import io.github.atomixspring.internal.protocol.NavigableMapMessages;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.protocol.NavigableMapMessages;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

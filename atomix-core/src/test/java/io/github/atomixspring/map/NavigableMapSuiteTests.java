@@ -30,7 +30,7 @@ import com.google.common.collect.testing.features.MapFeature;
 import com.google.common.collect.testing.testers.MapToStringTester;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.codec.OrderedCodecs;
-import io.github.atomixspring.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.testing.SuiteRunner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -29,10 +29,10 @@ import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.codec.OrderedCodecs;
 import io.github.atomixspring.codec.UnreadableResultException;
-import io.github.atomixspring.protocol.MapMessages;
-import io.github.atomixspring.proxy.Article;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
+import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.proxy.Article;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 

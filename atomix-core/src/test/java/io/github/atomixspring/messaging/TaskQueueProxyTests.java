@@ -27,6 +27,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.protocol.DeliveryMessages;
+import io.github.atomixspring.internal.protocol.TaskMessages;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
@@ -34,10 +38,6 @@ import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.protocol.DeliveryMessages;
-import io.github.atomixspring.protocol.TaskMessages;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

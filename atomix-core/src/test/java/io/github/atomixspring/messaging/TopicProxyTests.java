@@ -28,17 +28,17 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.ReceiptMessages;
+import io.github.atomixspring.internal.protocol.TopicMessages;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.ReceiptMessages;
-import io.github.atomixspring.protocol.TopicMessages;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

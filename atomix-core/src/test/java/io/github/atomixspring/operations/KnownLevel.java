@@ -49,7 +49,7 @@ final class KnownLevel {
 			urls[i] = Path.of(entries[i]).toUri().toURL();
 		}
 		try (URLClassLoader release = new URLClassLoader(urls, null)) {
-			return release.loadClass("io.github.atomixspring.protocol.FeatureLevel").getField("LATEST").getInt(null);
+			return release.loadClass("io.github.atomixspring.internal.protocol.FeatureLevel").getField("LATEST").getInt(null);
 		}
 		catch (ClassNotFoundException ex) {
 			// The first releases had no levels.

@@ -26,8 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import io.github.atomixspring.protocol.FeatureLevel;
-import io.github.atomixspring.storage.TemporaryDirectories;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import org.awaitility.Awaitility;
 
 import static org.assertj.core.api.Assertions.assertThat;

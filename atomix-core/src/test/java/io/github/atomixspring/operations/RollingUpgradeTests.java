@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.testing.ClassPaths;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -25,8 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.github.atomixspring.proxy.FakeSession;
-import io.github.atomixspring.proxy.Races;
+import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.Races;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

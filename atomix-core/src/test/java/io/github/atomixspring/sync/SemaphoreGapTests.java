@@ -21,10 +21,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
-import io.github.atomixspring.proxy.ShakyClaims;
-import io.github.atomixspring.proxy.ShakyNode;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.proxy.ShakyClaims;
+import io.github.atomixspring.internal.proxy.ShakyNode;
 import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
 

@@ -37,10 +37,10 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.StorageException;
-import io.github.atomixspring.server.RaftMember;
-import io.github.atomixspring.server.ServerConfig;
-import io.github.atomixspring.server.TestMembers;
-import io.github.atomixspring.storage.TemporaryDirectories;
+import io.github.atomixspring.internal.server.RaftMember;
+import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestMembers;
+import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 

@@ -21,10 +21,10 @@ import java.time.Duration;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.codec.UnreadableResultException;
-import io.github.atomixspring.protocol.ValueMessages;
-import io.github.atomixspring.proxy.Article;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
+import io.github.atomixspring.internal.protocol.ValueMessages;
+import io.github.atomixspring.internal.proxy.Article;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -23,12 +23,12 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.proxy.FakeCluster;
+import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.Versioned;
-import io.github.atomixspring.proxy.FakeCluster;
-import io.github.atomixspring.proxy.FakeSession;
 import io.github.atomixspring.value.ValueEvent.Type;
 import org.junit.jupiter.api.Test;
 

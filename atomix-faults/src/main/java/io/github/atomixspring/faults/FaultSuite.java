@@ -37,7 +37,7 @@ import io.github.atomixspring.faults.host.Network;
 import io.github.atomixspring.faults.host.Shell;
 import io.github.atomixspring.faults.node.SharedCertificate;
 import io.github.atomixspring.faults.workload.Workload;
-import io.github.atomixspring.storage.TemporaryDirectories;
+import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.faults.host.MountedDisk;
 import io.github.atomixspring.faults.node.NodeProcess;
-import io.github.atomixspring.storage.TemporaryDirectories;
+import io.github.atomixspring.internal.storage.TemporaryDirectories;
 
 /**
  * The directory into which the processes of a suite write. Its name tells the process of

@@ -25,7 +25,7 @@ import java.util.List;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.storage.TemporaryDirectories;
+import io.github.atomixspring.internal.storage.TemporaryDirectories;
 
 /**
  * A cluster of one member in this process, on loopback and with a temporary directory.

@@ -20,14 +20,14 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.Condition;
+import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.Condition;
-import io.github.atomixspring.protocol.LogEntry;
-import io.github.atomixspring.protocol.MapMessages;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.Sequenced;
-import io.github.atomixspring.protocol.Wire;
 
 /**
  * Messages as the cluster benchmark causes them.

@@ -20,12 +20,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.LogEntry;
-import io.github.atomixspring.protocol.Sequenced;
-import io.github.atomixspring.protocol.Wire;
-import io.github.atomixspring.statemachine.Applied;
-import io.github.atomixspring.statemachine.ReplicatedState;
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.internal.protocol.Wire;
+import io.github.atomixspring.internal.statemachine.Applied;
+import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;

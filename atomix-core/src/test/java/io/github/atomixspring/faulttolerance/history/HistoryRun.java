@@ -26,8 +26,8 @@ import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.faulttolerance.Load;
 import io.github.atomixspring.faulttolerance.Nodes;
 import io.github.atomixspring.faulttolerance.SmallLogs;
+import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.linearizability.Verdict;
-import io.github.atomixspring.server.TestMembers;
 import io.github.atomixspring.testing.TestCluster;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -30,6 +30,13 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.github.atomixspring.faulttolerance.Load;
 import io.github.atomixspring.faulttolerance.Nodes;
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.LockMessages;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.session.EventHandler;
+import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.linearizability.LinearizabilityChecker;
 import io.github.atomixspring.linearizability.LockModel;
 import io.github.atomixspring.linearizability.LockModel.Answer;
@@ -41,13 +48,6 @@ import io.github.atomixspring.linearizability.Verdict;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.Event;
-import io.github.atomixspring.protocol.LockMessages;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.session.EventHandler;
-import io.github.atomixspring.session.SessionClient;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 

@@ -23,12 +23,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.github.atomixspring.faulttolerance.Nodes;
 import io.github.atomixspring.faulttolerance.Operations;
 import io.github.atomixspring.faulttolerance.RecordedLoad;
+import io.github.atomixspring.internal.protocol.Condition;
+import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.linearizability.HistoryFormat;
 import io.github.atomixspring.linearizability.MapModel;
 import io.github.atomixspring.linearizability.MapModel.Input;
 import io.github.atomixspring.linearizability.ValueResult;
-import io.github.atomixspring.protocol.Condition;
-import io.github.atomixspring.session.SessionClient;
 import org.jspecify.annotations.Nullable;
 
 /**

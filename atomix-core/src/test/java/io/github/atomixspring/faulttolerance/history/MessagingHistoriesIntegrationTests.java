@@ -24,7 +24,7 @@ import java.util.function.Function;
 
 import io.github.atomixspring.faulttolerance.Load;
 import io.github.atomixspring.faulttolerance.Nodes;
-import io.github.atomixspring.session.SessionClient;
+import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.testing.TestCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -23,11 +23,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.github.atomixspring.faulttolerance.Nodes;
 import io.github.atomixspring.faulttolerance.Operations;
 import io.github.atomixspring.faulttolerance.RecordedLoad;
+import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.linearizability.HistoryFormat;
 import io.github.atomixspring.linearizability.RegisterModel;
 import io.github.atomixspring.linearizability.RegisterModel.Input;
 import io.github.atomixspring.linearizability.ValueResult;
-import io.github.atomixspring.session.SessionClient;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -22,6 +22,10 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.faulttolerance.Nodes;
 import io.github.atomixspring.faulttolerance.RecordedLoad;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.SetMessages;
+import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.linearizability.HistoryFormat;
 import io.github.atomixspring.linearizability.SetModel;
 import io.github.atomixspring.linearizability.SetModel.Input;
@@ -29,10 +33,6 @@ import io.github.atomixspring.linearizability.SetModel.Kind;
 import io.github.atomixspring.linearizability.ValueResult;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.protocol.PrimitiveId;
-import io.github.atomixspring.protocol.Result;
-import io.github.atomixspring.protocol.SetMessages;
-import io.github.atomixspring.session.SessionClient;
 
 /**
  * Adds, removes and looks for a few elements of a set.

@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.faulttolerance.Load;
 import io.github.atomixspring.faulttolerance.Nodes;
+import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.linearizability.Verdict;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
@@ -45,7 +46,6 @@ import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.messaging.TaskQueueStatistics;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.session.SessionClient;
 import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
 

@@ -29,13 +29,13 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.faulttolerance.Load;
 import io.github.atomixspring.faulttolerance.Nodes;
 import io.github.atomixspring.faulttolerance.TimesToLive;
+import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.linearizability.Verdict;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.session.SessionClient;
 import org.jspecify.annotations.Nullable;
 
 /**

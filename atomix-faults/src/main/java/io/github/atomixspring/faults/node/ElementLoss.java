@@ -19,9 +19,9 @@ package io.github.atomixspring.faults.node;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.QueueMessages;
-import io.github.atomixspring.protocol.SetMessages;
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.QueueMessages;
+import io.github.atomixspring.internal.protocol.SetMessages;
 
 /**
  * Now and then takes two elements from a queue for a poll of one, and removes an element

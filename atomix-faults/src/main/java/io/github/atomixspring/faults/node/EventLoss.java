@@ -20,12 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.github.atomixspring.link.Link;
-import io.github.atomixspring.link.LinkAcceptor;
-import io.github.atomixspring.link.LinkHandler;
-import io.github.atomixspring.protocol.NumberedEvent;
-import io.github.atomixspring.protocol.ServerFrame;
-import io.github.atomixspring.protocol.TopicMessages;
+import io.github.atomixspring.internal.link.Link;
+import io.github.atomixspring.internal.link.LinkAcceptor;
+import io.github.atomixspring.internal.link.LinkHandler;
+import io.github.atomixspring.internal.protocol.NumberedEvent;
+import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.protocol.TopicMessages;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -19,13 +19,13 @@ package io.github.atomixspring.faults.node;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-import io.github.atomixspring.link.Link;
-import io.github.atomixspring.link.LinkAcceptor;
-import io.github.atomixspring.link.LinkHandler;
-import io.github.atomixspring.protocol.ClientFrame;
-import io.github.atomixspring.protocol.Command;
-import io.github.atomixspring.protocol.Sequenced;
-import io.github.atomixspring.protocol.Wire;
+import io.github.atomixspring.internal.link.Link;
+import io.github.atomixspring.internal.link.LinkAcceptor;
+import io.github.atomixspring.internal.link.LinkHandler;
+import io.github.atomixspring.internal.protocol.ClientFrame;
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.internal.protocol.Wire;
 
 /**
  * A seeded bug: a gateway that puts others in the place of commands.

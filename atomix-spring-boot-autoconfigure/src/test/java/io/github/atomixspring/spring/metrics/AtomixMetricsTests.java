@@ -24,10 +24,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.server.ServerConfig;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.ReadConsistency;
-import io.github.atomixspring.server.ServerConfig;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.TestMember;
 import io.micrometer.core.instrument.FunctionCounter;
