@@ -195,7 +195,7 @@ class ArchitectureTests {
 			.and()
 			.doNotHaveFullyQualifiedName("io.github.atomixspring.internal.raft.Engine")
 			.and()
-			.doNotHaveFullyQualifiedName("io.github.atomixspring.internal.elastic.Reading")
+			.doNotHaveFullyQualifiedName("io.github.atomixspring.internal.elastic.RegistryView")
 			.and()
 			// It sets the times of files, which decide nothing here.
 			.doNotHaveFullyQualifiedName(BASE + ".raft.FileWatch")

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonRawValue;
 import com.fasterxml.jackson.annotation.JsonSetter;
-import io.github.atomixspring.internal.spelling.Spelling;
+import io.github.atomixspring.internal.keyform.KeyForm;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.io.SerializedString;
@@ -114,11 +114,11 @@ final class ExactProperties {
 		int position = 0;
 		while (start >= 0) {
 			int name = start + START.length;
-			int end = Spelling.endOfField(json, start);
+			int end = KeyForm.endOfField(json, start);
 			selected.write(json, position, start + 1 - position);
 			byte[] field = Arrays.copyOfRange(json, name, end);
 			selected.writeBytes(Objects.requireNonNullElse(select(field), field));
-			position = isFollowedByFormatted(json, name, end) ? Spelling.endOfField(json, end + 1) : end;
+			position = isFollowedByFormatted(json, name, end) ? KeyForm.endOfField(json, end + 1) : end;
 			start = find(json, position);
 		}
 		selected.write(json, position, json.length - position);

@@ -19,9 +19,9 @@ package io.github.atomixspring.codec;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.SpellingCodec;
-import io.github.atomixspring.internal.spelling.UnsetFields;
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyFormCodec;
+import io.github.atomixspring.internal.keyform.UnsetFields;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +35,7 @@ import tools.jackson.databind.JavaType;
  *
  * @param <T> the type of the values
  */
-final class JsonCodec<T> implements EvolvedCodec<T>, SpellingCodec<T> {
+final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 
 	private static final Logger logger = LoggerFactory.getLogger(JsonCodec.class);
 
@@ -169,14 +169,14 @@ final class JsonCodec<T> implements EvolvedCodec<T>, SpellingCodec<T> {
 	}
 
 	@Override
-	public Spelling spell(T key, byte[] bytes) {
+	public KeyForm spell(T key, byte[] bytes) {
 		for (UnsetFields fields : this.unsetFields) {
-			Spelling spelling = fields.find(key, bytes);
+			KeyForm spelling = fields.find(key, bytes);
 			if (spelling != null) {
 				return spelling;
 			}
 		}
-		return Spelling.exact(bytes);
+		return KeyForm.exact(bytes);
 	}
 
 	@Override

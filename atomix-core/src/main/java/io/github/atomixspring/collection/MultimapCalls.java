@@ -28,6 +28,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MultimapMessages;
@@ -36,11 +38,9 @@ import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.KeyedListener;
-import io.github.atomixspring.internal.proxy.Lane;
-import io.github.atomixspring.internal.proxy.Wording;
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.Spellings;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	private static final byte[] NOTHING = new byte[0];
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final EventFeed<KeyedListener<MultimapListener<K, V>>> feed;
 
@@ -82,7 +82,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	 * @param values the encoding of the values
 	 * @param options the options
 	 */
-	MultimapCalls(Lane lane, EventFeed<KeyedListener<MultimapListener<K, V>>> feed, Encoding<K> keys,
+	MultimapCalls(OperationChannel lane, EventFeed<KeyedListener<MultimapListener<K, V>>> feed, Encoding<K> keys,
 			Encoding<V> values, MultimapOptions<K, V> options) {
 		this.lane = lane;
 		this.feed = feed;
@@ -152,8 +152,8 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 				ofValues, timeToLive, this.natural)));
 	}
 
-	private Wording about(EncodedKey key, List<EncodedKey> ofKey, BiFunction<byte[], List<byte[]>, Command> command) {
-		return Wording.of(this.lane.id(), List.of(key), ofKey, (bytes, values) -> command.apply(bytes.get(0), values));
+	private KeyedCommand about(EncodedKey key, List<EncodedKey> ofKey, BiFunction<byte[], List<byte[]>, Command> command) {
+		return KeyedCommand.of(this.lane.id(), List.of(key), ofKey, (bytes, values) -> command.apply(bytes.get(0), values));
 	}
 
 	@Override
@@ -264,7 +264,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 		return answer;
 	}
 
-	private CompletableFuture<List<V>> get(KeyValue after, @Nullable Spellings spellings, ReadConsistency howFresh,
+	private CompletableFuture<List<V>> get(KeyValue after, @Nullable KeyForms spellings, ReadConsistency howFresh,
 			List<V> found) {
 		return this.lane
 			.entries(new MultimapMessages.Page(this.lane.id(), after, true, PAGE_VALUES, spellings), howFresh)
@@ -291,7 +291,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 		return this.lane.expose(find(encodeKey(key).forms(), this::count, (size) -> size > 0));
 	}
 
-	private CompletableFuture<Integer> count(@Nullable Spelling key) {
+	private CompletableFuture<Integer> count(@Nullable KeyForm key) {
 		return this.lane.size(new MultimapMessages.Size(this.lane.id(), bytes(key), spellings(key, null)),
 				this.consistency);
 	}
@@ -308,10 +308,10 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<Boolean> containsEntry(K key, V value) {
-		List<Map.Entry<Spelling, Spelling>> forms = new ArrayList<>();
+		List<Map.Entry<KeyForm, KeyForm>> forms = new ArrayList<>();
 		EncodedKey encoded = encodeValue(value);
 		// A command renews the key first, and only values of its own.
-		for (Spelling ofKey : encodeKey(key).forms()) {
+		for (KeyForm ofKey : encodeKey(key).forms()) {
 			encoded.forms().forEach((ofValue) -> forms.add(Map.entry(ofKey, ofValue)));
 		}
 		return anyOf(forms, (form) -> contains(form.getKey(), form.getValue()));
@@ -321,19 +321,19 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 		return this.lane.expose(find(forms, question, Boolean::booleanValue));
 	}
 
-	private CompletableFuture<Boolean> contains(@Nullable Spelling key, @Nullable Spelling value) {
+	private CompletableFuture<Boolean> contains(@Nullable KeyForm key, @Nullable KeyForm value) {
 		return this.lane.flag(
 				new MultimapMessages.Contains(this.lane.id(), bytes(key), bytes(value), spellings(key, value)),
 				this.consistency);
 	}
 
-	private static byte @Nullable [] bytes(@Nullable Spelling form) {
+	private static byte @Nullable [] bytes(@Nullable KeyForm form) {
 		return (form != null) ? form.bytes() : null;
 	}
 
-	private static @Nullable Spellings spellings(@Nullable Spelling key, @Nullable Spelling value) {
-		Spelling any = Spelling.exact(NOTHING);
-		return Spellings.of(List.of((key != null) ? key : any, (value != null) ? value : any));
+	private static @Nullable KeyForms spellings(@Nullable KeyForm key, @Nullable KeyForm value) {
+		KeyForm any = KeyForm.exact(NOTHING);
+		return KeyForms.of(List.of((key != null) ? key : any, (value != null) ? value : any));
 	}
 
 	CompletableFuture<List<KeyValue>> entriesAfter(@Nullable KeyValue after) {

@@ -31,7 +31,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -47,7 +47,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	private static final int PAGE_ELEMENTS = 500;
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final EventFeed<QueueListener<E>> feed;
 
@@ -65,7 +65,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	 * @param encoding the encoding of the elements
 	 * @param options the options
 	 */
-	QueueCalls(Lane lane, EventFeed<QueueListener<E>> feed, QueueWaitLists waits, Encoding<E> encoding,
+	QueueCalls(OperationChannel lane, EventFeed<QueueListener<E>> feed, QueueWaitLists waits, Encoding<E> encoding,
 			QueueOptions<E> options) {
 		this.lane = lane;
 		this.feed = feed;

@@ -28,6 +28,8 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.Result;
@@ -36,10 +38,8 @@ import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.proxy.Lane;
-import io.github.atomixspring.internal.proxy.Wording;
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.Spellings;
+import io.github.atomixspring.internal.proxy.KeyedCommand;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +53,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	private static final int PAGE_ELEMENTS = 500;
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final EventFeed<SetListener<E>> feed;
 
@@ -70,7 +70,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	 * @param encoding the encoding of the elements
 	 * @param options the options
 	 */
-	SetCalls(Lane lane, EventFeed<SetListener<E>> feed, Encoding<E> encoding, SetOptions<E> options) {
+	SetCalls(OperationChannel lane, EventFeed<SetListener<E>> feed, Encoding<E> encoding, SetOptions<E> options) {
 		this.lane = lane;
 		this.feed = feed;
 		this.encoding = encoding;
@@ -142,20 +142,20 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 			.thenCompose((collected) -> retain(retained, null, false)));
 	}
 
-	private CompletableFuture<Void> collectStored(List<Spelling> forms, Set<ByteBuffer> stored) {
+	private CompletableFuture<Void> collectStored(List<KeyForm> forms, Set<ByteBuffer> stored) {
 		forms.forEach((form) -> stored.add(ByteBuffer.wrap(form.bytes())));
-		return (Spellings.of(forms) == null) ? CompletableFuture.completedFuture(null)
+		return (KeyForms.of(forms) == null) ? CompletableFuture.completedFuture(null)
 				: fetch(forms, ReadConsistency.LINEARIZABLE)
 					.thenAccept((found) -> IntStream.range(0, found.entries().size())
 						.forEach((i) -> stored.add(ByteBuffer.wrap(found.storedKey(i)))));
 	}
 
-	private static List<Spelling> forms(List<EncodedKey> part) {
+	private static List<KeyForm> forms(List<EncodedKey> part) {
 		return part.stream().flatMap((element) -> element.forms().stream()).toList();
 	}
 
-	private CompletableFuture<Result.Entries> fetch(List<Spelling> forms, ReadConsistency howFresh) {
-		return this.lane.query(new SetMessages.Get(this.lane.id(), Spellings.bytes(forms), Spellings.of(forms)),
+	private CompletableFuture<Result.Entries> fetch(List<KeyForm> forms, ReadConsistency howFresh) {
+		return this.lane.query(new SetMessages.Get(this.lane.id(), KeyForms.bytes(forms), KeyForms.of(forms)),
 				howFresh, Result.Entries.class);
 	}
 
@@ -205,9 +205,9 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Boolean> containsPart(List<EncodedKey> part, ReadConsistency howFresh) {
-		List<Spelling> forms = forms(part);
+		List<KeyForm> forms = forms(part);
 		if (forms.size() == part.size()) {
-			return this.lane.flag(new SetMessages.Contains(this.lane.id(), Spellings.bytes(forms), Spellings.of(forms)),
+			return this.lane.flag(new SetMessages.Contains(this.lane.id(), KeyForms.bytes(forms), KeyForms.of(forms)),
 					howFresh);
 		}
 		return fetch(forms, howFresh).thenApply(
@@ -267,7 +267,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Boolean> flag(List<EncodedKey> part, Function<List<byte[]>, Command> command) {
-		return this.lane.flag(Wording.of(this.lane.id(), part, command));
+		return this.lane.flag(KeyedCommand.of(this.lane.id(), part, command));
 	}
 
 	private CompletableFuture<Boolean> inParts(List<List<EncodedKey>> parts,

@@ -26,12 +26,12 @@ import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.SetMessages;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.spelling.Spellings;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
@@ -75,7 +75,7 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 	TransactionalCells<E, Boolean> cells() {
 		return new TransactionalCells<>(participant(), this.encoding,
 				new Encoding<>(Being.THERE, toString(), session()),
-				(elements) -> new SetMessages.Get(id(), Spellings.bytes(elements), Spellings.of(elements)),
+				(elements) -> new SetMessages.Get(id(), KeyForms.bytes(elements), KeyForms.of(elements)),
 				this.calls::unconditional);
 	}
 

@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
-import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.primitive.Registration;
 
 /**
@@ -28,7 +28,7 @@ import io.github.atomixspring.primitive.Registration;
  */
 final class ElectionCalls implements AsyncDistributedLeaderElection {
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final ElectionProxy election;
 
@@ -37,7 +37,7 @@ final class ElectionCalls implements AsyncDistributedLeaderElection {
 	 * @param lane the way to the cluster
 	 * @param election the election, which has its state in a mailbox
 	 */
-	ElectionCalls(Lane lane, ElectionProxy election) {
+	ElectionCalls(OperationChannel lane, ElectionProxy election) {
 		this.lane = lane;
 		this.election = election;
 	}

@@ -24,7 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.protocol.GroupMessages;
-import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupCalls implements AsyncDistributedGroup {
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final GroupProxy group;
 
@@ -49,7 +49,7 @@ final class GroupCalls implements AsyncDistributedGroup {
 	 * @param watch the view that is kept by events
 	 * @param options the options
 	 */
-	GroupCalls(Lane lane, GroupProxy group, GroupWatch watch, GroupOptions options) {
+	GroupCalls(OperationChannel lane, GroupProxy group, GroupWatch watch, GroupOptions options) {
 		this.lane = lane;
 		this.group = group;
 		this.watch = watch;

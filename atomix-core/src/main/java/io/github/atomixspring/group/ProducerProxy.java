@@ -26,7 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.internal.protocol.GroupMessages.Outcome;
 import io.github.atomixspring.internal.protocol.GroupMessages.Sent;
 import io.github.atomixspring.internal.proxy.Encoding;
-import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.proxy.Wait;
 
 /**
@@ -37,7 +37,7 @@ import io.github.atomixspring.internal.proxy.Wait;
  */
 final class ProducerProxy<T, R> implements GroupProducer<T, R> {
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final GroupSender sender;
 
@@ -56,7 +56,7 @@ final class ProducerProxy<T, R> implements GroupProducer<T, R> {
 	 * @param channel the channel
 	 * @param options the options
 	 */
-	ProducerProxy(Lane lane, GroupSender sender, GroupChannel<T, R> channel, ProducerOptions options) {
+	ProducerProxy(OperationChannel lane, GroupSender sender, GroupChannel<T, R> channel, ProducerOptions options) {
 		this.lane = lane;
 		this.sender = sender;
 		this.channel = channel.name();

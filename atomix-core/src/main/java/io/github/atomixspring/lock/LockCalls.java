@@ -24,7 +24,7 @@ import java.util.function.Function;
 
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.proxy.Durations;
-import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.primitive.ReadConsistency;
 
@@ -34,7 +34,7 @@ import io.github.atomixspring.primitive.ReadConsistency;
  */
 final class LockCalls implements AsyncDistributedLock {
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final LockProxy lock;
 
@@ -43,7 +43,7 @@ final class LockCalls implements AsyncDistributedLock {
 	 * @param lane the way to the cluster
 	 * @param lock the lock, which has the acquisitions
 	 */
-	LockCalls(Lane lane, LockProxy lock) {
+	LockCalls(OperationChannel lane, LockProxy lock) {
 		this.lane = lane;
 		this.lock = lock;
 	}

@@ -26,8 +26,8 @@ import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.CounterMapMessages;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.Result.Updated;
-import io.github.atomixspring.internal.proxy.Lane;
-import io.github.atomixspring.internal.proxy.Wording;
+import io.github.atomixspring.internal.proxy.KeyedCommand;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.Versioned;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CounterMapCalls<K> implements AsyncDistributedCounterMap<K> {
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final MapCalls<K, Long> map;
 
@@ -50,7 +50,7 @@ final class CounterMapCalls<K> implements AsyncDistributedCounterMap<K> {
 	 * @param map the operations of a map
 	 * @param lane the way to the cluster
 	 */
-	CounterMapCalls(MapCalls<K, Long> map, Lane lane) {
+	CounterMapCalls(MapCalls<K, Long> map, OperationChannel lane) {
 		this.lane = lane;
 		this.map = new MapCalls<>(map, lane);
 	}
@@ -121,7 +121,7 @@ final class CounterMapCalls<K> implements AsyncDistributedCounterMap<K> {
 	private <R> CompletableFuture<R> count(K key, Function<byte[], Command> command,
 			Function<LongMessages.Updated, R> result) {
 		return this.lane.expose(this.lane
-			.submit(Wording.of(this.lane.id(), this.map.encodeKey(key), command), LongMessages.Updated.class)
+			.submit(KeyedCommand.of(this.lane.id(), this.map.encodeKey(key), command), LongMessages.Updated.class)
 			.thenApply(result));
 	}
 

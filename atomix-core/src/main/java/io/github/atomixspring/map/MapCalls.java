@@ -33,6 +33,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.Event;
@@ -44,12 +46,10 @@ import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.proxy.Expected;
+import io.github.atomixspring.internal.proxy.ExpectedValue;
+import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.KeyedListener;
-import io.github.atomixspring.internal.proxy.Lane;
-import io.github.atomixspring.internal.proxy.Wording;
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.Spellings;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.map.MapFunction.Decision;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -76,7 +76,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	private static final int ENTRY_OVERHEAD = 16;
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final EventFeed<KeyedListener<MapListener<K, V>>> feed;
 
@@ -99,7 +99,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 * @param caching the near cache, or null if there is none
 	 * @param options the options
 	 */
-	MapCalls(Lane lane, EventFeed<KeyedListener<MapListener<K, V>>> feed, Encoding<K> keys, Encoding<V> values,
+	MapCalls(OperationChannel lane, EventFeed<KeyedListener<MapListener<K, V>>> feed, Encoding<K> keys, Encoding<V> values,
 			@Nullable NearCaching<K> caching, MapOptions<K, V> options) {
 		this.lane = lane;
 		this.feed = feed;
@@ -115,7 +115,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 * @param calls the operations that there are
 	 * @param lane the way to the cluster
 	 */
-	MapCalls(MapCalls<K, V> calls, Lane lane) {
+	MapCalls(MapCalls<K, V> calls, OperationChannel lane) {
 		this.lane = lane;
 		this.feed = calls.feed;
 		this.keys = calls.keys;
@@ -139,7 +139,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 * Returns the lane for a query. A near cache that could not be filled before is now.
 	 * @return the lane
 	 */
-	final Lane reading() {
+	final OperationChannel reading() {
 		if (this.caching != null) {
 			this.caching.start();
 		}
@@ -214,8 +214,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		return answer.thenApply((found) -> Optional.ofNullable(this.keys.choose(encoded, found.entries())));
 	}
 
-	private CompletableFuture<Result.Entries> fetch(List<Spelling> forms, ReadConsistency howFresh) {
-		return reading().query(new MapMessages.Get(this.lane.id(), Spellings.bytes(forms), Spellings.of(forms)),
+	private CompletableFuture<Result.Entries> fetch(List<KeyForm> forms, ReadConsistency howFresh) {
+		return reading().query(new MapMessages.Get(this.lane.id(), KeyForms.bytes(forms), KeyForms.of(forms)),
 				howFresh, Result.Entries.class);
 	}
 
@@ -274,7 +274,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 * @return whether the key has the value
 	 */
 	final CompletableFuture<Boolean> containsEntry(K key, V value) {
-		Expected expected = expect(value);
+		ExpectedValue expected = expect(value);
 		return find(key, this.consistency).thenApply(
 				(found) -> found.filter((entry) -> expected.matches(entry.value(), entry.version())).isPresent());
 	}
@@ -287,7 +287,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 					: containsAlike(expect(value), null)));
 	}
 
-	private CompletableFuture<Boolean> containsAlike(Expected value, byte @Nullable [] after) {
+	private CompletableFuture<Boolean> containsAlike(ExpectedValue value, byte @Nullable [] after) {
 		return page(after, this.consistency).thenCompose((page) -> {
 			boolean found = page.stream().anyMatch((entry) -> value.matches(entry.value(), entry.version()));
 			return (found || page.isEmpty()) ? CompletableFuture.completedFuture(found)
@@ -451,7 +451,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	private CompletableFuture<Boolean> replace(K key, V oldValue, V newValue, long timeToLive) {
 		EncodedKey encodedKey = encodeKey(key);
-		Expected expected = expect(oldValue);
+		ExpectedValue expected = expect(oldValue);
 		byte[] encodedValue = encodeValue(newValue);
 		return exposeUpdated(expected.write((condition) -> update(encodedKey, encodedValue, timeToLive, condition)));
 	}
@@ -468,7 +468,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	private CompletableFuture<Updated> update(EncodedKey key, byte @Nullable [] value, long timeToLive,
 			Condition condition) {
-		return this.lane.submit(Wording.of(this.lane.id(), key, (bytes) -> new MapMessages.Update(this.lane.id(), bytes,
+		return this.lane.submit(KeyedCommand.of(this.lane.id(), key, (bytes) -> new MapMessages.Update(this.lane.id(), bytes,
 				value, timeToLive, condition, condition.kind() <= Condition.PRESENT)), Updated.class);
 	}
 
@@ -477,7 +477,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 				(timeToLive != 0) ? timeToLive : this.defaultTimeToLive, Condition.always(), false);
 	}
 
-	private Expected expect(V value) {
+	private ExpectedValue expect(V value) {
 		Objects.requireNonNull(value, "'value' must not be null");
 		return this.values.expect(value);
 	}
@@ -509,7 +509,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		}
 		return this.lane
 			.expose(allOf(parts.stream()
-				.map((part) -> this.lane.submit(Wording.of(this.lane.id(), part.keys(),
+				.map((part) -> this.lane.submit(KeyedCommand.of(this.lane.id(), part.keys(),
 						(keyBytes) -> new MapMessages.PutAll(this.lane.id(), part.entries(keyBytes), timeToLive)),
 						Result.Done.class))
 				.toList()));
@@ -643,7 +643,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 		private final List<EncodedKey> encodedKeys = new ArrayList<>();
 
-		private final List<Spelling> encoded = new ArrayList<>();
+		private final List<KeyForm> encoded = new ArrayList<>();
 
 		private final Map<ByteBuffer, KeyValue> found = new HashMap<>();
 
@@ -658,7 +658,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 			}
 		}
 
-		private void ask(Spelling form) {
+		private void ask(KeyForm form) {
 			if (this.positions.putIfAbsent(ByteBuffer.wrap(form.bytes()), this.encoded.size()) == null) {
 				this.encoded.add(form);
 			}

@@ -29,6 +29,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
@@ -40,7 +41,6 @@ import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.KeyedListener;
-import io.github.atomixspring.internal.spelling.Spellings;
 import io.github.atomixspring.map.MapFunction.Decision;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -136,7 +136,7 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 	 */
 	TransactionalCells<K, V> cells() {
 		return new TransactionalCells<>(participant(), this.keys, this.values,
-				(keys) -> new MapMessages.Get(id(), Spellings.bytes(keys), Spellings.of(keys)),
+				(keys) -> new MapMessages.Get(id(), KeyForms.bytes(keys), KeyForms.of(keys)),
 				this.calls::unconditional);
 	}
 

@@ -28,7 +28,7 @@ import io.github.atomixspring.internal.protocol.NavigableMapMessages;
 import io.github.atomixspring.internal.protocol.NavigableMapMessages.Range;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Encoding;
-import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,14 +40,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistributedNavigableMap<K, V> {
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	/**
 	 * Creates the operations.
 	 * @param calls the operations of the same map for the blocking API
 	 * @param lane the way to the cluster
 	 */
-	NavigableMapCalls(MapCalls<K, V> calls, Lane lane) {
+	NavigableMapCalls(MapCalls<K, V> calls, OperationChannel lane) {
 		super(calls, lane);
 		this.lane = lane;
 	}

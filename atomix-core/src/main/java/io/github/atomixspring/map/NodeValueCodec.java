@@ -21,7 +21,7 @@ import java.util.Arrays;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.internal.proxy.Encoding;
-import io.github.atomixspring.internal.proxy.Expected;
+import io.github.atomixspring.internal.proxy.ExpectedValue;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
@@ -63,8 +63,8 @@ final class NodeValueCodec<V> {
 	 * @param value the value; null expects a node without one
 	 * @return the expectation
 	 */
-	Expected expect(@Nullable V value) {
-		return new Expected(encode(value), (stored, version) -> value != null && stored.length > 0
+	ExpectedValue expect(@Nullable V value) {
+		return new ExpectedValue(encode(value), (stored, version) -> value != null && stored.length > 0
 				&& this.values.expect(value).matches(content(stored), version));
 	}
 

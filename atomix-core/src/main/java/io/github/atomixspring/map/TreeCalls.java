@@ -32,7 +32,7 @@ import io.github.atomixspring.internal.protocol.TreeMessages.Outcome;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 
 	private static final int PAGE_ENTRIES = 500;
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final EventFeed<PathListener<V>> feed;
 
@@ -61,7 +61,7 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 	 * @param values the codec of nodes
 	 * @param options the options
 	 */
-	TreeCalls(Lane lane, EventFeed<PathListener<V>> feed, NodeValueCodec<V> values, TreeOptions<V> options) {
+	TreeCalls(OperationChannel lane, EventFeed<PathListener<V>> feed, NodeValueCodec<V> values, TreeOptions<V> options) {
 		this.lane = lane;
 		this.feed = feed;
 		this.values = values;

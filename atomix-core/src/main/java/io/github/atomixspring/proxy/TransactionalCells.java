@@ -19,10 +19,10 @@ package io.github.atomixspring.proxy;
 import java.util.List;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.proxy.Encoding;
-import io.github.atomixspring.internal.spelling.Spelling;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param write makes the command that writes a cell without a condition
  */
 public record TransactionalCells<K, V>(Participant participant, Encoding<K> keys, Encoding<V> values,
-		Function<List<Spelling>, Query> read, Writer write) {
+		Function<List<KeyForm>, Query> read, Writer write) {
 
 	/**
 	 * Makes the command that writes a cell.

@@ -25,7 +25,7 @@ import java.util.function.Function;
 
 import io.github.atomixspring.internal.protocol.BarrierMessages;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -35,7 +35,7 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
  */
 final class BarrierCalls implements AsyncDistributedCyclicBarrier {
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final BarrierProxy barrier;
 
@@ -44,7 +44,7 @@ final class BarrierCalls implements AsyncDistributedCyclicBarrier {
 	 * @param lane the way to the cluster
 	 * @param barrier where parties arrive
 	 */
-	BarrierCalls(Lane lane, BarrierProxy barrier) {
+	BarrierCalls(OperationChannel lane, BarrierProxy barrier) {
 		this.lane = lane;
 		this.barrier = barrier;
 	}

@@ -18,7 +18,7 @@ package io.github.atomixspring.sync;
 
 import java.util.concurrent.CompletableFuture;
 
-import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +29,7 @@ final class HoldingHandle implements PermitHandle {
 
 	private static final Logger logger = LoggerFactory.getLogger(HoldingHandle.class);
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final Permits permits;
 
@@ -41,7 +41,7 @@ final class HoldingHandle implements PermitHandle {
 	 * @param permits the acquisitions of the node
 	 * @param holding what was acquired
 	 */
-	HoldingHandle(Lane lane, Permits permits, Holding holding) {
+	HoldingHandle(OperationChannel lane, Permits permits, Holding holding) {
 		this.lane = lane;
 		this.permits = permits;
 		this.holding = holding;

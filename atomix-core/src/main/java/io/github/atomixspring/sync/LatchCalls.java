@@ -24,7 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.internal.protocol.LatchMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Durations;
-import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -34,7 +34,7 @@ import io.github.atomixspring.primitive.ReadConsistency;
  */
 final class LatchCalls implements AsyncDistributedCountDownLatch {
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final WaitList<Boolean> waits;
 
@@ -43,7 +43,7 @@ final class LatchCalls implements AsyncDistributedCountDownLatch {
 	 * @param lane the way to the cluster
 	 * @param waits who waits for the latch to open
 	 */
-	LatchCalls(Lane lane, WaitList<Boolean> waits) {
+	LatchCalls(OperationChannel lane, WaitList<Boolean> waits) {
 		this.lane = lane;
 		this.waits = waits;
 	}

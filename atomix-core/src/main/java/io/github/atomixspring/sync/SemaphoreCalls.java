@@ -24,7 +24,7 @@ import java.util.function.ToIntFunction;
 
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.SemaphoreMessages;
-import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.primitive.ReadConsistency;
 
@@ -36,7 +36,7 @@ final class SemaphoreCalls implements AsyncDistributedSemaphore {
 
 	private static final String PERMITS = "permits";
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final Permits permits;
 
@@ -45,7 +45,7 @@ final class SemaphoreCalls implements AsyncDistributedSemaphore {
 	 * @param lane the way to the cluster
 	 * @param permits the acquisitions and what they hold
 	 */
-	SemaphoreCalls(Lane lane, Permits permits) {
+	SemaphoreCalls(OperationChannel lane, Permits permits) {
 		this.lane = lane;
 		this.permits = permits;
 	}

@@ -22,13 +22,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Expectation;
-import io.github.atomixspring.internal.proxy.Wording;
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.Spellings;
+import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.primitive.LimitExceededException;
 import org.jspecify.annotations.Nullable;
 
@@ -95,8 +95,8 @@ final class Buffer {
 	 * @param key the key, never read before
 	 * @param version the version, or zero if there is nothing
 	 */
-	void read(PrimitiveId primitive, Spelling key, long version) {
-		this.reads.add(new Expectation(primitive, key.bytes(), version, Spellings.of(List.of(key))));
+	void read(PrimitiveId primitive, KeyForm key, long version) {
+		this.reads.add(new Expectation(primitive, key.bytes(), version, KeyForms.of(List.of(key))));
 	}
 
 	/**
@@ -106,7 +106,7 @@ final class Buffer {
 	 * @param wording the command
 	 * @param size the size of the value
 	 */
-	void write(PrimitiveId primitive, byte[] key, Wording wording, int size) {
+	void write(PrimitiveId primitive, byte[] key, KeyedCommand wording, int size) {
 		checkActive();
 		Place place = new Place(primitive, ByteBuffer.wrap(key));
 		Write old = this.writes.remove(place);
@@ -134,14 +134,14 @@ final class Buffer {
 	 * Returns the command that commits the transaction.
 	 * @return the command, or null if there is nothing to commit
 	 */
-	@Nullable Wording toCommit() {
-		List<Wording> wordings = this.writes.values().stream().map(Write::wording).toList();
+	@Nullable KeyedCommand toCommit() {
+		List<KeyedCommand> wordings = this.writes.values().stream().map(Write::wording).toList();
 		if (wordings.isEmpty() && this.guards.isEmpty()) {
 			return toReadOnly();
 		}
 		boolean renewed = wordings.stream().anyMatch((wording) -> wording.renewed() != null);
-		return new Wording(commit(wordings.stream().map(Wording::command).toList()),
-				renewed ? commit(wordings.stream().map(Wording::latest).toList()) : null);
+		return new KeyedCommand(commit(wordings.stream().map(KeyedCommand::command).toList()),
+				renewed ? commit(wordings.stream().map(KeyedCommand::latest).toList()) : null);
 	}
 
 	private Commit commit(List<Command> commands) {
@@ -153,9 +153,9 @@ final class Buffer {
 	 * Returns the command that tells whether what was read belongs together.
 	 * @return the command, or null if that is certain: one answer shows one moment
 	 */
-	@Nullable Wording toReadOnly() {
+	@Nullable KeyedCommand toReadOnly() {
 		return (this.queries > 1)
-				? new Wording(new Commit(this.reads.get(0).primitive(), List.of(), this.reads, List.of()), null) : null;
+				? new KeyedCommand(new Commit(this.reads.get(0).primitive(), List.of(), this.reads, List.of()), null) : null;
 	}
 
 	/**
@@ -168,7 +168,7 @@ final class Buffer {
 	/**
 	 * A write and the size of its value.
 	 */
-	private record Write(Wording wording, int size) {
+	private record Write(KeyedCommand wording, int size) {
 
 	}
 

@@ -25,13 +25,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.EncodedKey;
-import io.github.atomixspring.internal.proxy.Wording;
-import io.github.atomixspring.internal.spelling.Spelling;
+import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.proxy.TransactionalCells;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -78,7 +78,7 @@ final class CellBuffer<K, V> {
 		this.buffer.checkActive();
 		Map<K, EncodedKey> encoded = new LinkedHashMap<>();
 		keys.forEach((key) -> encoded.put(key, encode(key)));
-		Map<ByteBuffer, Spelling> missing = new LinkedHashMap<>();
+		Map<ByteBuffer, KeyForm> missing = new LinkedHashMap<>();
 		encoded.values()
 			.stream()
 			.filter((key) -> !this.written.containsKey(identify(key)))
@@ -118,11 +118,11 @@ final class CellBuffer<K, V> {
 		return (entry != null) ? entry.value() : null;
 	}
 
-	private void read(List<Spelling> missing) {
+	private void read(List<KeyForm> missing) {
 		if (!missing.isEmpty()) {
 			this.buffer.asking(missing.size());
 		}
-		for (List<Spelling> rest = missing; !rest.isEmpty();) {
+		for (List<KeyForm> rest = missing; !rest.isEmpty();) {
 			rest = readPart(rest);
 		}
 	}
@@ -132,7 +132,7 @@ final class CellBuffer<K, V> {
 	 * @param missing the bytes of the keys
 	 * @return those that were not looked at
 	 */
-	private List<Spelling> readPart(List<Spelling> missing) {
+	private List<KeyForm> readPart(List<KeyForm> missing) {
 		PrimitiveSession session = this.cells.participant().session();
 		Result.Entries answer = (Result.Entries) session
 			.await(session.query(this.cells.read().apply(missing), ReadConsistency.LINEARIZABLE));
@@ -147,7 +147,7 @@ final class CellBuffer<K, V> {
 				end = missing.stream().map((form) -> ByteBuffer.wrap(form.bytes())).toList().indexOf(key) + 1;
 			}
 		}
-		for (Spelling form : missing.subList(0, end)) {
+		for (KeyForm form : missing.subList(0, end)) {
 			ByteBuffer key = ByteBuffer.wrap(form.bytes());
 			KeyValue entry = found.get(key);
 			this.buffer.read(id(), form, (entry != null) ? entry.version() : 0);
@@ -166,7 +166,7 @@ final class CellBuffer<K, V> {
 		EncodedKey encodedKey = encode(key);
 		byte[] encodedValue = this.cells.values().encodeNullable(value);
 		this.buffer.write(id(), encodedKey.bytes(),
-				Wording.of(id(), encodedKey, (bytes) -> this.cells.write().write(bytes, encodedValue, timeToLive)),
+				KeyedCommand.of(id(), encodedKey, (bytes) -> this.cells.write().write(bytes, encodedValue, timeToLive)),
 				encodedKey.size() + ((encodedValue != null) ? encodedValue.length : 0));
 		this.written.put(identify(encodedKey), Optional.ofNullable(encodedValue));
 	}

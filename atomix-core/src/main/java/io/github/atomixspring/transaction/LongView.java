@@ -18,11 +18,11 @@ package io.github.atomixspring.transaction;
 
 import java.time.Duration;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.proxy.Durations;
-import io.github.atomixspring.internal.proxy.Wording;
-import io.github.atomixspring.internal.spelling.Spelling;
+import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.proxy.Participant;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -74,7 +74,7 @@ final class LongView implements TransactionalLong {
 		PrimitiveSession session = this.number.session();
 		LongMessages.Versioned read = (LongMessages.Versioned) session
 			.await(session.query(new LongMessages.GetVersioned(this.number.id()), ReadConsistency.LINEARIZABLE));
-		this.buffer.read(this.number.id(), Spelling.exact(KEY), read.version());
+		this.buffer.read(this.number.id(), KeyForm.exact(KEY), read.version());
 		return read.value();
 	}
 
@@ -109,7 +109,7 @@ final class LongView implements TransactionalLong {
 	}
 
 	private void write(Command command) {
-		this.buffer.write(this.number.id(), KEY, new Wording(command, null), Long.BYTES);
+		this.buffer.write(this.number.id(), KEY, new KeyedCommand(command, null), Long.BYTES);
 	}
 
 }

@@ -23,7 +23,7 @@ import java.util.function.Function;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Outcome;
-import io.github.atomixspring.internal.proxy.Wording;
+import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -99,7 +99,7 @@ final class SessionTransactions implements TransactionService {
 		finally {
 			buffer.end();
 		}
-		Wording commit = buffer.toCommit();
+		KeyedCommand commit = buffer.toCommit();
 		return (commit != null) ? result(commit(route, commit), value)
 				: new TransactionResult<>(Status.COMMITTED, value, null);
 	}
@@ -107,7 +107,7 @@ final class SessionTransactions implements TransactionService {
 	private static <T> @Nullable TransactionResult<T> inconsistency(Route route, Buffer buffer,
 			RuntimeException failure) {
 		// The function may have failed because what it read did not belong together.
-		Wording reads = buffer.toReadOnly();
+		KeyedCommand reads = buffer.toReadOnly();
 		if (reads != null) {
 			try {
 				Outcome outcome = commit(route, reads);
@@ -120,7 +120,7 @@ final class SessionTransactions implements TransactionService {
 		return null;
 	}
 
-	private static Outcome commit(Route route, Wording commit) {
+	private static Outcome commit(Route route, KeyedCommand commit) {
 		PrimitiveSession session = route.session();
 		try {
 			return (Outcome) session.await(session.submit(commit.command(), commit.renewed()));

@@ -30,7 +30,7 @@ import io.github.atomixspring.internal.protocol.LongMessages.Updated;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 
@@ -40,7 +40,7 @@ import io.github.atomixspring.primitive.Registration;
  */
 final class LongCalls implements AsyncDistributedLong {
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final EventFeed<LongListener> feed;
 
@@ -52,7 +52,7 @@ final class LongCalls implements AsyncDistributedLong {
 	 * @param feed the listeners
 	 * @param options the options
 	 */
-	LongCalls(Lane lane, EventFeed<LongListener> feed, LongOptions options) {
+	LongCalls(OperationChannel lane, EventFeed<LongListener> feed, LongOptions options) {
 		this.lane = lane;
 		this.feed = feed;
 		this.consistency = options.readConsistency();

@@ -32,7 +32,7 @@ import io.github.atomixspring.internal.protocol.ValueMessages;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
-import io.github.atomixspring.internal.proxy.Lane;
+import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.Versioned;
@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueCalls<V> implements AsyncDistributedValue<V> {
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final EventFeed<ValueListener<V>> feed;
 
@@ -61,7 +61,7 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 	 * @param encoding the encoding of the value
 	 * @param options the options
 	 */
-	ValueCalls(Lane lane, EventFeed<ValueListener<V>> feed, Encoding<V> encoding, ValueOptions<V> options) {
+	ValueCalls(OperationChannel lane, EventFeed<ValueListener<V>> feed, Encoding<V> encoding, ValueOptions<V> options) {
 		this.lane = lane;
 		this.feed = feed;
 		this.encoding = encoding;

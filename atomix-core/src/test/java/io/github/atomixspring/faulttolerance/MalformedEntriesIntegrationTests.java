@@ -28,9 +28,9 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Sequenced;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.internal.server.EngineSeams;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
@@ -105,8 +105,8 @@ class MalformedEntriesIntegrationTests {
 	 * exist, or come after a gap, so that flipped bits rarely make something effective.
 	 */
 	private static List<byte[]> realEntries(long session) {
-		byte[] add = Wire.COMMAND.encode(new LongMessages.Add(PrimitiveId.of(PrimitiveType.LONG, "other"), 1));
-		byte[] acquire = Wire.COMMAND
+		byte[] add = MessageCodec.COMMAND.encode(new LongMessages.Add(PrimitiveId.of(PrimitiveType.LONG, "other"), 1));
+		byte[] acquire = MessageCodec.COMMAND
 			.encode(new LockMessages.Acquire(PrimitiveId.of(PrimitiveType.LOCK, "lock"), 1, true, 0));
 		return List.of(encode(new LogEntry.Open("token", "node", 1000)),
 				encode(new LogEntry.Batch(session + 1000, 0, 0, List.of(new Sequenced(1, add)))),
@@ -117,7 +117,7 @@ class MalformedEntriesIntegrationTests {
 	}
 
 	private static byte[] encode(LogEntry.Item item) {
-		return Wire.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 0, List.of(item)));
+		return MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 0, List.of(item)));
 	}
 
 	private static List<byte[]> hostile() {
@@ -141,8 +141,8 @@ class MalformedEntriesIntegrationTests {
 		Arrays.fill(endless, (byte) 0x9F);
 		entries.add(endless);
 		// Of a later version, and of unknown types
-		entries.add(Wire.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION + 1, 0, List.of(new LogEntry.Verify()))));
-		entries.add(Wire.LOG_ENTRY.encode(new LogEntry(-1, 0, List.of())));
+		entries.add(MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION + 1, 0, List.of(new LogEntry.Verify()))));
+		entries.add(MessageCodec.LOG_ENTRY.encode(new LogEntry(-1, 0, List.of())));
 		entries.add(new byte[] { (byte) 0x83, 1, 0, (byte) 0x81, (byte) 0x82, 0x62, '9', '9', (byte) 0x80 });
 		entries.add("{\"@class\":\"java.lang.ProcessBuilder\"}".getBytes(StandardCharsets.UTF_8));
 		return entries;

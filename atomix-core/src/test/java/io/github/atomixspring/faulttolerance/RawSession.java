@@ -27,10 +27,10 @@ import io.github.atomixspring.internal.link.LinkHandler;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.LockMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.Wire;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +54,7 @@ final class RawSession implements LinkHandler {
 		this.link.send(new ClientFrame.Hello(1, "test", null, "raw", 1, true));
 		this.link.send(new ClientFrame.Open(UUID.randomUUID().toString(), "raw", timeout));
 		this.opened.thenAccept((session) -> this.link
-			.send(new ClientFrame.Submit(session, 0, 0, List.of(new Sequenced(1, Wire.COMMAND.encode(command))))));
+			.send(new ClientFrame.Submit(session, 0, 0, List.of(new Sequenced(1, MessageCodec.COMMAND.encode(command))))));
 	}
 
 	CompletableFuture<Result> answered() {

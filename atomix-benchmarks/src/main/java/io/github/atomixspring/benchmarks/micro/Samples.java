@@ -24,9 +24,9 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Sequenced;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 
 /**
@@ -62,7 +62,7 @@ final class Samples {
 	static List<Sequenced> puts(long first, int count) {
 		List<Sequenced> commands = new ArrayList<>(count);
 		for (long number = first; number < first + count; number++) {
-			commands.add(new Sequenced(number, Wire.COMMAND.encode(put(number))));
+			commands.add(new Sequenced(number, MessageCodec.COMMAND.encode(put(number))));
 		}
 		return commands;
 	}

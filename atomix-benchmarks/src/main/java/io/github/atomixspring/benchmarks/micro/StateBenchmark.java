@@ -22,9 +22,9 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.Sequenced;
-import io.github.atomixspring.internal.protocol.Wire;
-import io.github.atomixspring.internal.statemachine.Applied;
+import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -69,9 +69,9 @@ public class StateBenchmark {
 	public void setUp() {
 		this.state = new ReplicatedState();
 		LogEntry open = new LogEntry(LogEntry.VERSION, 1, List.of(new LogEntry.Open("token", "node", 60_000)));
-		this.session = Objects.requireNonNull(this.state.apply(Wire.LOG_ENTRY.encode(open)).opened().get("token"));
-		byte[] create = Wire.COMMAND.encode(new Command.Create(Samples.MAP, List.of()));
-		this.state.apply(Wire.LOG_ENTRY.encode(Samples.entry(this.session, List.of(new Sequenced(1, create)))));
+		this.session = Objects.requireNonNull(this.state.apply(MessageCodec.LOG_ENTRY.encode(open)).opened().get("token"));
+		byte[] create = MessageCodec.COMMAND.encode(new Command.Create(Samples.MAP, List.of()));
+		this.state.apply(MessageCodec.LOG_ENTRY.encode(Samples.entry(this.session, List.of(new Sequenced(1, create)))));
 		this.next = 2;
 	}
 
@@ -80,12 +80,12 @@ public class StateBenchmark {
 	 */
 	@Setup(Level.Invocation)
 	public void nextEntry() {
-		this.entry = Wire.LOG_ENTRY.encode(Samples.entry(this.session, Samples.puts(this.next, this.batch)));
+		this.entry = MessageCodec.LOG_ENTRY.encode(Samples.entry(this.session, Samples.puts(this.next, this.batch)));
 		this.next += this.batch;
 	}
 
 	@Benchmark
-	public Applied apply() {
+	public ApplyResult apply() {
 		return this.state.apply(this.entry);
 	}
 

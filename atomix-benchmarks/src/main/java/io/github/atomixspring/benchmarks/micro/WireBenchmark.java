@@ -23,11 +23,11 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.Wire;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -58,19 +58,19 @@ public class WireBenchmark {
 
 	private Command command = Samples.put(1);
 
-	private byte[] commandBytes = Wire.COMMAND.encode(this.command);
+	private byte[] commandBytes = MessageCodec.COMMAND.encode(this.command);
 
 	private LogEntry entry = Samples.entry(1, List.of(new Sequenced(1, this.commandBytes)));
 
-	private byte[] entryBytes = Wire.LOG_ENTRY.encode(this.entry);
+	private byte[] entryBytes = MessageCodec.LOG_ENTRY.encode(this.entry);
 
 	private ClientFrame submit = new ClientFrame.KeepAlive(1, 0, 0, 0);
 
-	private byte[] submitBytes = Wire.CLIENT_FRAME.encode(this.submit);
+	private byte[] submitBytes = MessageCodec.CLIENT_FRAME.encode(this.submit);
 
 	private ServerFrame applied = new ServerFrame.Alive(1, null, 0, 0);
 
-	private byte[] appliedBytes = Wire.SERVER_FRAME.encode(this.applied);
+	private byte[] appliedBytes = MessageCodec.SERVER_FRAME.encode(this.applied);
 
 	/**
 	 * Makes the messages.
@@ -79,55 +79,55 @@ public class WireBenchmark {
 	public void setUp() {
 		List<Sequenced> commands = Samples.puts(1, this.batch);
 		this.entry = Samples.entry(1, commands);
-		this.entryBytes = Wire.LOG_ENTRY.encode(this.entry);
+		this.entryBytes = MessageCodec.LOG_ENTRY.encode(this.entry);
 		this.submit = new ClientFrame.Submit(1, 0, 0, commands);
-		this.submitBytes = Wire.CLIENT_FRAME.encode(this.submit);
+		this.submitBytes = MessageCodec.CLIENT_FRAME.encode(this.submit);
 		List<NumberedResult> results = new ArrayList<>();
 		for (Sequenced sequenced : commands) {
 			results.add(new NumberedResult(sequenced.sequence(), new Result.Updated(true, new byte[100], 1, 2)));
 		}
 		this.applied = new ServerFrame.Applied(1, List.of(), results);
-		this.appliedBytes = Wire.SERVER_FRAME.encode(this.applied);
+		this.appliedBytes = MessageCodec.SERVER_FRAME.encode(this.applied);
 	}
 
 	@Benchmark
 	public byte[] encodeCommand() {
-		return Wire.COMMAND.encode(this.command);
+		return MessageCodec.COMMAND.encode(this.command);
 	}
 
 	@Benchmark
 	public Command decodeCommand() {
-		return Wire.COMMAND.decode(this.commandBytes);
+		return MessageCodec.COMMAND.decode(this.commandBytes);
 	}
 
 	@Benchmark
 	public byte[] encodeSubmit() {
-		return Wire.CLIENT_FRAME.encode(this.submit);
+		return MessageCodec.CLIENT_FRAME.encode(this.submit);
 	}
 
 	@Benchmark
 	public ClientFrame decodeSubmit() {
-		return Wire.CLIENT_FRAME.decode(this.submitBytes);
+		return MessageCodec.CLIENT_FRAME.decode(this.submitBytes);
 	}
 
 	@Benchmark
 	public byte[] encodeEntry() {
-		return Wire.LOG_ENTRY.encode(this.entry);
+		return MessageCodec.LOG_ENTRY.encode(this.entry);
 	}
 
 	@Benchmark
 	public LogEntry decodeEntry() {
-		return Wire.LOG_ENTRY.decode(this.entryBytes);
+		return MessageCodec.LOG_ENTRY.decode(this.entryBytes);
 	}
 
 	@Benchmark
 	public byte[] encodeApplied() {
-		return Wire.SERVER_FRAME.encode(this.applied);
+		return MessageCodec.SERVER_FRAME.encode(this.applied);
 	}
 
 	@Benchmark
 	public ServerFrame decodeApplied() {
-		return Wire.SERVER_FRAME.decode(this.appliedBytes);
+		return MessageCodec.SERVER_FRAME.decode(this.appliedBytes);
 	}
 
 }

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.runtime.LeaseClock;
-import io.github.atomixspring.internal.statemachine.Beginning;
+import io.github.atomixspring.internal.statemachine.ClusterBootstrap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +65,7 @@ final class ClusterLease {
 	 * @param record what to write
 	 * @return whether it was written
 	 */
-	CompletableFuture<Boolean> write(Reading basis, ClusterRecord record) {
+	CompletableFuture<Boolean> write(RegistryView basis, ClusterRecord record) {
 		return renew(basis, record, true);
 	}
 
@@ -77,7 +77,7 @@ final class ClusterLease {
 	 * those who read the write
 	 * @return whether it was written
 	 */
-	CompletableFuture<Boolean> renew(Reading basis, ClusterRecord record, boolean proven) {
+	CompletableFuture<Boolean> renew(RegistryView basis, ClusterRecord record, boolean proven) {
 		long sentAt = LeaseClock.SYSTEM.nanoTime();
 		// The last writer may have been configured with a longer lease.
 		return write(basis, record, Math.max(this.length, basis.leaseLeft()), proven).thenApply((written) -> {
@@ -94,11 +94,11 @@ final class ClusterLease {
 	 * @param record what to write
 	 * @return whether it was written
 	 */
-	CompletableFuture<Boolean> release(Reading basis, ClusterRecord record) {
+	CompletableFuture<Boolean> release(RegistryView basis, ClusterRecord record) {
 		return write(basis, record, 0, true);
 	}
 
-	private CompletableFuture<Boolean> write(Reading basis, ClusterRecord record, long lease, boolean proven) {
+	private CompletableFuture<Boolean> write(RegistryView basis, ClusterRecord record, long lease, boolean proven) {
 		long clock = Math.max(nextHistory(basis), record.epoch().history());
 		return this.store.write(basis,
 				new RecordText(RecordText.FORMAT, clock, lease, record, (proven) ? null : Boolean.TRUE));
@@ -109,8 +109,8 @@ final class ClusterLease {
 	 * @param basis what was read
 	 * @return the history
 	 */
-	long nextHistory(Reading basis) {
-		return Math.max(basis.clock(), Beginning.historyAbove(this.lastNumber.getAsLong()));
+	long nextHistory(RegistryView basis) {
+		return Math.max(basis.clock(), ClusterBootstrap.historyAbove(this.lastNumber.getAsLong()));
 	}
 
 	/**

@@ -38,7 +38,7 @@ import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
-import io.github.atomixspring.internal.runtime.Warnings;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.registry.RegistrySetupException;
@@ -63,11 +63,11 @@ public final class ElasticNode implements AutoCloseable {
 
 	private static final int READS_PER_LEASE = 3;
 
-	private final Parts parts;
+	private final ElasticContext parts;
 
 	private final RecordStore store;
 
-	private final Neighbors neighbors;
+	private final GossipPeers neighbors;
 
 	private final LocalLog log;
 
@@ -75,9 +75,9 @@ public final class ElasticNode implements AutoCloseable {
 
 	private final Takeover takeover;
 
-	private final Standings standings;
+	private final ElasticStatusReporter standings;
 
-	private final Departure departure;
+	private final GracefulShutdown departure;
 
 	private final LeaderFinder finder;
 
@@ -85,7 +85,7 @@ public final class ElasticNode implements AutoCloseable {
 
 	private final LeaderOutage leaderOutage = new LeaderOutage();
 
-	private final Warnings warnings = new Warnings(TimeUnit.MINUTES.toNanos(1));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1));
 
 	/**
 	 * When this peer was first seen to be more than a spare. The record has named it
@@ -104,14 +104,14 @@ public final class ElasticNode implements AutoCloseable {
 	 */
 	public ElasticNode(MemberConfig member, ElasticConfig config, ReplicaEngine engine, StorageDirectory storage,
 			NodeClient client, Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
-		this.parts = Parts.of(member, config, engine, storage, client);
+		this.parts = ElasticContext.of(member, config, engine, storage, client);
 		this.store = this.parts.store();
 		this.neighbors = this.parts.neighbors();
 		this.log = this.parts.log();
 		this.changes = new VoterChanges(this.parts, client, exclusion);
 		this.takeover = new Takeover(this.parts);
-		this.standings = new Standings(this.parts);
-		this.departure = new Departure(this.parts);
+		this.standings = new ElasticStatusReporter(this.parts);
+		this.departure = new GracefulShutdown(this.parts);
 		this.finder = new LeaderFinder(this.parts);
 		this.executor = Executors.newSingleThreadScheduledExecutor((task) -> {
 			Thread thread = new Thread(task, "atomix-" + member.self().id() + "-gossip");
@@ -132,10 +132,10 @@ public final class ElasticNode implements AutoCloseable {
 
 	private void round() {
 		try {
-			Reading reading = this.store.reading();
+			RegistryView reading = this.store.reading();
 			ClusterRecord record = (reading != null) ? reading.record() : null;
 			if (reading == null || record == null) {
-				this.store.refresh(this.parts.units(1));
+				this.store.refresh(this.parts.electionTimeouts(1));
 				return;
 			}
 			Gossip self = describe(record);
@@ -158,7 +158,7 @@ public final class ElasticNode implements AutoCloseable {
 		}
 	}
 
-	private void renew(Reading reading, ClusterRecord record, Gossip self) {
+	private void renew(RegistryView reading, ClusterRecord record, Gossip self) {
 		if (self.log().isOpenIn(record.group()) && this.store.isReady() && !this.parts.mandate().isSurrendered()
 				&& (this.parts.lease().isDue(record.group(), self.lead() != null)
 						|| (self.lead() != null && this.parts.admission().isWriteDue()))) {
@@ -171,11 +171,11 @@ public final class ElasticNode implements AutoCloseable {
 			return this.parts.proof().readInterval();
 		}
 		if (this.neighbors.answers().stream().anyMatch((node) -> node.revision() > record.revision())) {
-			return this.parts.units(1) / 5;
+			return this.parts.electionTimeouts(1) / 5;
 		}
 		boolean uncertain = leader == null || this.leaderOutage.problem() != null
 				|| (this.involvedAt != null && !record.names(self.peer().id()));
-		return (uncertain) ? this.parts.units(1) : this.parts.config().options().lease().toNanos() / READS_PER_LEASE;
+		return (uncertain) ? this.parts.electionTimeouts(1) : this.parts.config().options().lease().toNanos() / READS_PER_LEASE;
 	}
 
 	private Gossip describe(@Nullable ClusterRecord record) {
@@ -240,7 +240,7 @@ public final class ElasticNode implements AutoCloseable {
 		return !this.departure.hasBegun() && isOut(this.store.reading());
 	}
 
-	private boolean isOut(@Nullable Reading reading) {
+	private boolean isOut(@Nullable RegistryView reading) {
 		ClusterRecord record = (reading != null) ? reading.record() : null;
 		if (reading == null || record == null || this.log.epoch() == null || record.names(this.log.peer().id())) {
 			return false;
@@ -255,8 +255,8 @@ public final class ElasticNode implements AutoCloseable {
 	 * @return where this node stands
 	 * @throws IOException if the server can no longer take part
 	 */
-	public Standing advance(RaftNode node) throws IOException {
-		Reading reading = this.store.reading();
+	public ElasticStatus advance(RaftNode node) throws IOException {
+		RegistryView reading = this.store.reading();
 		ClusterRecord record = (reading != null) ? reading.record() : null;
 		boolean named = record != null && record.names(this.log.peer().id());
 		this.parts.mandate().setVoter(named);
@@ -268,14 +268,14 @@ public final class ElasticNode implements AutoCloseable {
 			this.involvedAt = System.nanoTime();
 		}
 		Gossip leader = leader(record, self);
-		Succession.Decision decision = null;
+		TakeoverPolicy.Decision decision = null;
 		if (self.leaving() && !named) {
 			this.departure.withdraw(self, leader);
 		}
 		else if (reading != null && !isOut(reading)) {
 			decision = step(node, reading, self, leader);
 		}
-		Standing standing = (record != null && leader != null) ? this.standings.led(record, self, leader)
+		ElasticStatus standing = (record != null && leader != null) ? this.standings.led(record, self, leader)
 				: this.standings.leaderless(record, self, decision);
 		if (record != null) {
 			this.parts.superseded()
@@ -284,7 +284,7 @@ public final class ElasticNode implements AutoCloseable {
 		return standing;
 	}
 
-	private Succession.@Nullable Decision step(RaftNode node, Reading reading, Gossip self, @Nullable Gossip leader)
+	private TakeoverPolicy.@Nullable Decision step(RaftNode node, RegistryView reading, Gossip self, @Nullable Gossip leader)
 			throws IOException {
 		if (this.parts.mandate().isSurrendered()) {
 			this.departure.dissolve(reading);
@@ -317,7 +317,7 @@ public final class ElasticNode implements AutoCloseable {
 		ClusterRecord record = this.store.record();
 		Gossip self = describe(record);
 		boolean alone = this.neighbors.answers().isEmpty() && this.parts.calls().problem() != null;
-		if (alone || (self.log().stage() == Gossip.Log.CLOSED && !Standings.isVoter(record, self))) {
+		if (alone || (self.log().stage() == Gossip.Log.CLOSED && !ElasticStatusReporter.isVoter(record, self))) {
 			this.departure.end();
 		}
 		return this.departure.await();
@@ -336,7 +336,7 @@ public final class ElasticNode implements AutoCloseable {
 	 * @return completes when it is written
 	 */
 	public CompletableFuture<Void> forceTakeover() {
-		Reading reading = this.store.reading();
+		RegistryView reading = this.store.reading();
 		ClusterRecord record = (reading != null) ? reading.record() : null;
 		Gossip leader = leader(record, describe(record));
 		if (reading == null || record == null || leader != null) {
@@ -377,10 +377,10 @@ public final class ElasticNode implements AutoCloseable {
 		List<String> spares = (lead != null && record != null)
 				? lead.spares().stream().filter((peer) -> !record.names(peer)).map(PeerInfo::nodeOf).sorted().toList()
 				: List.of();
-		boolean voter = Standings.isVoter(record, self);
+		boolean voter = ElasticStatusReporter.isVoter(record, self);
 		return this.parts.calls()
 			.status(record, spares, voter, Duration.ofMillis((voter) ? self.lease() : 0),
-					leader != null && Standings.isPaused(leader), this.leaderOutage.problem());
+					leader != null && ElasticStatusReporter.isPaused(leader), this.leaderOutage.problem());
 	}
 
 	/**

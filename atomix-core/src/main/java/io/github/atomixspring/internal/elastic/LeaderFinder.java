@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderFinder {
 
-	private final Parts parts;
+	private final ElasticContext parts;
 
 	private final AtomicReference<@Nullable Watched> watched = new AtomicReference<>();
 
-	LeaderFinder(Parts parts) {
+	LeaderFinder(ElasticContext parts) {
 		this.parts = parts;
 	}
 

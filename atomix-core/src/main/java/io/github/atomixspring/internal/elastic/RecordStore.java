@@ -61,7 +61,7 @@ final class RecordStore {
 
 	private volatile CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
-	private volatile @Nullable Reading reading;
+	private volatile @Nullable RegistryView reading;
 
 	private volatile @Nullable WriteAttempt lastWrite;
 
@@ -86,12 +86,12 @@ final class RecordStore {
 		}
 	}
 
-	@Nullable Reading reading() {
+	@Nullable RegistryView reading() {
 		return this.reading;
 	}
 
 	@Nullable ClusterRecord record() {
-		Reading known = this.reading;
+		RegistryView known = this.reading;
 		return (known != null) ? known.record() : null;
 	}
 
@@ -112,7 +112,7 @@ final class RecordStore {
 		if (!this.last.isDone() || this.calls.hasFailedWithin(RETRY)) {
 			return;
 		}
-		Reading known = this.reading;
+		RegistryView known = this.reading;
 		long limit = (this.calls.hasWriteProblem()) ? Math.min(maxAge, WRITE_PROBLEM_MAX_AGE) : maxAge;
 		if (known == null || this.calls.hasLastCallFailed()) {
 			enqueue(this::read);
@@ -130,7 +130,7 @@ final class RecordStore {
 	 * @param known the latest reading
 	 * @return whether a call was begun
 	 */
-	private boolean probe(Reading known) {
+	private boolean probe(RegistryView known) {
 		WriteAttempt attempt = this.lastWrite;
 		RecordText text = known.text();
 		if (!this.calls.hasWriteProblem() || attempt == null || text == null || known.version() == null
@@ -147,7 +147,7 @@ final class RecordStore {
 	 * @param text what to write
 	 * @return whether it was written; fails if that is not known
 	 */
-	CompletableFuture<Boolean> write(Reading basis, RecordText text) {
+	CompletableFuture<Boolean> write(RegistryView basis, RecordText text) {
 		return enqueue(() -> {
 			long askedAt = System.nanoTime();
 			return remember(this.calls.write(compareAndSet(basis.version(), text)), basis.version())
@@ -155,7 +155,7 @@ final class RecordStore {
 					if (version.isEmpty()) {
 						return read().thenApply((done) -> false);
 					}
-					this.reading = new Reading(text, version.get(), askedAt, System.nanoTime());
+					this.reading = new RegistryView(text, version.get(), askedAt, System.nanoTime());
 					return CompletableFuture.completedFuture(true);
 				});
 		});
@@ -180,19 +180,19 @@ final class RecordStore {
 		return this.calls.read(this::read).thenAccept((found) -> this.reading = merge(this.reading, found));
 	}
 
-	private Reading read(ClusterRegistry registry) {
+	private RegistryView read(ClusterRegistry registry) {
 		long askedAt = System.nanoTime();
 		RegistryEntry entry = registry.read(this.cluster);
 		long now = System.nanoTime();
 		if (entry == null) {
-			return new Reading(null, null, askedAt, now);
+			return new RegistryView(null, null, askedAt, now);
 		}
 		Duration age = (entry.age().compareTo(MAX_AGE) < 0) ? entry.age() : MAX_AGE;
-		return new Reading(RecordText.parse(entry.content(), this.cluster), entry.version(), askedAt,
+		return new RegistryView(RecordText.parse(entry.content(), this.cluster), entry.version(), askedAt,
 				(age.isNegative()) ? now : now - age.toNanos());
 	}
 
-	private Reading merge(@Nullable Reading known, Reading found) {
+	private RegistryView merge(@Nullable RegistryView known, RegistryView found) {
 		if (known == null) {
 			return found;
 		}
@@ -200,17 +200,17 @@ final class RecordStore {
 		ClusterRecord now = found.record();
 		boolean lost = before != null && (now == null || now.precedes(before));
 		if (Objects.equals(known.version(), found.version()) && (lost || Objects.equals(known.text(), found.text()))) {
-			return new Reading(known.text(), known.version(), found.askedAt(), known.writtenBy());
+			return new RegistryView(known.text(), known.version(), found.askedAt(), known.writtenBy());
 		}
 		if (lost) {
 			logger.warn("The registry has lost the latest entry of cluster '{}', which its voters write again. A node"
 					+ " that starts meanwhile may replace the cluster: never delete or restore the entry while"
 					+ " nodes run", this.cluster);
-			return new Reading(known.text(), found.version(), found.askedAt(), System.nanoTime());
+			return new RegistryView(known.text(), found.version(), found.askedAt(), System.nanoTime());
 		}
 		// If it seems older than the last reading, the clock of the registry has jumped.
 		return (found.writtenBy() - known.askedAt() >= 0) ? found
-				: new Reading(found.text(), found.version(), found.askedAt(), System.nanoTime());
+				: new RegistryView(found.text(), found.version(), found.askedAt(), System.nanoTime());
 	}
 
 	/**

@@ -24,7 +24,7 @@ import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.runtime.Interval;
-import io.github.atomixspring.internal.runtime.Warnings;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +53,7 @@ final class RegistryAdmission {
 
 	private final Interval writes = new Interval(MIN_WRITE_INTERVAL);
 
-	private final Warnings warnings = new Warnings(TimeUnit.MINUTES.toNanos(1));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1));
 
 	RegistryAdmission(MemberConfig member, String registry, Supplier<ClusterRecord.@Nullable Epoch> epoch) {
 		this.member = member;

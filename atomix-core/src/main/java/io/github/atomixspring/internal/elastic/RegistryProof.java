@@ -46,7 +46,7 @@ final class RegistryProof {
 	 */
 	private static final int COPY_DIVISOR = 5;
 
-	private final Supplier<@Nullable Reading> readings;
+	private final Supplier<@Nullable RegistryView> readings;
 
 	private final String registry;
 
@@ -54,7 +54,7 @@ final class RegistryProof {
 
 	private final LongSupplier nanoClock;
 
-	private @Nullable Reading reading;
+	private @Nullable RegistryView reading;
 
 	/**
 	 * When the present text of the entry was first seen.
@@ -75,7 +75,7 @@ final class RegistryProof {
 	 * @param namesThisNode whether a record names this process as a voter
 	 * @param nanoClock the clock of the readings
 	 */
-	RegistryProof(Supplier<@Nullable Reading> readings, String registry, Predicate<ClusterRecord> namesThisNode,
+	RegistryProof(Supplier<@Nullable RegistryView> readings, String registry, Predicate<ClusterRecord> namesThisNode,
 			LongSupplier nanoClock) {
 		this.readings = readings;
 		this.registry = registry;

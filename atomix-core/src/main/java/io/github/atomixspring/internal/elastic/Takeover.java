@@ -31,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node does while its cluster has no leader: it follows the {@link Succession}.
+ * What a node does while its cluster has no leader: it follows the {@link TakeoverPolicy}.
  * Used by one thread.
  * <p>
  * A write whose answer is lost needs no care. A log never opens again once it is sealed,
@@ -63,13 +63,13 @@ final class Takeover {
 	 */
 	private static final int RESTART = 10;
 
-	private final Parts parts;
+	private final ElasticContext parts;
 
 	private long ledAt;
 
 	private @Nullable Long formerVoterHeardAt;
 
-	private Succession.@Nullable Decision announced;
+	private TakeoverPolicy.@Nullable Decision announced;
 
 	private ClusterRecord.@Nullable Epoch epoch;
 
@@ -78,7 +78,7 @@ final class Takeover {
 	 */
 	private boolean followsShutdown;
 
-	Takeover(Parts parts) {
+	Takeover(ElasticContext parts) {
 		this.parts = parts;
 	}
 
@@ -98,10 +98,10 @@ final class Takeover {
 	 * @return the decision, or null if it is too early for one
 	 * @throws IOException if the log cannot be sealed
 	 */
-	Succession.@Nullable Decision advance(RaftNode node, Reading reading, Gossip self) throws IOException {
+	TakeoverPolicy.@Nullable Decision advance(RaftNode node, RegistryView reading, Gossip self) throws IOException {
 		ClusterRecord record = reading.record();
-		Succession.Decision decision = (record != null) ? decide(reading, record, self)
-				: Succession.Decision.START_OVER;
+		TakeoverPolicy.Decision decision = (record != null) ? decide(reading, record, self)
+				: TakeoverPolicy.Decision.START_OVER;
 		if (decision != this.announced) {
 			// The status is to say so first: on a slow machine what follows takes long.
 			this.announced = decision;
@@ -111,25 +111,25 @@ final class Takeover {
 		if (!this.parts.store().isReady() || System.nanoTime() - reading.askedAt() > maxAge()) {
 			return decision;
 		}
-		if (decision == Succession.Decision.SEAL) {
+		if (decision == TakeoverPolicy.Decision.SEAL) {
 			logger.warn("Node '{}' finds no leader in cluster '{}', and seals its log for a takeover",
 					this.parts.node(), this.parts.member().cluster());
 			this.parts.log().seal(node);
 		}
-		else if (decision == Succession.Decision.TAKE_OVER) {
+		else if (decision == TakeoverPolicy.Decision.TAKE_OVER) {
 			claim(reading, self, Objects.requireNonNull(record).epoch().history());
 		}
-		else if (decision == Succession.Decision.START_OVER) {
+		else if (decision == TakeoverPolicy.Decision.START_OVER) {
 			claim(reading, self, this.parts.lease().nextHistory(reading));
 		}
 		return decision;
 	}
 
 	private long maxAge() {
-		return Math.max(this.parts.units(PATIENCE), TimeUnit.SECONDS.toNanos(PATIENCE));
+		return Math.max(this.parts.electionTimeouts(PATIENCE), TimeUnit.SECONDS.toNanos(PATIENCE));
 	}
 
-	private Succession.@Nullable Decision decide(Reading reading, ClusterRecord record, Gossip self) {
+	private TakeoverPolicy.@Nullable Decision decide(RegistryView reading, ClusterRecord record, Gossip self) {
 		if (!record.epoch().equals(this.epoch)) {
 			this.epoch = record.epoch();
 			led();
@@ -144,15 +144,15 @@ final class Takeover {
 			this.formerVoterHeardAt = now;
 		}
 		long leaderless = now - this.ledAt;
-		if (leaderless < this.parts.units(PATIENCE) && !record.voters().isEmpty()) {
+		if (leaderless < this.parts.electionTimeouts(PATIENCE) && !record.voters().isEmpty()) {
 			return null;
 		}
-		Succession.Decision decision = Succession.decide(record, self, others, isExpired(reading, record, self),
-				leaderless >= this.parts.units(STUCK));
+		TakeoverPolicy.Decision decision = TakeoverPolicy.decide(record, self, others, isExpired(reading, record, self),
+				leaderless >= this.parts.electionTimeouts(STUCK));
 		boolean awaitsData = this.formerVoterHeardAt != null
-				&& now - this.formerVoterHeardAt < this.parts.units(RESTART);
-		return (decision == Succession.Decision.START_OVER && awaitsData && !self.hasData())
-				? Succession.Decision.AWAIT_OTHERS : decision;
+				&& now - this.formerVoterHeardAt < this.parts.electionTimeouts(RESTART);
+		return (decision == TakeoverPolicy.Decision.START_OVER && awaitsData && !self.hasData())
+				? TakeoverPolicy.Decision.AWAIT_OTHERS : decision;
 	}
 
 	// Addresses are reused, so a caller may be a node of another cluster with this name.
@@ -164,33 +164,33 @@ final class Takeover {
 
 	// Those go first who lose less: a voter, then a node with another log, then an empty
 	// one; and after an outage of the registry the cluster that has paused for it.
-	private boolean isExpired(Reading reading, ClusterRecord record, Gossip self) {
+	private boolean isExpired(RegistryView reading, ClusterRecord record, Gossip self) {
 		boolean empty = !self.hasData();
 		if (record.voters().isEmpty()) {
 			boolean released = isReleased(reading);
-			return hasEnded(reading, (empty && !released) ? this.parts.units(PATIENCE) : 0)
+			return hasEnded(reading, (empty && !released) ? this.parts.electionTimeouts(PATIENCE) : 0)
 					&& (!empty || hasTriedAll(record, self, (released) ? 1 : CALLS));
 		}
-		boolean voter = Standings.isVoter(record, self);
+		boolean voter = ElasticStatusReporter.isVoter(record, self);
 		if (!voter && !hasTriedAll(record, self, (empty) ? CALLS : 1)) {
 			return false;
 		}
-		long delay = (voter) ? 0 : this.parts.units((empty) ? PATIENCE : 1);
+		long delay = (voter) ? 0 : this.parts.electionTimeouts((empty) ? PATIENCE : 1);
 		return hasEnded(reading, delay)
 				&& !this.parts.calls().hasFailedWithin(this.parts.config().options().lease().toNanos() / 2 + delay);
 	}
 
 	// Without a lease no session was open, so no other node is waiting.
-	private static boolean isReleased(Reading reading) {
+	private static boolean isReleased(RegistryView reading) {
 		return Objects.requireNonNull(reading.text()).lease() == 0;
 	}
 
-	private static boolean hasEnded(Reading reading, long nanosAgo) {
+	private static boolean hasEnded(RegistryView reading, long nanosAgo) {
 		return TimeUnit.MILLISECONDS.toNanos(reading.leaseLeft()) + nanosAgo <= 0;
 	}
 
 	private boolean hasTriedAll(ClusterRecord record, Gossip self, int calls) {
-		Neighbors neighbors = this.parts.neighbors();
+		GossipPeers neighbors = this.parts.neighbors();
 		List<PeerInfo> answering = neighbors.answers().stream().map(Gossip::peer).toList();
 		return record.othersWithLogs(self.peer())
 			.stream()
@@ -198,7 +198,7 @@ final class Takeover {
 			.allMatch((other) -> neighbors.failures(other.peer()) >= calls);
 	}
 
-	private void claim(Reading reading, Gossip self, long history) {
+	private void claim(RegistryView reading, Gossip self, long history) {
 		ClusterRecord record = reading.record();
 		this.followsShutdown = record != null && record.voters().isEmpty() && isReleased(reading);
 		if (record != null && this.parts.proof().isCopy()) {

@@ -33,7 +33,7 @@ import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.peer.TermClient;
 import io.github.atomixspring.internal.raft.QuorumCheck;
 import io.github.atomixspring.internal.raft.RaftNode;
-import io.github.atomixspring.internal.runtime.Warnings;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.primitive.AtomixException;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -60,15 +60,15 @@ final class VoterChanges {
 	 */
 	private static final int RETURN = 15;
 
-	private final Parts parts;
+	private final ElasticContext parts;
 
 	private final TermClient client;
 
 	private final Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion;
 
-	private final BetterLeader betterLeader;
+	private final LeaderHandover betterLeader;
 
-	private final Warnings warnings = new Warnings(TimeUnit.SECONDS.toNanos(10));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(10));
 
 	private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
 
@@ -79,12 +79,12 @@ final class VoterChanges {
 	 */
 	private volatile @Nullable String failed;
 
-	VoterChanges(Parts parts, TermClient client,
+	VoterChanges(ElasticContext parts, TermClient client,
 			Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
 		this.parts = parts;
 		this.client = client;
 		this.exclusion = exclusion;
-		this.betterLeader = new BetterLeader(parts);
+		this.betterLeader = new LeaderHandover(parts);
 	}
 
 	/**
@@ -111,10 +111,10 @@ final class VoterChanges {
 	}
 
 	private Map<String, VoterPlan.State> states(ClusterRecord record, boolean leaving) {
-		Neighbors neighbors = this.parts.neighbors();
+		GossipPeers neighbors = this.parts.neighbors();
 		Map<String, VoterPlan.State> states = new LinkedHashMap<>();
 		for (Voter voter : record.named()) {
-			states.put(voter.peer(), (neighbors.absence(voter.peer()) >= this.parts.units(DEATH)) ? VoterPlan.State.DEAD
+			states.put(voter.peer(), (neighbors.absence(voter.peer()) >= this.parts.electionTimeouts(DEATH)) ? VoterPlan.State.DEAD
 					: VoterPlan.State.SILENT);
 		}
 		neighbors.answers()
@@ -148,7 +148,7 @@ final class VoterChanges {
 	 * @param reading what the registry says
 	 * @param self what this node says
 	 */
-	void advance(RaftNode node, Reading reading, Gossip self) {
+	void advance(RaftNode node, RegistryView reading, Gossip self) {
 		RaftServer.Division division = this.parts.log().division();
 		giveWayToBetterLeader(node, Objects.requireNonNull(reading.record()), self);
 		if (!this.pending.isDone() || !this.parts.store().isReady() || division == null) {
@@ -185,7 +185,7 @@ final class VoterChanges {
 	}
 
 	private void giveWayToBetterLeader(RaftNode node, ClusterRecord record, Gossip self) {
-		BetterLeader.Choice better = this.betterLeader.find(record, self);
+		LeaderHandover.Choice better = this.betterLeader.find(record, self);
 		if (better != null && this.pending.isDone()) {
 			logger.warn("Node '{}' hands the leadership over to '{}', {}", this.parts.node(),
 					PeerInfo.nodeOf(better.peer()), better.reason());
@@ -206,7 +206,7 @@ final class VoterChanges {
 	}
 
 	private void dissolveUnlessAwaited() {
-		if (this.parts.neighbors().staying().heardWithin(this.parts.units(RETURN)).isEmpty()) {
+		if (this.parts.neighbors().staying().heardWithin(this.parts.electionTimeouts(RETURN)).isEmpty()) {
 			this.parts.mandate().surrender();
 		}
 	}
@@ -236,7 +236,7 @@ final class VoterChanges {
 	}
 
 	private void handOver(RaftNode node, String peer) {
-		long millis = TimeUnit.NANOSECONDS.toMillis(this.parts.units(2));
+		long millis = TimeUnit.NANOSECONDS.toMillis(this.parts.electionTimeouts(2));
 		follow((peer.equals(this.failed)) ? node.handOver(millis)
 				: node.handOverTo(0, RaftPeerId.valueOf(peer), millis), "hand the leadership over", peer);
 	}
@@ -248,7 +248,7 @@ final class VoterChanges {
 				logger.warn("Node '{}' could not {}, and tries again: {}", this.parts.node(), what,
 						AtomixException.unwrap(failure).toString());
 			}
-			return new CompletableFuture<Boolean>().completeOnTimeout(false, this.parts.units(1) / 2,
+			return new CompletableFuture<Boolean>().completeOnTimeout(false, this.parts.electionTimeouts(1) / 2,
 					TimeUnit.NANOSECONDS);
 		});
 	}
@@ -264,11 +264,11 @@ final class VoterChanges {
 
 		private final long term;
 
-		private final Reading reading;
+		private final RegistryView reading;
 
 		private final ClusterRecord record;
 
-		Attempt(RaftNode node, RaftServer.Division division, Reading reading) {
+		Attempt(RaftNode node, RaftServer.Division division, RegistryView reading) {
 			this.node = node;
 			this.division = division;
 			this.term = division.getInfo().getCurrentTerm();

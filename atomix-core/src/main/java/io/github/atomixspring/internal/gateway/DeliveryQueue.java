@@ -21,12 +21,12 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 
-import io.github.atomixspring.internal.runtime.Epilogue;
+import io.github.atomixspring.internal.runtime.DeferredTasks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs deliveries in order, one at a time. A thread with an {@link Epilogue} runs them
+ * Runs deliveries in order, one at a time. A thread with an {@link DeferredTasks} runs them
  * itself while they are cheap. The rest is left to a thread of this queue, so that large
  * answers or many listeners do not hold up the log.
  */
@@ -76,7 +76,7 @@ final class DeliveryQueue {
 	 */
 	void add(long cost, Runnable task) {
 		this.tasks.add(new Task(Math.min(cost, BUDGET), task));
-		if (!this.owner.isHeldByCurrentThread() && !Epilogue.offer(this.help)) {
+		if (!this.owner.isHeldByCurrentThread() && !DeferredTasks.offer(this.help)) {
 			handOver();
 		}
 	}
@@ -99,7 +99,7 @@ final class DeliveryQueue {
 		while (!this.closed) {
 			this.work.acquireUninterruptibly();
 			this.work.drainPermits();
-			try (Epilogue writes = Epilogue.open()) {
+			try (DeferredTasks writes = DeferredTasks.open()) {
 				if (drain(BUDGET)) {
 					this.work.release();
 				}

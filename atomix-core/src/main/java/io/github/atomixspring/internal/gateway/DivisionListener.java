@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.internal.gateway;
 
-import io.github.atomixspring.internal.statemachine.Applied;
+import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 
 /**
@@ -32,7 +32,7 @@ public interface DivisionListener {
 	 * @param applied what it did
 	 * @param state the state after it
 	 */
-	void applied(long index, long callId, Applied applied, ReplicatedState state);
+	void applied(long index, long callId, ApplyResult applied, ReplicatedState state);
 
 	/**
 	 * Called when this member leads and has applied everything of earlier terms.

@@ -31,9 +31,9 @@ import io.github.atomixspring.internal.link.Link;
 import io.github.atomixspring.internal.link.LinkAcceptor;
 import io.github.atomixspring.internal.link.LinkHandler;
 import io.github.atomixspring.internal.protocol.LogEntry;
-import io.github.atomixspring.internal.protocol.Wire;
-import io.github.atomixspring.internal.runtime.Epilogue;
-import io.github.atomixspring.internal.statemachine.Applied;
+import io.github.atomixspring.internal.protocol.MessageCodec;
+import io.github.atomixspring.internal.runtime.DeferredTasks;
+import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.metrics.ReplicaStatistics.GatewayStatistics;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -89,7 +89,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 
 	private final LegacyClients legacyClients = new LegacyClients(this);
 
-	private final Deliveries deliveries;
+	private final FrameDispatcher deliveries;
 
 	private final Thread thread;
 
@@ -116,7 +116,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	 */
 	private long revivalNanos;
 
-	private volatile @Nullable Reign reign;
+	private volatile @Nullable LeaderTenure reign;
 
 	/**
 	 * When the next thing falls due, as of the last applied entry.
@@ -138,7 +138,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		this.info = info;
 		this.nanoClock = nanoClock;
 		this.revivalNanos = nanoClock.getAsLong() + IDLE_NANOS;
-		this.deliveries = new Deliveries(info.node(), () -> !this.closed && !isServing() && info.isElecting(),
+		this.deliveries = new FrameDispatcher(info.node(), () -> !this.closed && !isServing() && info.isElecting(),
 				leaderWait);
 		this.thread = new Thread(this::run, "atomix-gateway-" + info.node());
 		this.thread.setDaemon(true);
@@ -162,7 +162,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		return this.legacyClients;
 	}
 
-	Deliveries deliveries() {
+	FrameDispatcher deliveries() {
 		return this.deliveries;
 	}
 
@@ -183,7 +183,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 				this.counts.refused();
 				return false;
 			}
-			if (!Epilogue.offerBlocking(this.appendDue)) {
+			if (!DeferredTasks.offerBlocking(this.appendDue)) {
 				signalIfNeeded();
 			}
 			return true;
@@ -231,7 +231,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	public GatewayStatistics statistics() {
 		this.lock.lock();
 		try {
-			Reign current = this.reign;
+			LeaderTenure current = this.reign;
 			return this.counts.statistics(current != null, this.queue.size(), this.queue.bytes(),
 					(current != null) ? current.inFlight() : 0);
 		}
@@ -290,7 +290,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	 * see them
 	 */
 	void read(PendingRead read, boolean quiet) {
-		Reign current = this.reign;
+		LeaderTenure current = this.reign;
 		if (current == null) {
 			return;
 		}
@@ -313,7 +313,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	 * @param task the task
 	 */
 	void withState(StateTask task) {
-		Reign current = this.reign;
+		LeaderTenure current = this.reign;
 		if (current != null) {
 			current.log().whenApplied(0, task);
 		}
@@ -324,7 +324,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	 * @param index the log index
 	 */
 	void reached(long index) {
-		Reign current = this.reign;
+		LeaderTenure current = this.reign;
 		if (current != null) {
 			current.reached(index);
 		}
@@ -382,7 +382,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	 * commands, or on that of the gateway.
 	 */
 	private void appendDue() {
-		Reign current;
+		LeaderTenure current;
 		LongFunction<LogEntry.Item> first;
 		List<Submission> batch;
 		List<LinkCommands> invited;
@@ -422,7 +422,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		}
 	}
 
-	private void appendOrEnd(Reign current, @Nullable LongFunction<LogEntry.Item> first, List<Submission> batch) {
+	private void appendOrEnd(LeaderTenure current, @Nullable LongFunction<LogEntry.Item> first, List<Submission> batch) {
 		try {
 			// Without a mandate the replicated time stands still, too, so that sessions
 			// outlive the pause.
@@ -454,7 +454,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		if (this.appending) {
 			return false;
 		}
-		Reign current = this.reign;
+		LeaderTenure current = this.reign;
 		if (current == null || current.isStalled() || !this.info.mandate().isValid()) {
 			return current != null;
 		}
@@ -482,13 +482,13 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		}
 	}
 
-	private boolean mustTick(Reign current) {
+	private boolean mustTick(LeaderTenure current) {
 		long deadline = this.nextDeadline;
 		return current.awaits(deadline) && current.now() >= deadline;
 	}
 
 	private long waitNanos() {
-		Reign current = this.reign;
+		LeaderTenure current = this.reign;
 		if (current == null) {
 			return this.revivalNanos - this.nanoClock.getAsLong();
 		}
@@ -504,7 +504,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		return Math.min(patience, TimeUnit.MILLISECONDS.toNanos(millis));
 	}
 
-	private void append(Reign current, @Nullable LongFunction<LogEntry.Item> first, List<Submission> batch) {
+	private void append(LeaderTenure current, @Nullable LongFunction<LogEntry.Item> first, List<Submission> batch) {
 		long now = current.now();
 		current.stamped(this.nextDeadline, now);
 		List<LogEntry.Item> items = new ArrayList<>(batch.size());
@@ -517,14 +517,14 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 				items.add(item);
 			}
 		}
-		byte[] bytes = Wire.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, now, items));
+		byte[] bytes = MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, now, items));
 		this.counts.appended(batch.size(), bytes.length);
 		PendingEntry entry = new PendingEntry(batch);
 		long callId = current.pending(entry);
 		current.log().append(callId, bytes).whenComplete((index, failure) -> appended(current, callId, index, failure));
 	}
 
-	private void appended(Reign current, long callId, @Nullable Long index, @Nullable Throwable failure) {
+	private void appended(LeaderTenure current, long callId, @Nullable Long index, @Nullable Throwable failure) {
 		if (failure != null) {
 			logger.debug("Entry {} of the reign was not committed here", callId, failure);
 			end(current);
@@ -543,7 +543,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	}
 
 	@Override
-	public void applied(long index, long callId, Applied applied, ReplicatedState state) {
+	public void applied(long index, long callId, ApplyResult applied, ReplicatedState state) {
 		boolean wasIdle = this.nextDeadline == ReplicatedState.NEVER;
 		this.nextDeadline = state.nextDeadline();
 		this.counts.sessions(state.sessionCount());
@@ -551,7 +551,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		if (this.beginning != null) {
 			this.beginning = this.info.beginning(state);
 		}
-		Reign current = this.reign;
+		LeaderTenure current = this.reign;
 		if (current == null) {
 			return;
 		}
@@ -586,7 +586,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 				return;
 			}
 			this.counts.reignBegan();
-			this.reign = new Reign(log, state.stamp(), this.nanoClock, new ReadRounds(log, this::readThroughLog));
+			this.reign = new LeaderTenure(log, state.stamp(), this.nanoClock, new ReadRounds(log, this::readThroughLog));
 			this.work.signal();
 		}
 		finally {
@@ -598,7 +598,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 
 	@Override
 	public void notLeading() {
-		Reign current = this.reign;
+		LeaderTenure current = this.reign;
 		if (current != null) {
 			end(current);
 		}
@@ -609,7 +609,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	 * Ends a reign: redirects all links and forgets what was queued.
 	 * @param ended the reign; if it is not the current one nothing happens
 	 */
-	private void end(Reign ended) {
+	private void end(LeaderTenure ended) {
 		List<Submission> dropped;
 		this.lock.lock();
 		try {

@@ -113,8 +113,8 @@ public interface GatewayInfo {
 	 * Returns for how long this member may serve.
 	 * @return the mandate
 	 */
-	default Mandate mandate() {
-		return Mandate.UNLIMITED;
+	default ServingLease mandate() {
+		return ServingLease.UNLIMITED;
 	}
 
 	/**

@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.ElectionDeltas;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.ProtocolException;
@@ -37,8 +38,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.Wire;
-import io.github.atomixspring.internal.statemachine.Applied;
+import io.github.atomixspring.internal.statemachine.ApplyResult;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -316,7 +316,7 @@ class GatewayLink implements Link {
 			refuse(new ServerFrame.Busy(admission.reason()));
 		}
 		else {
-			Refusals.Divided divided = Refusals.divide(batch, admission, restricted);
+			AdmissionFilter.Divided divided = AdmissionFilter.divide(batch, admission, restricted);
 			this.gateway.refused(divided.refused());
 			for (LogEntry.Item item : divided.items()) {
 				queue(batch, Submission.of(item, bytes));
@@ -354,7 +354,7 @@ class GatewayLink implements Link {
 		}
 		Query query;
 		try {
-			query = Wire.QUERY.decode(ask.query());
+			query = MessageCodec.QUERY.decode(ask.query());
 		}
 		catch (ProtocolException ex) {
 			this.answers.send(ask.id(), 0, ex.code().failure(String.valueOf(ex.getMessage())));
@@ -444,7 +444,7 @@ class GatewayLink implements Link {
 	 * @param delivery the events and results
 	 * @param shared what was encoded for other links
 	 */
-	void applied(long index, Applied.Delivery delivery, ElectionDeltas.Shared shared) {
+	void applied(long index, ApplyResult.Delivery delivery, ElectionDeltas.Shared shared) {
 		List<NumberedResult> results = delivery.results();
 		if (!results.isEmpty()) {
 			this.answered = Math.max(this.answered, results.get(results.size() - 1).sequence());
@@ -510,7 +510,7 @@ class GatewayLink implements Link {
 	 * deliveries.
 	 * @param lobby where it waits
 	 */
-	void redirect(Lobby lobby) {
+	void redirect(ElectionWaitQueue lobby) {
 		if (this.closed.compareAndSet(false, true)) {
 			lobby.enter(this, () -> end(new ServerFrame.Redirect(this.gateway.info().leaderAddress())));
 		}

@@ -21,9 +21,9 @@ import java.util.function.Consumer;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.protocol.ClientFrame;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ProtocolException;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.Wire;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -110,7 +110,7 @@ final class GrpcLink extends ClientCall.Listener<byte[]> implements Link {
 
 	@Override
 	public void send(ClientFrame frame) {
-		if (!this.buffer.send(Wire.CLIENT_FRAME.encode(frame))) {
+		if (!this.buffer.send(MessageCodec.CLIENT_FRAME.encode(frame))) {
 			cancel("The member does not read what it is sent", null);
 		}
 	}
@@ -141,7 +141,7 @@ final class GrpcLink extends ClientCall.Listener<byte[]> implements Link {
 	public void onMessage(byte[] message) {
 		ServerFrame frame;
 		try {
-			frame = Wire.SERVER_FRAME.decode(message);
+			frame = MessageCodec.SERVER_FRAME.decode(message);
 		}
 		catch (ProtocolException ex) {
 			cancel("The member sent a malformed frame", ex);

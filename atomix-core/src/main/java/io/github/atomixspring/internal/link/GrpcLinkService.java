@@ -24,8 +24,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.protocol.ClientFrame;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ProtocolException;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.internal.wire.Backlog;
 import io.github.atomixspring.internal.wire.BufferBudget;
 import io.github.atomixspring.internal.wire.FrameSink;
@@ -96,7 +96,7 @@ public final class GrpcLinkService {
 
 			@Override
 			public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-				return (method.equals(GrpcFrames.OPEN.getFullMethodName())) ? new StreamWatch() : none;
+				return (method.equals(GrpcFrames.OPEN.getFullMethodName())) ? new StreamMonitor() : none;
 			}
 
 		};
@@ -135,7 +135,7 @@ public final class GrpcLinkService {
 
 		private final ServerCall<byte[], byte[]> call;
 
-		private final @Nullable StreamWatch watch = StreamWatch.KEY.get();
+		private final @Nullable StreamMonitor watch = StreamMonitor.KEY.get();
 
 		private final AtomicBoolean ended = new AtomicBoolean();
 
@@ -236,7 +236,7 @@ public final class GrpcLinkService {
 					fail(Status.RESOURCE_EXHAUSTED, "a frame has " + message.length + " bytes", null);
 					return;
 				}
-				frame = Wire.CLIENT_FRAME.decode(message);
+				frame = MessageCodec.CLIENT_FRAME.decode(message);
 			}
 			catch (ProtocolException ex) {
 				fail(Status.INVALID_ARGUMENT, "it sent a malformed frame", ex);

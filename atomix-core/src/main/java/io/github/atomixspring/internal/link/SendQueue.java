@@ -19,8 +19,8 @@ package io.github.atomixspring.internal.link;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.internal.wire.Backlog;
 import io.github.atomixspring.internal.wire.BufferBudget;
 import io.github.atomixspring.internal.wire.FrameSink;
@@ -116,7 +116,7 @@ final class SendQueue implements LinkHandler {
 			}
 			if (this.waiting.isEmpty()) {
 				if (weight <= BufferBudget.SMALL_BYTES && this.backlog.isEmpty()) {
-					this.sink.send(Wire.SERVER_FRAME.encode(frame));
+					this.sink.send(MessageCodec.SERVER_FRAME.encode(frame));
 					return;
 				}
 				this.progressAt = this.nanoClock.getAsLong();
@@ -178,7 +178,7 @@ final class SendQueue implements LinkHandler {
 				break;
 			}
 			this.sendingLarge = weight > BufferBudget.SMALL_BYTES;
-			this.sink.send(Wire.SERVER_FRAME.encode(this.waiting.remove()));
+			this.sink.send(MessageCodec.SERVER_FRAME.encode(this.waiting.remove()));
 		}
 		if (!this.sendingLarge && !this.backlog.isEmpty()) {
 			// A buffer that cannot be used now is of more use to another link.
@@ -223,7 +223,7 @@ final class SendQueue implements LinkHandler {
 			for (ServerFrame frame : this.waiting.clear()) {
 				if (!(frame instanceof ServerFrame.Applied || frame instanceof ServerFrame.Answer
 						|| frame instanceof ServerFrame.Alive)) {
-					this.sink.send(Wire.SERVER_FRAME.encode(frame));
+					this.sink.send(MessageCodec.SERVER_FRAME.encode(frame));
 				}
 			}
 		}

@@ -24,7 +24,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.ClientFrame;
-import io.github.atomixspring.internal.protocol.Wire;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.wire.Connection;
 import io.github.atomixspring.internal.wire.DeclinedException;
 import io.github.atomixspring.internal.wire.FrameHandler;
@@ -72,7 +72,7 @@ final class WireLink implements Link, FrameHandler {
 			this.early.add(frame);
 		}
 		else {
-			this.connection.send(Wire.CLIENT_FRAME.encode(frame));
+			this.connection.send(MessageCodec.CLIENT_FRAME.encode(frame));
 		}
 	}
 
@@ -96,7 +96,7 @@ final class WireLink implements Link, FrameHandler {
 
 	@Override
 	public void received(byte[] frame) {
-		this.handler.received(Wire.SERVER_FRAME.decode(frame));
+		this.handler.received(MessageCodec.SERVER_FRAME.decode(frame));
 	}
 
 	@Override

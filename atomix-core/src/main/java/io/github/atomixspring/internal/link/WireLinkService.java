@@ -19,8 +19,8 @@ package io.github.atomixspring.internal.link;
 import java.io.IOException;
 import java.util.List;
 
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ProtocolException;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.internal.wire.BufferBudget;
 import io.github.atomixspring.internal.wire.FrameHandler;
 import io.github.atomixspring.internal.wire.FrameSink;
@@ -58,7 +58,7 @@ public final class WireLinkService implements WireService {
 		@Override
 		public void received(byte[] frame) throws IOException {
 			try {
-				this.link.send(Wire.CLIENT_FRAME.decode(frame));
+				this.link.send(MessageCodec.CLIENT_FRAME.decode(frame));
 			}
 			catch (ProtocolException ex) {
 				throw new ViolationException("it sent a malformed frame (" + ex.getMessage() + ")");

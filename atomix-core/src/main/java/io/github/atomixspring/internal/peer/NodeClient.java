@@ -28,8 +28,8 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.link.CallThreads;
 import io.github.atomixspring.internal.link.GrpcTls;
 import io.github.atomixspring.internal.link.PeerProblemException;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ProtocolException;
-import io.github.atomixspring.internal.protocol.Wire;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
@@ -214,12 +214,12 @@ public final class NodeClient implements AutoCloseable, TermClient {
 	}
 
 	private <T> CompletableFuture<T> call(Member member, MethodDescriptor<byte[], byte[]> method, byte[] request,
-			Wire<T> wire, Duration timeout) {
+			MessageCodec<T> wire, Duration timeout) {
 		return call(member.address(), method, request, wire, timeout);
 	}
 
 	private <T> CompletableFuture<T> call(String address, MethodDescriptor<byte[], byte[]> method, byte[] request,
-			Wire<T> wire, Duration timeout) {
+			MessageCodec<T> wire, Duration timeout) {
 		CompletableFuture<T> future = new CompletableFuture<>();
 		if (this.closed) {
 			future.completeExceptionally(new IllegalStateException("closed"));
@@ -301,11 +301,11 @@ public final class NodeClient implements AutoCloseable, TermClient {
 
 		private final CompletableFuture<T> future;
 
-		private final Wire<T> wire;
+		private final MessageCodec<T> wire;
 
 		private byte @Nullable [] answer;
 
-		Completer(String address, boolean tls, CompletableFuture<T> future, Wire<T> wire) {
+		Completer(String address, boolean tls, CompletableFuture<T> future, MessageCodec<T> wire) {
 			this.address = address;
 			this.tls = tls;
 			this.future = future;

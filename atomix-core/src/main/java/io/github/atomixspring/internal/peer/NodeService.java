@@ -22,8 +22,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ProtocolException;
-import io.github.atomixspring.internal.protocol.Wire;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.Marshaller;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
@@ -93,82 +93,82 @@ public final class NodeService {
 	/**
 	 * Encodes how nodes with a registry are.
 	 */
-	static final Wire<Gossip> GOSSIP_MESSAGE = Wire.of(Gossip.class);
+	static final MessageCodec<Gossip> GOSSIP_MESSAGE = MessageCodec.of(Gossip.class);
 
 	/**
 	 * Encodes what backups need.
 	 */
-	static final Wire<BackupRequest> BACKUP_REQUEST = Wire.of(BackupRequest.class);
+	static final MessageCodec<BackupRequest> BACKUP_REQUEST = MessageCodec.of(BackupRequest.class);
 
 	/**
 	 * Encodes what was done for backups.
 	 */
-	static final Wire<BackupReply> BACKUP_REPLY = Wire.of(BackupReply.class);
+	static final MessageCodec<BackupReply> BACKUP_REPLY = MessageCodec.of(BackupReply.class);
 
 	/**
 	 * Encodes requests for the term.
 	 */
-	static final Wire<TermRequest> TERM_REQUEST = Wire.of(TermRequest.class);
+	static final MessageCodec<TermRequest> TERM_REQUEST = MessageCodec.of(TermRequest.class);
 
 	/**
 	 * Encodes terms.
 	 */
-	static final Wire<TermReply> TERM_REPLY = Wire.of(TermReply.class);
+	static final MessageCodec<TermReply> TERM_REPLY = MessageCodec.of(TermReply.class);
 
 	/**
 	 * Encodes questions for how far another member had come.
 	 */
-	static final Wire<CommitRequest> COMMIT_REQUEST = Wire.of(CommitRequest.class);
+	static final MessageCodec<CommitRequest> COMMIT_REQUEST = MessageCodec.of(CommitRequest.class);
 
 	/**
 	 * Encodes how far another member had come.
 	 */
-	static final Wire<CommitReply> COMMIT_REPLY = Wire.of(CommitReply.class);
+	static final MessageCodec<CommitReply> COMMIT_REPLY = MessageCodec.of(CommitReply.class);
 
 	/**
 	 * Encodes requests for a feature level.
 	 */
-	static final Wire<LevelRequest> LEVEL_REQUEST = Wire.of(LevelRequest.class);
+	static final MessageCodec<LevelRequest> LEVEL_REQUEST = MessageCodec.of(LevelRequest.class);
 
 	/**
 	 * Encodes the levels of directories.
 	 */
-	static final Wire<LevelReply> LEVEL_REPLY = Wire.of(LevelReply.class);
+	static final MessageCodec<LevelReply> LEVEL_REPLY = MessageCodec.of(LevelReply.class);
 
 	/**
 	 * Encodes descriptions.
 	 */
-	static final Wire<NodeDescription> DESCRIPTION = Wire.of(NodeDescription.class);
+	static final MessageCodec<NodeDescription> DESCRIPTION = MessageCodec.of(NodeDescription.class);
 
 	/**
 	 * Encodes requests for a description.
 	 */
-	static final Wire<DescribeRequest> DESCRIBE_REQUEST = Wire.of(DescribeRequest.class);
+	static final MessageCodec<DescribeRequest> DESCRIBE_REQUEST = MessageCodec.of(DescribeRequest.class);
 
 	/**
 	 * Encodes requests to join.
 	 */
-	static final Wire<JoinRequest> JOIN_REQUEST = Wire.of(JoinRequest.class);
+	static final MessageCodec<JoinRequest> JOIN_REQUEST = MessageCodec.of(JoinRequest.class);
 
 	/**
 	 * Encodes answers to those who want to join.
 	 */
-	static final Wire<JoinReply> JOIN_REPLY = Wire.of(JoinReply.class);
+	static final MessageCodec<JoinReply> JOIN_REPLY = MessageCodec.of(JoinReply.class);
 
 	/**
 	 * Encodes changes of members.
 	 */
-	static final Wire<ChangeRequest> CHANGE_REQUEST = Wire.of(ChangeRequest.class);
+	static final MessageCodec<ChangeRequest> CHANGE_REQUEST = MessageCodec.of(ChangeRequest.class);
 
 	/**
 	 * Encodes what has members come back.
 	 */
-	static final Wire<ReturnRequest> RETURN_REQUEST = Wire.of(ReturnRequest.class);
+	static final MessageCodec<ReturnRequest> RETURN_REQUEST = MessageCodec.of(ReturnRequest.class);
 
 	/**
 	 * Encodes what came of changes of members.
 	 */
-	static final Wire<ChangeReply> CHANGE_REPLY = Wire.of(ChangeReply.class);
+	static final MessageCodec<ChangeReply> CHANGE_REPLY = MessageCodec.of(ChangeReply.class);
 
 	private NodeService() {
 	}
@@ -209,7 +209,7 @@ public final class NodeService {
 			.build();
 	}
 
-	private static <T> void answer(StreamObserver<byte[]> observer, Wire<T> wire, Call<T> call) {
+	private static <T> void answer(StreamObserver<byte[]> observer, MessageCodec<T> wire, Call<T> call) {
 		CompletableFuture<T> future;
 		try {
 			future = call.run();

@@ -26,7 +26,7 @@ import javax.net.ssl.SSLSession;
 import io.github.atomixspring.internal.link.CertificateNames;
 import io.github.atomixspring.internal.link.GrpcLinkService;
 import io.github.atomixspring.internal.peer.NodeService;
-import io.github.atomixspring.internal.runtime.Warnings;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
@@ -55,7 +55,7 @@ final class AccessGuard extends ServerTransportFilter implements ServerIntercept
 
 	private final PeerRoles roles;
 
-	private final Warnings warnings = new Warnings(TimeUnit.MINUTES.toNanos(1));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1));
 
 	/**
 	 * Creates a guard.

@@ -25,8 +25,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.protocol.ClientFrame;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ProtocolException;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.internal.wire.WireService;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -150,7 +150,7 @@ final class NetworkGuard implements ServerInterceptor {
 
 	private static @Nullable String greeter(byte[] frame) {
 		try {
-			return (Wire.CLIENT_FRAME.decode(frame) instanceof ClientFrame.Hello hello) ? hello.node() : null;
+			return (MessageCodec.CLIENT_FRAME.decode(frame) instanceof ClientFrame.Hello hello) ? hello.node() : null;
 		}
 		catch (ProtocolException ex) {
 			// The service itself says what is wrong with the frame.

@@ -22,7 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.link.PeerProblem;
-import io.github.atomixspring.internal.runtime.Warnings;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
@@ -60,9 +60,9 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 
 	private final InternalProtocolNegotiator.ProtocolNegotiator negotiator;
 
-	private final Warnings warnings = new Warnings(TimeUnit.MINUTES.toNanos(1));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1));
 
-	private final Newcomers newcomers = new Newcomers();
+	private final PendingConnections newcomers = new PendingConnections();
 
 	/**
 	 * Creates a negotiator.

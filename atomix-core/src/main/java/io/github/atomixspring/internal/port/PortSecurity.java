@@ -109,7 +109,7 @@ final class PortSecurity {
 	 * @param wire takes the connections of the wire
 	 */
 	void apply(NettyServerBuilder builder, WirePort wire) {
-		builder.handshakeTimeout(Newcomers.PATIENCE_SECONDS, TimeUnit.SECONDS)
+		builder.handshakeTimeout(PendingConnections.PATIENCE_SECONDS, TimeUnit.SECONDS)
 			.maxConcurrentCallsPerConnection(MAX_CALLS)
 			.maxRstFramesPerWindow(MAX_RESETS, RESET_SECONDS)
 			.protocolNegotiator(new PortNegotiator(this.node, this.context, wire));

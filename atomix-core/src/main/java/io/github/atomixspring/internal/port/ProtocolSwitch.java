@@ -46,9 +46,9 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
 
 	private final WirePort wire;
 
-	private final Newcomers newcomers;
+	private final PendingConnections newcomers;
 
-	ProtocolSwitch(ChannelHandler grpc, WirePort wire, Newcomers newcomers) {
+	ProtocolSwitch(ChannelHandler grpc, WirePort wire, PendingConnections newcomers) {
 		this.grpc = grpc;
 		this.wire = wire;
 		this.newcomers = newcomers;

@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLEngine;
 
 import io.github.atomixspring.internal.link.CertificateNames;
-import io.github.atomixspring.internal.runtime.Warnings;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.wire.Connection;
 import io.github.atomixspring.internal.wire.Greeting;
 import io.github.atomixspring.internal.wire.ViolationException;
@@ -55,9 +55,9 @@ final class WirePort {
 
 	private static final Logger logger = LoggerFactory.getLogger(WirePort.class);
 
-	private final Warnings warnings = new Warnings(TimeUnit.MINUTES.toNanos(1));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1));
 
-	private final Newcomers newcomers = new Newcomers(MAX_NEWCOMERS);
+	private final PendingConnections newcomers = new PendingConnections(MAX_NEWCOMERS);
 
 	private final Map<ChannelHandlerContext, Connection> connections = new ConcurrentHashMap<>();
 

@@ -37,7 +37,7 @@ public final class BarrierMessages {
 	@JsonTypeName("27")
 	public record Arrive(PrimitiveId target, long arrival) implements Command {
 		public Arrive {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -52,7 +52,7 @@ public final class BarrierMessages {
 	@JsonTypeName("28")
 	public record Leave(PrimitiveId target, long arrival) implements Command, Releasing {
 		public Leave {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -66,7 +66,7 @@ public final class BarrierMessages {
 	@JsonTypeName("29")
 	public record Reset(PrimitiveId target) implements Command {
 		public Reset {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -81,7 +81,7 @@ public final class BarrierMessages {
 	@JsonTypeName("22")
 	public record Info(PrimitiveId target, long session, long arrival) implements Query {
 		public Info {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -97,7 +97,7 @@ public final class BarrierMessages {
 	@JsonTypeName("22")
 	public record Ended(PrimitiveId source, long arrival, boolean broken, int index) implements Event {
 		public Ended {
-			Presence.check(source);
+			RequiredFields.check(source);
 		}
 
 	}

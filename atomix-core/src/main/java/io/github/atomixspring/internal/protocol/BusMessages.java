@@ -45,7 +45,7 @@ public final class BusMessages {
 	@JsonTypeName("78")
 	public record Send(PrimitiveId target, long request, String consumer, byte[] message) implements Command {
 		public Send {
-			Presence.check(target, consumer, message);
+			RequiredFields.check(target, consumer, message);
 		}
 
 	}
@@ -62,7 +62,7 @@ public final class BusMessages {
 	@JsonTypeName("79")
 	public record Reply(PrimitiveId target, long token, boolean failed, byte @Nullable [] content) implements Command {
 		public Reply {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -99,7 +99,7 @@ public final class BusMessages {
 		public static final int NO_CONSUMER = 4;
 
 		public Replied {
-			Presence.check(source);
+			RequiredFields.check(source);
 		}
 
 		@Override

@@ -48,7 +48,7 @@ public sealed interface ClientFrame {
 	record Hello(int version, String cluster, @Nullable String clusterId, String node, int partitions, boolean leases,
 			@Nullable RegistryClaim claim) implements ClientFrame {
 		public Hello {
-			Presence.check(cluster, node);
+			RequiredFields.check(cluster, node);
 			partitions = Math.max(1, partitions);
 		}
 
@@ -70,7 +70,7 @@ public sealed interface ClientFrame {
 	@JsonTypeName("2")
 	record Open(String token, String node, long timeout, int revision) implements ClientFrame {
 		public Open {
-			Presence.check(token, node);
+			RequiredFields.check(token, node);
 		}
 
 		public Open(String token, String node, long timeout) {
@@ -126,7 +126,7 @@ public sealed interface ClientFrame {
 	@JsonTypeName("5")
 	record Ask(long id, boolean linearizable, long minIndex, byte[] query, boolean independent) implements ClientFrame {
 		public Ask {
-			Presence.check(query);
+			RequiredFields.check(query);
 		}
 
 	}

@@ -81,7 +81,7 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	@JsonTypeName("1")
 	record Create(PrimitiveId target, List<Setting> configuration) implements Command {
 		public Create {
-			Presence.check(target);
+			RequiredFields.check(target);
 			configuration = List.copyOf(configuration);
 		}
 
@@ -95,7 +95,7 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	@JsonTypeName("2")
 	record Destroy(PrimitiveId target) implements Command, Releasing {
 		public Destroy {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -109,7 +109,7 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	@JsonTypeName("3")
 	record Listen(PrimitiveId target) implements Command, Releasing {
 		public Listen {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -123,7 +123,7 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	@JsonTypeName("4")
 	record Unlisten(PrimitiveId target) implements Command, Releasing {
 		public Unlisten {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}

@@ -37,7 +37,7 @@ public final class CounterMapMessages {
 	@JsonTypeName("50")
 	public record Add(PrimitiveId target, byte[] key, long delta) implements Command {
 		public Add {
-			Presence.check(target, key);
+			RequiredFields.check(target, key);
 		}
 
 	}
@@ -54,7 +54,7 @@ public final class CounterMapMessages {
 	@JsonTypeName("51")
 	public record CompareAndSet(PrimitiveId target, byte[] key, long expected, long value) implements Command {
 		public CompareAndSet {
-			Presence.check(target, key);
+			RequiredFields.check(target, key);
 		}
 
 	}

@@ -42,7 +42,7 @@ public final class DeliveryMessages {
 	@JsonTypeName("74")
 	public record Consume(PrimitiveId target, long consumer, String name, int parallelism) implements Command {
 		public Consume {
-			Presence.check(target, name);
+			RequiredFields.check(target, name);
 		}
 
 		@Override
@@ -61,7 +61,7 @@ public final class DeliveryMessages {
 	@JsonTypeName("75")
 	public record Cancel(PrimitiveId target, long consumer) implements Command, Releasing {
 		public Cancel {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -76,7 +76,7 @@ public final class DeliveryMessages {
 	@JsonTypeName("70")
 	public record Content(PrimitiveId target, long token) implements Query {
 		public Content {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -92,7 +92,7 @@ public final class DeliveryMessages {
 	@JsonTypeName("72")
 	public record Assigned(PrimitiveId source, long consumer, Assignment assignment, byte[] content) implements Event {
 		public Assigned {
-			Presence.check(source, assignment, content);
+			RequiredFields.check(source, assignment, content);
 		}
 
 		@Override

@@ -41,7 +41,7 @@ public final class ElectionMessages {
 	@JsonTypeName("7")
 	public record Campaign(PrimitiveId target, String candidate) implements Command {
 		public Campaign {
-			Presence.check(target, candidate);
+			RequiredFields.check(target, candidate);
 		}
 
 	}
@@ -56,7 +56,7 @@ public final class ElectionMessages {
 	@JsonTypeName("8")
 	public record Resign(PrimitiveId target, String candidate) implements Command, Releasing {
 		public Resign {
-			Presence.check(target, candidate);
+			RequiredFields.check(target, candidate);
 		}
 
 	}
@@ -70,7 +70,7 @@ public final class ElectionMessages {
 	@JsonTypeName("9")
 	public record Anoint(PrimitiveId target, String candidate) implements Command {
 		public Anoint {
-			Presence.check(target, candidate);
+			RequiredFields.check(target, candidate);
 		}
 
 	}
@@ -84,7 +84,7 @@ public final class ElectionMessages {
 	@JsonTypeName("10")
 	public record Promote(PrimitiveId target, String candidate) implements Command {
 		public Promote {
-			Presence.check(target, candidate);
+			RequiredFields.check(target, candidate);
 		}
 
 	}
@@ -98,7 +98,7 @@ public final class ElectionMessages {
 	@JsonTypeName("11")
 	public record Evict(PrimitiveId target, String candidate) implements Command, Releasing {
 		public Evict {
-			Presence.check(target, candidate);
+			RequiredFields.check(target, candidate);
 		}
 
 	}
@@ -111,7 +111,7 @@ public final class ElectionMessages {
 	@JsonTypeName("2")
 	public record Info(PrimitiveId target) implements Query {
 		public Info {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -126,7 +126,7 @@ public final class ElectionMessages {
 	@JsonTypeName("5")
 	public record Changed(PrimitiveId source, Leadership leadership, @Nullable String evicted) implements Event {
 		public Changed {
-			Presence.check(source, leadership);
+			RequiredFields.check(source, leadership);
 		}
 
 		@Override
@@ -151,7 +151,7 @@ public final class ElectionMessages {
 	public record Delta(PrimitiveId source, Leadership rest, @Nullable String evicted, int base,
 			List<Range> kept) implements Event {
 		public Delta {
-			Presence.check(source, rest);
+			RequiredFields.check(source, rest);
 			kept = List.copyOf(kept);
 		}
 

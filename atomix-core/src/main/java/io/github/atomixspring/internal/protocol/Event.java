@@ -20,8 +20,8 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.github.atomixspring.internal.spelling.Omitted;
-import io.github.atomixspring.internal.spelling.Spellings;
+import io.github.atomixspring.internal.keyform.KeyForms;
+import io.github.atomixspring.internal.keyform.OmitIfNull;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonSerialize;
 
@@ -71,7 +71,7 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 	@JsonTypeName("2")
 	record Destroyed(PrimitiveId source) implements Event {
 		public Destroyed {
-			Presence.check(source);
+			RequiredFields.check(source);
 		}
 
 	}
@@ -89,7 +89,7 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 	 */
 	@JsonTypeName("6")
 	record EntryChanged(PrimitiveId source, int kind, byte[] key, byte @Nullable [] old, byte @Nullable [] value,
-			long version, @JsonSerialize(nullsUsing = Omitted.class) @Nullable Spellings spellings) implements Event {
+			long version, @JsonSerialize(nullsUsing = OmitIfNull.class) @Nullable KeyForms spellings) implements Event {
 
 		/**
 		 * Added or updated.

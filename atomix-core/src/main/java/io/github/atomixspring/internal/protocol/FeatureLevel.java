@@ -58,7 +58,7 @@ public final class FeatureLevel {
 	 * Keys and values have the bytes that the present codecs write. Below it they have
 	 * those that an {@link io.github.atomixspring.codec.EvolvedCodec} wrote before, since
 	 * earlier releases read no others. And keys are found in any
-	 * {@link io.github.atomixspring.internal.spelling.Spelling}.
+	 * {@link io.github.atomixspring.internal.keyform.KeyForm}.
 	 */
 	public static final int RENEWAL = 3;
 

@@ -50,7 +50,7 @@ public final class GroupMessages {
 	public record Join(PrimitiveId target, String member, boolean persistent,
 			List<Attribute> metadata) implements Command {
 		public Join {
-			Presence.check(target, member);
+			RequiredFields.check(target, member);
 			metadata = List.copyOf(metadata);
 		}
 
@@ -66,7 +66,7 @@ public final class GroupMessages {
 	@JsonTypeName("91")
 	public record Leave(PrimitiveId target, String member) implements Command, Releasing {
 		public Leave {
-			Presence.check(target, member);
+			RequiredFields.check(target, member);
 		}
 
 	}
@@ -80,7 +80,7 @@ public final class GroupMessages {
 	@JsonTypeName("92")
 	public record Remove(PrimitiveId target, String member) implements Command, Releasing {
 		public Remove {
-			Presence.check(target, member);
+			RequiredFields.check(target, member);
 		}
 
 	}
@@ -96,7 +96,7 @@ public final class GroupMessages {
 	@JsonTypeName("93")
 	public record Attach(PrimitiveId target, String member, String channel) implements Command {
 		public Attach {
-			Presence.check(target, member, channel);
+			RequiredFields.check(target, member, channel);
 		}
 
 	}
@@ -111,7 +111,7 @@ public final class GroupMessages {
 	@JsonTypeName("94")
 	public record Detach(PrimitiveId target, String member, String channel) implements Command, Releasing {
 		public Detach {
-			Presence.check(target, member, channel);
+			RequiredFields.check(target, member, channel);
 		}
 
 	}
@@ -164,9 +164,9 @@ public final class GroupMessages {
 		public static final int REQUEST_REPLY = 2;
 
 		public Send {
-			Presence.check(target, channel, content);
+			RequiredFields.check(target, channel, content);
 			if (member != null) {
-				Presence.check(member);
+				RequiredFields.check(member);
 			}
 		}
 
@@ -196,7 +196,7 @@ public final class GroupMessages {
 	public record Settle(PrimitiveId target, String member, String channel, long message, int kind,
 			byte @Nullable [] content) implements Command {
 		public Settle {
-			Presence.check(target, member, channel);
+			RequiredFields.check(target, member, channel);
 		}
 
 	}
@@ -211,7 +211,7 @@ public final class GroupMessages {
 	@JsonTypeName("97")
 	public record Forget(PrimitiveId target, long number) implements Command, Releasing {
 		public Forget {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -225,7 +225,7 @@ public final class GroupMessages {
 	@JsonTypeName("98")
 	public record Inquire(PrimitiveId target, long number) implements Command {
 		public Inquire {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -239,7 +239,7 @@ public final class GroupMessages {
 	@JsonTypeName("90")
 	public record Info(PrimitiveId target, @Nullable String member) implements Query {
 		public Info {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -272,7 +272,7 @@ public final class GroupMessages {
 		public static final int UPDATED = 2;
 
 		public Changed {
-			Presence.check(source, member, leader);
+			RequiredFields.check(source, member, leader);
 		}
 
 		@Override
@@ -298,7 +298,7 @@ public final class GroupMessages {
 	public record Delivered(PrimitiveId source, String member, long entering, String channel, long message,
 			int execution, String sender, byte[] content) implements Event {
 		public Delivered {
-			Presence.check(source, member, channel, sender, content);
+			RequiredFields.check(source, member, channel, sender, content);
 		}
 
 		@Override
@@ -318,7 +318,7 @@ public final class GroupMessages {
 	@JsonTypeName("92")
 	public record Completed(PrimitiveId source, long number, List<Outcome> outcomes) implements Event {
 		public Completed {
-			Presence.check(source);
+			RequiredFields.check(source);
 			outcomes = List.copyOf(outcomes);
 		}
 
@@ -416,7 +416,7 @@ public final class GroupMessages {
 		public static final int GONE = 3;
 
 		public Outcome {
-			Presence.check(member);
+			RequiredFields.check(member);
 		}
 
 	}
@@ -430,7 +430,7 @@ public final class GroupMessages {
 	@JsonTypeName("90")
 	public record Joined(Member member, boolean entered) implements Result {
 		public Joined {
-			Presence.check(member);
+			RequiredFields.check(member);
 		}
 
 		@Override
@@ -451,7 +451,7 @@ public final class GroupMessages {
 	public record State(long version, List<Member> members, Leader leader) implements Result {
 		public State {
 			members = List.copyOf(members);
-			Presence.check(leader);
+			RequiredFields.check(leader);
 		}
 
 		@Override
@@ -475,7 +475,7 @@ public final class GroupMessages {
 	public record Member(String id, long number, String node, long session, boolean persistent,
 			List<Attribute> metadata) {
 		public Member {
-			Presence.check(id, node);
+			RequiredFields.check(id, node);
 			metadata = List.copyOf(metadata);
 		}
 
@@ -502,7 +502,7 @@ public final class GroupMessages {
 	@JsonFormat(shape = Shape.ARRAY)
 	public record Attribute(String name, String value) {
 		public Attribute {
-			Presence.check(name, value);
+			RequiredFields.check(name, value);
 		}
 
 	}

@@ -42,7 +42,7 @@ public final class IdMessages {
 		public static final int MAX_COUNT = 1_000_000;
 
 		public Reserve {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}

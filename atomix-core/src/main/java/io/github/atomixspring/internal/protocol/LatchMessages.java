@@ -34,7 +34,7 @@ public final class LatchMessages {
 	@JsonTypeName("24")
 	public record CountDown(PrimitiveId target) implements Command {
 		public CountDown {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -49,7 +49,7 @@ public final class LatchMessages {
 	@JsonTypeName("25")
 	public record Await(PrimitiveId target, long number) implements Command {
 		public Await {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -63,7 +63,7 @@ public final class LatchMessages {
 	@JsonTypeName("26")
 	public record Leave(PrimitiveId target, long number) implements Command, Releasing {
 		public Leave {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -76,7 +76,7 @@ public final class LatchMessages {
 	@JsonTypeName("21")
 	public record Get(PrimitiveId target) implements Query {
 		public Get {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -90,7 +90,7 @@ public final class LatchMessages {
 	@JsonTypeName("21")
 	public record Opened(PrimitiveId source, long number) implements Event {
 		public Opened {
-			Presence.check(source);
+			RequiredFields.check(source);
 		}
 
 	}

@@ -39,7 +39,7 @@ public final class LockMessages {
 	@JsonTypeName("5")
 	public record Acquire(PrimitiveId target, long acquisition, boolean queue, long lease) implements Command {
 		public Acquire {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -53,7 +53,7 @@ public final class LockMessages {
 	@JsonTypeName("6")
 	public record Release(PrimitiveId target, long acquisition) implements Command, Releasing {
 		public Release {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -68,7 +68,7 @@ public final class LockMessages {
 	@JsonTypeName("19")
 	public record ForceRelease(PrimitiveId target, long token) implements Command, Releasing {
 		public ForceRelease {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -81,7 +81,7 @@ public final class LockMessages {
 	@JsonTypeName("1")
 	public record Info(PrimitiveId target) implements Query {
 		public Info {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -96,7 +96,7 @@ public final class LockMessages {
 	@JsonTypeName("3")
 	public record Granted(PrimitiveId source, long acquisition, long token) implements Event {
 		public Granted {
-			Presence.check(source);
+			RequiredFields.check(source);
 		}
 
 	}
@@ -111,7 +111,7 @@ public final class LockMessages {
 	@JsonTypeName("4")
 	public record Lost(PrimitiveId source, long acquisition, long token) implements Event {
 		public Lost {
-			Presence.check(source);
+			RequiredFields.check(source);
 		}
 
 	}

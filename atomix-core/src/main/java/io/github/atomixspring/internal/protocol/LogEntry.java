@@ -69,7 +69,7 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	@JsonTypeName("1")
 	public record Open(String token, String node, long timeout) implements Item {
 		public Open {
-			Presence.check(token, node);
+			RequiredFields.check(token, node);
 		}
 
 	}
@@ -134,7 +134,7 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	public record Restore(String backup, boolean forced, int number, boolean last,
 			List<byte[]> content) implements Item {
 		public Restore {
-			Presence.check(backup);
+			RequiredFields.check(backup);
 			content = List.copyOf(content);
 		}
 
@@ -179,7 +179,7 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 		public static final int MAX_COMMANDS = 10_000;
 
 		public Refusal {
-			Presence.check(reason);
+			RequiredFields.check(reason);
 		}
 
 		@Override

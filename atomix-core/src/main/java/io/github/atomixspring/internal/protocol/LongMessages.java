@@ -35,7 +35,7 @@ public final class LongMessages {
 	@JsonTypeName("16")
 	public record Add(PrimitiveId target, long delta) implements Command {
 		public Add {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -50,7 +50,7 @@ public final class LongMessages {
 	@JsonTypeName("17")
 	public record Set(PrimitiveId target, long value, long timeToLive) implements Command {
 		public Set {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -65,7 +65,7 @@ public final class LongMessages {
 	@JsonTypeName("18")
 	public record CompareAndSet(PrimitiveId target, long expected, long value) implements Command {
 		public CompareAndSet {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -78,7 +78,7 @@ public final class LongMessages {
 	@JsonTypeName("8")
 	public record Get(PrimitiveId target) implements Query {
 		public Get {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -91,7 +91,7 @@ public final class LongMessages {
 	@JsonTypeName("110")
 	public record GetVersioned(PrimitiveId target) implements Query {
 		public GetVersioned {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -108,7 +108,7 @@ public final class LongMessages {
 	@JsonTypeName("7")
 	public record Changed(PrimitiveId source, boolean reset, long old, long value, long version) implements Event {
 		public Changed {
-			Presence.check(source);
+			RequiredFields.check(source);
 		}
 
 	}

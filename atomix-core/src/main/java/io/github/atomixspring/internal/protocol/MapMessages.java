@@ -19,7 +19,7 @@ package io.github.atomixspring.internal.protocol;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.github.atomixspring.internal.spelling.Spellings;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +51,7 @@ public final class MapMessages {
 	public record Update(PrimitiveId target, byte[] key, byte @Nullable [] value, long timeToLive, Condition condition,
 			boolean wantOld) implements Command {
 		public Update {
-			Presence.check(target, key, condition);
+			RequiredFields.check(target, key, condition);
 		}
 
 		@Override
@@ -71,7 +71,7 @@ public final class MapMessages {
 	@JsonTypeName("13")
 	public record PutAll(PrimitiveId target, List<KeyValue> entries, long timeToLive) implements Command {
 		public PutAll {
-			Presence.check(target);
+			RequiredFields.check(target);
 			entries = List.copyOf(entries);
 		}
 
@@ -85,7 +85,7 @@ public final class MapMessages {
 	@JsonTypeName("14")
 	public record Clear(PrimitiveId target) implements Command {
 		public Clear {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 		@Override
@@ -105,9 +105,9 @@ public final class MapMessages {
 	 * @param spellings the unset fields of the keys, or null
 	 */
 	@JsonTypeName("3")
-	public record Get(PrimitiveId target, List<byte[]> keys, @Nullable Spellings spellings) implements Query {
+	public record Get(PrimitiveId target, List<byte[]> keys, @Nullable KeyForms spellings) implements Query {
 		public Get {
-			Presence.check(target);
+			RequiredFields.check(target);
 			keys = List.copyOf(keys);
 		}
 
@@ -125,7 +125,7 @@ public final class MapMessages {
 	@JsonTypeName("4")
 	public record Size(PrimitiveId target) implements Query {
 		public Size {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -139,7 +139,7 @@ public final class MapMessages {
 	@JsonTypeName("5")
 	public record ContainsValue(PrimitiveId target, byte[] value) implements Query {
 		public ContainsValue {
-			Presence.check(target, value);
+			RequiredFields.check(target, value);
 		}
 
 	}
@@ -155,7 +155,7 @@ public final class MapMessages {
 	@JsonTypeName("6")
 	public record Page(PrimitiveId target, byte @Nullable [] after, int limit) implements Query {
 		public Page {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}

@@ -19,7 +19,7 @@ package io.github.atomixspring.internal.protocol;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.github.atomixspring.internal.spelling.Spellings;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +46,7 @@ public final class MultimapMessages {
 	public record Put(PrimitiveId target, byte[] key, List<byte[]> values, long timeToLive,
 			boolean natural) implements Command {
 		public Put {
-			Presence.check(target, key);
+			RequiredFields.check(target, key);
 			values = List.copyOf(values);
 		}
 
@@ -62,7 +62,7 @@ public final class MultimapMessages {
 	@JsonTypeName("43")
 	public record Remove(PrimitiveId target, byte[] key, byte[] value) implements Command {
 		public Remove {
-			Presence.check(target, key, value);
+			RequiredFields.check(target, key, value);
 		}
 
 		@Override
@@ -88,7 +88,7 @@ public final class MultimapMessages {
 	public record Replace(PrimitiveId target, byte[] key, List<byte[]> values, long timeToLive,
 			boolean natural) implements Command {
 		public Replace {
-			Presence.check(target, key);
+			RequiredFields.check(target, key);
 			values = List.copyOf(values);
 		}
 
@@ -107,7 +107,7 @@ public final class MultimapMessages {
 	@JsonTypeName("45")
 	public record Clear(PrimitiveId target) implements Command {
 		public Clear {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 		@Override
@@ -125,9 +125,9 @@ public final class MultimapMessages {
 	 * @param spellings the unset fields of the key, or null
 	 */
 	@JsonTypeName("36")
-	public record Size(PrimitiveId target, byte @Nullable [] key, @Nullable Spellings spellings) implements Query {
+	public record Size(PrimitiveId target, byte @Nullable [] key, @Nullable KeyForms spellings) implements Query {
 		public Size {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 		public Size(PrimitiveId target, byte @Nullable [] key) {
@@ -146,9 +146,9 @@ public final class MultimapMessages {
 	 */
 	@JsonTypeName("37")
 	public record Contains(PrimitiveId target, byte @Nullable [] key, byte @Nullable [] value,
-			@Nullable Spellings spellings) implements Query {
+			@Nullable KeyForms spellings) implements Query {
 		public Contains {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 		public Contains(PrimitiveId target, byte @Nullable [] key, byte @Nullable [] value) {
@@ -171,9 +171,9 @@ public final class MultimapMessages {
 	 */
 	@JsonTypeName("38")
 	public record Page(PrimitiveId target, @Nullable KeyValue after, boolean within, int limit,
-			@Nullable Spellings spellings) implements Query {
+			@Nullable KeyForms spellings) implements Query {
 		public Page {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 		public Page(PrimitiveId target, @Nullable KeyValue after, boolean within, int limit) {
@@ -194,7 +194,7 @@ public final class MultimapMessages {
 	@JsonTypeName("39")
 	public record Keys(PrimitiveId target, byte @Nullable [] after, int limit) implements Query {
 		public Keys {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}

@@ -41,7 +41,7 @@ public final class NavigableMapMessages {
 	@JsonTypeName("52")
 	public record Poll(PrimitiveId target, Range range, boolean last) implements Command {
 		public Poll {
-			Presence.check(target, range);
+			RequiredFields.check(target, range);
 		}
 
 		@Override
@@ -60,7 +60,7 @@ public final class NavigableMapMessages {
 	@JsonTypeName("53")
 	public record ClearRange(PrimitiveId target, Range range) implements Command {
 		public ClearRange {
-			Presence.check(target, range);
+			RequiredFields.check(target, range);
 		}
 
 		@Override
@@ -83,7 +83,7 @@ public final class NavigableMapMessages {
 	@JsonTypeName("50")
 	public record RangePage(PrimitiveId target, Range range, boolean descending, int limit) implements Query {
 		public RangePage {
-			Presence.check(target, range);
+			RequiredFields.check(target, range);
 		}
 
 	}
@@ -97,7 +97,7 @@ public final class NavigableMapMessages {
 	@JsonTypeName("51")
 	public record RangeSize(PrimitiveId target, Range range) implements Query {
 		public RangeSize {
-			Presence.check(target, range);
+			RequiredFields.check(target, range);
 		}
 
 	}

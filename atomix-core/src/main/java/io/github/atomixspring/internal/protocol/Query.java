@@ -87,7 +87,7 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 		public static final int MAX_LIMIT = 100;
 
 		public Inspect {
-			Presence.check(filter);
+			RequiredFields.check(filter);
 		}
 
 		@Override

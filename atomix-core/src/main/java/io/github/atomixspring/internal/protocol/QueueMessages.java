@@ -51,7 +51,7 @@ public final class QueueMessages {
 	@JsonTypeName("33")
 	public record Offer(PrimitiveId target, List<byte[]> elements, List<Setting> settings) implements Command {
 		public Offer {
-			Presence.check(target);
+			RequiredFields.check(target);
 			elements = List.copyOf(elements);
 			settings = List.copyOf(settings);
 		}
@@ -69,7 +69,7 @@ public final class QueueMessages {
 	@JsonTypeName("34")
 	public record Put(PrimitiveId target, long number, byte[] element, List<Setting> settings) implements Command {
 		public Put {
-			Presence.check(target, element);
+			RequiredFields.check(target, element);
 			settings = List.copyOf(settings);
 		}
 
@@ -84,7 +84,7 @@ public final class QueueMessages {
 	@JsonTypeName("35")
 	public record Poll(PrimitiveId target, int limit) implements Command {
 		public Poll {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 		@Override
@@ -105,7 +105,7 @@ public final class QueueMessages {
 	@JsonTypeName("36")
 	public record Take(PrimitiveId target, long number, boolean collects) implements Command {
 		public Take {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 		@Override
@@ -124,7 +124,7 @@ public final class QueueMessages {
 	@JsonTypeName("37")
 	public record Settle(PrimitiveId target, long number) implements Command, Releasing {
 		public Settle {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -139,7 +139,7 @@ public final class QueueMessages {
 	@JsonTypeName("38")
 	public record Withdraw(PrimitiveId target, long number) implements Command, Releasing {
 		public Withdraw {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -153,7 +153,7 @@ public final class QueueMessages {
 	@JsonTypeName("39")
 	public record RemoveFirst(PrimitiveId target, byte[] element) implements Command {
 		public RemoveFirst {
-			Presence.check(target, element);
+			RequiredFields.check(target, element);
 		}
 
 		@Override
@@ -173,7 +173,7 @@ public final class QueueMessages {
 	@JsonTypeName("40")
 	public record RemoveAt(PrimitiveId target, List<Long> positions) implements Command {
 		public RemoveAt {
-			Presence.check(target);
+			RequiredFields.check(target);
 			positions = List.copyOf(positions);
 		}
 
@@ -192,7 +192,7 @@ public final class QueueMessages {
 	@JsonTypeName("41")
 	public record Clear(PrimitiveId target) implements Command {
 		public Clear {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 		@Override
@@ -210,7 +210,7 @@ public final class QueueMessages {
 	@JsonTypeName("33")
 	public record Size(PrimitiveId target) implements Query {
 		public Size {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -224,7 +224,7 @@ public final class QueueMessages {
 	@JsonTypeName("34")
 	public record Contains(PrimitiveId target, List<byte[]> elements) implements Query {
 		public Contains {
-			Presence.check(target);
+			RequiredFields.check(target);
 			elements = List.copyOf(elements);
 		}
 
@@ -242,7 +242,7 @@ public final class QueueMessages {
 	@JsonTypeName("35")
 	public record Page(PrimitiveId target, long after, int limit) implements Query {
 		public Page {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -257,7 +257,7 @@ public final class QueueMessages {
 	@JsonTypeName("30")
 	public record Granted(PrimitiveId source, long number, byte @Nullable [] element) implements Event {
 		public Granted {
-			Presence.check(source);
+			RequiredFields.check(source);
 		}
 
 		@Override
@@ -277,7 +277,7 @@ public final class QueueMessages {
 	@JsonTypeName("31")
 	public record Ready(PrimitiveId source, long number) implements Event {
 		public Ready {
-			Presence.check(source);
+			RequiredFields.check(source);
 		}
 
 	}

@@ -37,7 +37,7 @@ public final class ReceiptMessages {
 	@JsonTypeName("70")
 	public record Check(PrimitiveId target, long request, long number) implements Command {
 		public Check {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -52,7 +52,7 @@ public final class ReceiptMessages {
 	@JsonTypeName("71")
 	public record Forget(PrimitiveId target, long request) implements Command, Releasing {
 		public Forget {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -67,7 +67,7 @@ public final class ReceiptMessages {
 	@JsonTypeName("70")
 	public record Ended(PrimitiveId source, long request, int status) implements Event {
 		public Ended {
-			Presence.check(source);
+			RequiredFields.check(source);
 		}
 
 	}

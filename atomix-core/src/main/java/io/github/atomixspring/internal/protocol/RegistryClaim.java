@@ -38,7 +38,7 @@ public record RegistryClaim(String registry, String clusterId, long history, lon
 	private static final int MAX_TEXT = 256;
 
 	public RegistryClaim {
-		Presence.check(registry, clusterId);
+		RequiredFields.check(registry, clusterId);
 		registry = printable(registry);
 		clusterId = printable(clusterId);
 	}

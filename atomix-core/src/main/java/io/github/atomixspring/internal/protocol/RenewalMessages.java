@@ -21,8 +21,8 @@ import java.util.List;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.Spellings;
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +36,7 @@ public final class RenewalMessages {
 
 	/**
 	 * Moves what is stored under the former bytes of keys to the present ones, and then
-	 * carries out a command with the latter, in whichever {@link Spelling} they are
+	 * carries out a command with the latter, in whichever {@link KeyForm} they are
 	 * stored. Answers as that command does.
 	 *
 	 * @param target the primitive
@@ -49,9 +49,9 @@ public final class RenewalMessages {
 	 */
 	@JsonTypeName("112")
 	public record Renew(PrimitiveId target, List<Renewal> keys, List<Renewal> values, Command command,
-			@Nullable Spellings spellings) implements Command {
+			@Nullable KeyForms spellings) implements Command {
 		public Renew {
-			Presence.check(target, command);
+			RequiredFields.check(target, command);
 			keys = List.copyOf(keys);
 			values = List.copyOf(values);
 		}
@@ -92,9 +92,9 @@ public final class RenewalMessages {
 	 * @param spellings the unset fields of the former and the present bytes, or null
 	 */
 	@JsonFormat(shape = JsonFormat.Shape.ARRAY)
-	public record Renewal(byte[] former, byte[] present, boolean shared, @Nullable Spellings spellings) {
+	public record Renewal(byte[] former, byte[] present, boolean shared, @Nullable KeyForms spellings) {
 		public Renewal {
-			Presence.check(former, present);
+			RequiredFields.check(former, present);
 		}
 
 		public Renewal(byte[] former, byte[] present, boolean shared) {
@@ -105,16 +105,16 @@ public final class RenewalMessages {
 		 * Returns the former bytes with their unset fields.
 		 * @return the spelling
 		 */
-		public Spelling formerSpelling() {
-			return Spellings.at(this.spellings, 0, this.former);
+		public KeyForm formerSpelling() {
+			return KeyForms.at(this.spellings, 0, this.former);
 		}
 
 		/**
 		 * Returns the present bytes with their unset fields.
 		 * @return the spelling
 		 */
-		public Spelling presentSpelling() {
-			return Spellings.at(this.spellings, 1, this.present);
+		public KeyForm presentSpelling() {
+			return KeyForms.at(this.spellings, 1, this.present);
 		}
 
 		/**

@@ -22,7 +22,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.github.atomixspring.internal.spelling.Omitted;
+import io.github.atomixspring.internal.keyform.OmitIfNull;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonSerialize;
 
@@ -56,7 +56,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	@JsonTypeName("1")
 	record Failure(int code, String message) implements Result {
 		public Failure {
-			Presence.check(message);
+			RequiredFields.check(message);
 		}
 
 		@Override
@@ -121,7 +121,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 */
 	@JsonTypeName("7")
 	record Entries(List<KeyValue> entries,
-			@JsonSerialize(nullsUsing = Omitted.class) @Nullable List<byte[]> stored) implements Result {
+			@JsonSerialize(nullsUsing = OmitIfNull.class) @Nullable List<byte[]> stored) implements Result {
 		public Entries {
 			entries = List.copyOf(entries);
 		}
@@ -214,7 +214,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	@JsonFormat(shape = Shape.ARRAY)
 	record SessionInfo(long id, String node, long timeout, long remaining) {
 		public SessionInfo {
-			Presence.check(node);
+			RequiredFields.check(node);
 		}
 
 	}
@@ -272,7 +272,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 		public static final int MAX_NEXT = 3;
 
 		public Summary {
-			Presence.check(name);
+			RequiredFields.check(name);
 			next = List.copyOf(next);
 			figures = List.copyOf(figures);
 		}
@@ -293,7 +293,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	@JsonFormat(shape = Shape.ARRAY)
 	record Figure(String name, long value) {
 		public Figure {
-			Presence.check(name);
+			RequiredFields.check(name);
 		}
 
 	}

@@ -42,7 +42,7 @@ public final class SemaphoreMessages {
 	@JsonTypeName("20")
 	public record Acquire(PrimitiveId target, long acquisition, int permits, boolean queue) implements Command {
 		public Acquire {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -57,7 +57,7 @@ public final class SemaphoreMessages {
 	@JsonTypeName("21")
 	public record Release(PrimitiveId target, List<Portion> portions) implements Command, Releasing {
 		public Release {
-			Presence.check(target);
+			RequiredFields.check(target);
 			portions = List.copyOf(portions);
 		}
 
@@ -73,7 +73,7 @@ public final class SemaphoreMessages {
 	@JsonTypeName("22")
 	public record Withdraw(PrimitiveId target, long acquisition) implements Command, Releasing {
 		public Withdraw {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -88,7 +88,7 @@ public final class SemaphoreMessages {
 	@JsonTypeName("23")
 	public record Resize(PrimitiveId target, int change) implements Command {
 		public Resize {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -102,7 +102,7 @@ public final class SemaphoreMessages {
 	@JsonTypeName("20")
 	public record Info(PrimitiveId target, long session) implements Query {
 		public Info {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -118,7 +118,7 @@ public final class SemaphoreMessages {
 	@JsonTypeName("20")
 	public record Granted(PrimitiveId source, long acquisition, int permits, long token) implements Event {
 		public Granted {
-			Presence.check(source);
+			RequiredFields.check(source);
 		}
 
 	}

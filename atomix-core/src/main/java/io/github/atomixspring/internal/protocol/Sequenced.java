@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 @JsonFormat(shape = Shape.ARRAY)
 public record Sequenced(long sequence, byte[] command, byte @Nullable [] renewed) {
 	public Sequenced {
-		Presence.check(command);
+		RequiredFields.check(command);
 	}
 
 	/**

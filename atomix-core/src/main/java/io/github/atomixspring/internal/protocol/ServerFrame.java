@@ -50,7 +50,7 @@ public sealed interface ServerFrame {
 			long history) implements ServerFrame {
 		public Welcome {
 			partitions = Math.max(1, partitions);
-			Presence.check(clusterId);
+			RequiredFields.check(clusterId);
 			members = (members != null) ? List.copyOf(members) : null;
 		}
 
@@ -74,7 +74,7 @@ public sealed interface ServerFrame {
 	@JsonTypeName("3")
 	record Rejected(String reason) implements ServerFrame {
 		public Rejected {
-			Presence.check(reason);
+			RequiredFields.check(reason);
 		}
 
 	}
@@ -87,7 +87,7 @@ public sealed interface ServerFrame {
 	@JsonTypeName("4")
 	record Busy(String reason) implements ServerFrame {
 		public Busy {
-			Presence.check(reason);
+			RequiredFields.check(reason);
 		}
 
 	}
@@ -150,7 +150,7 @@ public sealed interface ServerFrame {
 	@JsonTypeName("9")
 	record Answer(long id, long index, Result result) implements ServerFrame {
 		public Answer {
-			Presence.check(result);
+			RequiredFields.check(result);
 		}
 
 	}

@@ -19,7 +19,7 @@ package io.github.atomixspring.internal.protocol;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.github.atomixspring.internal.spelling.Spellings;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +41,7 @@ public final class SetMessages {
 	@JsonTypeName("30")
 	public record Add(PrimitiveId target, List<byte[]> elements, long timeToLive) implements Command {
 		public Add {
-			Presence.check(target);
+			RequiredFields.check(target);
 			elements = List.copyOf(elements);
 		}
 
@@ -56,7 +56,7 @@ public final class SetMessages {
 	@JsonTypeName("31")
 	public record Remove(PrimitiveId target, List<byte[]> elements) implements Command {
 		public Remove {
-			Presence.check(target);
+			RequiredFields.check(target);
 			elements = List.copyOf(elements);
 		}
 
@@ -76,7 +76,7 @@ public final class SetMessages {
 	@JsonTypeName("32")
 	public record Retain(PrimitiveId target, List<byte[]> elements) implements Command {
 		public Retain {
-			Presence.check(target);
+			RequiredFields.check(target);
 			elements = List.copyOf(elements);
 		}
 
@@ -97,9 +97,9 @@ public final class SetMessages {
 	 * @param spellings the unset fields of the elements, or null
 	 */
 	@JsonTypeName("40")
-	public record Get(PrimitiveId target, List<byte[]> elements, @Nullable Spellings spellings) implements Query {
+	public record Get(PrimitiveId target, List<byte[]> elements, @Nullable KeyForms spellings) implements Query {
 		public Get {
-			Presence.check(target);
+			RequiredFields.check(target);
 			elements = List.copyOf(elements);
 		}
 
@@ -117,9 +117,9 @@ public final class SetMessages {
 	 * @param spellings the unset fields of the elements, or null
 	 */
 	@JsonTypeName("30")
-	public record Contains(PrimitiveId target, List<byte[]> elements, @Nullable Spellings spellings) implements Query {
+	public record Contains(PrimitiveId target, List<byte[]> elements, @Nullable KeyForms spellings) implements Query {
 		public Contains {
-			Presence.check(target);
+			RequiredFields.check(target);
 			elements = List.copyOf(elements);
 		}
 
@@ -137,7 +137,7 @@ public final class SetMessages {
 	@JsonTypeName("31")
 	public record Size(PrimitiveId target) implements Query {
 		public Size {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -154,7 +154,7 @@ public final class SetMessages {
 	@JsonTypeName("32")
 	public record Page(PrimitiveId target, byte @Nullable [] after, int limit) implements Query {
 		public Page {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}

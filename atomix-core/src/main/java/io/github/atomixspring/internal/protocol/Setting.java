@@ -28,7 +28,7 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 @JsonFormat(shape = Shape.ARRAY)
 public record Setting(String name, String value) {
 	public Setting {
-		Presence.check(name, value);
+		RequiredFields.check(name, value);
 	}
 
 	/**

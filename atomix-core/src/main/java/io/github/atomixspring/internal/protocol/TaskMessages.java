@@ -52,7 +52,7 @@ public final class TaskMessages {
 	@JsonTypeName("76")
 	public record Submit(PrimitiveId target, long request, boolean awaited, byte[] task) implements Command {
 		public Submit {
-			Presence.check(target, task);
+			RequiredFields.check(target, task);
 		}
 
 	}
@@ -67,7 +67,7 @@ public final class TaskMessages {
 	@JsonTypeName("77")
 	public record Settle(PrimitiveId target, long token, boolean done) implements Command, Releasing {
 		public Settle {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -80,7 +80,7 @@ public final class TaskMessages {
 	@JsonTypeName("71")
 	public record Count(PrimitiveId target) implements Query {
 		public Count {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}

@@ -38,7 +38,7 @@ public final class TopicMessages {
 	@JsonTypeName("72")
 	public record Publish(PrimitiveId target, long request, boolean awaited, byte[] message) implements Command {
 		public Publish {
-			Presence.check(target, message);
+			RequiredFields.check(target, message);
 		}
 
 	}
@@ -54,7 +54,7 @@ public final class TopicMessages {
 	@JsonTypeName("73")
 	public record Received(PrimitiveId target, long number) implements Command, Releasing {
 		public Received {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}
@@ -70,7 +70,7 @@ public final class TopicMessages {
 	@JsonTypeName("71")
 	public record Published(PrimitiveId source, long number, boolean awaited, byte[] message) implements Event {
 		public Published {
-			Presence.check(source, message);
+			RequiredFields.check(source, message);
 		}
 
 		@Override

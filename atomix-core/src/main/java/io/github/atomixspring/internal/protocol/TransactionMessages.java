@@ -21,7 +21,7 @@ import java.util.List;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.github.atomixspring.internal.spelling.Spellings;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +58,7 @@ public final class TransactionMessages {
 		public static final int MAX_BYTES = (1 << 20) + (8 << 10);
 
 		public Commit {
-			Presence.check(target);
+			RequiredFields.check(target);
 			guards = List.copyOf(guards);
 			reads = List.copyOf(reads);
 			writes = List.copyOf(writes);
@@ -81,9 +81,9 @@ public final class TransactionMessages {
 	 * @param spellings the unset fields of the key, or null
 	 */
 	@JsonFormat(shape = Shape.ARRAY)
-	public record Expectation(PrimitiveId primitive, byte[] key, long number, @Nullable Spellings spellings) {
+	public record Expectation(PrimitiveId primitive, byte[] key, long number, @Nullable KeyForms spellings) {
 		public Expectation {
-			Presence.check(primitive, key);
+			RequiredFields.check(primitive, key);
 		}
 
 		public Expectation(PrimitiveId primitive, byte[] key, long number) {

@@ -90,7 +90,7 @@ public final class TreeMessages {
 	public record Update(PrimitiveId target, String path, byte[] value, long timeToLive, Condition condition,
 			boolean recursive) implements Command {
 		public Update {
-			Presence.check(target, path, value, condition);
+			RequiredFields.check(target, path, value, condition);
 		}
 
 	}
@@ -105,7 +105,7 @@ public final class TreeMessages {
 	@JsonTypeName("55")
 	public record Remove(PrimitiveId target, String path, Condition condition) implements Command {
 		public Remove {
-			Presence.check(target, path, condition);
+			RequiredFields.check(target, path, condition);
 		}
 
 		@Override
@@ -124,7 +124,7 @@ public final class TreeMessages {
 	@JsonTypeName("52")
 	public record Get(PrimitiveId target, String path) implements Query {
 		public Get {
-			Presence.check(target, path);
+			RequiredFields.check(target, path);
 		}
 
 	}
@@ -142,9 +142,9 @@ public final class TreeMessages {
 	@JsonTypeName("53")
 	public record Children(PrimitiveId target, String path, @Nullable String after, int limit) implements Query {
 		public Children {
-			Presence.check(target, path);
+			RequiredFields.check(target, path);
 			if (after != null) {
-				Presence.check(after);
+				RequiredFields.check(after);
 			}
 		}
 

@@ -39,7 +39,7 @@ public final class ValueMessages {
 	public record Update(PrimitiveId target, byte @Nullable [] value, long timeToLive,
 			Condition condition) implements Command {
 		public Update {
-			Presence.check(target, condition);
+			RequiredFields.check(target, condition);
 		}
 
 		@Override
@@ -57,7 +57,7 @@ public final class ValueMessages {
 	@JsonTypeName("7")
 	public record Get(PrimitiveId target) implements Query {
 		public Get {
-			Presence.check(target);
+			RequiredFields.check(target);
 		}
 
 	}

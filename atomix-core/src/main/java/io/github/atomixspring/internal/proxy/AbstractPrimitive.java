@@ -57,7 +57,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	private final @Nullable CreationGate gate;
 
-	private final Lane lane;
+	private final OperationChannel lane;
 
 	private final Mailbox mailbox = new Mailbox();
 
@@ -98,7 +98,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 		this.id = PrimitiveId.of(type, name);
 		this.onClose = onClose;
 		this.gate = (configuration != null) ? new CreationGate(session, this.id, configuration) : null;
-		this.lane = new Lane(this, this.gate);
+		this.lane = new OperationChannel(this, this.gate);
 	}
 
 	/**
@@ -243,7 +243,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	 * Returns the lane of the blocking API.
 	 * @return the lane
 	 */
-	protected final Lane lane() {
+	protected final OperationChannel lane() {
 		return this.lane;
 	}
 

@@ -18,8 +18,8 @@ package io.github.atomixspring.internal.proxy;
 
 import java.util.List;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
-import io.github.atomixspring.internal.spelling.Spelling;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL} on
  * @param renewal both forms, or null if they are the same
  */
-public record EncodedKey(Spelling spelling, @Nullable Renewal renewal) {
+public record EncodedKey(KeyForm spelling, @Nullable Renewal renewal) {
 
 	/**
 	 * Returns a key that has always been written in one way.
@@ -38,7 +38,7 @@ public record EncodedKey(Spelling spelling, @Nullable Renewal renewal) {
 	 * @return the key
 	 */
 	public static EncodedKey of(byte[] bytes) {
-		return new EncodedKey(Spelling.exact(bytes), null);
+		return new EncodedKey(KeyForm.exact(bytes), null);
 	}
 
 	/**
@@ -63,7 +63,7 @@ public record EncodedKey(Spelling spelling, @Nullable Renewal renewal) {
 	 * @return the key of that entry
 	 */
 	EncodedKey readFrom(byte[] stored) {
-		Spelling shorter = (this.spelling.unset() != null) ? this.spelling.shortenTo(stored) : null;
+		KeyForm shorter = (this.spelling.unset() != null) ? this.spelling.shortenTo(stored) : null;
 		return (shorter != null) ? new EncodedKey(shorter, null) : of(stored);
 	}
 
@@ -71,7 +71,7 @@ public record EncodedKey(Spelling spelling, @Nullable Renewal renewal) {
 	 * Returns under what the key can be stored.
 	 * @return the present form, and then the former one if there is one
 	 */
-	public List<Spelling> forms() {
+	public List<KeyForm> forms() {
 		return (this.renewal != null) ? List.of(this.spelling, this.renewal.formerSpelling()) : List.of(this.spelling);
 	}
 
@@ -83,7 +83,7 @@ public record EncodedKey(Spelling spelling, @Nullable Renewal renewal) {
 		return size(this.spelling) + ((this.renewal != null) ? size(this.renewal.formerSpelling()) : 0);
 	}
 
-	private static int size(Spelling form) {
+	private static int size(KeyForm form) {
 		return form.bytes().length + Integer.BYTES * form.offsets().size();
 	}
 

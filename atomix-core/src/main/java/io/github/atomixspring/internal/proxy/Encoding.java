@@ -26,12 +26,12 @@ import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.codec.EvolvedCodec;
 import io.github.atomixspring.codec.UnreadableResultException;
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyFormCodec;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.SpellingCodec;
-import io.github.atomixspring.internal.spelling.Spellings;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +53,7 @@ public final class Encoding<T> {
 
 	private final @Nullable EvolvedCodec<T> evolved;
 
-	private final @Nullable SpellingCodec<T> speller;
+	private final @Nullable KeyFormCodec<T> speller;
 
 	private final String what;
 
@@ -61,7 +61,7 @@ public final class Encoding<T> {
 
 	private final boolean exact;
 
-	private final Origins origins = new Origins();
+	private final OriginalBytes origins = new OriginalBytes();
 
 	/**
 	 * Creates an encoding.
@@ -74,7 +74,7 @@ public final class Encoding<T> {
 		this.codec = codec;
 		this.keyCodec = Codecs.forKeys(codec);
 		this.evolved = (codec instanceof EvolvedCodec<T> changed) ? changed : null;
-		this.speller = (codec instanceof SpellingCodec) ? (SpellingCodec<T>) this.keyCodec : null;
+		this.speller = (codec instanceof KeyFormCodec) ? (KeyFormCodec<T>) this.keyCodec : null;
 		this.what = what;
 		this.session = session;
 		this.exact = Codecs.isExact(codec);
@@ -187,8 +187,8 @@ public final class Encoding<T> {
 		return this.speller != null && !isReadAs(stored, stored, this.keyCodec);
 	}
 
-	private Spelling spell(T key, byte[] bytes) {
-		return (this.speller != null) ? this.speller.spell(key, bytes) : Spelling.exact(bytes);
+	private KeyForm spell(T key, byte[] bytes) {
+		return (this.speller != null) ? this.speller.spell(key, bytes) : KeyForm.exact(bytes);
 	}
 
 	private EncodedKey toKey(T key, byte[] bytes) {
@@ -196,9 +196,9 @@ public final class Encoding<T> {
 			return EncodedKey.of(bytes);
 		}
 		byte[] former = writeFormer(key, bytes, this.evolved);
-		Spelling present = spell(key, bytes);
+		KeyForm present = spell(key, bytes);
 		return new EncodedKey(present, Arrays.equals(former, bytes) ? null : new Renewal(former, bytes,
-				isReadAs(former, former, this.keyCodec), Spellings.of(List.of(spell(key, former), present))));
+				isReadAs(former, former, this.keyCodec), KeyForms.of(List.of(spell(key, former), present))));
 	}
 
 	/**
@@ -363,9 +363,9 @@ public final class Encoding<T> {
 	 * @param value the value; null expects none
 	 * @return the expectation
 	 */
-	public Expected expect(@Nullable T value) {
+	public ExpectedValue expect(@Nullable T value) {
 		byte[] bytes = encodeNullable(value);
-		return new Expected(bytes, (stored, version) -> value != null && bytes != null
+		return new ExpectedValue(bytes, (stored, version) -> value != null && bytes != null
 				&& (isAlike(stored, bytes) || isFormer(value, stored, version)));
 	}
 

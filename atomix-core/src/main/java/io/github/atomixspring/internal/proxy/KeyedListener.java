@@ -18,9 +18,9 @@ package io.github.atomixspring.internal.proxy;
 
 import java.util.Objects;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Event;
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,7 @@ public record KeyedListener<L>(L listener, @Nullable EncodedKey key) {
 	 * @return whether the listener is for it
 	 */
 	public boolean concerns(Event.EntryChanged changed) {
-		Spelling stored = Spellings.at(changed.spellings(), 0, changed.key());
+		KeyForm stored = KeyForms.at(changed.spellings(), 0, changed.key());
 		return this.key == null || this.key.forms().stream().anyMatch((form) -> form.matches(stored));
 	}
 

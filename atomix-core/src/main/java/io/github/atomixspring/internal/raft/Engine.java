@@ -27,9 +27,9 @@ import java.util.stream.IntStream;
 import io.github.atomixspring.internal.gateway.DivisionListener;
 import io.github.atomixspring.internal.gateway.Gateway;
 import io.github.atomixspring.internal.gateway.GatewayInfo;
-import io.github.atomixspring.internal.gateway.Mandate;
 import io.github.atomixspring.internal.gateway.PartitionBackups;
 import io.github.atomixspring.internal.gateway.RaftLogAccess;
+import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.link.LinkAcceptor;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.peer.Admission;
@@ -38,7 +38,7 @@ import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.RestoreProgress;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
-import io.github.atomixspring.internal.statemachine.Beginning;
+import io.github.atomixspring.internal.statemachine.ClusterBootstrap;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.SnapshotCounts;
@@ -91,7 +91,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 
 	private volatile String clusterId = "";
 
-	private volatile Mandate mandate = Mandate.UNLIMITED;
+	private volatile ServingLease mandate = ServingLease.UNLIMITED;
 
 	/**
 	 * Creates the engine of one of several partitions with the software of some time.
@@ -319,11 +319,11 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	public @Nullable LongFunction<LogEntry.Item> beginning(ReplicatedState state) {
 		long history = this.mandate.history();
 		if (history != 0) {
-			return Beginning.ofHistory(state, history, this.founderLevel);
+			return ClusterBootstrap.ofHistory(state, history, this.founderLevel);
 		}
 		// Software that knows less than this began without.
 		return (this.known > FeatureLevel.RESTORE)
-				? Beginning.next(state, System.currentTimeMillis(), this.founderLevel) : null;
+				? ClusterBootstrap.next(state, System.currentTimeMillis(), this.founderLevel) : null;
 	}
 
 	@Override
@@ -356,12 +356,12 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	}
 
 	@Override
-	public void limitBy(Mandate newMandate) {
+	public void limitBy(ServingLease newMandate) {
 		this.mandate = newMandate;
 	}
 
 	@Override
-	public Mandate mandate() {
+	public ServingLease mandate() {
 		return this.mandate;
 	}
 

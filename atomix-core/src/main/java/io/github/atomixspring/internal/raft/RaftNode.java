@@ -120,7 +120,7 @@ public final class RaftNode {
 		Replication replication = new Replication(config);
 		replication.apply(parameters);
 		groups.forEach(replication::add);
-		Port port = new Port(config, () -> hosts(running.get()), services.behind(new RaftFence(peer)),
+		Port port = new Port(config, () -> hosts(running.get()), services.behind(new RaftCallFilter(peer)),
 				new FollowerService(built::join));
 		port.apply(parameters);
 		RaftThreads threads = new RaftThreads(peer);
@@ -266,7 +266,7 @@ public final class RaftNode {
 	 * @throws IOException if one cannot be closed
 	 */
 	public void removeGroups() throws IOException {
-		divisions().forEach(Updater::stop);
+		divisions().forEach(ApplyThread::stop);
 		List<RaftGroupId> removed = this.groups;
 		this.groups = List.of();
 		this.threads.endEvictions();
@@ -554,7 +554,7 @@ public final class RaftNode {
 	 */
 	public void close() {
 		this.threads.expectEnd();
-		divisions().forEach(Updater::stop);
+		divisions().forEach(ApplyThread::stop);
 		this.threads.endEvictions();
 		FailedLogs.awaitClosed(this.server.getId().toString());
 		try {

@@ -33,8 +33,8 @@ import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.peer.StartFailures;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.replication.Replica;
-import io.github.atomixspring.internal.runtime.Epilogue;
-import io.github.atomixspring.internal.statemachine.Applied;
+import io.github.atomixspring.internal.runtime.DeferredTasks;
+import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.UnavailableException;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -83,7 +83,7 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 
 	private final int known;
 
-	private volatile @Nullable TermMark leaderships;
+	private volatile @Nullable TermWatermark leaderships;
 
 	private volatile @Nullable LogCompaction compaction;
 
@@ -140,7 +140,7 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 	@Override
 	public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
 		super.initialize(server, groupId, storage);
-		this.leaderships = TermMark.ofLeaderships(storage.getStorageDir().getRoot().toPath());
+		this.leaderships = TermWatermark.ofLeaderships(storage.getStorageDir().getRoot().toPath());
 		this.snapshots.open(storage);
 		RaftServer.Division division = server.getDivision(groupId);
 		this.files = new DivisionFiles(division, storage, this.snapshots);
@@ -197,7 +197,7 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 		RaftServer server = getServer().getNow(null);
 		try {
 			if (server != null) {
-				Updater.awaitApplying(server.getDivision(getGroupId()));
+				ApplyThread.awaitApplying(server.getDivision(getGroupId()));
 			}
 		}
 		catch (IOException ex) {
@@ -260,7 +260,7 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 
 	@Override
 	public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-		try (Epilogue deliveries = Epilogue.open()) {
+		try (DeferredTasks deliveries = DeferredTasks.open()) {
 			apply(transaction);
 		}
 		LogCompaction current = this.compaction;
@@ -277,7 +277,7 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 		RaftClientRequest request = transaction.getClientRequest();
 		this.lock.lock();
 		try {
-			Applied applied = this.state.apply(bytes);
+			ApplyResult applied = this.state.apply(bytes);
 			publish();
 			updateLastAppliedTermIndex(termIndex.getTerm(), termIndex.getIndex());
 			if (applied.failure() != null) {

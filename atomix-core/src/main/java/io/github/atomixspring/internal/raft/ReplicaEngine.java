@@ -19,7 +19,7 @@ package io.github.atomixspring.internal.raft;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.gateway.Mandate;
+import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.link.LinkAcceptor;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.peer.CapturedState;
@@ -91,7 +91,7 @@ public interface ReplicaEngine {
 	 * Limits for how long the state is served.
 	 * @param mandate the limit
 	 */
-	void limitBy(Mandate mandate);
+	void limitBy(ServingLease mandate);
 
 	/**
 	 * Returns the greatest number that the state has given, as far as it is applied here.

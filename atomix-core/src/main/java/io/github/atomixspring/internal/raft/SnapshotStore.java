@@ -36,7 +36,7 @@ import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.internal.storage.DurableFiles;
-import io.github.atomixspring.internal.storage.Room;
+import io.github.atomixspring.internal.storage.FreeSpace;
 import io.github.atomixspring.internal.storage.SnapshotCounts;
 import io.github.atomixspring.internal.storage.SnapshotFile;
 import io.github.atomixspring.primitive.AtomixException;
@@ -79,11 +79,11 @@ class SnapshotStore {
 
 	private final CachingStorage storage = new CachingStorage();
 
-	private final Pace pace = new Pace(System::nanoTime, LockSupport::parkNanos);
+	private final SnapshotThrottle pace = new SnapshotThrottle(System::nanoTime, LockSupport::parkNanos);
 
 	private final ExecutorService executor;
 
-	private final Room room;
+	private final FreeSpace room;
 
 	private final SnapshotCounts counts;
 
@@ -136,7 +136,7 @@ class SnapshotStore {
 	 */
 	private volatile CompletableFuture<Long> lastWrite = CompletableFuture.completedFuture(durableIndex());
 
-	SnapshotStore(String node, Room room, SnapshotCounts counts) {
+	SnapshotStore(String node, FreeSpace room, SnapshotCounts counts) {
 		this.room = room;
 		this.counts = counts;
 		this.executor = Executors.newSingleThreadExecutor((task) -> {
@@ -305,7 +305,7 @@ class SnapshotStore {
 			// good.
 			boolean unknown = this.sizeUnknown;
 			this.sizeUnknown = false;
-			Room available = (this.required || uncoveredBytes() >= WORTH_THE_RESERVE) ? this.room.withReserve()
+			FreeSpace available = (this.required || uncoveredBytes() >= WORTH_THE_RESERVE) ? this.room.withReserve()
 					: this.room;
 			available.require((unknown) ? 0 : this.counts.bytes());
 			MD5Hash md5 = MD5Hash.newInstance(SnapshotFile.write(target, level, parts, (bytes) -> {

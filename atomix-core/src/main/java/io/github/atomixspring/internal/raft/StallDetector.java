@@ -64,13 +64,13 @@ public final class StallDetector {
 
 	private long now;
 
-	private Standstill campaign = new Standstill();
+	private ProgressTimer campaign = new ProgressTimer();
 
-	private Standstill flush = new Standstill();
+	private ProgressTimer flush = new ProgressTimer();
 
-	private Standstill commit = new Standstill();
+	private ProgressTimer commit = new ProgressTimer();
 
-	private Map<String, Standstill> matches = new HashMap<>();
+	private Map<String, ProgressTimer> matches = new HashMap<>();
 
 	private boolean slowFlush;
 
@@ -96,9 +96,9 @@ public final class StallDetector {
 	 * Forgets what stood still, since there is another server.
 	 */
 	public void restarted() {
-		this.campaign = new Standstill();
-		this.flush = new Standstill();
-		this.commit = new Standstill();
+		this.campaign = new ProgressTimer();
+		this.flush = new ProgressTimer();
+		this.commit = new ProgressTimer();
 		this.matches = new HashMap<>();
 		this.slowFlush = false;
 	}
@@ -190,7 +190,7 @@ public final class StallDetector {
 			long elapsed) {
 		boolean due = voter.isLost() || (answering.contains(voter) && voter.next() >= progress.start()
 				&& voter.match() < progress.committed());
-		long standing = this.matches.computeIfAbsent(voter.peer(), (peer) -> new Standstill())
+		long standing = this.matches.computeIfAbsent(voter.peer(), (peer) -> new ProgressTimer())
 			.observe(voter.match(), due, elapsed);
 		if (standing < ((voter.isLost()) ? LOST_LIMIT : MATCH_LIMIT) * this.unit) {
 			return null;

@@ -76,10 +76,10 @@ final class TermRecovery {
 	static void recover(Path group) throws IOException {
 		Path log = group.resolve("current");
 		Path file = log.resolve(FILE);
-		TermMark votes = TermMark.ofVotes(group);
+		TermWatermark votes = TermWatermark.ofVotes(group);
 		long term = read(file);
 		if (term < 0) {
-			term = Math.max(LogEnd.read(log).term(), Math.max(votes.read(), TermMark.ofLeaderships(group).read()))
+			term = Math.max(LogEnd.read(log).term(), Math.max(votes.read(), TermWatermark.ofLeaderships(group).read()))
 					+ ELECTIONS;
 			SnapshotFile.replace(file, content(RaftStorageMetadata.valueOf(term, null)));
 			logger.warn("The term and vote in {} were lost, as on a full disk. This member goes on from the term {},"

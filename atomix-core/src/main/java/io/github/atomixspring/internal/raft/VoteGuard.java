@@ -43,7 +43,7 @@ public final class VoteGuard implements ServerInterceptor {
 
 	private final Function<String, Path> directories;
 
-	private final Map<String, TermMark> marks = new ConcurrentHashMap<>();
+	private final Map<String, TermWatermark> marks = new ConcurrentHashMap<>();
 
 	/**
 	 * Creates a guard.
@@ -73,7 +73,7 @@ public final class VoteGuard implements ServerInterceptor {
 
 	private void mark(RequestVoteReplyProto vote) throws IOException {
 		String group = ProtoUtils.toRaftGroupId(vote.getServerReply().getRaftGroupId()).getUuid().toString();
-		this.marks.computeIfAbsent(group, (id) -> TermMark.ofVotes(this.directories.apply(id))).raise(vote.getTerm());
+		this.marks.computeIfAbsent(group, (id) -> TermWatermark.ofVotes(this.directories.apply(id))).raise(vote.getTerm());
 	}
 
 	/**

@@ -29,7 +29,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-import io.github.atomixspring.internal.runtime.Epilogue;
+import io.github.atomixspring.internal.runtime.DeferredTasks;
 import io.github.atomixspring.internal.wire.Connection;
 import io.github.atomixspring.internal.wire.FrameHandler;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -152,7 +152,7 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 	}
 
 	private static void complete(CompletableFuture<Long> term, Long answer, @Nullable Throwable failure) {
-		try (Epilogue deliveries = Epilogue.open()) {
+		try (DeferredTasks deliveries = DeferredTasks.open()) {
 			if (failure != null) {
 				term.completeExceptionally(failure);
 			}

@@ -55,7 +55,7 @@ final class Attendance {
 
 	private final MemberView view;
 
-	private final Roster roster;
+	private final MemberList roster;
 
 	private final BiFunction<Member, DescribeRequest, CompletableFuture<NodeDescription>> questions;
 
@@ -75,7 +75,7 @@ final class Attendance {
 	 * @param roster the members
 	 * @param questions asks a member to describe itself
 	 */
-	Attendance(String node, MemberView view, Roster roster,
+	Attendance(String node, MemberView view, MemberList roster,
 			BiFunction<Member, DescribeRequest, CompletableFuture<NodeDescription>> questions) {
 		this.node = node;
 		this.view = view;

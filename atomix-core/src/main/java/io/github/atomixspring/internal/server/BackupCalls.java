@@ -68,9 +68,9 @@ final class BackupCalls implements PartitionLeaders {
 
 	private final MemberView view;
 
-	private final Levels levels;
+	private final FeatureLevelUpgrader levels;
 
-	BackupCalls(MemberContext context, Levels levels) {
+	BackupCalls(MemberContext context, FeatureLevelUpgrader levels) {
 		this.config = context.config();
 		this.engines = context.engines();
 		this.storage = context.storage();
@@ -132,7 +132,7 @@ final class BackupCalls implements PartitionLeaders {
 		// Where there is no such level yet there is nothing to forget.
 		return (piece.number() == BackupRequest.NO_PIECE) ? CompletableFuture.completedFuture(new RestoreProgress(0, 0))
 				: this.levels.require(partition, FeatureLevel.RESTORE).exceptionally((failure) -> {
-					throw new BackupException("The backup cannot be brought back yet: " + Levels.message(failure),
+					throw new BackupException("The backup cannot be brought back yet: " + FeatureLevelUpgrader.message(failure),
 							failure);
 				}).thenCompose((raised) -> engine.restore(piece));
 	}
@@ -146,7 +146,7 @@ final class BackupCalls implements PartitionLeaders {
 				Objects.requireNonNull(this.storage.metadata().clusterId()), partition, piece);
 		return this.client.backup(leader, request, CALL_TIMEOUT)
 			.exceptionally((failure) -> new BackupReply((piece != null) ? BackupReply.UNKNOWN : BackupReply.AGAIN,
-					ChangeReply.printable("Node '" + leader.id() + "' has not answered: " + Levels.message(failure)), 0,
+					ChangeReply.printable("Node '" + leader.id() + "' has not answered: " + FeatureLevelUpgrader.message(failure)), 0,
 					0, 0))
 			.thenApply(BackupReply::orThrow);
 	}

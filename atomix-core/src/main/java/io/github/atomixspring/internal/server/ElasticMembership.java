@@ -25,11 +25,11 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.elastic.ElasticNode;
-import io.github.atomixspring.internal.elastic.Standing;
+import io.github.atomixspring.internal.elastic.ElasticStatus;
 import io.github.atomixspring.internal.raft.FormerPeers;
-import io.github.atomixspring.internal.raft.PeerWatch;
+import io.github.atomixspring.internal.raft.PeerReconnector;
 import io.github.atomixspring.internal.raft.RaftNode;
-import io.github.atomixspring.internal.raft.ServerRenewal;
+import io.github.atomixspring.internal.raft.RestartPolicy;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import org.apache.ratis.protocol.RaftGroup;
@@ -61,9 +61,9 @@ final class ElasticMembership implements Membership {
 
 	private final ElasticNode elasticNode;
 
-	private final PeerWatch peers;
+	private final PeerReconnector peers;
 
-	private final Verifications verifications;
+	private final DigestChecks verifications;
 
 	private final Interval watchTimer = new Interval(TimeUnit.SECONDS.toNanos(1));
 
@@ -75,8 +75,8 @@ final class ElasticMembership implements Membership {
 		this.context = context;
 		this.self = context.config().self().id();
 		this.elasticNode = elasticNode;
-		this.peers = new PeerWatch(this.self, context.client());
-		this.verifications = new Verifications(context);
+		this.peers = new PeerReconnector(this.self, context.client());
+		this.verifications = new DigestChecks(context);
 		this.formerPeers = new FormerPeers(this.self);
 		context.roster().follow(elasticNode::voters);
 	}
@@ -101,12 +101,12 @@ final class ElasticMembership implements Membership {
 	@Override
 	public @Nullable String reasonToStartAgain(RaftNode node) {
 		return (this.elasticNode.mustStartAgain()) ? "has to join again, since the cluster has gone on without it,"
-				: ServerRenewal.reason(node, this.context.engines());
+				: RestartPolicy.reason(node, this.context.engines());
 	}
 
 	@Override
 	public void advance(RaftNode node) throws IOException {
-		Standing standing = this.elasticNode.advance(node);
+		ElasticStatus standing = this.elasticNode.advance(node);
 		this.context.view().set(standing);
 		if (this.watchTimer.isDue()) {
 			this.peers.advance((standing.voter()) ? node.divisions() : List.of());

@@ -37,14 +37,14 @@ import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.raft.Comeback;
-import io.github.atomixspring.internal.raft.CommitMark;
+import io.github.atomixspring.internal.raft.CommitWatermark;
 import io.github.atomixspring.internal.raft.GroupDirectory;
 import io.github.atomixspring.internal.raft.KnownLeader;
-import io.github.atomixspring.internal.raft.PeerWatch;
+import io.github.atomixspring.internal.raft.PeerReconnector;
+import io.github.atomixspring.internal.raft.PendingRejoin;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
-import io.github.atomixspring.internal.raft.ServerRenewal;
+import io.github.atomixspring.internal.raft.RestartPolicy;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.apache.ratis.protocol.RaftGroup;
@@ -94,7 +94,7 @@ final class FixedMembership implements Membership {
 
 	private final StorageDirectory storage;
 
-	private final Roster roster;
+	private final MemberList roster;
 
 	private final NodeClient client;
 
@@ -102,17 +102,17 @@ final class FixedMembership implements Membership {
 
 	private final Polls polls;
 
-	private final LeaderSpread spread;
+	private final LeaderBalancer spread;
 
 	private final StrayPeers strays;
 
 	private final OldCopyCheck copies;
 
-	private final PeerWatch peers;
+	private final PeerReconnector peers;
 
-	private final Comeback comeback;
+	private final PendingRejoin comeback;
 
-	private final Claims claims;
+	private final SplitClusterDetector claims;
 
 	private final Attendance attendance;
 
@@ -124,11 +124,11 @@ final class FixedMembership implements Membership {
 
 	private final Interval watchTimer = new Interval(WATCH_INTERVAL);
 
-	private final Verifications verifications;
+	private final DigestChecks verifications;
 
 	private final Interval markTimer = new Interval(MARK_INTERVAL);
 
-	private final Map<Integer, CommitMark> commitMarks = new ConcurrentHashMap<>();
+	private final Map<Integer, CommitWatermark> commitMarks = new ConcurrentHashMap<>();
 
 	private @Nullable CompletableFuture<JoinReply> joining;
 
@@ -140,7 +140,7 @@ final class FixedMembership implements Membership {
 
 	private final long created = System.nanoTime();
 
-	FixedMembership(MemberContext context, MemberChanges changes, Claims claims) {
+	FixedMembership(MemberContext context, MemberChanges changes, SplitClusterDetector claims) {
 		this.config = context.config();
 		this.engines = context.engines();
 		this.storage = context.storage();
@@ -148,13 +148,13 @@ final class FixedMembership implements Membership {
 		this.client = context.client();
 		this.view = context.view();
 		this.polls = new Polls(this.config, this.roster, this.client);
-		this.spread = new LeaderSpread(context);
+		this.spread = new LeaderBalancer(context);
 		this.strays = new StrayPeers(context, changes);
 		this.copies = new OldCopyCheck(this.storage, this.roster, this.client);
-		this.peers = new PeerWatch(this.config.self().id(), this.client);
+		this.peers = new PeerReconnector(this.config.self().id(), this.client);
 		this.comeback = changes.comeback();
 		this.claims = claims;
-		this.verifications = new Verifications(context);
+		this.verifications = new DigestChecks(context);
 		this.attendance = new Attendance(this.config.self().id(), this.view, this.roster,
 				(member, request) -> this.client.describe(member, request, DESCRIBE_TIMEOUT));
 	}
@@ -200,7 +200,7 @@ final class FixedMembership implements Membership {
 		for (int partition = 0; partition < this.engines.size(); partition++) {
 			RaftServer.Division division = node.division(partition);
 			if (division != null) {
-				CommitMark mark = CommitMark.read(this.storage.groupDirectory(metadata, partition));
+				CommitWatermark mark = CommitWatermark.read(this.storage.groupDirectory(metadata, partition));
 				mark.check(lastIndex(division));
 				this.commitMarks.put(partition, mark);
 				this.engines.get(partition)
@@ -226,7 +226,7 @@ final class FixedMembership implements Membership {
 		});
 	}
 
-	private void mark(CommitMark mark, RaftServer.Division division) {
+	private void mark(CommitWatermark mark, RaftServer.Division division) {
 		try {
 			mark.advance(division.getRaftLog().getLastCommittedIndex());
 		}
@@ -250,7 +250,7 @@ final class FixedMembership implements Membership {
 		if (this.comeback.isDue()) {
 			return (this.comeback.role() == JoinRequest.VOTER) ? "gets a vote" : "is a listener now";
 		}
-		return ServerRenewal.reason(node, this.engines);
+		return RestartPolicy.reason(node, this.engines);
 	}
 
 	@Override
@@ -265,8 +265,8 @@ final class FixedMembership implements Membership {
 	private void form(RaftNode node) throws IOException {
 		NodeMetadata metadata = this.storage.metadata();
 		Map<String, NodeDescription> answers = this.polls.poll(this.view.request(), DESCRIBE_TIMEOUT);
-		Formation.Decision decision = Formation.decide(this.config, metadata.peer(), answers);
-		if (decision instanceof Formation.Wait wait) {
+		ClusterFormation.Decision decision = ClusterFormation.decide(this.config, metadata.peer(), answers);
+		if (decision instanceof ClusterFormation.Wait wait) {
 			String problem = Stream.of(wait.problem(), this.polls.describeRefusals())
 				.filter((part) -> !part.isEmpty())
 				.collect(Collectors.joining("; "));
@@ -274,18 +274,18 @@ final class FixedMembership implements Membership {
 					+ (problem.isEmpty() ? "" : "; " + problem);
 			waits(NodeState.FORMING, text, !problem.isEmpty());
 		}
-		else if (decision instanceof Formation.Form form && mayForm()) {
+		else if (decision instanceof ClusterFormation.Form form && mayForm()) {
 			String clusterId = UUID.randomUUID().toString();
 			logger.info("Cluster '{}' is made with the id {} and the members {}", this.config.cluster(), clusterId,
 					form.peers());
 			enter(node, metadata.with(clusterId, NodeMetadata.Phase.FORMED, form.peers()), NodeState.RUNNING);
 		}
-		else if (decision instanceof Formation.Adopt adopt) {
+		else if (decision instanceof ClusterFormation.Adopt adopt) {
 			logger.info("Node '{}' takes part in cluster '{}' with the id {}", metadata.node(), this.config.cluster(),
 					adopt.clusterId());
 			enter(node, metadata.with(adopt.clusterId(), NodeMetadata.Phase.FORMED, adopt.peers()), NodeState.RUNNING);
 		}
-		else if (decision instanceof Formation.Join join) {
+		else if (decision instanceof ClusterFormation.Join join) {
 			logger.info("Node '{}' has no data and asks to be taken into cluster '{}' with the id {}", metadata.node(),
 					this.config.cluster(), join.clusterId());
 			enter(node, metadata.with(join.clusterId(), NodeMetadata.Phase.JOINING, List.of()), NodeState.JOINING);

@@ -43,9 +43,9 @@ final class MemberAdmission {
 
 	private final StorageDirectory storage;
 
-	private final Levels levels;
+	private final FeatureLevelUpgrader levels;
 
-	MemberAdmission(MemberContext context, Levels levels) {
+	MemberAdmission(MemberContext context, FeatureLevelUpgrader levels) {
 		this.node = context.config().self().id();
 		this.storage = context.storage();
 		this.levels = levels;

@@ -30,7 +30,7 @@ import io.github.atomixspring.internal.peer.ChangeReply;
 import io.github.atomixspring.internal.peer.ChangeRequest;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
-import io.github.atomixspring.internal.raft.Comeback;
+import io.github.atomixspring.internal.raft.PendingRejoin;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -56,23 +56,23 @@ final class MemberChanges {
 
 	private final MemberView view;
 
-	private final LeaderChanges leader;
+	private final ConfigurationChanger leader;
 
-	private final Comeback comeback = new Comeback();
+	private final PendingRejoin comeback = new PendingRejoin();
 
-	MemberChanges(MemberContext context, Levels levels) {
+	MemberChanges(MemberContext context, FeatureLevelUpgrader levels) {
 		this.config = context.config();
 		this.storage = context.storage();
 		this.client = context.client();
 		this.view = context.view();
-		this.leader = new LeaderChanges(context, levels);
+		this.leader = new ConfigurationChanger(context, levels);
 	}
 
 	/**
 	 * Returns whether this member is to come back in another role.
 	 * @return what it was told of that
 	 */
-	Comeback comeback() {
+	PendingRejoin comeback() {
 		return this.comeback;
 	}
 

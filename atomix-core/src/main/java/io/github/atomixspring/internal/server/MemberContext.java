@@ -32,7 +32,7 @@ import io.github.atomixspring.internal.storage.StorageDirectory;
  * @param client asks them
  * @param view what is known of the member
  */
-record MemberContext(ServerConfig config, List<ReplicaEngine> engines, StorageDirectory storage, Roster roster,
+record MemberContext(ServerConfig config, List<ReplicaEngine> engines, StorageDirectory storage, MemberList roster,
 		NodeClient client, MemberView view) {
 
 	/**

@@ -34,7 +34,7 @@ import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
-import io.github.atomixspring.internal.elastic.Standing;
+import io.github.atomixspring.internal.elastic.ElasticStatus;
 import io.github.atomixspring.internal.link.PeerProblemException;
 import io.github.atomixspring.internal.peer.DescribeRequest;
 import io.github.atomixspring.internal.peer.GroupIds;
@@ -68,7 +68,7 @@ final class MemberView {
 
 	private final StorageDirectory storage;
 
-	private final Roster roster;
+	private final MemberList roster;
 
 	private final NodeClient client;
 
@@ -82,7 +82,7 @@ final class MemberView {
 
 	private volatile @Nullable String remark;
 
-	MemberView(ServerConfig config, List<ReplicaEngine> engines, StorageDirectory storage, Roster roster,
+	MemberView(ServerConfig config, List<ReplicaEngine> engines, StorageDirectory storage, MemberList roster,
 			NodeClient client, Headroom headroom) {
 		this.config = config;
 		this.engines = List.copyOf(engines);
@@ -105,7 +105,7 @@ final class MemberView {
 	 * Sets the state of a node with a registry.
 	 * @param standing where it stands
 	 */
-	void set(Standing standing) {
+	void set(ElasticStatus standing) {
 		this.condition = new Condition(standing.state(), standing.problem(), (standing.voter()) ? null
 				: new PartitionStatus(0, Role.NONE, standing.leader(), 0, NO_INDEX, NO_INDEX, NO_INDEX, NO_INDEX, null),
 				standing.awaitsLeader());
@@ -357,7 +357,7 @@ final class MemberView {
 
 	private MemberReport report(Member member, NodeDescription answer) {
 		return new MemberReport(member, answer.toStatus(this.roster.members()),
-				Formation.check(this.config, member, answer));
+				ClusterFormation.check(this.config, member, answer));
 	}
 
 	/**

@@ -47,11 +47,11 @@ final class OldCopyCheck {
 
 	private final StorageDirectory storage;
 
-	private final Roster roster;
+	private final MemberList roster;
 
 	private final NodeClient client;
 
-	OldCopyCheck(StorageDirectory storage, Roster roster, NodeClient client) {
+	OldCopyCheck(StorageDirectory storage, MemberList roster, NodeClient client) {
 		this.storage = storage;
 		this.roster = roster;
 		this.client = client;

@@ -48,7 +48,7 @@ final class Polls {
 
 	private final ServerConfig config;
 
-	private final Roster roster;
+	private final MemberList roster;
 
 	private final NodeClient client;
 
@@ -63,7 +63,7 @@ final class Polls {
 
 	private int turn;
 
-	Polls(ServerConfig config, Roster roster, NodeClient client) {
+	Polls(ServerConfig config, MemberList roster, NodeClient client) {
 		this.config = config;
 		this.roster = roster;
 		this.client = client;
@@ -189,12 +189,12 @@ final class Polls {
 				missing.add(name);
 				continue;
 			}
-			String problem = Formation.checkIdentity(this.config, member, answer);
+			String problem = ClusterFormation.checkIdentity(this.config, member, answer);
 			if (problem == null && answer.clusterId() != null && !Objects.equals(answer.clusterId(), clusterId)) {
 				problem = "node '" + member.id() + "' belongs to another cluster of the same name";
 			}
 			if (problem == null) {
-				problem = Formation.checkMembers(this.config, answer);
+				problem = ClusterFormation.checkMembers(this.config, answer);
 				reachable.add(name + (answer.isIn(NodeMetadata.Phase.FORMED) ? "" : " (without data)"));
 			}
 			if (problem != null) {

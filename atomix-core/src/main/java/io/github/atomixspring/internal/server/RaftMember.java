@@ -441,7 +441,7 @@ public final class RaftMember implements AutoCloseable {
 	 * Returns what raises the feature level while this member runs.
 	 * @return the levels
 	 */
-	Levels levels() {
+	FeatureLevelUpgrader levels() {
 		return Objects.requireNonNull(this.supervisor).levels();
 	}
 

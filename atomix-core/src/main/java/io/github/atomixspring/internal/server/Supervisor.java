@@ -36,7 +36,7 @@ import io.github.atomixspring.internal.peer.NodeService;
 import io.github.atomixspring.internal.peer.StartFailures;
 import io.github.atomixspring.internal.port.OwnCertificate;
 import io.github.atomixspring.internal.port.PortServices;
-import io.github.atomixspring.internal.raft.FileWatch;
+import io.github.atomixspring.internal.raft.FileMonitor;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
 import io.github.atomixspring.internal.raft.VoteGuard;
@@ -81,7 +81,7 @@ final class Supervisor {
 
 	private final @Nullable ElasticNode elasticNode;
 
-	private final Levels levels;
+	private final FeatureLevelUpgrader levels;
 
 	private final MemberChanges changes;
 
@@ -89,11 +89,11 @@ final class Supervisor {
 
 	private final Headroom headroom;
 
-	private final SpaceWatch spaceWatch;
+	private final SpaceMonitor spaceWatch;
 
-	private final StallWatch stallWatch;
+	private final StallMonitor stallWatch;
 
-	private final FileWatch fileWatch;
+	private final FileMonitor fileWatch;
 
 	private final ServerClosing closing;
 
@@ -119,18 +119,18 @@ final class Supervisor {
 		this.storage = storage;
 		this.metrics = metrics;
 		this.client = new NodeClient(config.self().id(), config.tls());
-		Roster roster = new Roster(config, storage);
+		MemberList roster = new MemberList(config, storage);
 		this.headroom = headroom;
 		this.view = new MemberView(config, engines, storage, roster, this.client, headroom);
 		MemberContext context = new MemberContext(config, engines, storage, roster, this.client, this.view);
-		this.levels = new Levels(context);
+		this.levels = new FeatureLevelUpgrader(context);
 		for (int partition = 0; partition < engines.size(); partition++) {
 			int number = partition;
 			engines.get(partition).foundedBy(() -> this.levels.prepare(number));
 		}
-		this.spaceWatch = new SpaceWatch(headroom, this.view, new Polls(config, roster, this.client), this.levels);
+		this.spaceWatch = new SpaceMonitor(headroom, this.view, new Polls(config, roster, this.client), this.levels);
 		this.changes = new MemberChanges(context, this.levels);
-		Claims claims = new Claims(config, System::nanoTime);
+		SplitClusterDetector claims = new SplitClusterDetector(config, System::nanoTime);
 		ElasticConfig elastic = config.elastic();
 		this.elasticNode = (elastic != null)
 				? new ElasticNode(config, elastic, engines.get(0), storage, this.client, this.levels::alone) : null;
@@ -138,10 +138,10 @@ final class Supervisor {
 				: new FixedMembership(context, this.changes, claims);
 		BackupCalls calls = new BackupCalls(context, this.levels);
 		this.backups = new Backups(config, engines, calls);
-		this.stallWatch = new StallWatch(config, this.view, this::stalled);
-		this.fileWatch = new FileWatch(storage, engines.get(0).carryover());
+		this.stallWatch = new StallMonitor(config, this.view, this::stalled);
+		this.fileWatch = new FileMonitor(storage, engines.get(0).carryover());
 		this.closing = new ServerClosing(config.self().id());
-		MemberAnswers answers = new MemberAnswers(context, this.changes, this.levels, calls, claims, this.elasticNode);
+		PeerRequestHandler answers = new PeerRequestHandler(context, this.changes, this.levels, calls, claims, this.elasticNode);
 		this.services = new PortServices(engines.stream().map(ReplicaEngine::acceptor).toList(),
 				List.of(NodeService.define(answers)), List.of(new VoteGuard(storage::groupDirectory)), filter);
 		this.executor = Executors.newSingleThreadScheduledExecutor((task) -> {
@@ -207,7 +207,7 @@ final class Supervisor {
 	 * Returns what raises the feature level.
 	 * @return the levels
 	 */
-	Levels levels() {
+	FeatureLevelUpgrader levels() {
 		return this.levels;
 	}
 

@@ -37,9 +37,9 @@ final class Liveness {
 
 	private final SessionConfig config;
 
-	private final Uplink uplink;
+	private final LeaderConnection uplink;
 
-	private final Exchange exchange;
+	private final PendingOperations exchange;
 
 	private final AnnouncedState announced;
 
@@ -61,7 +61,7 @@ final class Liveness {
 	 */
 	private boolean established;
 
-	Liveness(CriticalSection section, SessionConfig config, Uplink uplink, Exchange exchange,
+	Liveness(CriticalSection section, SessionConfig config, LeaderConnection uplink, PendingOperations exchange,
 			AnnouncedState announced) {
 		this.section = section;
 		this.config = config;
@@ -196,7 +196,7 @@ final class Liveness {
 	}
 
 	private void sendKeepAlive(long now) {
-		Exchange.Progress progress = this.exchange.progress();
+		PendingOperations.Progress progress = this.exchange.progress();
 		long number = this.keepAlives.send(now, progress.acknowledged(), progress.busy());
 		this.uplink.send(new ClientFrame.KeepAlive(this.session, number, progress.acknowledged(),
 				this.exchange.acknowledgeEvents()));

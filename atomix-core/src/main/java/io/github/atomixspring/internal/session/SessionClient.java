@@ -52,8 +52,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * Its parts share one lock, in {@link CriticalSection}, and call each other only
  * downwards: {@link SessionProtocol} decides what the frames of the leader mean,
- * {@link Liveness} knows how surely the session lives, {@link Exchange} keeps the
- * operations until they are answered, {@link Uplink} finds the leader.
+ * {@link Liveness} knows how surely the session lives, {@link PendingOperations} keeps the
+ * operations until they are answered, {@link LeaderConnection} finds the leader.
  */
 public final class SessionClient implements PrimitiveSession, AutoCloseable {
 
@@ -88,7 +88,7 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 
 	private final LocalReads localReads;
 
-	private final Exchange exchange;
+	private final PendingOperations exchange;
 
 	private final SessionProtocol protocol;
 
@@ -113,9 +113,9 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 		this.callbacks = new CallbackExecutor(config.node(), config.callbackExecutor());
 		this.announced = new AnnouncedState(this.section, this.dispatcher);
 		Handshake handshake = new Handshake(config, this.section, connector);
-		Uplink uplink = new Uplink(this.section, config, connector, handshake, random);
+		LeaderConnection uplink = new LeaderConnection(this.section, config, connector, handshake, random);
 		this.localReads = new LocalReads(reader);
-		this.exchange = new Exchange(this.section, config, this.lifecycle, uplink, this.localReads, this.dispatcher);
+		this.exchange = new PendingOperations(this.section, config, this.lifecycle, uplink, this.localReads, this.dispatcher);
 		Liveness liveness = new Liveness(this.section, config, uplink, this.exchange, this.announced);
 		this.protocol = new SessionProtocol(config, this.lifecycle, handshake, uplink, this.exchange, liveness);
 	}

@@ -32,15 +32,15 @@ final class SessionProtocol {
 
 	private final Handshake handshake;
 
-	private final Uplink uplink;
+	private final LeaderConnection uplink;
 
-	private final Exchange exchange;
+	private final PendingOperations exchange;
 
 	private final Liveness liveness;
 
 	private CompletableFuture<Void> whenClosed = new CompletableFuture<>();
 
-	SessionProtocol(SessionConfig config, Lifecycle lifecycle, Handshake handshake, Uplink uplink, Exchange exchange,
+	SessionProtocol(SessionConfig config, Lifecycle lifecycle, Handshake handshake, LeaderConnection uplink, PendingOperations exchange,
 			Liveness liveness) {
 		this.config = config;
 		this.lifecycle = lifecycle;

@@ -231,7 +231,7 @@ final class BusService extends Service {
 				message) -> open.add(new MessageEntry(token,
 						this.receipts.isAwaited(message.sender(), token) ? message.sender() : null, message.consumer(),
 						message.content())));
-		return new Parts<>(head, open, (entry) -> entry.content().length, Messages::new);
+		return new SnapshotChunks<>(head, open, (entry) -> entry.content().length, Messages::new);
 	}
 
 	@Override

@@ -20,9 +20,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.SpellingIndex;
-import io.github.atomixspring.internal.spelling.Spellings;
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyFormIndex;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +69,7 @@ sealed class Bytes implements Comparable<Bytes> {
 	 * @param spelling the spelling
 	 * @return the key
 	 */
-	static Bytes of(Spelling spelling) {
+	static Bytes of(KeyForm spelling) {
 		return spelling.offsets().isEmpty() ? new Bytes(spelling.bytes()) : new Spelled(spelling);
 	}
 
@@ -80,7 +80,7 @@ sealed class Bytes implements Comparable<Bytes> {
 	 * @param index their index
 	 * @return the key
 	 */
-	static Bytes resolve(Spelling asked, NavigableMap<Bytes, ?> keys, SpellingIndex index) {
+	static Bytes resolve(KeyForm asked, NavigableMap<Bytes, ?> keys, KeyFormIndex index) {
 		Bytes own = of(asked);
 		byte[] stored = (asked.unset() == null || keys.containsKey(own)) ? null : index.find(asked, (bytes) -> {
 			Bytes next = keys.ceilingKey(new Bytes(bytes));
@@ -89,11 +89,11 @@ sealed class Bytes implements Comparable<Bytes> {
 		return (stored != null) ? keys.ceilingKey(new Bytes(stored)) : own;
 	}
 
-	Spelling spelling() {
-		return Spelling.exact(this.content);
+	KeyForm spelling() {
+		return KeyForm.exact(this.content);
 	}
 
-	@Nullable Spellings spellings() {
+	@Nullable KeyForms spellings() {
 		return null;
 	}
 
@@ -130,21 +130,21 @@ sealed class Bytes implements Comparable<Bytes> {
 	 */
 	private static final class Spelled extends Bytes {
 
-		private final Spelling spelling;
+		private final KeyForm spelling;
 
-		Spelled(Spelling spelling) {
+		Spelled(KeyForm spelling) {
 			super(spelling.bytes());
 			this.spelling = spelling;
 		}
 
 		@Override
-		Spelling spelling() {
+		KeyForm spelling() {
 			return this.spelling;
 		}
 
 		@Override
-		@Nullable Spellings spellings() {
-			return Spellings.of(List.of(this.spelling));
+		@Nullable KeyForms spellings() {
+			return KeyForms.of(List.of(this.spelling));
 		}
 
 	}

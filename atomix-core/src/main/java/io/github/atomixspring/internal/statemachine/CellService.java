@@ -21,14 +21,14 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.RenewalMessages;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,7 +52,7 @@ abstract class CellService extends Service {
 	}
 
 	@Override
-	final Bytes resolve(Spelling asked) {
+	final Bytes resolve(KeyForm asked) {
 		return this.cells.resolve(asked);
 	}
 
@@ -64,7 +64,7 @@ abstract class CellService extends Service {
 	 * @param context the context
 	 * @return the entries that exist
 	 */
-	final Result.Entries get(List<byte[]> keys, @Nullable Spellings spellings, Context context) {
+	final Result.Entries get(List<byte[]> keys, @Nullable KeyForms spellings, Context context) {
 		List<KeyValue> entries = new ArrayList<>();
 		List<byte[]> stored = new ArrayList<>();
 		boolean respelled = false;

@@ -26,15 +26,15 @@ import java.util.TreeMap;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyFormIndex;
+import io.github.atomixspring.internal.keyform.KeyForms;
+import io.github.atomixspring.internal.keyform.OmitIfNull;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event.EntryChanged;
 import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.spelling.Omitted;
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.SpellingIndex;
-import io.github.atomixspring.internal.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonSerialize;
 
@@ -52,7 +52,7 @@ final class Cells {
 
 	private final NavigableMap<Bytes, Cell> cells = new TreeMap<>();
 
-	private final SpellingIndex index = new SpellingIndex();
+	private final KeyFormIndex index = new KeyFormIndex();
 
 	Cells(Service service) {
 		this.service = service;
@@ -62,7 +62,7 @@ final class Cells {
 		return this.cells;
 	}
 
-	Bytes resolve(Spelling asked) {
+	Bytes resolve(KeyForm asked) {
 		return Bytes.resolve(asked, this.cells, this.index);
 	}
 
@@ -252,7 +252,7 @@ final class Cells {
 			@Override
 			public SnapshotPart next() {
 				List<Entry> entries = new ArrayList<>();
-				List<Spelling> keys = new ArrayList<>();
+				List<KeyForm> keys = new ArrayList<>();
 				int bytes = 0;
 				while (hasNext() && entries.size() < ENTRIES_PER_PART && bytes < BYTES_PER_PART) {
 					Cell cell = captured[this.position++];
@@ -260,7 +260,7 @@ final class Cells {
 					keys.add(cell.key.spelling());
 					bytes += cell.key.length() + cell.value.length;
 				}
-				return new Part(entries, Spellings.of(keys));
+				return new Part(entries, KeyForms.of(keys));
 			}
 
 		};
@@ -269,7 +269,7 @@ final class Cells {
 	void restore(Part part, Context context) {
 		for (int i = 0; i < part.entries().size(); i++) {
 			Entry entry = part.entries().get(i);
-			Bytes key = Bytes.of(Spellings.at(part.spellings(), i, entry.key()));
+			Bytes key = Bytes.of(KeyForms.at(part.spellings(), i, entry.key()));
 			store(new Cell(key, entry.value(), entry.version(), entry.deadline()));
 			if (entry.deadline() != 0) {
 				context.startTimer(this.service.id(), key, entry.deadline());
@@ -297,7 +297,7 @@ final class Cells {
 	 */
 	@JsonTypeName("6")
 	record Part(List<Entry> entries,
-			@JsonSerialize(nullsUsing = Omitted.class) @Nullable Spellings spellings) implements SnapshotPart {
+			@JsonSerialize(nullsUsing = OmitIfNull.class) @Nullable KeyForms spellings) implements SnapshotPart {
 
 	}
 

@@ -16,11 +16,11 @@
 
 package io.github.atomixspring.internal.statemachine;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,8 +55,8 @@ interface Context {
 	 * @param bytes the bytes of the key
 	 * @return the spelling
 	 */
-	default Spelling asked(@Nullable Spellings spellings, int index, byte[] bytes) {
-		return Spellings.at((level() >= FeatureLevel.RENEWAL) ? spellings : null, index, bytes);
+	default KeyForm asked(@Nullable KeyForms spellings, int index, byte[] bytes) {
+		return KeyForms.at((level() >= FeatureLevel.RENEWAL) ? spellings : null, index, bytes);
 	}
 
 	/**

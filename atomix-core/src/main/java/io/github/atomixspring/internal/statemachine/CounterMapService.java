@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.statemachine;
 
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.CounterMapMessages;
 import io.github.atomixspring.internal.protocol.ErrorCode;
@@ -23,7 +24,6 @@ import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.spelling.Spellings;
 import io.github.atomixspring.internal.statemachine.Cells.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -38,15 +38,15 @@ final class CounterMapService extends MapService {
 	}
 
 	@Override
-	Result apply(Command command, @Nullable Spellings spellings, long session, Context context) {
+	Result apply(Command command, @Nullable KeyForms spellings, long session, Context context) {
 		if (command instanceof CounterMapMessages.Add add) {
-			Bytes key = resolve(Spellings.at(spellings, 0, add.key()));
+			Bytes key = resolve(KeyForms.at(spellings, 0, add.key()));
 			Cell cell = cells().map().get(key);
 			long old = number(cell);
 			return put(key, old, old + add.delta(), (cell != null) ? cell.deadline() : 0, context);
 		}
 		if (command instanceof CounterMapMessages.CompareAndSet compareAndSet) {
-			Bytes key = resolve(Spellings.at(spellings, 0, compareAndSet.key()));
+			Bytes key = resolve(KeyForms.at(spellings, 0, compareAndSet.key()));
 			long old = number(cells().map().get(key));
 			return (old != compareAndSet.expected()) ? new LongMessages.Updated(false, old, old)
 					: put(key, old, compareAndSet.value(), 0, context);

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.KeyValue;
@@ -29,7 +30,6 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
-import io.github.atomixspring.internal.spelling.Spellings;
 import io.github.atomixspring.internal.statemachine.Cells.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -48,9 +48,9 @@ class MapService extends CellService {
 	}
 
 	@Override
-	Result apply(Command command, @Nullable Spellings spellings, long session, Context context) {
+	Result apply(Command command, @Nullable KeyForms spellings, long session, Context context) {
 		if (command instanceof MapMessages.Update update) {
-			return cells().update(resolve(Spellings.at(spellings, 0, update.key())), update.value(),
+			return cells().update(resolve(KeyForms.at(spellings, 0, update.key())), update.value(),
 					timeToLive(update.timeToLive()), update.condition(), update.wantOld(), context);
 		}
 		if (command instanceof MapMessages.PutAll putAll) {
@@ -59,7 +59,7 @@ class MapService extends CellService {
 			}
 			for (int i = 0; i < putAll.entries().size(); i++) {
 				KeyValue entry = putAll.entries().get(i);
-				cells().put(resolve(Spellings.at(spellings, i, entry.key())), entry.value(),
+				cells().put(resolve(KeyForms.at(spellings, i, entry.key())), entry.value(),
 						timeToLive(putAll.timeToLive()), context);
 			}
 			return new Result.Done();

@@ -27,6 +27,10 @@ import java.util.TreeMap;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyFormIndex;
+import io.github.atomixspring.internal.keyform.KeyForms;
+import io.github.atomixspring.internal.keyform.OmitIfNull;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
@@ -39,10 +43,6 @@ import io.github.atomixspring.internal.protocol.RenewalMessages;
 import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
-import io.github.atomixspring.internal.spelling.Omitted;
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.SpellingIndex;
-import io.github.atomixspring.internal.spelling.Spellings;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.annotation.JsonSerialize;
 
@@ -62,7 +62,7 @@ final class MultimapService extends Service {
 
 	private final NavigableMap<Bytes, ValuesOfKey> keys = new TreeMap<>();
 
-	private final SpellingIndex index = new SpellingIndex();
+	private final KeyFormIndex index = new KeyFormIndex();
 
 	/**
 	 * Entries with a deadline by the keys of their timers.
@@ -81,18 +81,18 @@ final class MultimapService extends Service {
 	}
 
 	@Override
-	Result apply(Command command, @Nullable Spellings spellings, long session, Context context) {
+	Result apply(Command command, @Nullable KeyForms spellings, long session, Context context) {
 		if (command instanceof MultimapMessages.Put put) {
 			if (put.timeToLive() < 0) {
 				return illegalTimeToLive();
 			}
 			createWith(put.natural());
-			return new Result.Flag(addAll(resolve(Spellings.at(spellings, 0, put.key())), put.values(), spellings,
+			return new Result.Flag(addAll(resolve(KeyForms.at(spellings, 0, put.key())), put.values(), spellings,
 					put.timeToLive(), context));
 		}
 		if (command instanceof MultimapMessages.Remove remove) {
-			ValuesOfKey values = this.keys.get(resolve(Spellings.at(spellings, 0, remove.key())));
-			Entry entry = (values != null) ? values.find(Spellings.at(spellings, 1, remove.value())) : null;
+			ValuesOfKey values = this.keys.get(resolve(KeyForms.at(spellings, 0, remove.key())));
+			Entry entry = (values != null) ? values.find(KeyForms.at(spellings, 1, remove.value())) : null;
 			if (entry != null) {
 				remove(entry, EntryChanged.REMOVED, context);
 			}
@@ -111,7 +111,7 @@ final class MultimapService extends Service {
 	}
 
 	@Override
-	Bytes resolve(Spelling asked) {
+	Bytes resolve(KeyForm asked) {
 		return Bytes.resolve(asked, this.keys, this.index);
 	}
 
@@ -124,7 +124,7 @@ final class MultimapService extends Service {
 			}
 		}
 		byte[] key = keyOf(renew.command());
-		ValuesOfKey values = (key != null) ? this.keys.get(resolve(Spellings.at(renew.spellings(), 0, key))) : null;
+		ValuesOfKey values = (key != null) ? this.keys.get(resolve(KeyForms.at(renew.spellings(), 0, key))) : null;
 		if (values == null) {
 			return;
 		}
@@ -179,16 +179,16 @@ final class MultimapService extends Service {
 		}
 	}
 
-	private boolean addAll(Bytes key, List<byte[]> values, @Nullable Spellings spellings, long timeToLive,
+	private boolean addAll(Bytes key, List<byte[]> values, @Nullable KeyForms spellings, long timeToLive,
 			Context context) {
 		boolean added = false;
 		for (int i = 0; i < values.size(); i++) {
-			added |= add(key, Spellings.at(spellings, i + 1, values.get(i)), timeToLive, context);
+			added |= add(key, KeyForms.at(spellings, i + 1, values.get(i)), timeToLive, context);
 		}
 		return added;
 	}
 
-	private boolean add(Bytes key, Spelling value, long timeToLive, Context context) {
+	private boolean add(Bytes key, KeyForm value, long timeToLive, Context context) {
 		ValuesOfKey present = this.keys.get(key);
 		if (present != null && present.find(value) != null) {
 			return false;
@@ -245,12 +245,12 @@ final class MultimapService extends Service {
 		return true;
 	}
 
-	private Result replace(MultimapMessages.Replace replace, @Nullable Spellings spellings, Context context) {
+	private Result replace(MultimapMessages.Replace replace, @Nullable KeyForms spellings, Context context) {
 		if (replace.timeToLive() < 0) {
 			return illegalTimeToLive();
 		}
 		createWith(replace.natural());
-		Bytes key = resolve(Spellings.at(spellings, 0, replace.key()));
+		Bytes key = resolve(KeyForms.at(spellings, 0, replace.key()));
 		ValuesOfKey present = this.keys.get(key);
 		List<byte[]> removed = new ArrayList<>();
 		int bytes = 0;
@@ -310,7 +310,7 @@ final class MultimapService extends Service {
 	private boolean contains(MultimapMessages.Contains contains, Context context) {
 		byte[] key = contains.key();
 		byte[] value = contains.value();
-		Spelling wanted = (value != null) ? context.asked(contains.spellings(), 1, value) : null;
+		KeyForm wanted = (value != null) ? context.asked(contains.spellings(), 1, value) : null;
 		if (key == null) {
 			return (wanted != null) ? this.keys.values().stream().anyMatch((values) -> values.find(wanted) != null)
 					: this.size > 0;
@@ -388,7 +388,7 @@ final class MultimapService extends Service {
 			@Override
 			public SnapshotPart next() {
 				List<Item> items = new ArrayList<>();
-				List<Spelling> spellings = new ArrayList<>();
+				List<KeyForm> spellings = new ArrayList<>();
 				int bytes = 0;
 				while (hasNext() && items.size() < ENTRIES_PER_PART && bytes < MAX_BYTES) {
 					Entry entry = captured.get(this.position++);
@@ -397,7 +397,7 @@ final class MultimapService extends Service {
 					spellings.add(entry.value.spelling());
 					bytes += entry.key.length() + entry.value.length();
 				}
-				return new Part(items, Spellings.of(spellings));
+				return new Part(items, KeyForms.of(spellings));
 			}
 
 		};
@@ -406,11 +406,11 @@ final class MultimapService extends Service {
 	@Override
 	void restore(SnapshotPart part, Context context) {
 		List<Item> items = ((Part) part).items();
-		Spellings spellings = ((Part) part).spellings();
+		KeyForms spellings = ((Part) part).spellings();
 		for (int i = 0; i < items.size(); i++) {
 			Item item = items.get(i);
-			insert(new Entry(Bytes.of(Spellings.at(spellings, 2 * i, item.key())),
-					Bytes.of(Spellings.at(spellings, 2 * i + 1, item.value())), item.position(), item.deadline()),
+			insert(new Entry(Bytes.of(KeyForms.at(spellings, 2 * i, item.key())),
+					Bytes.of(KeyForms.at(spellings, 2 * i + 1, item.value())), item.position(), item.deadline()),
 					context);
 		}
 	}
@@ -424,7 +424,7 @@ final class MultimapService extends Service {
 
 		private final NavigableMap<Long, Entry> byPosition = new TreeMap<>();
 
-		private final SpellingIndex index = new SpellingIndex();
+		private final KeyFormIndex index = new KeyFormIndex();
 
 		private final Bytes key;
 
@@ -432,11 +432,11 @@ final class MultimapService extends Service {
 			this.key = key;
 		}
 
-		Bytes resolve(Spelling value) {
+		Bytes resolve(KeyForm value) {
 			return Bytes.resolve(value, this.byValue, this.index);
 		}
 
-		@Nullable Entry find(Spelling value) {
+		@Nullable Entry find(KeyForm value) {
 			return this.byValue.get(resolve(value));
 		}
 
@@ -461,7 +461,7 @@ final class MultimapService extends Service {
 	 */
 	@JsonTypeName("31")
 	record Part(List<Item> items,
-			@JsonSerialize(nullsUsing = Omitted.class) @Nullable Spellings spellings) implements SnapshotPart {
+			@JsonSerialize(nullsUsing = OmitIfNull.class) @Nullable KeyForms spellings) implements SnapshotPart {
 
 	}
 

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event.EntryChanged;
 import io.github.atomixspring.internal.protocol.NavigableMapMessages;
@@ -28,7 +29,6 @@ import io.github.atomixspring.internal.protocol.NavigableMapMessages.Range;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.spelling.Spellings;
 import io.github.atomixspring.internal.statemachine.Cells.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ final class NavigableMapService extends MapService {
 	}
 
 	@Override
-	Result apply(Command command, @Nullable Spellings spellings, long session, Context context) {
+	Result apply(Command command, @Nullable KeyForms spellings, long session, Context context) {
 		if (command instanceof NavigableMapMessages.Poll poll) {
 			NavigableMap<Bytes, Cell> view = view(poll.range());
 			Map.Entry<Bytes, Cell> polled = poll.last() ? view.lastEntry() : view.firstEntry();

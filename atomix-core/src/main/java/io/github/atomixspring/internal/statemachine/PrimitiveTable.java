@@ -26,16 +26,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.ProtocolException;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.RenewalMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
-import io.github.atomixspring.internal.protocol.Wire;
-import io.github.atomixspring.internal.spelling.Spellings;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
@@ -78,14 +78,14 @@ final class PrimitiveTable {
 	Result apply(byte[] bytes, SessionRecord session) {
 		Command command;
 		try {
-			command = Wire.COMMAND.decode(bytes);
+			command = MessageCodec.COMMAND.decode(bytes);
 		}
 		catch (ProtocolException ex) {
 			return ex.code().failure(String.valueOf(ex.getMessage()));
 		}
 		Command later = later(command);
 		if (later != null) {
-			ProtocolException unknown = Wire.unknown(Command.class, later.getClass());
+			ProtocolException unknown = MessageCodec.unknown(Command.class, later.getClass());
 			return unknown.code().failure(String.valueOf(unknown.getMessage()));
 		}
 		if (command instanceof TransactionMessages.Commit commit) {
@@ -131,7 +131,7 @@ final class PrimitiveTable {
 		return perform(command, null, session);
 	}
 
-	private Result perform(Command command, @Nullable Spellings spellings, SessionRecord session) {
+	private Result perform(Command command, @Nullable KeyForms spellings, SessionRecord session) {
 		PrimitiveId target = command.target();
 		Service service = this.services.get(target);
 		if (command instanceof Command.Destroy) {
@@ -181,7 +181,7 @@ final class PrimitiveTable {
 		}
 	}
 
-	private Result applyTo(Service service, Command command, @Nullable Spellings spellings, SessionRecord session) {
+	private Result applyTo(Service service, Command command, @Nullable KeyForms spellings, SessionRecord session) {
 		if (command instanceof Command.Create create) {
 			service.configure(create.configuration());
 			return new Result.Done();

@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -36,7 +37,6 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
-import io.github.atomixspring.internal.protocol.Wire;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +69,7 @@ public final class ReplicatedState {
 
 	private final PrimitiveTable primitives;
 
-	private Applied.Builder outcome = new Applied.Builder();
+	private ApplyResult.Builder outcome = new ApplyResult.Builder();
 
 	private long time;
 
@@ -94,7 +94,7 @@ public final class ReplicatedState {
 
 	private final int known;
 
-	private @Nullable Restoration restoration;
+	private @Nullable PendingRestore restoration;
 
 	private @Nullable String restored;
 
@@ -130,11 +130,11 @@ public final class ReplicatedState {
 	 * @throws UnknownLevelException if it brings the cluster to a level that is not known
 	 * here; nothing of it was applied
 	 */
-	public Applied apply(byte[] bytes) {
-		this.outcome = new Applied.Builder();
+	public ApplyResult apply(byte[] bytes) {
+		this.outcome = new ApplyResult.Builder();
 		LogEntry entry;
 		try {
-			entry = Wire.LOG_ENTRY.decode(bytes);
+			entry = MessageCodec.LOG_ENTRY.decode(bytes);
 		}
 		catch (ProtocolException ex) {
 			return this.outcome.refused(ex.getMessage());
@@ -146,7 +146,7 @@ public final class ReplicatedState {
 		for (LogEntry.Item item : entry.items()) {
 			if (item.level() > this.level) {
 				// As on a member that has never heard of it.
-				return this.outcome.refused(Wire.unknown(LogEntry.class, item.getClass()).getMessage());
+				return this.outcome.refused(MessageCodec.unknown(LogEntry.class, item.getClass()).getMessage());
 			}
 			if (item instanceof LogEntry.Raise raise && isNext(raise) && raise.next() > this.known) {
 				throw new UnknownLevelException(raise.next(), this.known);
@@ -302,7 +302,7 @@ public final class ReplicatedState {
 	}
 
 	private void restore(LogEntry.Restore part) {
-		Restoration current = (part.number() == 0) ? new Restoration(part.backup()) : this.restoration;
+		PendingRestore current = (part.number() == 0) ? new PendingRestore(part.backup()) : this.restoration;
 		this.restoration = null;
 		if (current == null || !current.isNext(part) || (!part.forced() && this.primitives.size() > 0)) {
 			return;
@@ -431,7 +431,7 @@ public final class ReplicatedState {
 		if (backup.equals(this.restored)) {
 			return Integer.MAX_VALUE;
 		}
-		Restoration current = this.restoration;
+		PendingRestore current = this.restoration;
 		return (current != null && current.backup().equals(backup)) ? current.size() : 0;
 	}
 
@@ -624,9 +624,9 @@ public final class ReplicatedState {
 	}
 
 	private void continueRestoration(SnapshotPart.Restoring part) {
-		Restoration current = this.restoration;
+		PendingRestore current = this.restoration;
 		if (current == null) {
-			current = new Restoration(part.backup());
+			current = new PendingRestore(part.backup());
 			this.restoration = current;
 		}
 		current.add(part.content());

@@ -21,6 +21,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.TreeSet;
 
+import io.github.atomixspring.internal.keyform.KeyForm;
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
@@ -29,8 +31,6 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.RenewalMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
-import io.github.atomixspring.internal.spelling.Spelling;
-import io.github.atomixspring.internal.spelling.Spellings;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +73,7 @@ abstract class Service {
 	 * @param context the context
 	 * @return the result
 	 */
-	Result apply(Command command, @Nullable Spellings spellings, long session, Context context) {
+	Result apply(Command command, @Nullable KeyForms spellings, long session, Context context) {
 		return apply(command, session, context);
 	}
 
@@ -82,7 +82,7 @@ abstract class Service {
 	 * @param asked the key of an operation
 	 * @return the key
 	 */
-	Bytes resolve(Spelling asked) {
+	Bytes resolve(KeyForm asked) {
 		return new Bytes(asked.bytes());
 	}
 

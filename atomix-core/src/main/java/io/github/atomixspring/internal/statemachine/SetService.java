@@ -21,6 +21,7 @@ import java.util.NavigableMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event.EntryChanged;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -28,7 +29,6 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.SetMessages;
 import io.github.atomixspring.internal.protocol.Setting;
-import io.github.atomixspring.internal.spelling.Spellings;
 import io.github.atomixspring.internal.statemachine.Cells.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +49,7 @@ final class SetService extends CellService {
 	}
 
 	@Override
-	Result apply(Command command, @Nullable Spellings spellings, long session, Context context) {
+	Result apply(Command command, @Nullable KeyForms spellings, long session, Context context) {
 		if (command instanceof SetMessages.Add add) {
 			return add(add.elements(), spellings, add.timeToLive(), context);
 		}
@@ -72,13 +72,13 @@ final class SetService extends CellService {
 		return (write instanceof SetMessages.Remove) ? null : super.refusal(write);
 	}
 
-	private List<Bytes> resolve(List<byte[]> elements, @Nullable Spellings spellings, Context context) {
+	private List<Bytes> resolve(List<byte[]> elements, @Nullable KeyForms spellings, Context context) {
 		return IntStream.range(0, elements.size())
 			.mapToObj((i) -> resolve(context.asked(spellings, i, elements.get(i))))
 			.toList();
 	}
 
-	private Result add(List<byte[]> elements, @Nullable Spellings spellings, long timeToLive, Context context) {
+	private Result add(List<byte[]> elements, @Nullable KeyForms spellings, long timeToLive, Context context) {
 		Result.Failure refusal = Cells.refusal(timeToLive);
 		if (refusal != null) {
 			return refusal;
@@ -86,7 +86,7 @@ final class SetService extends CellService {
 		long effective = (timeToLive != 0) ? timeToLive : Math.max(0, setting(Setting.TIME_TO_LIVE, 0));
 		int before = cells().map().size();
 		for (int i = 0; i < elements.size(); i++) {
-			Bytes key = resolve(Spellings.at(spellings, i, elements.get(i)));
+			Bytes key = resolve(KeyForms.at(spellings, i, elements.get(i)));
 			if (!cells().map().containsKey(key)) {
 				cells().put(key, NOTHING, effective, context);
 			}

@@ -23,8 +23,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
-import io.github.atomixspring.internal.protocol.Wire;
 
 /**
  * Lets the outboxes that are read from a snapshot share their events again. An event for
@@ -33,7 +33,7 @@ import io.github.atomixspring.internal.protocol.Wire;
  */
 final class SharedEvents {
 
-	private static final Wire<Event> WIRE = Wire.of(Event.class);
+	private static final MessageCodec<Event> WIRE = MessageCodec.of(Event.class);
 
 	private final Map<Bytes, Event> byDigest = new TreeMap<>();
 

@@ -271,7 +271,7 @@ final class TaskService extends Service {
 		List<TaskEntry> tasks = new ArrayList<>(this.pending.size() + this.running.size());
 		this.running.forEach((token, assigned) -> tasks.add(entry(assigned.task(), token, assigned.consumer())));
 		this.pending.values().forEach((task) -> tasks.add(entry(task, 0, null)));
-		return new Parts<>(head, tasks, (task) -> task.content().length, Tasks::new);
+		return new SnapshotChunks<>(head, tasks, (task) -> task.content().length, Tasks::new);
 	}
 
 	private TaskEntry entry(Task task, long token, @Nullable Request consumer) {

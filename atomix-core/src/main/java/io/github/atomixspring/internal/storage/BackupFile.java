@@ -61,7 +61,7 @@ public final class BackupFile {
 				header.flush();
 			}
 			for (CapturedState state : partitions) {
-				SnapshotFile.write(stream, state.level(), state.parts(), Room.ENOUGH);
+				SnapshotFile.write(stream, state.level(), state.parts(), FreeSpace.ENOUGH);
 			}
 		});
 	}

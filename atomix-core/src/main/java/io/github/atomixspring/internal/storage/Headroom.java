@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * others, and what it takes accordingly. It is measured again and again by one thread and
  * may be asked by any.
  */
-public final class Headroom implements Room {
+public final class Headroom implements FreeSpace {
 
 	private static final Logger logger = LoggerFactory.getLogger(Headroom.class);
 
@@ -134,7 +134,7 @@ public final class Headroom implements Room {
 	}
 
 	@Override
-	public Room withReserve() {
+	public FreeSpace withReserve() {
 		return this.disk::requireOfReserve;
 	}
 

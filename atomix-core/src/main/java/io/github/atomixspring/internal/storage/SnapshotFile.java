@@ -39,7 +39,7 @@ import java.util.Iterator;
 import java.util.NoSuchElementException;
 
 import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.protocol.Wire;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +64,7 @@ public final class SnapshotFile {
 
 	private static final int MAGIC = 0x41544d58;
 
-	private static final Wire<SnapshotPart> WIRE = Wire.of(SnapshotPart.class);
+	private static final MessageCodec<SnapshotPart> WIRE = MessageCodec.of(SnapshotPart.class);
 
 	private SnapshotFile() {
 	}
@@ -77,7 +77,7 @@ public final class SnapshotFile {
 	 * @throws IOException if it cannot be written
 	 */
 	static void write(Path target, int level, Iterator<SnapshotPart> parts) throws IOException {
-		write(target, level, parts, Room.ENOUGH);
+		write(target, level, parts, FreeSpace.ENOUGH);
 	}
 
 	/**
@@ -89,7 +89,7 @@ public final class SnapshotFile {
 	 * @return the MD5 digest of the file, by which Ratis checks a transfer
 	 * @throws IOException if it cannot be written
 	 */
-	public static byte[] write(Path target, int level, Iterator<SnapshotPart> parts, Room room) throws IOException {
+	public static byte[] write(Path target, int level, Iterator<SnapshotPart> parts, FreeSpace room) throws IOException {
 		MessageDigest md5 = newDigest("MD5");
 		replace(target, (stream) -> write(new DigestOutputStream(stream, md5), level, parts, room));
 		return md5.digest();
@@ -136,7 +136,7 @@ public final class SnapshotFile {
 	 * @param room asked now and then whether there is room to go on
 	 * @throws IOException if it cannot be written
 	 */
-	static void write(OutputStream stream, int level, Iterator<SnapshotPart> parts, Room room) throws IOException {
+	static void write(OutputStream stream, int level, Iterator<SnapshotPart> parts, FreeSpace room) throws IOException {
 		DigestOutputStream digesting = new DigestOutputStream(stream, sha256());
 		DataOutputStream output = new DataOutputStream(digesting);
 		output.writeInt(MAGIC);

@@ -33,13 +33,13 @@ import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.runtime.Epilogue;
+import io.github.atomixspring.internal.runtime.DeferredTasks;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A connection with a thread of its own, which opens it, reads, and calls the handler.
  * Whoever sends a frame writes it to the socket, together with its other ones if it has
- * an {@link Epilogue}.
+ * an {@link DeferredTasks}.
  */
 public final class Connection implements FrameSink, Backlog {
 
@@ -265,7 +265,7 @@ public final class Connection implements FrameSink, Backlog {
 		}
 		Runnable listener = this.progressListener;
 		if (plain.takeProgress() && listener != null) {
-			try (Epilogue writes = Epilogue.open()) {
+			try (DeferredTasks writes = DeferredTasks.open()) {
 				listener.run();
 			}
 		}
@@ -273,7 +273,7 @@ public final class Connection implements FrameSink, Backlog {
 	}
 
 	private void hand(FrameReader reader, FrameHandler target) throws IOException {
-		try (Epilogue epilogue = Epilogue.openBlocking()) {
+		try (DeferredTasks epilogue = DeferredTasks.openBlocking()) {
 			byte[] frame;
 			while (this.failure.get() == null
 					&& (frame = reader.next((this.first) ? this.limits.first() : this.limits.later())) != null) {
@@ -342,7 +342,7 @@ public final class Connection implements FrameSink, Backlog {
 				.put(this.batch.flip());
 		}
 		this.batch.putInt(length).put(frame);
-		if (!this.batch.hasRemaining() || !Epilogue.offer(this.flush)) {
+		if (!this.batch.hasRemaining() || !DeferredTasks.offer(this.flush)) {
 			flush();
 		}
 	}

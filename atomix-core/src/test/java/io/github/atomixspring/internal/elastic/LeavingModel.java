@@ -25,7 +25,7 @@ import io.github.atomixspring.internal.peer.Gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three nodes through several epochs, with the real {@link Succession}. Any node begins
+ * Three nodes through several epochs, with the real {@link TakeoverPolicy}. Any node begins
  * to leave or is gone at any time, hears any of the others, and sees the lease ended or
  * not. A node that loses a takeover keeps its log until it has joined again.
  * <p>
@@ -54,7 +54,7 @@ final class LeavingModel {
 		boolean stays = living.stream().anyMatch((node) -> world.node(node).life() == Life.STAYING);
 		boolean acts = living.stream()
 			.map((node) -> decide(world, node, living, true, flaw))
-			.anyMatch((decision) -> decision.compareTo(Succession.Decision.SEAL) >= 0);
+			.anyMatch((decision) -> decision.compareTo(TakeoverPolicy.Decision.SEAL) >= 0);
 		return (stays && !acts) ? "all wait for each other" : null;
 	}
 
@@ -106,9 +106,9 @@ final class LeavingModel {
 			.toList(), event);
 	}
 
-	private static Succession.Decision decide(World world, int index, List<Integer> heard, boolean expired, Flaw flaw) {
+	private static TakeoverPolicy.Decision decide(World world, int index, List<Integer> heard, boolean expired, Flaw flaw) {
 		String sketch = names(world, Seat.VOTER, " ") + names(world, Seat.JOINING, " +");
-		return Succession.decide(Sketches.record(sketch), gossip(world, index, flaw),
+		return TakeoverPolicy.decide(Sketches.record(sketch), gossip(world, index, flaw),
 				heard.stream().filter((other) -> other != index).map((other) -> gossip(world, other, flaw)).toList(),
 				expired, true);
 	}

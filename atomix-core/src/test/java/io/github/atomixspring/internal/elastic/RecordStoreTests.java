@@ -98,7 +98,7 @@ class RecordStoreTests {
 	@Test
 	void anEarlierRecordIsNotBelievedAndCanBeReplaced() {
 		read("w", this.record, 0, Duration.ZERO);
-		Reading reading = read("v", Sketches.record("a"), 0, Duration.ofHours(2));
+		RegistryView reading = read("v", Sketches.record("a"), 0, Duration.ofHours(2));
 		assertThat(reading.record()).isEqualTo(this.record);
 		assertThat(reading.leaseLeft()).isPositive();
 		assertThat(this.lease.write(reading, this.record).join()).isTrue();
@@ -106,7 +106,7 @@ class RecordStoreTests {
 
 	@Test
 	void aWriteThatIsRefusedOrNotAnsweredGivesNoLease() {
-		Reading old = read("v", this.record, 0, Duration.ZERO);
+		RegistryView old = read("v", this.record, 0, Duration.ZERO);
 		this.registry.answersToLose.set(1);
 		assertThat(this.lease.write(old, this.record)).failsWithin(Duration.ofMinutes(1));
 		assertThat(this.lease.write(old, this.record).join()).isFalse();
@@ -124,19 +124,19 @@ class RecordStoreTests {
 	@Test
 	void theNextHistoryIsAboveClocksThatAreAheadAndAboveAllNumbers() {
 		long ahead = System.currentTimeMillis() + 100 * HOUR;
-		Reading reading = read("v", this.record, ahead, Duration.ofHours(2));
+		RegistryView reading = read("v", this.record, ahead, Duration.ofHours(2));
 		assertThat(this.lease.nextHistory(reading)).isGreaterThan(ahead + 2 * HOUR);
 		new ClusterLease(this.store, Duration.ofMinutes(1), () -> 2 * ahead * 1024).write(reading, this.record).join();
 		assertThat(this.lease.nextHistory(reading())).isGreaterThan(2 * ahead);
 	}
 
-	private Reading read(String version, ClusterRecord stored, long clock, Duration age) {
+	private RegistryView read(String version, ClusterRecord stored, long clock, Duration age) {
 		this.registry.entry = new RegistryEntry(version, new RecordText(1, clock, HOUR, stored).content(), age);
 		this.store.start();
 		return reading();
 	}
 
-	private Reading reading() {
+	private RegistryView reading() {
 		return Objects.requireNonNull(this.store.reading());
 	}
 

@@ -42,7 +42,7 @@ class RegistryProofTests {
 	private final RegistryProof proof = new RegistryProof(() -> this.reading, "table", (named) -> named.names("self@1"),
 			() -> this.now);
 
-	private @Nullable Reading reading;
+	private @Nullable RegistryView reading;
 
 	private long now;
 
@@ -74,7 +74,7 @@ class RegistryProofTests {
 		assertThat(this.proof.mayRenew(leader(false, 7_000))).isFalse();
 		assertThat(this.proof.mayRenew(leader(false, 5_000))).isTrue();
 		String renewed = new RecordText(RecordText.FORMAT, 6_000, LEASE, this.record, true).content();
-		this.reading = new Reading(RecordText.parse(renewed, "cluster"), "renewed", this.now, this.now);
+		this.reading = new RegistryView(RecordText.parse(renewed, "cluster"), "renewed", this.now, this.now);
 		assertThat(this.proof.claim().proven()).isFalse();
 		assertThat(this.proof.mayRenew(leader(false, 5_000))).isTrue();
 		assertThat(this.proof.mayRenew(leader(true, 8_000))).isFalse();
@@ -131,7 +131,7 @@ class RegistryProofTests {
 
 	private RegistryClaim read(ClusterRecord found, long clock) {
 		this.now++;
-		this.reading = new Reading(new RecordText(RecordText.FORMAT, clock, LEASE, found), "v" + clock, this.now,
+		this.reading = new RegistryView(new RecordText(RecordText.FORMAT, clock, LEASE, found), "v" + clock, this.now,
 				this.now);
 		return this.proof.claim();
 	}

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Searches all interleavings of one epoch, with the real {@link Succession}: voters come
+ * Searches all interleavings of one epoch, with the real {@link TakeoverPolicy}: voters come
  * and go, entries reach any of them, any node seals its log at any time and hears of any
  * others, and its claim reaches the registry at any later time. Raft is taken as right.
  * As in Ratis, a change may skip the joint configuration, once a majority has elected a
@@ -142,8 +142,8 @@ class TakeoverModelTests {
 							record.before(), List.of(), !has(world.involved(), other) || flaw == Flaw.VOTES_IGNORED)))
 			.toList();
 		return subsets((world.before() | world.after()) & ~(1 << node)).stream()
-			.anyMatch((heard) -> Succession.decide(record, nodes.get(node),
-					members(heard).mapToObj(nodes::get).toList(), false, true) == Succession.Decision.TAKE_OVER);
+			.anyMatch((heard) -> TakeoverPolicy.decide(record, nodes.get(node),
+					members(heard).mapToObj(nodes::get).toList(), false, true) == TakeoverPolicy.Decision.TAKE_OVER);
 	}
 
 	private static List<Integer> subsets(int set) {

@@ -22,12 +22,12 @@ import java.util.Random;
 
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.junit.jupiter.api.Test;
 
@@ -85,7 +85,7 @@ class AppliedFramesTests {
 		List<ServerFrame.Applied> frames = AppliedFrames.of(7, events, results);
 		for (ServerFrame.Applied frame : frames) {
 			assertThat(frame.index()).isEqualTo(7);
-			assertThat(Wire.SERVER_FRAME.encode(frame)).hasSizeLessThan(LARGEST_FRAME);
+			assertThat(MessageCodec.SERVER_FRAME.encode(frame)).hasSizeLessThan(LARGEST_FRAME);
 			// An answer never comes before an event.
 			assertThat(foundResults.isEmpty() || frame.events().isEmpty()).isTrue();
 			foundEvents.addAll(frame.events());

@@ -19,7 +19,7 @@ package io.github.atomixspring.internal.gateway;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import io.github.atomixspring.internal.runtime.Epilogue;
+import io.github.atomixspring.internal.runtime.DeferredTasks;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,7 @@ class DeliveryQueueTests {
 
 	@Test
 	void threadWithAnEpilogueDeliversWhatIsCheapAfterItsWork() {
-		try (Epilogue epilogue = Epilogue.open()) {
+		try (DeferredTasks epilogue = DeferredTasks.open()) {
 			add(1, "a");
 			add(DeliveryQueue.BUDGET, "b");
 			add(1, "c");

@@ -24,11 +24,11 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -191,7 +191,7 @@ class GatewayFaultTests {
 		private static List<Sequenced> commands(long after, int count) {
 			List<Sequenced> commands = new ArrayList<>();
 			for (int i = 1; i <= count; i++) {
-				commands.add(new Sequenced(after + i, Wire.COMMAND.encode(new LongMessages.Add(LONG, 1))));
+				commands.add(new Sequenced(after + i, MessageCodec.COMMAND.encode(new LongMessages.Add(LONG, 1))));
 			}
 			return commands;
 		}

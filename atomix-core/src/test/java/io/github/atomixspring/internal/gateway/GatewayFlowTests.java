@@ -34,13 +34,13 @@ import io.github.atomixspring.internal.protocol.ElectionDeltas;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.protocol.ValueMessages;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.internal.wire.FrameHandler;
 import io.github.atomixspring.internal.wire.Greeting;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -80,15 +80,15 @@ class GatewayFlowTests {
 		SlowSink sink = new SlowSink();
 		FrameHandler reader = new WireLinkService(List.of(this.gateway))
 			.accept(new Greeting(Greeting.SESSION, 0, "client"), sink);
-		reader.received(Wire.CLIENT_FRAME.encode(HELLO));
-		reader.received(Wire.CLIENT_FRAME.encode(new ClientFrame.Open("r", "client", 60_000)));
+		reader.received(MessageCodec.CLIENT_FRAME.encode(HELLO));
+		reader.received(MessageCodec.CLIENT_FRAME.encode(new ClientFrame.Open("r", "client", 60_000)));
 		sink.take();
 		long session = ((ServerFrame.Opened) sink.take()).session();
-		byte[] get = Wire.QUERY.encode(new ValueMessages.Get(VALUE));
+		byte[] get = MessageCodec.QUERY.encode(new ValueMessages.Get(VALUE));
 		for (int id = 1; id <= 100; id++) {
-			reader.received(Wire.CLIENT_FRAME.encode(new ClientFrame.Ask(id, true, 0, get, true)));
+			reader.received(MessageCodec.CLIENT_FRAME.encode(new ClientFrame.Ask(id, true, 0, get, true)));
 		}
-		reader.received(Wire.CLIENT_FRAME.encode(new ClientFrame.KeepAlive(session, 1, 0, 0)));
+		reader.received(MessageCodec.CLIENT_FRAME.encode(new ClientFrame.KeepAlive(session, 1, 0, 0)));
 		writer.send(new ClientFrame.KeepAlive(writer.session(), 1, 1, 0));
 		writer.next(ServerFrame.Alive.class);
 		assertThat(sink.bytes()).isLessThan(2_000_000);
@@ -165,13 +165,13 @@ class GatewayFlowTests {
 		TestLink present = TestLink.welcomed(this.gateway);
 		present.send(new ClientFrame.Open("present", "client", 60_000, Revision.LATEST));
 		present.send(new ClientFrame.Submit(present.next(ServerFrame.Opened.class).session(), 0, 0,
-				List.of(new Sequenced(1, Wire.COMMAND.encode(new Command.Listen(election))))));
+				List.of(new Sequenced(1, MessageCodec.COMMAND.encode(new Command.Listen(election))))));
 		present.result(1);
 		ElectionDeltas deltas = new ElectionDeltas();
 		for (int i = 1; i <= 300; i++) {
 			earlier.submit(i, new ElectionMessages.Campaign(election, "shop-7d9f8b6c5-%05d".formatted(i)));
 			ServerFrame.Applied sent = present.next(ServerFrame.Applied.class);
-			assertThat(Wire.SERVER_FRAME.encode(sent)).hasSizeLessThan(500);
+			assertThat(MessageCodec.SERVER_FRAME.encode(sent)).hasSizeLessThan(500);
 			assertThat(deltas.decode(sent.events())).isEqualTo(earlier.next(ServerFrame.Applied.class).events());
 		}
 	}
@@ -181,7 +181,7 @@ class GatewayFlowTests {
 		TestLink link = TestLink.welcomed(this.gateway);
 		link.send(new ClientFrame.Open("w", "client", 60_000, Revision.LATEST));
 		long session = link.next(ServerFrame.Opened.class).session();
-		byte[] write = Wire.COMMAND.encode(new ValueMessages.Update(VALUE, new byte[1_000_000], 0, Condition.always()));
+		byte[] write = MessageCodec.COMMAND.encode(new ValueMessages.Update(VALUE, new byte[1_000_000], 0, Condition.always()));
 		for (int number = 1; number <= 20; number++) {
 			link.send(new ClientFrame.Submit(session, 0, 0, List.of(new Sequenced(number, write))));
 			if (number <= 18) {
@@ -219,7 +219,7 @@ class GatewayFlowTests {
 		failing.send(HELLO);
 		failing.send(new ClientFrame.Open("f", "client", 60_000));
 		failing.send(new ClientFrame.Submit(opened.join(), 0, 0,
-				List.of(new Sequenced(1, Wire.COMMAND.encode(new Command.Listen(LONG))))));
+				List.of(new Sequenced(1, MessageCodec.COMMAND.encode(new Command.Listen(LONG))))));
 		listening.join();
 		TestLink writer = TestLink.open(this.gateway, "w");
 		writer.submit(1, new LongMessages.Add(LONG, 1));
@@ -256,7 +256,7 @@ class GatewayFlowTests {
 		TestLink link = TestLink.open(this.gateway, "t");
 		CompletableFuture<@Nullable Void> confirmation = new CompletableFuture<>();
 		this.member.confirmation(() -> confirmation);
-		byte[] get = Wire.QUERY.encode(new LongMessages.Get(LONG));
+		byte[] get = MessageCodec.QUERY.encode(new LongMessages.Get(LONG));
 		link.send(new ClientFrame.Ask(1, false, Long.MAX_VALUE, get, true));
 		link.send(new ClientFrame.Ask(2, false, 1, get, true));
 		assertThat(link.next(ServerFrame.Answer.class).id()).isEqualTo(2);

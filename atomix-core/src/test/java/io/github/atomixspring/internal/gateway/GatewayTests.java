@@ -31,13 +31,13 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.awaitility.Awaitility;
@@ -225,7 +225,7 @@ class GatewayTests {
 		second.next(ServerFrame.Resumed.class);
 		first.awaitClosed();
 		second.send(new ClientFrame.Submit(first.session(), 0, 0,
-				List.of(new Sequenced(1, Wire.COMMAND.encode(INCREMENT)))));
+				List.of(new Sequenced(1, MessageCodec.COMMAND.encode(INCREMENT)))));
 		assertThat(second.result(1)).isEqualTo(new LongMessages.Updated(true, 0, 1));
 	}
 
@@ -407,7 +407,7 @@ class GatewayTests {
 		TestLink link = TestLink.open(this.gateway, "t");
 		this.member.hold();
 		link.submit(1, INCREMENT);
-		link.send(new ClientFrame.Ask(9, true, 0, Wire.QUERY.encode(GET), true));
+		link.send(new ClientFrame.Ask(9, true, 0, MessageCodec.QUERY.encode(GET), true));
 		assertThat(link.next(ServerFrame.Answer.class).result()).isEqualTo(new Result.Number(0));
 	}
 

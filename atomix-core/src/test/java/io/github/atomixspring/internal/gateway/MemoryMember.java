@@ -33,9 +33,9 @@ import java.util.function.LongFunction;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
-import io.github.atomixspring.internal.protocol.Wire;
-import io.github.atomixspring.internal.statemachine.Applied;
-import io.github.atomixspring.internal.statemachine.Beginning;
+import io.github.atomixspring.internal.protocol.MessageCodec;
+import io.github.atomixspring.internal.statemachine.ApplyResult;
+import io.github.atomixspring.internal.statemachine.ClusterBootstrap;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +75,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 
 	private volatile Admission admission = Admission.ALL;
 
-	private volatile Mandate mandate = Mandate.UNLIMITED;
+	private volatile ServingLease mandate = ServingLease.UNLIMITED;
 
 	private volatile boolean holding;
 
@@ -119,7 +119,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 
 	@Override
 	public @Nullable LongFunction<LogEntry.Item> beginning(ReplicatedState current) {
-		return (this.birth >= 0) ? Beginning.next(current, this.birth, FeatureLevel.RESTORE) : null;
+		return (this.birth >= 0) ? ClusterBootstrap.next(current, this.birth, FeatureLevel.RESTORE) : null;
 	}
 
 	void lease(long millis) {
@@ -127,7 +127,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	}
 
 	@Override
-	public Mandate mandate() {
+	public ServingLease mandate() {
 		return this.mandate;
 	}
 
@@ -216,10 +216,10 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	private long apply(byte[] bytes, long callId) {
 		this.lock.lock();
 		try {
-			Applied done = this.state.apply(bytes);
+			ApplyResult done = this.state.apply(bytes);
 			long index = this.applied + 1;
 			this.applied = index;
-			this.entries.add(Wire.LOG_ENTRY.decode(bytes));
+			this.entries.add(MessageCodec.LOG_ENTRY.decode(bytes));
 			this.gateway.applied(index, callId, done, this.state);
 			List<List<StateTask>> due = new ArrayList<>(this.waiting.headMap(index, true).values());
 			this.waiting.headMap(index, true).clear();
@@ -378,7 +378,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 
 	}
 
-	private record Lease(long history, long remainingMillis) implements Mandate {
+	private record Lease(long history, long remainingMillis) implements ServingLease {
 	}
 
 	/**

@@ -25,11 +25,11 @@ import io.github.atomixspring.internal.link.Link;
 import io.github.atomixspring.internal.link.LinkHandler;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.Wire;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,13 +87,13 @@ class TestLink implements LinkHandler {
 	void submit(long sequence, Command... commands) {
 		Sequenced[] sequenced = new Sequenced[commands.length];
 		for (int i = 0; i < commands.length; i++) {
-			sequenced[i] = new Sequenced(sequence + i, Wire.COMMAND.encode(commands[i]));
+			sequenced[i] = new Sequenced(sequence + i, MessageCodec.COMMAND.encode(commands[i]));
 		}
 		send(new ClientFrame.Submit(this.session, 0, 0, List.of(sequenced)));
 	}
 
 	void ask(long id, Query query) {
-		send(new ClientFrame.Ask(id, true, 0, Wire.QUERY.encode(query), false));
+		send(new ClientFrame.Ask(id, true, 0, MessageCodec.QUERY.encode(query), false));
 	}
 
 	Result result(long sequence) {

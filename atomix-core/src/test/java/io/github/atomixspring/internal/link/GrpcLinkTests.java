@@ -34,10 +34,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.protocol.ClientFrame;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.internal.wire.BufferBudget;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
@@ -347,7 +347,7 @@ class GrpcLinkTests {
 				ClientCall<byte[], byte[]> call = channel.newCall(GrpcFrames.OPEN, CallOptions.DEFAULT);
 				call.start(new ClientCall.Listener<>() {
 				}, new Metadata());
-				call.sendMessage(Wire.CLIENT_FRAME.encode(new ClientFrame.Resume(3 << 20, 0)));
+				call.sendMessage(MessageCodec.CLIENT_FRAME.encode(new ClientFrame.Resume(3 << 20, 0)));
 			}
 			await().atMost(TestCluster.PATIENCE).until(() -> this.closedStreams.get() == 1);
 		}

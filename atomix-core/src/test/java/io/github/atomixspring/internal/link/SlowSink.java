@@ -20,8 +20,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.internal.wire.Backlog;
 import io.github.atomixspring.internal.wire.FrameSink;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +50,7 @@ public final class SlowSink implements FrameSink, Backlog {
 		byte[] frame = this.frames.poll(60, TimeUnit.SECONDS);
 		assertThat(frame).as("a frame; the connection has failed with %s", this.failure).isNotNull();
 		this.listener.run();
-		return Wire.SERVER_FRAME.decode(frame);
+		return MessageCodec.SERVER_FRAME.decode(frame);
 	}
 
 	public int bytes() {

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ProtocolException;
-import io.github.atomixspring.internal.protocol.Wire;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import tools.jackson.dataformat.cbor.CBORMapper;
@@ -44,7 +44,7 @@ class NodeServiceTests {
 				List.of(new PeerInfo("n1@1", "127.0.0.1:5001")), NodeDescription.describe(members),
 				NodeState.RUNNING.name(), null, Role.FOLLOWER.name(), null, 1, 1, 1, 1, -1, -1, null, 1, null, 0, -1, 0,
 				null, 0, 0, null);
-		Wire<NodeDescription> wire = NodeService.DESCRIPTION;
+		MessageCodec<NodeDescription> wire = NodeService.DESCRIPTION;
 		assertThat(wire.decode(wire.encode(description))).isEqualTo(description);
 		assertThat(description.toStatus(members).state()).isEqualTo(NodeState.RUNNING);
 	}

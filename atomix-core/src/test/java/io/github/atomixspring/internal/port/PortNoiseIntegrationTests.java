@@ -246,13 +246,13 @@ class PortNoiseIntegrationTests {
 	@ValueSource(booleans = { false, true })
 	@Tag("long")
 	void silentConnectionsHaveALimit(boolean tls) throws Exception {
-		openSilent(tls, Newcomers.LIMIT + 200, new byte[0]);
+		openSilent(tls, PendingConnections.LIMIT + 200, new byte[0]);
 	}
 
 	@Test
 	@Tag("long")
 	void slowConnectionsHaveALimit() throws Exception {
-		openSilent(false, Newcomers.LIMIT + 200, new byte[] { 'P', 'R' });
+		openSilent(false, PendingConnections.LIMIT + 200, new byte[] { 'P', 'R' });
 	}
 
 	@Test
@@ -280,9 +280,9 @@ class PortNoiseIntegrationTests {
 			add(client);
 			// Long before their time is up.
 			Awaitility.await()
-				.atMost(Duration.ofSeconds(Newcomers.PATIENCE_SECONDS - 2))
+				.atMost(Duration.ofSeconds(PendingConnections.PATIENCE_SECONDS - 2))
 				.pollInterval(Duration.ofMillis(100))
-				.until(() -> silent.stream().filter(PortNoiseIntegrationTests::isOpen).count() <= Newcomers.LIMIT);
+				.until(() -> silent.stream().filter(PortNoiseIntegrationTests::isOpen).count() <= PendingConnections.LIMIT);
 			// One that comes now is heard nevertheless.
 			SessionClient another = connect(tls, "another");
 			add(another);

@@ -71,7 +71,7 @@ class MessagesTests {
 	}
 
 	private <T> void assertRoundTrip(Class<T> sealed, Object sample) {
-		Wire<T> wire = Wire.of(sealed);
+		MessageCodec<T> wire = MessageCodec.of(sealed);
 		T message = sealed.cast(sample);
 		byte[] bytes = wire.encode(message);
 		T decoded = wire.decode(bytes);
@@ -85,7 +85,7 @@ class MessagesTests {
 	void componentsOfNewerVersionAreIgnored(Class<?> sealed) {
 		for (Class<?> type : sealed.getPermittedSubclasses()) {
 			Object message = sample(type);
-			Wire<Object> wire = wire(sealed);
+			MessageCodec<Object> wire = wire(sealed);
 			Object[] typed = this.mapper.readValue(wire.encode(message), Object[].class);
 			List<Object> components = new ArrayList<>((List<?>) typed[1]);
 			components.addAll(List.of(1, "new", List.of(2, List.of()), new byte[1]));
@@ -99,7 +99,7 @@ class MessagesTests {
 			ServerFrame.class, LogEntry.Item.class, SnapshotPart.class })
 	void missingComponentsAreZeroOrRefused(Class<?> sealed) {
 		for (Class<?> type : sealed.getPermittedSubclasses()) {
-			Wire<Object> wire = wire(sealed);
+			MessageCodec<Object> wire = wire(sealed);
 			Object[] typed = this.mapper.readValue(wire.encode(sample(type)), Object[].class);
 			List<?> components = (List<?>) typed[1];
 			for (int kept = 0; kept < components.size(); kept++) {
@@ -116,8 +116,8 @@ class MessagesTests {
 	}
 
 	@SuppressWarnings("unchecked")
-	private static Wire<Object> wire(Class<?> sealed) {
-		return (Wire<Object>) Wire.of(sealed);
+	private static MessageCodec<Object> wire(Class<?> sealed) {
+		return (MessageCodec<Object>) MessageCodec.of(sealed);
 	}
 
 	private Object sample(Type type) {

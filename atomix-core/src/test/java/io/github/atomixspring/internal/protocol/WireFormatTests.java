@@ -73,7 +73,7 @@ class WireFormatTests {
 
 	@BeforeEach
 	void collect() throws IOException, URISyntaxException, ReflectiveOperationException {
-		Path classes = Path.of(Wire.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+		Path classes = Path.of(MessageCodec.class.getProtectionDomain().getCodeSource().getLocation().toURI());
 		try (Stream<Path> files = Files.walk(classes)) {
 			for (Path file : files.filter((found) -> found.toString().endsWith(".class")).toList()) {
 				String name = classes.relativize(file)
@@ -98,7 +98,7 @@ class WireFormatTests {
 	 */
 	private void collect(Class<?> type) throws ReflectiveOperationException {
 		for (Field field : type.getDeclaredFields()) {
-			if (Modifier.isStatic(field.getModifiers()) && field.getType() == Wire.class) {
+			if (Modifier.isStatic(field.getModifiers()) && field.getType() == MessageCodec.class) {
 				collectMessages((Class<?>) ((ParameterizedType) field.getGenericType()).getActualTypeArguments()[0]);
 			}
 			if (Modifier.isStatic(field.getModifiers()) && field.getType() == MethodDescriptor.class) {
@@ -211,8 +211,8 @@ class WireFormatTests {
 	}
 
 	@SuppressWarnings("unchecked")
-	private Wire<Object> wire(String key) {
-		return (Wire<Object>) Wire.of(this.wired.get(key.substring(0, key.indexOf(' '))));
+	private MessageCodec<Object> wire(String key) {
+		return (MessageCodec<Object>) MessageCodec.of(this.wired.get(key.substring(0, key.indexOf(' '))));
 	}
 
 	private JsonNode tree(String bytes) {

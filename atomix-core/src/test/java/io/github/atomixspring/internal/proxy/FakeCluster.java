@@ -27,11 +27,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
-import io.github.atomixspring.internal.protocol.Wire;
-import io.github.atomixspring.internal.statemachine.Applied;
+import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.primitive.Registration;
@@ -144,7 +144,7 @@ public final class FakeCluster {
 	long open(FakeSession session) {
 		synchronized (this) {
 			String token = "token-" + this.opened++;
-			Applied applied = append(List.of(new LogEntry.Open(token, session.node(), session.timeout().toMillis())));
+			ApplyResult applied = append(List.of(new LogEntry.Open(token, session.node(), session.timeout().toMillis())));
 			long id = applied.opened().get(token);
 			this.sessions.put(id, session);
 			return id;
@@ -169,14 +169,14 @@ public final class FakeCluster {
 
 	void submit(long session, long sequence, Command command, @Nullable Command renewed) {
 		append(List.of(new LogEntry.Batch(session, sequence - 1, 0, List.of(new Sequenced(sequence,
-				Wire.COMMAND.encode(command), (renewed != null) ? Wire.COMMAND.encode(renewed) : null)))));
+				MessageCodec.COMMAND.encode(command), (renewed != null) ? MessageCodec.COMMAND.encode(renewed) : null)))));
 	}
 
 	/**
 	 * Goes on with the state of a snapshot.
 	 */
 	public synchronized void restart() {
-		Wire<SnapshotPart> wire = Wire.of(SnapshotPart.class);
+		MessageCodec<SnapshotPart> wire = MessageCodec.of(SnapshotPart.class);
 		List<SnapshotPart> parts = new ArrayList<>();
 		this.state.capture().forEachRemaining((part) -> parts.add(wire.decode(wire.encode(part))));
 		this.state = ReplicatedState.restore(parts.iterator());
@@ -190,9 +190,9 @@ public final class FakeCluster {
 		return this.state.read(query);
 	}
 
-	private synchronized Applied append(List<LogEntry.Item> items) {
+	private synchronized ApplyResult append(List<LogEntry.Item> items) {
 		long stamp = this.nanos.get() / 1_000_000;
-		Applied applied = this.state.apply(Wire.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, stamp, items)));
+		ApplyResult applied = this.state.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, stamp, items)));
 		this.index++;
 		applied.deliveries().forEach((id, delivery) -> {
 			FakeSession session = this.sessions.get(id);

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
-import io.github.atomixspring.internal.storage.Room;
+import io.github.atomixspring.internal.storage.FreeSpace;
 import io.github.atomixspring.internal.storage.SnapshotFile;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -123,7 +123,7 @@ class CarryoverTests {
 	void stateIsNotUsedIfALaterSnapshotHasArrived() throws IOException {
 		retain(-1, 4);
 		this.carryover.prepare(this.storage);
-		SnapshotFile.write(this.group.resolve("sm/snapshot.3_9"), 1, new ReplicatedState().capture(), Room.ENOUGH);
+		SnapshotFile.write(this.group.resolve("sm/snapshot.3_9"), 1, new ReplicatedState().capture(), FreeSpace.ENOUGH);
 		assertThat(this.carryover.seal(this.group, this.directory.resolve("sealed")))
 			.isEqualTo(TermIndex.valueOf(3, 9));
 		assertThat(this.carryover.retained()).isNull();

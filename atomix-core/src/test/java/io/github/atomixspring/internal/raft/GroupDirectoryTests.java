@@ -25,7 +25,7 @@ import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
-import io.github.atomixspring.internal.storage.Room;
+import io.github.atomixspring.internal.storage.FreeSpace;
 import io.github.atomixspring.internal.storage.SnapshotFile;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.junit.jupiter.api.Test;
@@ -60,8 +60,8 @@ class GroupDirectoryTests {
 			Files.write(meta, new byte[0]);
 			GroupDirectory.prepareAll(storage);
 			assertThat(meta).content().contains("term=1000000007").doesNotContain("n2");
-			TermMark.ofVotes(group).raise(1_000_000_009);
-			TermMark.ofLeaderships(group).raise(1_000_000_011);
+			TermWatermark.ofVotes(group).raise(1_000_000_009);
+			TermWatermark.ofLeaderships(group).raise(1_000_000_011);
 			Files.writeString(meta, "term=");
 			GroupDirectory.prepareAll(storage);
 			assertThat(meta).content().contains("term=2000000011");
@@ -110,7 +110,7 @@ class GroupDirectoryTests {
 	}
 
 	private static void writeSnapshot(Path file) throws IOException {
-		SnapshotFile.write(file, FeatureLevel.BASE, new ReplicatedState().capture(), Room.ENOUGH);
+		SnapshotFile.write(file, FeatureLevel.BASE, new ReplicatedState().capture(), FreeSpace.ENOUGH);
 	}
 
 	@Test

@@ -28,12 +28,12 @@ import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.protocol.Wire;
-import io.github.atomixspring.internal.statemachine.Applied;
+import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
-import io.github.atomixspring.internal.storage.Room;
+import io.github.atomixspring.internal.storage.FreeSpace;
 import io.github.atomixspring.internal.storage.SnapshotCounts;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -67,7 +67,7 @@ class RatisStateMachineTests {
 	private final FullListener listener = new FullListener();
 
 	private final RatisStateMachine stateMachine = new RatisStateMachine(
-			new SnapshotStore("n1", Room.ENOUGH, new SnapshotCounts()) {
+			new SnapshotStore("n1", FreeSpace.ENOUGH, new SnapshotCounts()) {
 
 				@Override
 				public long take(TermIndex termIndex, int level, Supplier<Iterator<SnapshotPart>> capture) {
@@ -89,7 +89,7 @@ class RatisStateMachineTests {
 	}
 
 	private void apply(long index) {
-		byte[] bytes = Wire.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 0, List.of()));
+		byte[] bytes = MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 0, List.of()));
 		LogEntryProto entry = LogEntryProto.newBuilder()
 			.setTerm(1)
 			.setIndex(index)
@@ -174,7 +174,7 @@ class RatisStateMachineTests {
 		private boolean led;
 
 		@Override
-		public void applied(long index, long callId, Applied applied, ReplicatedState state) {
+		public void applied(long index, long callId, ApplyResult applied, ReplicatedState state) {
 			if (this.full) {
 				throw new OutOfMemoryError("Java heap space");
 			}

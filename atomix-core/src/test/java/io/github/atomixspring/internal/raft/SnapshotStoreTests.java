@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
-import io.github.atomixspring.internal.storage.Room;
+import io.github.atomixspring.internal.storage.FreeSpace;
 import io.github.atomixspring.internal.storage.SnapshotCounts;
 import io.github.atomixspring.internal.storage.SnapshotFile;
 import io.github.atomixspring.internal.storage.TestStates;
@@ -61,7 +61,7 @@ class SnapshotStoreTests {
 	@TempDir
 	private Path directory;
 
-	private volatile Room room = Room.ENOUGH;
+	private volatile FreeSpace room = FreeSpace.ENOUGH;
 
 	private SnapshotStore store;
 
@@ -174,7 +174,7 @@ class SnapshotStoreTests {
 		this.store.take(TermIndex.valueOf(1, 100), FeatureLevel.BASE,
 				() -> new BlockedParts(state.capture(), new CountDownLatch(1), go));
 		Path installed = this.directory.resolve("snapshot.1_5000");
-		SnapshotFile.write(installed, FeatureLevel.BASE, TestStates.state(9).capture(), Room.ENOUGH);
+		SnapshotFile.write(installed, FeatureLevel.BASE, TestStates.state(9).capture(), FreeSpace.ENOUGH);
 		MD5FileUtil.computeAndSaveMd5ForFile(installed.toFile());
 		this.store.installed();
 		assertThat(this.store.load(FeatureLevel.LATEST).termIndex().getIndex()).isEqualTo(5000);
@@ -225,7 +225,7 @@ class SnapshotStoreTests {
 		assertThat(asked).hasValue(size);
 		assertThat(this.store.problem()).contains("only 3 bytes are free");
 		assertThat(files()).containsExactly("snapshot.1_4", "snapshot.1_4.md5");
-		this.room = Room.ENOUGH;
+		this.room = FreeSpace.ENOUGH;
 		assertThat(this.store.takeNow(TermIndex.valueOf(1, 6), FeatureLevel.BASE, state::capture)).isEqualTo(4);
 		awaitDurable(6);
 		assertThat(this.store.problem()).isNull();

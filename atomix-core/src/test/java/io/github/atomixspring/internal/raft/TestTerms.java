@@ -39,7 +39,7 @@ public final class TestTerms {
 	 * @return the term
 	 */
 	public static long voted(Path group) {
-		return read(TermMark.ofVotes(group));
+		return read(TermWatermark.ofVotes(group));
 	}
 
 	/**
@@ -48,10 +48,10 @@ public final class TestTerms {
 	 * @return the term
 	 */
 	public static long led(Path group) {
-		return read(TermMark.ofLeaderships(group));
+		return read(TermWatermark.ofLeaderships(group));
 	}
 
-	private static long read(TermMark mark) {
+	private static long read(TermWatermark mark) {
 		try {
 			return mark.read();
 		}

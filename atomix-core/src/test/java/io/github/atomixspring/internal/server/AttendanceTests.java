@@ -71,7 +71,7 @@ class AttendanceTests {
 		ServerConfig config = ServerConfig.of("shop", "a", MEMBERS, this.directory);
 		this.storage = StorageDirectory.open(this.directory, "shop", "a", 1);
 		this.client = new NodeClient("a", null);
-		Roster roster = new Roster(config, this.storage);
+		MemberList roster = new MemberList(config, this.storage);
 		MemberView view = new MemberView(config, List.of(), this.storage, roster, this.client,
 				new Headroom(config, SpaceProbe.FILE_STORE, new LongLivedHeap()));
 		this.attendance = new Attendance("a", view, roster, (member, request) -> answer(member));

@@ -33,11 +33,11 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Sequenced;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
-import io.github.atomixspring.internal.statemachine.Applied;
+import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.internal.storage.BackupFile;
@@ -155,7 +155,7 @@ class BackupsTests {
 		ReplicatedState state = empty();
 		long session = apply(state, new LogEntry.Open("token", "node", 10_000)).opened().get("token");
 		Command command = new LongMessages.Add(PrimitiveId.of(PrimitiveType.LONG, name), 1);
-		apply(state, new LogEntry.Batch(session, 0, 0, List.of(new Sequenced(1, Wire.COMMAND.encode(command)))));
+		apply(state, new LogEntry.Batch(session, 0, 0, List.of(new Sequenced(1, MessageCodec.COMMAND.encode(command)))));
 		assertThat(state.primitiveCount()).isEqualTo(1);
 		return state;
 	}
@@ -166,8 +166,8 @@ class BackupsTests {
 		return state;
 	}
 
-	private static Applied apply(ReplicatedState state, LogEntry.Item item) {
-		return state.apply(Wire.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 1, List.of(item))));
+	private static ApplyResult apply(ReplicatedState state, LogEntry.Item item) {
+		return state.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 1, List.of(item))));
 	}
 
 	/**

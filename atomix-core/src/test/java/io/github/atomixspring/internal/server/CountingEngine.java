@@ -24,7 +24,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.StateDigest;
-import io.github.atomixspring.internal.gateway.Mandate;
+import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.link.LinkAcceptor;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.peer.CapturedState;
@@ -129,7 +129,7 @@ final class CountingEngine implements ReplicaEngine {
 	}
 
 	@Override
-	public void limitBy(Mandate mandate) {
+	public void limitBy(ServingLease mandate) {
 		throw new UnsupportedOperationException();
 	}
 

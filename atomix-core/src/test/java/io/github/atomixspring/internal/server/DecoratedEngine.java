@@ -20,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-import io.github.atomixspring.internal.gateway.Mandate;
+import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.link.LinkAcceptor;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.peer.CapturedState;
@@ -86,7 +86,7 @@ final class DecoratedEngine implements ReplicaEngine {
 	}
 
 	@Override
-	public void limitBy(Mandate mandate) {
+	public void limitBy(ServingLease mandate) {
 		this.engine.limitBy(mandate);
 	}
 

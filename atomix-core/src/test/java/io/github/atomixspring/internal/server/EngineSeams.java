@@ -30,7 +30,7 @@ import java.util.function.UnaryOperator;
 import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.link.LinkAcceptor;
 import io.github.atomixspring.internal.protocol.LogEntry;
-import io.github.atomixspring.internal.protocol.Wire;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.raft.TestEngines;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.Registration;
@@ -198,7 +198,7 @@ public final class EngineSeams {
 						return;
 					}
 					// No member has this entry: it ends all sessions.
-					state.apply(Wire.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, Long.MAX_VALUE / 2,
+					state.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, Long.MAX_VALUE / 2,
 							List.of(new LogEntry.Open("none", "none", 1000)))));
 					throw error;
 				}

@@ -100,7 +100,7 @@ class FailedStartIntegrationTests {
 		RaftMember second = new RaftMember(this.cluster.config("n1"), List.of(new CountingEngine()), null);
 		assertThatExceptionOfType(StorageLockedException.class).isThrownBy(second::start);
 		assertThat(second.status().state()).isEqualTo(NodeState.STOPPED);
-		FormationIntegrationTests.submit(this.cluster, "n1", "b");
+		ClusterFormationIntegrationTests.submit(this.cluster, "n1", "b");
 	}
 
 	@Test
@@ -136,7 +136,7 @@ class FailedStartIntegrationTests {
 			small.start();
 			small.awaitLeader();
 			for (int i = 0; i < 8; i++) {
-				FormationIntegrationTests.submit(small, "n1", "x".repeat(20_000));
+				ClusterFormationIntegrationTests.submit(small, "n1", "x".repeat(20_000));
 			}
 			small.stop();
 			Path segment = find(small, (name) -> name.startsWith("log_0-"));

@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Tests of {@link Levels} for which one member is enough.
+ * Tests of {@link FeatureLevelUpgrader} for which one member is enough.
  */
 class LevelOfOneMemberIntegrationTests {
 

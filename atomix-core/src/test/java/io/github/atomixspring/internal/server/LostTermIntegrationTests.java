@@ -40,10 +40,10 @@ class LostTermIntegrationTests {
 	@Test
 	void aMajorityGoesOnWithAllItHad() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(3).build().start()) {
-			FormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "a");
+			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "a");
 			List<String> hit = List.of("n2", "n3");
 			for (String id : hit) {
-				FormationIntegrationTests.awaitTexts(cluster, id, List.of("a"));
+				ClusterFormationIntegrationTests.awaitTexts(cluster, id, List.of("a"));
 			}
 			long term = cluster.status("n1").term();
 			List<Path> files = hit.stream().map((id) -> group(cluster, id).resolve("current/raft-meta")).toList();
@@ -52,12 +52,12 @@ class LostTermIntegrationTests {
 				Files.write(file, new byte[0]);
 			}
 			hit.forEach(cluster::start);
-			FormationIntegrationTests.submit(cluster, cluster.awaitLeader(hit), "b");
+			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(hit), "b");
 			assertThat(cluster.status("n2").term()).isGreaterThan(term + TestTerms.DISTANCE);
 			cluster.start("n1");
 			cluster.awaitLeader();
 			for (String id : cluster.ids()) {
-				FormationIntegrationTests.awaitTexts(cluster, id, List.of("a", "b"));
+				ClusterFormationIntegrationTests.awaitTexts(cluster, id, List.of("a", "b"));
 			}
 		}
 	}

@@ -62,7 +62,7 @@ class OldCopyIntegrationTests {
 				.withMessageContaining("only while a majority of the members is up without this one");
 			cluster.wipe("n1");
 			cluster.start("n1");
-			FormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a", "b"));
+			ClusterFormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a", "b"));
 		}
 	}
 
@@ -82,15 +82,15 @@ class OldCopyIntegrationTests {
 				copy(this.copies.resolve(id), cluster.directory(id));
 			}
 			cluster.start();
-			FormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "c");
+			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "c");
 			for (String id : cluster.ids()) {
-				FormationIntegrationTests.awaitTexts(cluster, id, List.of("a", "c"));
+				ClusterFormationIntegrationTests.awaitTexts(cluster, id, List.of("a", "c"));
 			}
 		}
 	}
 
 	private static void submit(TestCluster cluster, String text) throws Exception {
-		FormationIntegrationTests.submit(cluster, cluster.awaitLeader(), text);
+		ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(), text);
 		for (String id : cluster.ids()) {
 			Awaitility.await()
 				.atMost(TestCluster.PATIENCE)

@@ -130,8 +130,8 @@ class PeerChangeIntegrationTests {
 		replaceAppender(division, division(voter).getId());
 		assertThatThrownBy(() -> this.cluster.member(leader).addMember(this.added, SOON).join())
 			.isInstanceOf(CompletionException.class);
-		FormationIntegrationTests.submit(this.cluster, this.cluster.awaitLeader(), "a");
-		FormationIntegrationTests.awaitTexts(this.cluster, voter, List.of("a"));
+		ClusterFormationIntegrationTests.submit(this.cluster, this.cluster.awaitLeader(), "a");
+		ClusterFormationIntegrationTests.awaitTexts(this.cluster, voter, List.of("a"));
 	}
 
 	private void write(String leader, AtomicBoolean busy) {

@@ -64,26 +64,26 @@ class ReplacementIntegrationTests {
 	void aWipedMemberComesBackAsAReplacement() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(3).build().start()) {
 			String leader = cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, leader, "a");
+			ClusterFormationIntegrationTests.submit(cluster, leader, "a");
 			String follower = follower(cluster, leader);
-			FormationIntegrationTests.awaitTexts(cluster, follower, List.of("a"));
+			ClusterFormationIntegrationTests.awaitTexts(cluster, follower, List.of("a"));
 			cluster.stop(follower);
 			Path copy = this.temporary.resolve("copy");
 			copy(cluster.directory(follower), copy);
 			cluster.wipe(follower);
 			cluster.start(follower);
 			cluster.awaitState(follower, NodeState.RUNNING);
-			FormationIntegrationTests.awaitTexts(cluster, follower, List.of("a"));
+			ClusterFormationIntegrationTests.awaitTexts(cluster, follower, List.of("a"));
 			leader = cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, leader, "b");
-			FormationIntegrationTests.awaitTexts(cluster, follower, List.of("a", "b"));
+			ClusterFormationIntegrationTests.submit(cluster, leader, "b");
+			ClusterFormationIntegrationTests.awaitTexts(cluster, follower, List.of("a", "b"));
 			assertThat(TestMembers.division(cluster.member(leader)).getRaftConf().getCurrentPeers()).hasSize(3);
 
 			// The replacement keeps its place.
 			cluster.stop(follower);
 			cluster.start(follower);
 			cluster.awaitLeader();
-			FormationIntegrationTests.awaitTexts(cluster, follower, List.of("a", "b"));
+			ClusterFormationIntegrationTests.awaitTexts(cluster, follower, List.of("a", "b"));
 
 			// The one before does not get it back.
 			cluster.stop(follower);
@@ -99,15 +99,15 @@ class ReplacementIntegrationTests {
 	void aWipedLeaderComesBackAsAReplacement() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(3).build().start()) {
 			String leader = cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, leader, "a");
+			ClusterFormationIntegrationTests.submit(cluster, leader, "a");
 			for (String id : cluster.ids()) {
-				FormationIntegrationTests.awaitTexts(cluster, id, List.of("a"));
+				ClusterFormationIntegrationTests.awaitTexts(cluster, id, List.of("a"));
 			}
 			cluster.kill(leader);
 			cluster.wipe(leader);
 			cluster.start(leader);
 			cluster.awaitState(leader, NodeState.RUNNING);
-			FormationIntegrationTests.awaitTexts(cluster, leader, List.of("a"));
+			ClusterFormationIntegrationTests.awaitTexts(cluster, leader, List.of("a"));
 		}
 	}
 
@@ -147,9 +147,9 @@ class ReplacementIntegrationTests {
 	@Test
 	void aWipedMajorityMakesNoSecondHistory() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(3).build().start()) {
-			FormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "a");
+			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "a");
 			for (String id : cluster.ids()) {
-				FormationIntegrationTests.awaitTexts(cluster, id, List.of("a"));
+				ClusterFormationIntegrationTests.awaitTexts(cluster, id, List.of("a"));
 			}
 			cluster.ids().forEach(cluster::kill);
 			cluster.wipe("n1");
@@ -202,9 +202,9 @@ class ReplacementIntegrationTests {
 	void theReportKnowsAllMembers() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(3).build().start()) {
 			String leader = cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, leader, "a");
+			ClusterFormationIntegrationTests.submit(cluster, leader, "a");
 			for (String id : cluster.ids()) {
-				FormationIntegrationTests.awaitTexts(cluster, id, List.of("a"));
+				ClusterFormationIntegrationTests.awaitTexts(cluster, id, List.of("a"));
 			}
 			String follower = follower(cluster, leader);
 			String third = others(cluster, follower).stream()

@@ -39,9 +39,9 @@ class RestartIntegrationTests {
 	@ValueSource(strings = { "n3,n1,n2", "n2,n3,n1" })
 	void allMembersComeBackInAnyOrder(String order) throws Exception {
 		try (TestCluster cluster = TestMembers.counting(3).build().start()) {
-			FormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "a");
+			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "a");
 			for (String id : cluster.ids()) {
-				FormationIntegrationTests.awaitTexts(cluster, id, List.of("a"));
+				ClusterFormationIntegrationTests.awaitTexts(cluster, id, List.of("a"));
 			}
 			String clusterId = cluster.status("n1").clusterId();
 			for (String id : order.split(",")) {
@@ -50,9 +50,9 @@ class RestartIntegrationTests {
 			for (String id : order.split(",")) {
 				cluster.start(id);
 			}
-			FormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "b");
+			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "b");
 			for (String id : cluster.ids()) {
-				FormationIntegrationTests.awaitTexts(cluster, id, List.of("a", "b"));
+				ClusterFormationIntegrationTests.awaitTexts(cluster, id, List.of("a", "b"));
 				assertThat(cluster.status(id).clusterId()).isEqualTo(clusterId);
 			}
 		}
@@ -100,16 +100,16 @@ class RestartIntegrationTests {
 	void aLeaderThatIsCutOffIsReplacedAndFollowsLater() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(3).build().start()) {
 			String old = cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, old, "a");
+			ClusterFormationIntegrationTests.submit(cluster, old, "a");
 			cluster.isolate(old);
 			List<String> rest = new ArrayList<>(cluster.ids());
 			rest.remove(old);
 			String leader = cluster.awaitLeader(rest);
-			FormationIntegrationTests.submit(cluster, leader, "b");
+			ClusterFormationIntegrationTests.submit(cluster, leader, "b");
 			assertThat(TestMembers.engine(cluster.member(old)).texts()).doesNotContain("b");
 			cluster.heal(old);
 			cluster.awaitLeader();
-			FormationIntegrationTests.awaitTexts(cluster, old, List.of("a", "b"));
+			ClusterFormationIntegrationTests.awaitTexts(cluster, old, List.of("a", "b"));
 		}
 	}
 

@@ -56,7 +56,7 @@ class StallIntegrationTests {
 	void leaderWithSlowDiskHandsOver() throws Exception {
 		try (TestCluster cluster = cluster(3).build().start(); LogWatch log = new LogWatch()) {
 			String slow = cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, slow, "a");
+			ClusterFormationIntegrationTests.submit(cluster, slow, "a");
 			TestMembers.engine(cluster.member(slow)).beforeForce = () -> LockSupport
 				.parkNanos(TimeUnit.SECONDS.toNanos(3));
 			AtomicBoolean stopped = new AtomicBoolean();
@@ -95,7 +95,7 @@ class StallIntegrationTests {
 	void leaderWhoseLogIsNoLongerWrittenIsReplaced() throws Exception {
 		try (TestCluster cluster = cluster(3).build().start()) {
 			String broken = cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, broken, "a");
+			ClusterFormationIntegrationTests.submit(cluster, broken, "a");
 			AtomicBoolean once = new AtomicBoolean(true);
 			TestMembers.engine(cluster.member(broken)).beforeForce = () -> {
 				if (once.compareAndSet(true, false)) {
@@ -114,8 +114,8 @@ class StallIntegrationTests {
 			Awaitility.await()
 				.atMost(TestCluster.PATIENCE)
 				.until(() -> others(cluster, broken).contains(cluster.awaitLeader()));
-			FormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "c");
-			FormationIntegrationTests.awaitTexts(cluster, broken, List.of("a", "b", "c"));
+			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "c");
+			ClusterFormationIntegrationTests.awaitTexts(cluster, broken, List.of("a", "b", "c"));
 			unanswered.join();
 		}
 	}
@@ -124,7 +124,7 @@ class StallIntegrationTests {
 	void onlyMemberWhoseLogIsNoLongerWrittenIsRebuilt() throws Exception {
 		try (TestCluster cluster = cluster(1).build().start(); LogWatch log = new LogWatch()) {
 			cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, "n1", "a");
+			ClusterFormationIntegrationTests.submit(cluster, "n1", "a");
 			TestMembers.engine(cluster.member("n1")).beforeForce = () -> {
 				TestMembers.engine(cluster.member("n1")).beforeForce = () -> {
 				};
@@ -141,8 +141,8 @@ class StallIntegrationTests {
 			unanswered.start();
 			log.awaitFailure("n1", "writes the Raft log has ended");
 			cluster.awaitState("n1", NodeState.RUNNING);
-			FormationIntegrationTests.submit(cluster, "n1", "c");
-			FormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a", "b", "c"));
+			ClusterFormationIntegrationTests.submit(cluster, "n1", "c");
+			ClusterFormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a", "b", "c"));
 			unanswered.join();
 		}
 	}
@@ -154,7 +154,7 @@ class StallIntegrationTests {
 				LogWatch log = new LogWatch();
 				EntryLoss loss = new EntryLoss()) {
 			String leader = cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, leader, "a");
+			ClusterFormationIntegrationTests.submit(cluster, leader, "a");
 			loss.sender = leader;
 			Thread unanswered = new Thread(() -> {
 				try {
@@ -167,8 +167,8 @@ class StallIntegrationTests {
 			unanswered.start();
 			log.awaitFailure(leader, "they acknowledge no entries");
 			List<String> others = others(cluster, leader);
-			FormationIntegrationTests.submit(cluster, cluster.awaitLeader(others), "b");
-			FormationIntegrationTests.awaitTexts(cluster, leader, List.of("a", "b"));
+			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(others), "b");
+			ClusterFormationIntegrationTests.awaitTexts(cluster, leader, List.of("a", "b"));
 			unanswered.join();
 		}
 	}
@@ -177,7 +177,7 @@ class StallIntegrationTests {
 	void candidatesThatCouldNotWriteTheirVotesElectALeaderWhenTheyCan() throws Exception {
 		try (TestCluster cluster = cluster(3).build().start(); LogWatch log = new LogWatch()) {
 			String leader = cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, leader, "a");
+			ClusterFormationIntegrationTests.submit(cluster, leader, "a");
 			List<String> others = others(cluster, leader);
 			List<Path> obstacles = others.stream().map((id) -> obstacle(cluster, id)).toList();
 			for (Path obstacle : obstacles) {
@@ -192,8 +192,8 @@ class StallIntegrationTests {
 				Files.delete(obstacle);
 			}
 			String next = cluster.awaitLeader(others);
-			FormationIntegrationTests.submit(cluster, next, "b");
-			FormationIntegrationTests.awaitTexts(cluster, next, List.of("a", "b"));
+			ClusterFormationIntegrationTests.submit(cluster, next, "b");
+			ClusterFormationIntegrationTests.awaitTexts(cluster, next, List.of("a", "b"));
 		}
 	}
 

@@ -56,7 +56,7 @@ class SupervisionIntegrationTests {
 	void aFailureOfTheLogIsReportedAtOnceAndHealed() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(3).build().start()) {
 			String leader = cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, leader, "a");
+			ClusterFormationIntegrationTests.submit(cluster, leader, "a");
 			CountingEngine engine = TestMembers.engine(cluster.member(leader));
 			int builds = engine.builds();
 			int permits = engine.permits.drainPermits();
@@ -66,8 +66,8 @@ class SupervisionIntegrationTests {
 			engine.permits.release(permits);
 			cluster.awaitState(leader, NodeState.RUNNING);
 			assertThat(engine.builds()).isEqualTo(builds + 1);
-			FormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "b");
-			FormationIntegrationTests.awaitTexts(cluster, leader, List.of("a", "b"));
+			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "b");
+			ClusterFormationIntegrationTests.awaitTexts(cluster, leader, List.of("a", "b"));
 		}
 	}
 
@@ -80,7 +80,7 @@ class SupervisionIntegrationTests {
 			.build()
 			.start()) {
 			String leader = cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, leader, "a");
+			ClusterFormationIntegrationTests.submit(cluster, leader, "a");
 			String victim = cluster.ids().stream().filter((id) -> !id.equals(leader)).findFirst().orElseThrow();
 			CountingEngine engine = TestMembers.engine(cluster.member(victim));
 			Path group = cluster.directory(victim)
@@ -89,13 +89,13 @@ class SupervisionIntegrationTests {
 			Files.move(group.resolve("current"), group.resolve("away"));
 			String text = "x".repeat(20_000);
 			for (int i = 0; i < 8; i++) {
-				FormationIntegrationTests.submit(cluster, leader, text);
+				ClusterFormationIntegrationTests.submit(cluster, leader, text);
 			}
 			cluster.awaitState(victim, NodeState.FAILED);
 			assertThat(cluster.status(victim).problem()).isNotBlank();
 			Files.move(group.resolve("away"), group.resolve("current"));
 			cluster.awaitState(victim, NodeState.RUNNING);
-			FormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "end");
+			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "end");
 			Awaitility.await()
 				.atMost(TestCluster.PATIENCE)
 				.until(() -> engine.texts().size() == 10 && engine.texts().contains("end"));
@@ -106,13 +106,13 @@ class SupervisionIntegrationTests {
 	void aClosedDivisionIsRebuilt() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(1).build().start(); LogWatch log = new LogWatch()) {
 			cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, "n1", "a");
+			ClusterFormationIntegrationTests.submit(cluster, "n1", "a");
 			TestMembers.division(cluster.member("n1")).close();
 			log.awaitFailure("n1", "The Raft division is CLOS");
 			cluster.awaitState("n1", NodeState.RUNNING);
 			cluster.awaitLeader();
-			FormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a"));
-			FormationIntegrationTests.submit(cluster, "n1", "b");
+			ClusterFormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a"));
+			ClusterFormationIntegrationTests.submit(cluster, "n1", "b");
 		}
 	}
 
@@ -120,7 +120,7 @@ class SupervisionIntegrationTests {
 	void aTermThatAFullDiskHasEmptiedIsWrittenAgain() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(1).build().start(); LogWatch log = new LogWatch()) {
 			cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, "n1", "a");
+			ClusterFormationIntegrationTests.submit(cluster, "n1", "a");
 			RaftServer.Division division = TestMembers.division(cluster.member("n1"));
 			Path meta = division.getRaftStorage().getStorageDir().getCurrentDir().toPath().resolve("raft-meta");
 			long term = cluster.status("n1").term();
@@ -130,7 +130,7 @@ class SupervisionIntegrationTests {
 			cluster.awaitState("n1", NodeState.RUNNING);
 			cluster.awaitLeader();
 			assertThat(cluster.status("n1").term()).isGreaterThan(term);
-			FormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a"));
+			ClusterFormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a"));
 		}
 	}
 
@@ -138,12 +138,12 @@ class SupervisionIntegrationTests {
 	void aClosedServerIsRebuilt() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(1).build().start(); LogWatch log = new LogWatch()) {
 			cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, "n1", "a");
+			ClusterFormationIntegrationTests.submit(cluster, "n1", "a");
 			TestMembers.division(cluster.member("n1")).getRaftServer().close();
 			log.awaitFailure("n1", "The Raft server is CLOS");
 			cluster.awaitState("n1", NodeState.RUNNING);
 			cluster.awaitLeader();
-			FormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a"));
+			ClusterFormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a"));
 			cluster.stop();
 			Leftovers.assertNone(cluster, "n1");
 		}
@@ -172,7 +172,7 @@ class SupervisionIntegrationTests {
 	void aServerThatHasLostAThreadIsRebuilt() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(1).build().start(); LogWatch log = new LogWatch()) {
 			cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, "n1", "a");
+			ClusterFormationIntegrationTests.submit(cluster, "n1", "a");
 			Thread thread = Thread.getAllStackTraces()
 				.keySet()
 				.stream()
@@ -187,7 +187,7 @@ class SupervisionIntegrationTests {
 				.anyMatch((line) -> line.contains("no longer takes part") && line.contains("LeaderStateImpl"));
 			cluster.awaitState("n1", NodeState.RUNNING);
 			cluster.awaitLeader();
-			FormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a"));
+			ClusterFormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a"));
 		}
 	}
 
@@ -195,14 +195,14 @@ class SupervisionIntegrationTests {
 	void aFollowerThatWasGivenManySnapshotsStartsItsServerAgain() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(3).build().start()) {
 			String leader = cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, leader, "a");
+			ClusterFormationIntegrationTests.submit(cluster, leader, "a");
 			String follower = cluster.ids().stream().filter((id) -> !id.equals(leader)).findFirst().orElseThrow();
 			CountingEngine engine = TestMembers.engine(cluster.member(follower));
 			int builds = engine.builds();
 			engine.installations = 8;
 			Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> engine.builds() == builds + 1);
 			cluster.awaitState(follower, NodeState.RUNNING);
-			FormationIntegrationTests.awaitTexts(cluster, follower, List.of("a"));
+			ClusterFormationIntegrationTests.awaitTexts(cluster, follower, List.of("a"));
 		}
 	}
 
@@ -210,7 +210,7 @@ class SupervisionIntegrationTests {
 	void aMemberThatLacksMemoryToBeRebuiltTriesAgain() throws Exception {
 		try (TestCluster cluster = TestMembers.counting(1).build().start(); LogWatch log = new LogWatch()) {
 			cluster.awaitLeader();
-			FormationIntegrationTests.submit(cluster, "n1", "a");
+			ClusterFormationIntegrationTests.submit(cluster, "n1", "a");
 			CountingEngine engine = TestMembers.engine(cluster.member("n1"));
 			// Not where Ratis calls the engine: it would make an exception of it.
 			engine.errorOnServe = new OutOfMemoryError("unable to create native thread");
@@ -227,7 +227,7 @@ class SupervisionIntegrationTests {
 			engine.errorOnServe = null;
 			cluster.awaitState("n1", NodeState.RUNNING);
 			cluster.awaitLeader();
-			FormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a"));
+			ClusterFormationIntegrationTests.awaitTexts(cluster, "n1", List.of("a"));
 		}
 	}
 

@@ -42,6 +42,7 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -49,7 +50,6 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.Wire;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -449,7 +449,7 @@ public final class FakeGateway implements LinkAcceptor, Connector {
 		}
 		else if (frame instanceof ClientFrame.Ask ask) {
 			link.deliver((ask.query().length == 0) ? new ServerFrame.Answer(ask.id(), 0, new Result.Done())
-					: new ServerFrame.Answer(ask.id(), this.index, read(Wire.QUERY.decode(ask.query()))));
+					: new ServerFrame.Answer(ask.id(), this.index, read(MessageCodec.QUERY.decode(ask.query()))));
 		}
 		else if (frame instanceof ClientFrame.KeepAlive keepAlive) {
 			Session session = this.sessions.get(keepAlive.session());
@@ -505,7 +505,7 @@ public final class FakeGateway implements LinkAcceptor, Connector {
 
 	private Result apply(Session session, byte[] bytes, List<NumberedEvent> events) {
 		this.applications++;
-		Command command = Wire.COMMAND.decode(bytes);
+		Command command = MessageCodec.COMMAND.decode(bytes);
 		if (command instanceof LongMessages.Add add) {
 			long old = number(add.target());
 			this.numbers.put(add.target(), old + add.delta());

@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
@@ -40,7 +41,6 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -221,8 +221,8 @@ class SessionClientTests {
 		assertThat(this.session.renewal()).isEqualTo(7);
 		this.session.submit(former, renewed);
 		this.gateway.settle();
-		byte[] first = Wire.COMMAND.encode(former);
-		byte[] second = Wire.COMMAND.encode(renewed);
+		byte[] first = MessageCodec.COMMAND.encode(former);
+		byte[] second = MessageCodec.COMMAND.encode(renewed);
 		assertThat(this.gateway.received(ClientFrame.Submit.class)).flatExtracting(ClientFrame.Submit::commands)
 			.usingRecursiveFieldByFieldElementComparator()
 			.containsExactly(new Sequenced(1, first, second), new Sequenced(2, first), new Sequenced(3, second));

@@ -30,13 +30,13 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.protocol.ValueMessages;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
@@ -153,7 +153,7 @@ class CellsTests {
 		assertThat(expired).hasSize(10)
 			.allSatisfy(
 					(event) -> assertThat(((Event.EntryChanged) event).kind()).isEqualTo(Event.EntryChanged.EXPIRED));
-		Applied afterRestore = restored.apply(Wire.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 50, List.of())));
+		ApplyResult afterRestore = restored.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 50, List.of())));
 		assertThat(StateLog
 			.text(afterRestore.deliveries().get(this.session).events().stream().map(NumberedEvent::event).toList()))
 			.isEqualTo(StateLog.text(expired));

@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
@@ -43,7 +44,6 @@ import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Expectation;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Outcome;
 import io.github.atomixspring.internal.protocol.ValueMessages;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
@@ -269,7 +269,7 @@ class CommitTests {
 
 	@Test
 	void repeatedCommitIsAnsweredAndNotDoneAgain() {
-		byte[] encoded = Wire.COMMAND.encode(commit(List.of(), List.of(), new LongMessages.Add(LONG, 1)));
+		byte[] encoded = MessageCodec.COMMAND.encode(commit(List.of(), List.of(), new LongMessages.Add(LONG, 1)));
 		LogEntry.Batch batch = new LogEntry.Batch(this.session, 0, 0, List.of(new Sequenced(1, encoded)));
 		for (int i = 0; i < 3; i++) {
 			assertThat(this.log.append(batch).deliveries().get(this.session).results().get(0).result())
@@ -282,7 +282,7 @@ class CommitTests {
 	@Test
 	void damagedCommitsAreAnsweredTheSameEverywhere() {
 		Random random = new Random(37);
-		byte[] encoded = Wire.COMMAND.encode(commit(List.of(new Expectation(LOCK, NO_KEY, 1)),
+		byte[] encoded = MessageCodec.COMMAND.encode(commit(List.of(new Expectation(LOCK, NO_KEY, 1)),
 				List.of(new Expectation(MAP, bytes(1), 0)), put(MAP, 1, 1), new LongMessages.Add(LONG, 1),
 				new ValueMessages.Update(VALUE, bytes(1), 5, Condition.always())));
 		long sequence = 0;
@@ -292,7 +292,7 @@ class CommitTests {
 				damaged[random.nextInt(damaged.length)] ^= (byte) (1 << random.nextInt(8));
 			}
 			damaged = (random.nextInt(4) == 0) ? Arrays.copyOf(damaged, random.nextInt(damaged.length)) : damaged;
-			Applied applied = this.log
+			ApplyResult applied = this.log
 				.append(new LogEntry.Batch(this.session, sequence, 0, List.of(new Sequenced(++sequence, damaged))));
 			assertThat(applied.failure()).isNull();
 			assertThat(applied.deliveries().get(this.session).results()).hasSize(1);

@@ -25,6 +25,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.MultimapMessages;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -35,7 +36,6 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.SetMessages;
 import io.github.atomixspring.internal.protocol.Setting;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
@@ -62,7 +62,7 @@ class DamagedCollectionCommandsTests {
 	private long sequence;
 
 	DamagedCollectionCommandsTests() {
-		byte[] entry = Wire.LOG_ENTRY
+		byte[] entry = MessageCodec.LOG_ENTRY
 			.encode(new LogEntry(1, 0, List.of(new LogEntry.Open("t", "n", 24 * 60 * 60 * 1000))));
 		this.first.apply(entry);
 		this.second.apply(entry);
@@ -96,7 +96,7 @@ class DamagedCollectionCommandsTests {
 
 	private Result apply(byte[] command) {
 		this.sequence++;
-		byte[] entry = Wire.LOG_ENTRY.encode(new LogEntry(1, this.sequence / 100,
+		byte[] entry = MessageCodec.LOG_ENTRY.encode(new LogEntry(1, this.sequence / 100,
 				List.of(new LogEntry.Batch(1, this.sequence - 1, 0, List.of(new Sequenced(this.sequence, command))))));
 		this.second.apply(entry);
 		List<NumberedResult> results = this.first.apply(entry).deliveries().get(1L).results();
@@ -121,7 +121,7 @@ class DamagedCollectionCommandsTests {
 	@Test
 	void damagedCommandsAreAnswered() {
 		List<byte[]> encoded = new ArrayList<>();
-		targets().forEach((id) -> commands(id).forEach((command) -> encoded.add(Wire.COMMAND.encode(command))));
+		targets().forEach((id) -> commands(id).forEach((command) -> encoded.add(MessageCodec.COMMAND.encode(command))));
 		for (int i = 0; i < Iterations.of(20_000); i++) {
 			byte[] command = encoded.get(this.random.nextInt(encoded.size()));
 			assertThat(apply((i % 3 == 0) ? command : damage(command))).isNotNull();
@@ -138,7 +138,7 @@ class DamagedCollectionCommandsTests {
 		for (PrimitiveId id : targets()) {
 			for (Command command : commands(id)) {
 				boolean common = command.getClass().getEnclosingClass() == Command.class;
-				if (!common && apply(Wire.COMMAND.encode(command)) instanceof Result.Failure failure) {
+				if (!common && apply(MessageCodec.COMMAND.encode(command)) instanceof Result.Failure failure) {
 					assertThat(failure.code()).isIn(ErrorCode.ILLEGAL.code(), ErrorCode.NOT_CREATED.code());
 					refused++;
 				}
@@ -149,19 +149,19 @@ class DamagedCollectionCommandsTests {
 
 	@Test
 	void damagedQueriesAreAnswered() {
-		targets().forEach((id) -> commands(id).subList(0, 7).forEach((command) -> apply(Wire.COMMAND.encode(command))));
+		targets().forEach((id) -> commands(id).subList(0, 7).forEach((command) -> apply(MessageCodec.COMMAND.encode(command))));
 		List<byte[]> encoded = new ArrayList<>();
 		for (PrimitiveId id : targets()) {
 			for (Query query : queries(id)) {
 				assertThat(this.first.read(query)).isNotNull();
-				encoded.add(Wire.QUERY.encode(query));
+				encoded.add(MessageCodec.QUERY.encode(query));
 			}
 		}
 		int read = 0;
 		for (int i = 0; i < Iterations.of(20_000); i++) {
 			try {
 				byte[] query = damage(encoded.get(this.random.nextInt(encoded.size())));
-				assertThat(this.first.read(Wire.QUERY.decode(query))).isNotNull();
+				assertThat(this.first.read(MessageCodec.QUERY.decode(query))).isNotNull();
 				read++;
 			}
 			catch (ProtocolException ex) {

@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.ProtocolException;
 import io.github.atomixspring.internal.protocol.Query;
@@ -35,7 +36,6 @@ import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TopicMessages;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
@@ -61,8 +61,8 @@ class DamagedMessagingTests {
 		apply(new LogEntry.Open("u", "m", 86_400_000));
 	}
 
-	private Applied apply(LogEntry.Item item) {
-		byte[] entry = Wire.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 0, List.of(item)));
+	private ApplyResult apply(LogEntry.Item item) {
+		byte[] entry = MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 0, List.of(item)));
 		this.second.apply(entry);
 		return this.first.apply(entry);
 	}
@@ -103,7 +103,7 @@ class DamagedMessagingTests {
 	void damagedCommandsAreAnswered() {
 		Random random = new Random(9);
 		List<byte[]> encoded = new ArrayList<>();
-		targets().forEach((id) -> commands(id, 1).forEach((command) -> encoded.add(Wire.COMMAND.encode(command))));
+		targets().forEach((id) -> commands(id, 1).forEach((command) -> encoded.add(MessageCodec.COMMAND.encode(command))));
 		for (int i = 0; i < Iterations.of(20_000); i++) {
 			byte[] command = encoded.get(random.nextInt(encoded.size())).clone();
 			if (random.nextInt(8) == 0) {
@@ -128,7 +128,7 @@ class DamagedMessagingTests {
 			List<Command> commands = commands(id, NUMBERS[random.nextInt(NUMBERS.length)]);
 			// Destruction last and seldom.
 			Command command = commands.get(random.nextInt((i % 50 == 0) ? commands.size() : commands.size() - 1));
-			assertThat(command(Wire.COMMAND.encode(command))).isNotNull();
+			assertThat(command(MessageCodec.COMMAND.encode(command))).isNotNull();
 		}
 		assertSame();
 	}
@@ -137,7 +137,7 @@ class DamagedMessagingTests {
 	void misfittingCommandsAreRefusedAndLeaveNothing() {
 		PrimitiveId lock = PrimitiveId.of(PrimitiveType.LOCK, "l");
 		for (Command command : commands(lock, 1).subList(2, 13)) {
-			Result result = command(Wire.COMMAND.encode(command));
+			Result result = command(MessageCodec.COMMAND.encode(command));
 			assertThat(((Result.Failure) result).code()).isEqualTo(ErrorCode.ILLEGAL.code());
 		}
 		assertThat(this.first.read(new Query.ListPrimitives(0))).isEqualTo(new Result.Primitives(List.of()));
@@ -148,17 +148,17 @@ class DamagedMessagingTests {
 		Random random = new Random(13);
 		List<byte[]> queries = new ArrayList<>();
 		for (PrimitiveId id : targets()) {
-			commands(id, 1).subList(1, 7).forEach((command) -> command(Wire.COMMAND.encode(command)));
+			commands(id, 1).subList(1, 7).forEach((command) -> command(MessageCodec.COMMAND.encode(command)));
 			for (Query query : List.of(new DeliveryMessages.Content(id, 2), new TaskMessages.Count(id))) {
 				assertThat(this.first.read(query)).isNotNull();
-				queries.add(Wire.QUERY.encode(query));
+				queries.add(MessageCodec.QUERY.encode(query));
 			}
 		}
 		for (int i = 0; i < 10_000; i++) {
 			byte[] query = queries.get(random.nextInt(queries.size())).clone();
 			query[random.nextInt(query.length)] ^= (byte) (1 << random.nextInt(8));
 			try {
-				assertThat(this.first.read(Wire.QUERY.decode(query))).isNotNull();
+				assertThat(this.first.read(MessageCodec.QUERY.decode(query))).isNotNull();
 			}
 			catch (ProtocolException ex) {
 				assertThat(ex.code()).isIn(ErrorCode.MALFORMED, ErrorCode.UNSUPPORTED);

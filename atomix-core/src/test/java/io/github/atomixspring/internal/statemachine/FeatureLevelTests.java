@@ -22,10 +22,10 @@ import java.util.stream.Stream;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +43,7 @@ class FeatureLevelTests {
 	private static final PrimitiveId NUMBER = PrimitiveId.of(PrimitiveType.LONG, "n");
 
 	private static byte[] entry(long stamp, LogEntry.Item... items) {
-		return Wire.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, stamp, List.of(items)));
+		return MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, stamp, List.of(items)));
 	}
 
 	private static LogEntry.Restore restoration() {
@@ -56,7 +56,7 @@ class FeatureLevelTests {
 	void whatALaterLevelBroughtIsRefusedWithAllThatComesWithItAsIfItWereUnknown() {
 		ReplicatedState state = new ReplicatedState();
 		String digest = StateLog.digest(state);
-		Applied applied = state.apply(entry(100, new LogEntry.Open("t", "n", 1000), restoration()));
+		ApplyResult applied = state.apply(entry(100, new LogEntry.Open("t", "n", 1000), restoration()));
 		assertThat(applied.failure()).isEqualTo("Unknown kind of LogEntry: 6");
 		assertThat(StateLog.digest(state)).isEqualTo(digest);
 		assertThat(state.time()).isZero();
@@ -103,7 +103,7 @@ class FeatureLevelTests {
 		log.restart();
 		assertThat(log.state().level()).isEqualTo(FeatureLevel.LATEST);
 		assertThat(log.digest()).isEqualTo(digest);
-		Wire<SnapshotPart> wire = Wire.of(SnapshotPart.class);
+		MessageCodec<SnapshotPart> wire = MessageCodec.of(SnapshotPart.class);
 		assertThat(StateLog.encode(new StateLog().state()).stream().map(wire::decode))
 			.noneMatch((part) -> part instanceof SnapshotPart.Level);
 		assertThat(digest).isNotEqualTo(new StateLog().digest());
@@ -112,7 +112,7 @@ class FeatureLevelTests {
 	@Test
 	void commandsOfALaterLevelAreAnsweredAsIfTheyWereUnknown() {
 		ReplicatedState state = new ReplicatedState(FeatureLevel.LATEST, (command) -> 2);
-		byte[] command = Wire.COMMAND.encode(new LongMessages.Add(NUMBER, 1));
+		byte[] command = MessageCodec.COMMAND.encode(new LongMessages.Add(NUMBER, 1));
 		state.apply(entry(0, new LogEntry.Open("t", "n", 1000)));
 		Result answer = answer(state, 1, command);
 		// What software says that does not have the command.

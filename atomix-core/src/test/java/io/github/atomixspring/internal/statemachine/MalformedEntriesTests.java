@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NavigableMapMessages;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -46,7 +47,6 @@ import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.protocol.TreeMessages;
 import io.github.atomixspring.internal.protocol.ValueMessages;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
@@ -72,12 +72,12 @@ class MalformedEntriesTests {
 	private long sequence;
 
 	MalformedEntriesTests() {
-		apply(Wire.LOG_ENTRY.encode(new LogEntry(1, 0, List.of(new LogEntry.Open("t", "n", 86_400_000)))));
+		apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, 0, List.of(new LogEntry.Open("t", "n", 86_400_000)))));
 	}
 
-	private Applied apply(byte[] entry) {
-		Applied applied = this.first.apply(entry);
-		Applied same = this.second.apply(entry);
+	private ApplyResult apply(byte[] entry) {
+		ApplyResult applied = this.first.apply(entry);
+		ApplyResult same = this.second.apply(entry);
 		if (!Objects.equals(same.failure(), applied.failure()) || !same.ended().equals(applied.ended())) {
 			throw new AssertionError(same + " instead of " + applied);
 		}
@@ -89,9 +89,9 @@ class MalformedEntriesTests {
 	 */
 	private @Nullable Result command(byte[] command) {
 		this.sequence++;
-		Applied applied = apply(Wire.LOG_ENTRY.encode(new LogEntry(1, 0,
+		ApplyResult applied = apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, 0,
 				List.of(new LogEntry.Batch(1, this.sequence - 1, 0, List.of(new Sequenced(this.sequence, command)))))));
-		Applied.Delivery delivery = applied.deliveries().get(1L);
+		ApplyResult.Delivery delivery = applied.deliveries().get(1L);
 		List<NumberedResult> results = (delivery != null) ? delivery.results() : List.of();
 		return results.isEmpty() ? null : results.get(0).result();
 	}
@@ -208,9 +208,9 @@ class MalformedEntriesTests {
 		List<byte[]> entries = new ArrayList<>();
 		long number = 0;
 		for (Command command : commands()) {
-			entries.add(Wire.LOG_ENTRY.encode(new LogEntry(1, 50,
+			entries.add(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, 50,
 					List.of(new LogEntry.Open("u" + number, "n", 5000),
-							new LogEntry.Batch(1, 0, 0, List.of(new Sequenced(++number, Wire.COMMAND.encode(command)))),
+							new LogEntry.Batch(1, 0, 0, List.of(new Sequenced(++number, MessageCodec.COMMAND.encode(command)))),
 							new LogEntry.KeepAlive(1, 0, 0), new LogEntry.Verify()))));
 		}
 		for (int i = 0; i < Iterations.of(20_000); i++) {
@@ -234,7 +234,7 @@ class MalformedEntriesTests {
 	@Test
 	void damagedCommandsAreAnswered() {
 		Random random = new Random(9);
-		List<byte[]> encoded = commands().stream().map(Wire.COMMAND::encode).toList();
+		List<byte[]> encoded = commands().stream().map(MessageCodec.COMMAND::encode).toList();
 		for (int i = 0; i < Iterations.of(20_000); i++) {
 			byte[] command = encoded.get(random.nextInt(encoded.size())).clone();
 			if (random.nextInt(4) == 0) {
@@ -254,7 +254,7 @@ class MalformedEntriesTests {
 	@Test
 	void nullInPlaceOfEachComponentIsAnswered() {
 		for (Command command : commands()) {
-			Object[] typed = this.mapper.readValue(Wire.COMMAND.encode(command), Object[].class);
+			Object[] typed = this.mapper.readValue(MessageCodec.COMMAND.encode(command), Object[].class);
 			nulls(typed, () -> assertThat(command(cbor(typed))).isNotNull());
 		}
 		assertSame();
@@ -305,7 +305,7 @@ class MalformedEntriesTests {
 
 	@Test
 	void textThatCannotBeWrittenAgainIsRefused() {
-		byte[] command = Wire.COMMAND.encode(new Command.Listen(PrimitiveId.of(PrimitiveType.MAP, "\u0800")));
+		byte[] command = MessageCodec.COMMAND.encode(new Command.Listen(PrimitiveId.of(PrimitiveType.MAP, "\u0800")));
 		int position = 0;
 		while (command[position] != (byte) 0xe0) {
 			position++;
@@ -320,7 +320,7 @@ class MalformedEntriesTests {
 		int refused = 0;
 		for (Command command : commands()) {
 			if (!(command instanceof Command.Listen) && !(command instanceof Command.Create)
-					&& command(Wire.COMMAND.encode(command)) instanceof Result.Failure failure) {
+					&& command(MessageCodec.COMMAND.encode(command)) instanceof Result.Failure failure) {
 				assertThat(failure.code()).isIn(ErrorCode.ILLEGAL.code(), ErrorCode.NOT_CREATED.code());
 				refused++;
 			}
@@ -344,19 +344,19 @@ class MalformedEntriesTests {
 					new LongMessages.Add(PrimitiveId.of(PrimitiveType.LONG, "n"), number),
 					new LockMessages.Acquire(PrimitiveId.of(PrimitiveType.LOCK, "l"), number, true, number),
 					new LockMessages.Release(PrimitiveId.of(PrimitiveType.LOCK, "l"), number))) {
-				assertThat(command(Wire.COMMAND.encode(command))).isNotNull();
+				assertThat(command(MessageCodec.COMMAND.encode(command))).isNotNull();
 			}
-			apply(Wire.LOG_ENTRY.encode(new LogEntry(1, 0,
+			apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, 0,
 					List.of(new LogEntry.Batch(number ^ 64, number, number,
 							List.of(new Sequenced(number, new byte[0]))),
 							new LogEntry.KeepAlive(number ^ 64, number, number), new LogEntry.Close(number ^ 64),
 							new LogEntry.Open("t" + number, "n", number)))));
 		}
 		assertSame();
-		apply(Wire.LOG_ENTRY.encode(new LogEntry(1, Long.MIN_VALUE, List.of())));
+		apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, Long.MIN_VALUE, List.of())));
 		assertThat(this.first.time()).isZero();
 		for (int i = 0; i < 3; i++) {
-			apply(Wire.LOG_ENTRY.encode(new LogEntry(1, Long.MAX_VALUE,
+			apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, Long.MAX_VALUE,
 					List.of(new LogEntry.Open("last" + i, "n", Long.MAX_VALUE), new LogEntry.KeepAlive(9, 0, 0)))));
 			assertSame();
 		}
@@ -366,7 +366,7 @@ class MalformedEntriesTests {
 	void damagedQueriesAreAnswered() {
 		Random random = new Random(13);
 		for (Command command : commands()) {
-			command(Wire.COMMAND.encode(command));
+			command(MessageCodec.COMMAND.encode(command));
 		}
 		List<byte[]> queries = new ArrayList<>();
 		for (PrimitiveType type : PrimitiveType.values()) {
@@ -377,7 +377,7 @@ class MalformedEntriesTests {
 					new MapMessages.Page(id, null, Integer.MAX_VALUE), new ValueMessages.Get(id),
 					new LongMessages.Get(id), new Query.ListPrimitives(-3), new Query.ListSessions())) {
 				assertThat(this.first.read(query)).isNotNull();
-				queries.add(Wire.QUERY.encode(query));
+				queries.add(MessageCodec.QUERY.encode(query));
 			}
 		}
 		int read = 0;
@@ -385,7 +385,7 @@ class MalformedEntriesTests {
 			byte[] query = queries.get(random.nextInt(queries.size())).clone();
 			query[random.nextInt(query.length)] ^= (byte) (1 << random.nextInt(8));
 			try {
-				assertThat(this.first.read(Wire.QUERY.decode(query))).isNotNull();
+				assertThat(this.first.read(MessageCodec.QUERY.decode(query))).isNotNull();
 				read++;
 			}
 			catch (ProtocolException ex) {

@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.protocol.Event.EntryChanged;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.QueueMessages;
@@ -36,7 +37,6 @@ import io.github.atomixspring.internal.protocol.QueueMessages.Reply;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.Setting;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
@@ -527,7 +527,7 @@ class QueueServiceTests {
 			this.log.append(new LogEntry.Batch(busy, first - 1, 0,
 					LongStream.range(first, first + 10_000)
 						.mapToObj((number) -> new Sequenced(number,
-								Wire.COMMAND.encode(new QueueMessages.Take(QUEUE, number, false))))
+								MessageCodec.COMMAND.encode(new QueueMessages.Take(QUEUE, number, false))))
 						.toList()));
 		}
 		Result refused = this.log.submit(this.other, new QueueMessages.Take(QUEUE, 0, false));

@@ -22,11 +22,11 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,18 +54,18 @@ class RefusedCommandsTests {
 		this.session = this.log.open("n1", 1000);
 	}
 
-	private Applied refuse(long acknowledged, long first, long last) {
+	private ApplyResult refuse(long acknowledged, long first, long last) {
 		return this.log
 			.append(new LogEntry.Refusal(this.session, acknowledged, 0, first, last, ErrorCode.STORAGE.code(), "full"));
 	}
 
-	private Applied add(long sequence) {
+	private ApplyResult add(long sequence) {
 		return this.log.append(new LogEntry.Batch(this.session, 0, 0,
-				List.of(new Sequenced(sequence, Wire.COMMAND.encode(new LongMessages.Add(LONG, 1))))));
+				List.of(new Sequenced(sequence, MessageCodec.COMMAND.encode(new LongMessages.Add(LONG, 1))))));
 	}
 
-	private List<NumberedResult> results(Applied applied) {
-		Applied.Delivery delivery = applied.deliveries().get(this.session);
+	private List<NumberedResult> results(ApplyResult applied) {
+		ApplyResult.Delivery delivery = applied.deliveries().get(this.session);
 		return (delivery != null) ? delivery.results() : List.of();
 	}
 

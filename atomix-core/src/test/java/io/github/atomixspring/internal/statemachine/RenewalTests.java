@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
 
+import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.ErrorCode;
@@ -34,7 +35,6 @@ import io.github.atomixspring.internal.protocol.RenewalMessages.Renew;
 import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TransactionMessages.Commit;
-import io.github.atomixspring.internal.spelling.Spellings;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,7 +102,7 @@ class RenewalTests {
 			String key = random.ints(random.nextInt(6), 0, alphabet.length())
 				.mapToObj((at) -> alphabet.substring(at, at + 1))
 				.collect(Collectors.joining());
-			Spellings spellings = new Spellings(List.of(random.ints(random.nextInt(3), -1, 5).boxed().toList()));
+			KeyForms spellings = new KeyForms(List.of(random.ints(random.nextInt(3), -1, 5).boxed().toList()));
 			assertThat(recorded.submit(writer, new Renew(MAP, List.of(), List.of(), put(key, i, 200), spellings)))
 				.isInstanceOf(Result.Updated.class);
 			recorded.elapse(1);

@@ -27,10 +27,10 @@ import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.ValueMessages;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.junit.jupiter.api.Test;
 import tools.jackson.dataformat.cbor.CBORMapper;
@@ -128,7 +128,7 @@ class ReplicatedStateTests {
 		}
 	}
 
-	private static String text(Applied applied) {
+	private static String text(ApplyResult applied) {
 		StringBuilder text = new StringBuilder();
 		text.append(applied.opened()).append(applied.ended()).append(applied.failure()).append(applied.verify());
 		applied.deliveries().forEach((session, delivery) -> {
@@ -171,9 +171,9 @@ class ReplicatedStateTests {
 	@Test
 	void verificationIsAskedFor() {
 		ReplicatedState state = new ReplicatedState();
-		assertThat(state.apply(Wire.LOG_ENTRY.encode(new LogEntry(1, 5, List.of(new LogEntry.Verify())))).verify())
+		assertThat(state.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, 5, List.of(new LogEntry.Verify())))).verify())
 			.isTrue();
-		assertThat(state.apply(Wire.LOG_ENTRY.encode(new LogEntry(1, 5, List.of()))).verify()).isFalse();
+		assertThat(state.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, 5, List.of()))).verify()).isFalse();
 	}
 
 	@Test
@@ -185,7 +185,7 @@ class ReplicatedStateTests {
 		log.submit(first, new LockMessages.Acquire(lock, 1, true, 0));
 		log.submit(second, new LockMessages.Acquire(lock, 1, true, 0));
 		log.elapse(10);
-		Applied applied = log.append(new LogEntry.KeepAlive(first, 0, 0));
+		ApplyResult applied = log.append(new LogEntry.KeepAlive(first, 0, 0));
 		assertThat(applied.ended()).contains(first);
 		assertThat(log.events(second)).containsExactly(new LockMessages.Granted(lock, 1, 2));
 	}

@@ -26,13 +26,13 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
 import org.junit.jupiter.api.Test;
@@ -48,7 +48,7 @@ class SessionRecordTests {
 
 	private static final PrimitiveId MAP = PrimitiveId.of(PrimitiveType.MAP, "m");
 
-	private static final byte[] INCREMENT = Wire.COMMAND.encode(new LongMessages.Add(LONG, 1));
+	private static final byte[] INCREMENT = MessageCodec.COMMAND.encode(new LongMessages.Add(LONG, 1));
 
 	private final StateLog log = new StateLog();
 
@@ -59,7 +59,7 @@ class SessionRecordTests {
 		for (long sequence = first; sequence <= last; sequence++) {
 			commands.add(new Sequenced(sequence, INCREMENT));
 		}
-		Applied.Delivery delivery = this.log.append(new LogEntry.Batch(this.session, acknowledged, 0, commands))
+		ApplyResult.Delivery delivery = this.log.append(new LogEntry.Batch(this.session, acknowledged, 0, commands))
 			.deliveries()
 			.get(this.session);
 		return (delivery != null) ? delivery.results() : List.of();
@@ -103,11 +103,11 @@ class SessionRecordTests {
 	@Test
 	void sessionThatAcknowledgesNothingIsStoppedAndGoesOnWhereItWas() {
 		Command write = new MapMessages.Update(MAP, new byte[0], new byte[1 << 20], 0, Condition.always(), true);
-		byte[] encoded = Wire.COMMAND.encode(write);
+		byte[] encoded = MessageCodec.COMMAND.encode(write);
 		long applied = 0;
 		long stopped = 0;
 		for (long sequence = 1; sequence <= 40; sequence++) {
-			Applied entry = this.log
+			ApplyResult entry = this.log
 				.append(new LogEntry.Batch(this.session, 0, 0, List.of(new Sequenced(sequence, encoded))));
 			if (entry.deliveries().containsKey(this.session)) {
 				applied = sequence;
@@ -125,10 +125,10 @@ class SessionRecordTests {
 		assertThat(applied).isEqualTo(17);
 		assertThat(stopped).isEqualTo(23);
 		assertThat(part().results()).hasSize(17);
-		Applied repeated = this.log.append(new LogEntry.Batch(this.session, 0, 0, List.of(new Sequenced(5, encoded))));
+		ApplyResult repeated = this.log.append(new LogEntry.Batch(this.session, 0, 0, List.of(new Sequenced(5, encoded))));
 		assertThat(repeated.deliveries().get(this.session).results()).hasSize(1);
 		assertThat(repeated.stopped()).isEmpty();
-		Applied resent = this.log.append(new LogEntry.Batch(this.session, 3, 0, List.of(new Sequenced(18, encoded),
+		ApplyResult resent = this.log.append(new LogEntry.Batch(this.session, 3, 0, List.of(new Sequenced(18, encoded),
 				new Sequenced(19, encoded), new Sequenced(20, encoded), new Sequenced(21, encoded))));
 		assertThat(resent.deliveries().get(this.session).results()).extracting(NumberedResult::sequence)
 			.containsExactly(18L, 19L);
@@ -144,7 +144,7 @@ class SessionRecordTests {
 	@Test
 	void smallAnswersOfManyBatchesAreKept() {
 		long count = 0;
-		Applied last;
+		ApplyResult last;
 		do {
 			List<Sequenced> commands = new ArrayList<>();
 			for (int i = 0; i < 1_000; i++) {
@@ -158,7 +158,7 @@ class SessionRecordTests {
 	}
 
 	private SnapshotPart.Session part() {
-		return (SnapshotPart.Session) Wire.of(SnapshotPart.class).decode(StateLog.encode(this.log.state()).get(1));
+		return (SnapshotPart.Session) MessageCodec.of(SnapshotPart.class).decode(StateLog.encode(this.log.state()).get(1));
 	}
 
 	@Test
@@ -226,9 +226,9 @@ class SessionRecordTests {
 
 	@Test
 	void repeatedOpeningAnswersTheSameSession() {
-		Applied first = this.log.append(new LogEntry.Open("t", "b", 5_000));
+		ApplyResult first = this.log.append(new LogEntry.Open("t", "b", 5_000));
 		this.log.restart();
-		Applied second = this.log.append(new LogEntry.Open("t", "b", 5_000));
+		ApplyResult second = this.log.append(new LogEntry.Open("t", "b", 5_000));
 		assertThat(second.opened()).isEqualTo(first.opened());
 		assertThat(this.log.state().hasToken("t")).isTrue();
 		this.log.close(first.opened().get("t"));
@@ -244,13 +244,13 @@ class SessionRecordTests {
 			state.apply(openings(i * 1000, 1000));
 		}
 		assertThat(state.hasToken("t99999")).isTrue();
-		Applied applied = state.apply(openings(100_000, 1));
+		ApplyResult applied = state.apply(openings(100_000, 1));
 		assertThat(applied.failure()).isNull();
 		assertThat(applied.opened()).isEmpty();
 		assertThat(state.hasToken("t100000")).isFalse();
 		// Those that are known are answered.
 		assertThat(state.apply(openings(7, 1)).opened()).containsEntry("t7", 8L);
-		state.apply(Wire.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 0, List.of(new LogEntry.Close(8)))));
+		state.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 0, List.of(new LogEntry.Close(8)))));
 		assertThat(state.apply(openings(100_000, 1)).opened()).containsKey("t100000");
 	}
 
@@ -259,7 +259,7 @@ class SessionRecordTests {
 		for (int i = first; i < first + count; i++) {
 			openings.add(new LogEntry.Open("t" + i, "n", 10_000));
 		}
-		return Wire.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 0, openings));
+		return MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 0, openings));
 	}
 
 	@Test

@@ -26,11 +26,11 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ValueMessages;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +64,7 @@ class SessionTotalsTests {
 
 	private static LogEntry.Batch write(long session, long acknowledged, long sequence) {
 		return new LogEntry.Batch(session, acknowledged, 0,
-				List.of(new Sequenced(sequence, Wire.COMMAND.encode(WRITE))));
+				List.of(new Sequenced(sequence, MessageCodec.COMMAND.encode(WRITE))));
 	}
 
 	@Test

@@ -20,10 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.TopicMessages;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.junit.jupiter.api.Test;
 
@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SharedEventsTests {
 
-	private static final Wire<SnapshotPart> WIRE = Wire.of(SnapshotPart.class);
+	private static final MessageCodec<SnapshotPart> WIRE = MessageCodec.of(SnapshotPart.class);
 
 	private static SnapshotPart session(long id, String... messages) {
 		PrimitiveId topic = PrimitiveId.of(PrimitiveType.TOPIC, "t");

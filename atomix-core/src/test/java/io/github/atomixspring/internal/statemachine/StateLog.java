@@ -31,11 +31,11 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
-import io.github.atomixspring.internal.protocol.Wire;
 
 /**
  * A log and the state that it makes, as sessions use them: commands are numbered, answers
@@ -43,7 +43,7 @@ import io.github.atomixspring.internal.protocol.Wire;
  */
 final class StateLog {
 
-	private static final Wire<SnapshotPart> PARTS = Wire.of(SnapshotPart.class);
+	private static final MessageCodec<SnapshotPart> PARTS = MessageCodec.of(SnapshotPart.class);
 
 	private final List<byte[]> entries = new ArrayList<>();
 
@@ -94,12 +94,12 @@ final class StateLog {
 		return this.now;
 	}
 
-	Applied append(LogEntry.Item... items) {
-		byte[] entry = Wire.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, this.now, List.of(items)));
+	ApplyResult append(LogEntry.Item... items) {
+		byte[] entry = MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, this.now, List.of(items)));
 		if (this.recording) {
 			this.entries.add(entry);
 		}
-		Applied applied = this.state.apply(entry);
+		ApplyResult applied = this.state.apply(entry);
 		applied.deliveries().forEach((session, delivery) -> delivery.events().forEach((event) -> seen(session, event)));
 		return applied;
 	}
@@ -117,13 +117,13 @@ final class StateLog {
 		return append(new LogEntry.Open(token, node, timeout)).opened().get(token);
 	}
 
-	Applied close(long session) {
+	ApplyResult close(long session) {
 		return append(new LogEntry.Close(session));
 	}
 
 	Result submit(long session, Command command) {
 		long sequence = this.sequences.merge(session, 1L, Long::sum);
-		Applied applied = append(batch(session, sequence, command));
+		ApplyResult applied = append(batch(session, sequence, command));
 		List<NumberedResult> results = applied.deliveries().get(session).results();
 		if (results.size() != 1 || results.get(0).sequence() != sequence) {
 			throw new AssertionError("Command " + sequence + " was answered with " + results);
@@ -133,14 +133,14 @@ final class StateLog {
 
 	private LogEntry.Batch batch(long session, long sequence, Command command) {
 		return new LogEntry.Batch(session, sequence - 1, this.eventNumbers.getOrDefault(session, 0L),
-				List.of(new Sequenced(sequence, Wire.COMMAND.encode(command))));
+				List.of(new Sequenced(sequence, MessageCodec.COMMAND.encode(command))));
 	}
 
 	void elapse(long millis) {
 		this.now += millis;
 	}
 
-	Applied tick(long millis) {
+	ApplyResult tick(long millis) {
 		elapse(millis);
 		return append();
 	}

@@ -22,9 +22,9 @@ import java.util.List;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Sequenced;
-import io.github.atomixspring.internal.protocol.Wire;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.PrimitiveType;
 
@@ -40,12 +40,12 @@ public final class TestStates {
 
 	public static ReplicatedState state(int entries) {
 		ReplicatedState state = new ReplicatedState();
-		state.apply(Wire.LOG_ENTRY.encode(new LogEntry(1, 0, List.of(new LogEntry.Open("t", "n1", 10_000)))));
+		state.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, 0, List.of(new LogEntry.Open("t", "n1", 10_000)))));
 		for (int i = 1; i <= entries; i++) {
 			byte[] key = Integer.toString(i).getBytes(StandardCharsets.US_ASCII);
-			byte[] command = Wire.COMMAND
+			byte[] command = MessageCodec.COMMAND
 				.encode(new MapMessages.Update(MAP, key, new byte[20], i % 3, Condition.always(), false));
-			state.apply(Wire.LOG_ENTRY.encode(
+			state.apply(MessageCodec.LOG_ENTRY.encode(
 					new LogEntry(1, 0, List.of(new LogEntry.Batch(1, i - 1, 0, List.of(new Sequenced(i, command)))))));
 		}
 		return state;

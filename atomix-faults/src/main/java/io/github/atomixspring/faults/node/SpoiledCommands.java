@@ -24,8 +24,8 @@ import io.github.atomixspring.internal.link.LinkAcceptor;
 import io.github.atomixspring.internal.link.LinkHandler;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.Sequenced;
-import io.github.atomixspring.internal.protocol.Wire;
 
 /**
  * A seeded bug: a gateway that puts others in the place of commands.
@@ -62,7 +62,7 @@ record SpoiledCommands(LinkAcceptor gateway, UnaryOperator<Command> bug) impleme
 	}
 
 	private byte[] spoil(byte[] encoded) {
-		return Wire.COMMAND.encode(this.bug.apply(Wire.COMMAND.decode(encoded)));
+		return MessageCodec.COMMAND.encode(this.bug.apply(MessageCodec.COMMAND.decode(encoded)));
 	}
 
 }
