@@ -32,9 +32,9 @@
 		<module>atomix-spring-boot-starter</module>
 		<module>atomix-spring-boot-starter-test</module>
 		<module>atomix-spring-sample</module>
-		<module>atomix-migrations</module>
-		<module>atomix-benchmarks</module>
-		<module>atomix-faults</module>
+		<module>verification/atomix-migrations</module>
+		<module>verification/atomix-benchmarks</module>
+		<module>verification/atomix-faults</module>
 	</modules>
 	<properties>
 		<!-- Of the repository. Nothing is signed before it has a public one. -->
@@ -427,8 +427,8 @@
 				<artifactId>maven-checkstyle-plugin</artifactId>
 				<version>3.6.0</version>
 				<configuration>
-					<configLocation>${maven.multiModuleProjectDirectory}/src/checkstyle/checkstyle.xml</configLocation>
-					<propertyExpansion>config_loc=${maven.multiModuleProjectDirectory}/src/checkstyle</propertyExpansion>
+					<configLocation>${maven.multiModuleProjectDirectory}/config/checkstyle/checkstyle.xml</configLocation>
+					<propertyExpansion>config_loc=${maven.multiModuleProjectDirectory}/config/checkstyle</propertyExpansion>
 					<includeTestSourceDirectory>${checkstyle.tests}</includeTestSourceDirectory>
 				</configuration>
 				<executions>

@@ -35,4 +35,4 @@ jobs:
         if: always()
         with:
           name: fault-report-java-${{ matrix.java }}
-          path: atomix-faults/target/fault-report.html
+          path: verification/atomix-faults/target/fault-report.html

@@ -73,29 +73,4 @@ public enum OperationOutcome {
 	 */
 	ERROR;
 
-	/**
-	 * Returns the outcome that a failure stands for.
-	 * @param failure the failure, or null for none
-	 * @return the outcome
-	 */
-	static OperationOutcome of(@Nullable Throwable failure) {
-		if (failure == null) {
-			return SUCCESS;
-		}
-		if (failure instanceof UnavailableException) {
-			return UNAVAILABLE;
-		}
-		if (failure instanceof UnknownOutcomeException) {
-			return UNKNOWN;
-		}
-		if (failure instanceof LimitExceededException) {
-			return LIMIT;
-		}
-		if (failure instanceof CommandRejectedException || failure instanceof ConfigurationMismatchException) {
-			return REJECTED;
-		}
-		return (failure instanceof PrimitiveClosedException || failure instanceof CancellationException) ? CANCELLED
-				: ERROR;
-	}
-
 }

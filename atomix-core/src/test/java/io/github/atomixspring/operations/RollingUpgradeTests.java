@@ -35,7 +35,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Upgrades a cluster from another release, whose library is named by the system property
- * {@code upgrade.from}. Run by {@code src/operations/rolling-upgrade.sh}.
+ * {@code upgrade.from}. Run by {@code scripts/rolling-upgrade.sh}.
  */
 @EnabledIfSystemProperty(named = "upgrade.from", matches = ".+")
 @Timeout(value = 30, unit = TimeUnit.MINUTES)

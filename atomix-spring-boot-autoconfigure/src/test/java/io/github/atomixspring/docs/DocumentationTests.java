@@ -64,7 +64,7 @@ class DocumentationTests {
 
 	/** The modules whose tests have snippets. */
 	private static final List<String> SNIPPETS = List.of("atomix-spring-boot-autoconfigure",
-			"atomix-spring-boot-starter-test", "atomix-spring-sample", "atomix-migrations");
+			"atomix-spring-boot-starter-test", "atomix-spring-sample", "verification/atomix-migrations");
 
 	/** Where the tests of a module have snippets. */
 	private static final List<String> PACKAGES = List.of("io/github/atomixspring/docs", "com/example");

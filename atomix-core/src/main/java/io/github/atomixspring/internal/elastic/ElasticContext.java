@@ -68,7 +68,7 @@ record ElasticContext(MemberConfig member, ElasticConfig config, ReplicaEngine e
 	 * @param count how many
 	 * @return the nanoseconds
 	 */
-	long units(int count) {
+	long electionTimeouts(int count) {
 		return count * this.member.effectiveElectionTimeout().toNanos();
 	}
 

@@ -207,7 +207,7 @@ final class ElasticStatusReporter {
 		}
 		String registry = this.parts.calls().problem();
 		String text = (registry != null) ? problem + ". The registry cannot be used: " + registry : problem;
-		if (System.nanoTime() - this.since > this.parts.units(PATIENCE) && this.warnings.isDue(problem)) {
+		if (System.nanoTime() - this.since > this.parts.electionTimeouts(PATIENCE) && this.warnings.isDue(problem)) {
 			this.warned = true;
 			logger.warn("Node '{}': {}", this.parts.node(), text);
 		}

@@ -136,7 +136,7 @@ final class GracefulShutdown {
 	// During a transfer the leader needs its followers, too, and cannot remove them.
 	private boolean isNeeded() {
 		ClusterRecord record = this.parts.store().record();
-		return record != null && !this.parts.neighbors().staying().heardWithin(this.parts.units(IN_TOUCH)).isEmpty()
+		return record != null && !this.parts.neighbors().staying().heardWithin(this.parts.electionTimeouts(IN_TOUCH)).isEmpty()
 				&& (record.joining() != null
 						|| voters(record).stream().noneMatch((node) -> !node.leaving() && node.log().index() >= 0));
 	}

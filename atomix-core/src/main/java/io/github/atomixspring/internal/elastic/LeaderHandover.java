@@ -58,7 +58,7 @@ final class LeaderHandover {
 		List<Gossip> voters = neighbors.answers().stream().filter((other) -> ElasticStatusReporter.isVoter(record, other)).toList();
 		List<String> unheard = voters.stream()
 			.map((other) -> other.peer().id())
-			.filter((peer) -> neighbors.silence(peer) > this.parts.units(SILENCE))
+			.filter((peer) -> neighbors.silence(peer) > this.parts.electionTimeouts(SILENCE))
 			.toList();
 		// Fewer could not elect one of them without calling this node.
 		if (!unheard.isEmpty() && Quorums.isMajority(unheard, record.before())) {
@@ -72,7 +72,7 @@ final class LeaderHandover {
 		else if (this.disconnectedSince == null) {
 			this.disconnectedSince = now;
 		}
-		else if (now - this.disconnectedSince > this.parts.units(DISCONNECTION)) {
+		else if (now - this.disconnectedSince > this.parts.electionTimeouts(DISCONNECTION)) {
 			this.disconnectedSince = null;
 			return new Choice(connected.peer().id(), "which reaches the registry");
 		}

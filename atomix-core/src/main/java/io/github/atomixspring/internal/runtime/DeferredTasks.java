@@ -59,7 +59,7 @@ public final class DeferredTasks implements AutoCloseable {
 	 * Begins a piece of work on a thread that only one connection waits for.
 	 * @return what to close after the work
 	 */
-	static DeferredTasks openBlocking() {
+	public static DeferredTasks openBlocking() {
 		return new DeferredTasks(true);
 	}
 

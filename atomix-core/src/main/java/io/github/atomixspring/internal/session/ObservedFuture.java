@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.session;
 
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
@@ -23,7 +24,13 @@ import java.util.function.Predicate;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.metrics.OperationOutcome;
+import io.github.atomixspring.primitive.CommandRejectedException;
+import io.github.atomixspring.primitive.ConfigurationMismatchException;
+import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
+import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +80,7 @@ final class ObservedFuture<T extends @Nullable Object> extends CompletableFuture
 
 	@Override
 	public boolean completeExceptionally(Throwable failure) {
-		tell(OperationOutcome.of(failure), failure);
+		tell(outcomeOf(failure), failure);
 		return super.completeExceptionally(failure);
 	}
 
@@ -99,6 +106,26 @@ final class ObservedFuture<T extends @Nullable Object> extends CompletableFuture
 			this.observers[i].onEnd(this.kind, this.type, outcome, nanos,
 					(this.contexts != null) ? this.contexts[i] : null, failure);
 		}
+	}
+
+	private static OperationOutcome outcomeOf(@Nullable Throwable failure) {
+		if (failure == null) {
+			return OperationOutcome.SUCCESS;
+		}
+		if (failure instanceof UnavailableException) {
+			return OperationOutcome.UNAVAILABLE;
+		}
+		if (failure instanceof UnknownOutcomeException) {
+			return OperationOutcome.UNKNOWN;
+		}
+		if (failure instanceof LimitExceededException) {
+			return OperationOutcome.LIMIT;
+		}
+		if (failure instanceof CommandRejectedException || failure instanceof ConfigurationMismatchException) {
+			return OperationOutcome.REJECTED;
+		}
+		return (failure instanceof PrimitiveClosedException || failure instanceof CancellationException) ? OperationOutcome.CANCELLED
+				: OperationOutcome.ERROR;
 	}
 
 }

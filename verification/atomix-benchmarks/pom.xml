@@ -5,6 +5,7 @@
 		<groupId>io.github.atomixspring</groupId>
 		<artifactId>atomix-spring-boot-parent</artifactId>
 		<version>0.1.0-SNAPSHOT</version>
+		<relativePath>../../pom.xml</relativePath>
 	</parent>
 	<artifactId>atomix-benchmarks</artifactId>
 	<name>Atomix Benchmarks</name>

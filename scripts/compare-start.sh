@@ -5,12 +5,12 @@
 set -eu
 
 release=${1:?Usage: compare-start.sh SAMPLE-JAR-OF-A-RELEASE [ROUNDS]}
-root=$(cd "$(dirname "$0")/../.." && pwd)
+root=$(cd "$(dirname "$0")/.." && pwd)
 target=$root/atomix-spring-sample/target
 jar=atomix-spring-sample.jar
 
 "$root/deploy/image/train.sh" "$target/$jar" "$target/trained"
 trained="$target/trained/$jar;@$target/trained/java.options"
-exec java -XX:TieredStopAtLevel=1 -cp "$root/atomix-benchmarks/target/atomix-benchmarks.jar" \
+exec java -XX:TieredStopAtLevel=1 -cp "$root/verification/atomix-benchmarks/target/atomix-benchmarks.jar" \
 	io.github.atomixspring.benchmarks.StartBenchmark "${2:-2}" \
 	"release=$release" "jar=$target/$jar" "trained=$trained" "trained, C1=$trained;-XX:TieredStopAtLevel=1"

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Checks that what 'mvn -Prelease deploy' has put into target/repository has all that Maven Central asks for.
-# Usage: src/operations/published.sh
+# Usage: scripts/published.sh
 set -euo pipefail
-cd "$(dirname "$0")/../../target/repository" || exit
+cd "$(dirname "$0")/../target/repository" || exit
 status=0
 
 missing() {

@@ -210,7 +210,7 @@ public final class FaultSuite implements Callable<Integer> {
 	}
 
 	private ReportHead head() {
-		String command = "java -jar atomix-faults/target/atomix-faults.jar "
+		String command = "java -jar verification/atomix-faults/target/atomix-faults.jar "
 				+ String.join(" ", this.spec.commandLine().getParseResult().originalArgs());
 		String machine = "%d processors, Java %s, %s %s".formatted(Runtime.getRuntime().availableProcessors(),
 				Runtime.version(), System.getProperty("os.name"), System.getProperty("os.version"));

@@ -3,11 +3,11 @@
 # atomix-core of a release, to that of the working tree, one by one under load and with
 # an old client all along: fixed members, which are also taken back, and instances with a
 # registry if the release has one. See docs/architecture.md.
-# Usage: src/operations/rolling-upgrade.sh COMMIT|JAR [option of Maven ...]
+# Usage: scripts/rolling-upgrade.sh COMMIT|JAR [option of Maven ...]
 set -euo pipefail
 : "${1:?the commit or the jar to upgrade from is missing}"
-root=$(cd "$(dirname "$0")/../.." && pwd)
-source "$root/src/operations/old-library.sh" "$@"
+root=$(cd "$(dirname "$0")/.." && pwd)
+source "$root/scripts/old-library.sh" "$@"
 shift
 cd "$root"
 mvn -q -B -Pquick "$@" -pl atomix-core -Dtest=RollingUpgradeTests -Dupgrade.from="$library" -DtrimStackTrace=false \

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Builds and starts an application outside of the project, src/consumer, with what
+# Builds and starts an application outside of the project, verification/consumer, with what
 # 'mvn deploy' has put into target/repository: with Maven under each supported version of
 # Spring Boot, and with Gradle if there is one. Under Spring Boot 3 the start has to be refused.
-# Usage: src/operations/consumer.sh
+# Usage: scripts/consumer.sh
 set -euo pipefail
-root=$(cd "$(dirname "$0")/../.." && pwd)
+root=$(cd "$(dirname "$0")/.." && pwd)
 repository=$root/target/repository
 version=$(ls "$repository/io/github/atomixspring/atomix-spring-boot-bom" | grep -v maven-metadata) \
 	|| { echo "There is nothing in $repository: run 'mvn -Prelease -Dmaven.install.skip deploy' first" >&2; exit 1; }
@@ -32,7 +32,7 @@ link "$local" "$work/local" io
 link "$local/io" "$work/local/io" github
 link "$local/io/github" "$work/local/io/github" atomixspring
 
-cp -R "$root/src/consumer" "$work/consumer"
+cp -R "$root/verification/consumer" "$work/consumer"
 cd "$work/consumer"
 
 # These processes are short, and start sooner without the optimizing compiler.
