@@ -10,8 +10,8 @@
 	<!-- The checks of the Spring projects; the license header is theirs, with a single year. -->
 	<module name="io.spring.javaformat.checkstyle.SpringChecks">
 		<property name="headerCopyrightPattern" value="20\d\d" />
-		<!-- JavadocType demands an author tag. History knows the authors; the check is repeated below without it. -->
-		<property name="excludes" value="com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocTypeCheck" />
+		<!-- Both checks are repeated below: without the author tag, and with required tags on the API only. -->
+		<property name="excludes" value="com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocTypeCheck,com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocMethodCheck" />
 		<!-- AssertJ, Awaitility, BDDMockito, Mockito and Spring's test DSLs are allowed by SpringChecks itself. -->
 		<property name="avoidStaticImportExcludes"
 			value="com.tngtech.archunit.base.DescribedPredicate.*,
@@ -28,12 +28,21 @@
 		<module name="com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocTypeCheck">
 			<property name="scope" value="package" />
 			<property name="allowMissingParamTags" value="true" />
+			<property name="allowUnknownTags" value="true" />
+		</module>
+		<module name="com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocMethodCheck">
+			<property name="allowMissingParamTags" value="true" />
+			<property name="allowMissingReturnTag" value="true" />
+		</module>
+		<module name="com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocMethodCheck">
+			<property name="id" value="api" />
+			<property name="accessModifiers" value="public, protected" />
 		</module>
 		<module name="com.puppycrawl.tools.checkstyle.checks.javadoc.MissingJavadocTypeCheck">
 			<property name="scope" value="package" />
 		</module>
 		<module name="io.spring.javaformat.checkstyle.check.SpringJavadocCheck">
-			<property name="id" value="since" />
+			<property name="id" value="api" />
 			<property name="publicOnlySinceTags" value="true" />
 			<property name="requireSinceTag" value="true" />
 		</module>

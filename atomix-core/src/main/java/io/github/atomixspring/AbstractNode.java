@@ -423,7 +423,6 @@ abstract sealed class AbstractNode implements Atomix permits AtomixReplica, Atom
 
 	/**
 	 * Asks all partitions at the same time.
-	 * @param query the query
 	 * @return the answers by partition
 	 */
 	private List<Result> ask(Query query) {

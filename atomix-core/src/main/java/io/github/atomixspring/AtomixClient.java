@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.elastic.RegistryConnector;
 import io.github.atomixspring.internal.link.ClientConnector;
 import io.github.atomixspring.internal.link.KnownClusterId;
 import io.github.atomixspring.internal.link.LocalReader;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.ClusterProbe;
 import io.github.atomixspring.internal.server.ServerConfig;
 import io.github.atomixspring.internal.session.SessionClient;
@@ -199,7 +200,7 @@ public final class AtomixClient extends AbstractNode {
 			ClusterRegistry found = this.registry;
 			if (found != null) {
 				checkRegistry(!this.preferredMembers.isEmpty());
-				return new AtomixClient(session(node),
+				return new AtomixClient(session(node, Scheduler.system(node)),
 						new RegistryConnector(found, clusterName(), node, tlsForAnyHost()), tlsForAnyHost());
 			}
 			if (members().isEmpty()) {
@@ -208,7 +209,7 @@ public final class AtomixClient extends AbstractNode {
 			}
 			ServerConfig.checkPartitions(partitions());
 			ServerConfig.checkHosts(members());
-			return new AtomixClient(session(node), members(), preferred(), tls());
+			return new AtomixClient(session(node, Scheduler.system(node)), members(), preferred(), tls());
 		}
 
 		private List<Member> preferred() {

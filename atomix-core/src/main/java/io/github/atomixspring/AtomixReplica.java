@@ -37,6 +37,7 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.elastic.ElasticConfig;
 import io.github.atomixspring.internal.elastic.OwnAddress;
 import io.github.atomixspring.internal.link.LocalReader;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.RaftMember;
 import io.github.atomixspring.internal.server.ServerConfig;
 import io.github.atomixspring.internal.session.SessionClient;
@@ -655,7 +656,6 @@ public final class AtomixReplica extends AbstractNode {
 		/**
 		 * Builds the replica around a member that a test makes.
 		 * @param factory makes the member
-		 * @return the replica
 		 */
 		AtomixReplica build(Function<ServerConfig, RaftMember> factory) {
 			ElasticConfig elastic = (this.registry != null)
@@ -669,8 +669,8 @@ public final class AtomixReplica extends AbstractNode {
 			TlsConfig tls = (elastic != null) ? tlsForAnyHost() : tls();
 			ServerConfig server = new ServerConfig(clusterName(), self, all, directory, bind, sessionTimeout(),
 					this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure, tls, partitions(),
-					this.minFreeSpace, this.maxHeapUse, this.single, elastic);
-			return new AtomixReplica(factory.apply(server), session(self.id()));
+					this.minFreeSpace, this.maxHeapUse, this.single, elastic, Scheduler.system(self.id()));
+			return new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()));
 		}
 
 		private List<Member> knownMembers() {

@@ -25,6 +25,7 @@ import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.elastic.ElasticConfig;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionConfig;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +56,6 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 
 	/**
 	 * Returns this builder under its own type.
-	 * @return this builder
 	 */
 	abstract S self();
 
@@ -71,7 +71,6 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 
 	/**
 	 * Sets the members of the cluster.
-	 * @param newMembers the members
 	 * @return this builder
 	 */
 	S members(List<Member> newMembers) {
@@ -181,10 +180,9 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 	/**
 	 * Returns the settings of the session.
 	 * @param node the id of the node
-	 * @return the settings
 	 */
-	SessionConfig session(String node) {
-		return SessionConfig.of(this.clusterName, node)
+	SessionConfig session(String node, Scheduler scheduler) {
+		return SessionConfig.of(this.clusterName, node, scheduler)
 			.withTimeout(this.sessionTimeout)
 			.withOperationTimeout(this.operationTimeout)
 			.withCallbackExecutor(this.callbackExecutor)

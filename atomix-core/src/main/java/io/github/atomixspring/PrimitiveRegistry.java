@@ -243,7 +243,6 @@ final class PrimitiveRegistry {
 
 	/**
 	 * Returns the number of instances.
-	 * @return the number
 	 */
 	int size() {
 		forgetCollected();

@@ -305,7 +305,6 @@ class ArchitectureTests {
 
 	/**
 	 * Returns the public types that users are to see.
-	 * @return the types
 	 */
 	private static Stream<Class<?>> api() {
 		return CLASSES.stream()

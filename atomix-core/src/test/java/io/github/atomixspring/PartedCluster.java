@@ -87,7 +87,6 @@ final class PartedCluster implements AutoCloseable {
 
 	/**
 	 * Stops a member and forgets it.
-	 * @param id its id
 	 */
 	void stop(String id) {
 		Objects.requireNonNull(this.replicas.remove(id), id).close();

@@ -70,7 +70,6 @@ final class Replicas implements AutoCloseable {
 	/**
 	 * Makes a replica a listener in the configurations of those that are started from now
 	 * on.
-	 * @param id its id
 	 */
 	void listens(String id) {
 		this.members.put(id, member(id).asListener());
@@ -79,7 +78,6 @@ final class Replicas implements AutoCloseable {
 	/**
 	 * Gives a replica the address of another one, which is not used, in the
 	 * configurations of those that are started from now on.
-	 * @param id its id
 	 * @param other the id of the other one
 	 */
 	void move(String id, String other) {
@@ -88,9 +86,7 @@ final class Replicas implements AutoCloseable {
 
 	/**
 	 * Starts a replica.
-	 * @param id its id
 	 * @param listed the ids of the members in its configuration
-	 * @return the replica
 	 */
 	AtomixReplica start(String id, String... listed) {
 		AtomixReplica replica = AtomixReplica.builder()
@@ -119,7 +115,6 @@ final class Replicas implements AutoCloseable {
 
 	/**
 	 * Closes a replica.
-	 * @param id its id
 	 */
 	void stop(String id) {
 		Objects.requireNonNull(this.running.remove(id), id).close();
@@ -127,7 +122,6 @@ final class Replicas implements AutoCloseable {
 
 	/**
 	 * Deletes the directory of a stopped replica.
-	 * @param id its id
 	 */
 	void wipe(String id) {
 		TestCluster.delete(this.directory.resolve(id));
@@ -135,7 +129,6 @@ final class Replicas implements AutoCloseable {
 
 	/**
 	 * Forgets a replica, which the caller closes.
-	 * @param id its id
 	 */
 	void forget(String id) {
 		this.running.remove(id);
@@ -155,8 +148,6 @@ final class Replicas implements AutoCloseable {
 
 	/**
 	 * Waits until a replica takes part and knows a leader.
-	 * @param id its id
-	 * @return the replica
 	 */
 	AtomixReplica awaitMember(String id) {
 		Awaitility.await()
@@ -169,7 +160,6 @@ final class Replicas implements AutoCloseable {
 
 	/**
 	 * Waits until one leads and serves.
-	 * @return the leader
 	 */
 	AtomixReplica leader() {
 		return await(
@@ -178,7 +168,6 @@ final class Replicas implements AutoCloseable {
 
 	/**
 	 * Waits until there is a leader and one that follows it.
-	 * @return the follower
 	 */
 	AtomixReplica follower() {
 		leader();

@@ -26,7 +26,6 @@ public final class TestNodes {
 
 	/**
 	 * Stops the server of a replica and leaves its session to itself.
-	 * @param replica the replica
 	 */
 	public static void stopServer(AtomixReplica replica) {
 		replica.stopServer();

@@ -113,7 +113,6 @@ public record Member(String id, String host, int port, boolean listener) {
 
 	/**
 	 * Makes characters visible that look like a space, or like nothing.
-	 * @param text the text
 	 * @return the text with their codes
 	 */
 	private static String visible(String text) {

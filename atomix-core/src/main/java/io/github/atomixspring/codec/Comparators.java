@@ -66,8 +66,6 @@ final class Comparators {
 
 	/**
 	 * Returns whether a container is known to find keys that are not equal to its own.
-	 * @param container the container
-	 * @return whether it does
 	 */
 	static boolean changesLookups(Object container) {
 		Comparator<?> comparator = of(container);

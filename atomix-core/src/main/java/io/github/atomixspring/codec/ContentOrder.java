@@ -70,7 +70,6 @@ final class ContentOrder {
 	/**
 	 * Returns the attributes that a mapper needs to order its containers.
 	 * @param mapper supplies the mapper by whose bytes elements are ordered
-	 * @return the attributes
 	 */
 	static ContextAttributes attributes(Supplier<JsonMapper> mapper) {
 		return ContextAttributes.getEmpty().withSharedAttribute(MAPPER, mapper);
@@ -78,8 +77,6 @@ final class ContentOrder {
 
 	/**
 	 * Returns that of the value that is being written.
-	 * @param context the context
-	 * @return the order
 	 */
 	static ContentOrder of(SerializationContext context) {
 		ContentOrder order = (ContentOrder) context.getAttribute(ContentOrder.class);
@@ -93,8 +90,6 @@ final class ContentOrder {
 	/**
 	 * Returns the text of a key in bytes that are only compared: nobody reads it, and its
 	 * declared type is not known there.
-	 * @param key the key
-	 * @param context the context
 	 * @return the text, or null if it is to be read
 	 */
 	static @Nullable String comparedText(Object key, SerializationContext context) {
@@ -104,7 +99,6 @@ final class ContentOrder {
 	/**
 	 * Returns a container in order.
 	 * @param <T> the type of the container
-	 * @param context the context
 	 * @param value the container
 	 * @param sorting puts it in order, given what returns the bytes of its elements
 	 * @return the ordered one
@@ -131,7 +125,6 @@ final class ContentOrder {
 
 	/**
 	 * Sorts elements.
-	 * @param elements the elements
 	 * @param bytes returns the bytes of one
 	 * @return the same elements in order
 	 */
@@ -150,8 +143,6 @@ final class ContentOrder {
 	/**
 	 * Returns whether the natural order of a type tells any two values apart that are not
 	 * equal. That of {@code BigDecimal} does not.
-	 * @param type the type
-	 * @return whether it does
 	 */
 	static boolean isExact(Class<?> type) {
 		return type == String.class || type == Integer.class || type == Long.class || type == Short.class

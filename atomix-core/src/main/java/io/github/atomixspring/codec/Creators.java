@@ -43,7 +43,6 @@ final class Creators {
 	/**
 	 * Returns the constructor whose parameters are named after the most fields, such as
 	 * the one that Lombok generates for a builder.
-	 * @param type the class
 	 * @return the constructor, or null if there is none or Jackson needs no help
 	 */
 	static @Nullable Constructor<?> findConstructor(Class<?> type) {
@@ -73,7 +72,6 @@ final class Creators {
 	/**
 	 * Returns the nested builder that a constructor takes, as with Lombok's
 	 * {@code @SuperBuilder}.
-	 * @param type the class
 	 * @return the class of the builder, or null if there is none or no need for it
 	 */
 	static @Nullable Class<?> findBuilder(Class<?> type) {
@@ -91,7 +89,6 @@ final class Creators {
 
 	/**
 	 * Returns what the methods of a builder begin with.
-	 * @param builder the class of the builder
 	 * @return the prefix, which may be empty
 	 */
 	static String findPrefix(Class<?> builder) {
@@ -105,7 +102,6 @@ final class Creators {
 	/**
 	 * Returns the only instance of a class without state, such as a Kotlin
 	 * {@code object}.
-	 * @param type the class
 	 * @return the instance, or null if the class is no singleton
 	 */
 	static @Nullable Object findSingleton(Class<?> type) {

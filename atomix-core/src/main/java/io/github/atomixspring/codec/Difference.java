@@ -31,7 +31,6 @@ record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
 
 	/**
 	 * Returns whether the value must not be stored with this difference.
-	 * @return whether it is refused
 	 */
 	boolean isRefused() {
 		return this.verdict == Verdict.OPEN || this.verdict == Verdict.UNEQUAL;
@@ -39,7 +38,6 @@ record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
 
 	/**
 	 * Returns whether a value that is stored with this difference needs a warning.
-	 * @return whether it does
 	 */
 	boolean isReported() {
 		return this.verdict == Verdict.TOLERATED;

@@ -69,7 +69,6 @@ final class ExactTypes {
 
 	/**
 	 * Returns whether all values of a declared type come back equal.
-	 * @param type the type
 	 * @return whether that is certain
 	 */
 	static boolean contains(JavaType type) {
@@ -119,8 +118,6 @@ final class ExactTypes {
 
 	/**
 	 * Returns whether no annotation of Jackson says anything about a type.
-	 * @param type the type
-	 * @return whether it is free of them
 	 */
 	private static boolean isFree(Class<?> type) {
 		if (isAnnotated(type)) {

@@ -62,8 +62,6 @@ final class InnerKey {
 
 	/**
 	 * Creates the texts of a type of keys.
-	 * @param mappers the mappers
-	 * @param type the type
 	 */
 	InnerKey(JsonMappers mappers, JavaType type) {
 		this.mappers = mappers;
@@ -73,7 +71,6 @@ final class InnerKey {
 
 	/**
 	 * Returns whether keys of a type are written in this way.
-	 * @param type the type
 	 * @return whether Jackson does not do it by itself
 	 */
 	static boolean isNeeded(JavaType type) {
@@ -94,9 +91,6 @@ final class InnerKey {
 
 	/**
 	 * Returns what a serializer of keys writes.
-	 * @param keys the serializer
-	 * @param key the key
-	 * @param context the context
 	 * @return the name in JSON
 	 */
 	@SuppressWarnings("unchecked")
@@ -115,7 +109,6 @@ final class InnerKey {
 
 	/**
 	 * Returns the text of a key.
-	 * @param key the key
 	 * @param former its text in the first release
 	 * @return the text, or null if none can be read again
 	 */
@@ -148,8 +141,6 @@ final class InnerKey {
 	/**
 	 * Returns whether a key is what was written: equal, or with the same state if its
 	 * class does not say what is equal.
-	 * @param key the key
-	 * @param read what was read
 	 * @return whether it came back
 	 */
 	private boolean isSame(Object key, @Nullable Object read) {
@@ -206,7 +197,6 @@ final class InnerKey {
 	 * Takes the {@code toString()} of a record apart, which the first release wrote for
 	 * its keys and then read as a text: once more around it each time.
 	 * @param type the record
-	 * @param text the text
 	 * @return the components, or null if the text is not of this form or can be read in
 	 * more than one way
 	 */

@@ -31,7 +31,6 @@ final class InnerKeyDeserializer extends KeyDeserializer {
 
 	/**
 	 * Creates a deserializer.
-	 * @param mappers the mappers
 	 * @param type the type of the keys
 	 */
 	InnerKeyDeserializer(JsonMappers mappers, JavaType type) {

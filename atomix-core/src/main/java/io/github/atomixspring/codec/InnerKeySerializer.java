@@ -33,7 +33,6 @@ final class InnerKeySerializer extends StdSerializer<Object> {
 
 	/**
 	 * Creates a serializer.
-	 * @param mappers the mappers
 	 * @param type the type of the keys
 	 * @param former writes them as the first release did
 	 */

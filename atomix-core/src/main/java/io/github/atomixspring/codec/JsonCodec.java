@@ -58,7 +58,6 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 
 	/**
 	 * Creates a codec.
-	 * @param mappers the mappers
 	 * @param type the type of the values
 	 * @param use what the values are
 	 */
@@ -75,7 +74,6 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 
 	/**
 	 * Returns the codec of this type for keys.
-	 * @return the codec
 	 */
 	JsonCodec<T> forKeys() {
 		JsonCodec<T> codec = (this.use == Use.VALUES) ? this.keyCodec : this;
@@ -122,7 +120,6 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 	/**
 	 * Returns the writer. Many codecs only read, and inspecting a type takes longer than
 	 * that.
-	 * @return the writer
 	 */
 	private JsonWriter writer() {
 		JsonWriter writer = this.writer;
@@ -135,8 +132,6 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 
 	/**
 	 * Returns all that a value says, which nobody here can read back.
-	 * @param value the value
-	 * @return the bytes
 	 */
 	private byte[] tell(T value) {
 		try {

@@ -70,7 +70,6 @@ final class JsonMappers {
 
 	/**
 	 * Returns {@link #FORMER} with the modules of the application.
-	 * @return the mapper
 	 */
 	JsonMapper former() {
 		JsonMapper mapper = this.former;
@@ -84,7 +83,6 @@ final class JsonMappers {
 	/**
 	 * Returns the mapper of a scope.
 	 * @param scope how much of the state it writes and reads
-	 * @return the mapper
 	 */
 	JsonMapper get(StateModule.Scope scope) {
 		return this.mappers.computeIfAbsent(scope, this::build);

@@ -69,7 +69,6 @@ final class JsonWriter {
 
 	/**
 	 * Creates a writer.
-	 * @param mappers the mappers
 	 * @param type the declared type
 	 * @param reader reads what is written
 	 * @param keys whether it writes keys, where only what {@code equals} sees counts
@@ -86,8 +85,6 @@ final class JsonWriter {
 
 	/**
 	 * Returns the writer of a form.
-	 * @param form the form
-	 * @return the writer
 	 */
 	ObjectWriter writer(StateModule.Scope form) {
 		ObjectWriter writer = this.writers.get(form);
@@ -100,9 +97,7 @@ final class JsonWriter {
 
 	/**
 	 * Writes a value.
-	 * @param value the value
 	 * @param refusal creates the exception for a value that would not come back
-	 * @return the bytes
 	 */
 	byte[] write(Object value, Function<Loss, CodecException> refusal) {
 		if (this.unchecked != null) {
@@ -157,7 +152,6 @@ final class JsonWriter {
 
 		/**
 		 * Tries a form.
-		 * @param form the form
 		 * @return whether no later form can be better
 		 */
 		boolean tryForm(StateModule.Scope form) {

@@ -53,9 +53,6 @@ final class KindTyping extends DefaultTypeResolverBuilder {
 
 	private static final long serialVersionUID = 1L;
 
-	/**
-	 * Creates it.
-	 */
 	KindTyping() {
 		super(BasicPolymorphicTypeValidator.builder().build(), DefaultTyping.NON_FINAL, JsonTypeInfo.As.WRAPPER_ARRAY);
 	}
@@ -69,8 +66,6 @@ final class KindTyping extends DefaultTypeResolverBuilder {
 	/**
 	 * Returns what a value must still be when it comes back. Lists are lists, and maps
 	 * are maps, whatever their implementation.
-	 * @param value the value
-	 * @return its kind
 	 */
 	static String kind(Object value) {
 		if (value instanceof Map) {

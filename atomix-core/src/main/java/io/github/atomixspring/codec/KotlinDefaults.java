@@ -71,7 +71,6 @@ final class KotlinDefaults extends ValueDeserializerModifier {
 	/**
 	 * Returns Jackson's module for Kotlin, and one with this modifier.
 	 * @param mappers the mappers that they are for
-	 * @return the modules
 	 */
 	static List<JacksonModule> modules(JsonMappers mappers) {
 		// Properties keep the names and the nulls that they have without the module.

@@ -35,7 +35,6 @@ import tools.jackson.databind.util.ClassUtil;
  * of the value, which may be secret.
  *
  * @param reason the property and what happens to it
- * @param remedy what to do
  * @param cause what Jackson has thrown, if anything
  */
 record Loss(String reason, String remedy, @Nullable Throwable cause) {
@@ -54,7 +53,6 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 	/**
 	 * Explains why a value could not be written.
 	 * @param failure what was thrown
-	 * @return the loss
 	 */
 	static Loss ofWriting(Throwable failure) {
 		if (!(failure instanceof JacksonException ex)) {
@@ -86,7 +84,6 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 	/**
 	 * Explains why what was written for a value could not be read.
 	 * @param ex what was thrown
-	 * @return the loss
 	 */
 	static Loss ofReading(JacksonException ex) {
 		JavaType type = (ex instanceof InvalidDefinitionException invalid) ? invalid.getType() : null;
@@ -96,8 +93,6 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 
 	/**
 	 * Returns the remedy for a type of which Jackson cannot create instances.
-	 * @param type the type
-	 * @return the remedy
 	 */
 	static String remedyFor(Class<?> type) {
 		String name = type.getName();
@@ -130,7 +125,6 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 	/**
 	 * Returns how messages name a property.
 	 * @param path the path of the property, which is empty for the value itself
-	 * @return the name
 	 */
 	static String at(String path) {
 		return path.isEmpty() ? "it" : "'" + path + "'";

@@ -78,10 +78,8 @@ abstract class OrderedContainerSerializer<T> extends StdContainerSerializer<T> {
 
 	/**
 	 * Returns a writer that keeps the order of insertion where its type asks for that.
-	 * @param mapper the mapper
 	 * @param type the declared type
 	 * @param values whether it writes values, and not keys
-	 * @return the writer
 	 */
 	static ObjectWriter writer(JsonMapper mapper, JavaType type, boolean values) {
 		ObjectWriter writer = mapper.writerFor(type);
@@ -108,7 +106,6 @@ abstract class OrderedContainerSerializer<T> extends StdContainerSerializer<T> {
 	/**
 	 * Returns a container that is written in its order of insertion.
 	 * @param value the container
-	 * @param context the context
 	 * @return the container or a copy, or null if it has no such order to keep
 	 */
 	abstract @Nullable T inInsertionOrder(T value, SerializationContext context);
@@ -132,7 +129,6 @@ abstract class OrderedContainerSerializer<T> extends StdContainerSerializer<T> {
 	 * Returns the same with another writer.
 	 * @param writer writes the ordered container
 	 * @param property the property that holds it, if any
-	 * @return the serializer
 	 */
 	abstract OrderedContainerSerializer<T> with(ValueSerializer<?> writer, @Nullable BeanProperty property);
 

@@ -77,7 +77,6 @@ final class OrderedMapSerializer extends OrderedContainerSerializer<Map<?, ?>> {
 	 * Returns a copy that is a sorted map, which Jackson does not sort again.
 	 * @param keys the keys in their order
 	 * @param value the map
-	 * @return the copy
 	 */
 	private static Map<?, ?> inOrderOf(Collection<?> keys, Map<?, ?> value) {
 		Map<Object, Integer> places = new IdentityHashMap<>();

@@ -45,7 +45,6 @@ final class RoundTrip {
 
 	/**
 	 * Creates a check.
-	 * @param mappers the mappers
 	 * @param type the declared type
 	 */
 	RoundTrip(JsonMappers mappers, JavaType type) {
@@ -67,7 +66,6 @@ final class RoundTrip {
 
 	/**
 	 * Returns what a value would lose.
-	 * @param value the value
 	 * @param read what has come back
 	 * @return where and what, without its content, or null if nothing
 	 */
@@ -104,10 +102,8 @@ final class RoundTrip {
 	/**
 	 * Returns whether a value of another kind, or of a subclass, is as good as the one
 	 * that was written, or differs only in what its class remembers of earlier calls.
-	 * @param value the value
 	 * @param read what came back
 	 * @param writer writes what they are compared by
-	 * @return whether they are the same
 	 */
 	private boolean isSame(Object value, Object read, ObjectWriter writer) {
 		try {
@@ -128,7 +124,6 @@ final class RoundTrip {
 	 * @param before what was to be stored
 	 * @param after what would come back
 	 * @param path the way to them
-	 * @return the difference
 	 */
 	private static String findDifference(JsonNode before, JsonNode after, String path) {
 		String kind = kind(before);

@@ -59,7 +59,6 @@ final class StateComparison {
 
 	/**
 	 * Creates a comparison.
-	 * @param mappers the mappers
 	 * @param comparators whether the comparators of containers count
 	 * @param leftOut the fields that are left out on purpose and have been judged before.
 	 * Each is judged once, because {@code equals} may load associations.
@@ -74,7 +73,6 @@ final class StateComparison {
 	 * Compares two values.
 	 * @param before the value that was written
 	 * @param after the value that was read
-	 * @return the differences
 	 */
 	List<Difference> compare(Object before, Object after) {
 		compare(before, after, new Place(null, "", Set.of()));

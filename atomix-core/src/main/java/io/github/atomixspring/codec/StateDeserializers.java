@@ -93,7 +93,6 @@ final class StateDeserializers extends ValueDeserializerModifier {
 	 * Returns the constants by the texts that only the first release wrote for them.
 	 * Where it wrote the same for two, it read the one that is here.
 	 * @param type the enumeration
-	 * @return the constants
 	 */
 	private Map<String, Object> labels(Class<?> type) {
 		Object[] constants = type.getEnumConstants();

@@ -58,7 +58,6 @@ final class StateFields {
 
 	/**
 	 * Returns the fields of a class and its superclasses.
-	 * @param type the class
 	 * @return the fields, or none if they cannot be read
 	 */
 	static List<StateField> of(Class<?> type) {
@@ -67,8 +66,6 @@ final class StateFields {
 
 	/**
 	 * Returns whether the objects of a class can be compared by their fields.
-	 * @param type the class
-	 * @return whether they can
 	 */
 	static boolean isReadable(Class<?> type) {
 		return LAYOUTS.get(type).readable();
@@ -86,7 +83,6 @@ final class StateFields {
 	 * Returns whether a class adds its fields to a complete container, so that they are
 	 * not the way in which it keeps its elements.
 	 * @param type the class of a collection or map
-	 * @return whether it does
 	 */
 	static boolean extendsJdkContainer(Class<?> type) {
 		Class<?> base = type;
@@ -99,7 +95,6 @@ final class StateFields {
 	/**
 	 * Returns whether a field could remember the hash code, as that of {@code String}
 	 * does.
-	 * @param field the field
 	 * @return whether it has the type and the name for that
 	 */
 	static boolean mayCacheHash(Field field) {
@@ -110,7 +105,6 @@ final class StateFields {
 	/**
 	 * Returns whether a field does remember the hash code of an object.
 	 * @param field the field, which is accessible
-	 * @param owner the object
 	 * @return whether the field is no state
 	 */
 	static boolean isCachedHash(Field field, Object owner) {

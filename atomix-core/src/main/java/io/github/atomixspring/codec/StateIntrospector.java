@@ -65,7 +65,6 @@ class StateIntrospector extends JacksonAnnotationIntrospector {
 	 * Returns whether what a field holds could be stored: not a logger, a lock or a
 	 * service, which a class makes for itself.
 	 * @param type the type of the field
-	 * @return whether it is data
 	 */
 	static boolean isData(Class<?> type) {
 		if (type.isArray()) {

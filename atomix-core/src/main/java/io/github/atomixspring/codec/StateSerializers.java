@@ -63,7 +63,6 @@ final class StateSerializers extends ValueSerializerModifier {
 
 	/**
 	 * Creates a modifier.
-	 * @param mappers the mappers
 	 * @param scope how much of the state is written
 	 */
 	StateSerializers(JsonMappers mappers, StateModule.Scope scope) {
@@ -109,10 +108,7 @@ final class StateSerializers extends ValueSerializerModifier {
 	 * Returns whether a property is part of the state. One that only a method gives and
 	 * nothing takes is not.
 	 * @param member what gives it
-	 * @param definition the property
-	 * @param type the class
 	 * @param builder the class that builds the values, if one is named
-	 * @return whether it is
 	 */
 	private static boolean isState(AnnotatedMember member, BeanPropertyDefinition definition, AnnotatedClass type,
 			@Nullable Class<?> builder) {

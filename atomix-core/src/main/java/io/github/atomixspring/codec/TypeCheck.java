@@ -50,7 +50,6 @@ final class TypeCheck {
 
 	/**
 	 * Checks a type.
-	 * @param mappers the mappers
 	 * @param type the declared type
 	 * @return the first problem, or null if a reader has none
 	 */

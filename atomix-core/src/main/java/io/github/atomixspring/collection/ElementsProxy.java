@@ -42,9 +42,6 @@ abstract class ElementsProxy<E> extends AbstractPrimitive implements Collection<
 	/**
 	 * Creates an instance that is not open yet.
 	 * @param session the session of the node
-	 * @param type the type
-	 * @param name the name
-	 * @param configuration the configuration
 	 * @param onClose called once, when the instance is closed
 	 */
 	ElementsProxy(PrimitiveSession session, PrimitiveType type, String name, List<Setting> configuration,
@@ -61,8 +58,6 @@ abstract class ElementsProxy<E> extends AbstractPrimitive implements Collection<
 
 	/**
 	 * Returns the element of an entry.
-	 * @param entry the entry
-	 * @return the element
 	 */
 	abstract E element(KeyValue entry);
 
@@ -102,7 +97,6 @@ abstract class ElementsProxy<E> extends AbstractPrimitive implements Collection<
 
 	/**
 	 * Returns the elements of now, in their order.
-	 * @return the elements
 	 */
 	final List<E> copy() {
 		List<E> copy = new ArrayList<>();

@@ -78,9 +78,6 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	 * Creates the operations.
 	 * @param lane the way to the cluster
 	 * @param feed the listeners
-	 * @param keys the encoding of the keys
-	 * @param values the encoding of the values
-	 * @param options the options
 	 */
 	MultimapCalls(OperationChannel lane, EventFeed<KeyedListener<MultimapListener<K, V>>> feed, Encoding<K> keys,
 			Encoding<V> values, MultimapOptions<K, V> options) {
@@ -152,8 +149,10 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 				ofValues, timeToLive, this.natural)));
 	}
 
-	private KeyedCommand about(EncodedKey key, List<EncodedKey> ofKey, BiFunction<byte[], List<byte[]>, Command> command) {
-		return KeyedCommand.of(this.lane.id(), List.of(key), ofKey, (bytes, values) -> command.apply(bytes.get(0), values));
+	private KeyedCommand about(EncodedKey key, List<EncodedKey> ofKey,
+			BiFunction<byte[], List<byte[]>, Command> command) {
+		return KeyedCommand.of(this.lane.id(), List.of(key), ofKey,
+				(bytes, values) -> command.apply(bytes.get(0), values));
 	}
 
 	@Override

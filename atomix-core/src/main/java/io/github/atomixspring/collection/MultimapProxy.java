@@ -55,8 +55,6 @@ final class MultimapProxy<K, V> extends AbstractPrimitive implements Distributed
 	/**
 	 * Creates a multimap.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called when the instance is closed
 	 */
 	MultimapProxy(PrimitiveSession session, String name, MultimapOptions<K, V> options, Runnable onClose) {

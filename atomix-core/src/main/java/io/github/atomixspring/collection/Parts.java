@@ -45,7 +45,6 @@ final class Parts {
 	 * Encodes elements. All are encoded before the first is sent: one that cannot be
 	 * spoils none.
 	 * @param <E> the type of the elements
-	 * @param elements the elements
 	 * @param encoding encodes one
 	 * @return the parts, empty if there is no element
 	 */
@@ -56,7 +55,6 @@ final class Parts {
 	/**
 	 * Encodes elements that are found by their bytes, likewise.
 	 * @param <E> the type of the elements
-	 * @param elements the elements
 	 * @param encoding encodes one
 	 * @return the parts, empty if there is no element
 	 */

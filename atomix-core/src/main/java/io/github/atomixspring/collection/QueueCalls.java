@@ -60,10 +60,8 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	/**
 	 * Creates the operations.
 	 * @param lane the way to the cluster
-	 * @param feed the listeners
 	 * @param waits the operations that wait
 	 * @param encoding the encoding of the elements
-	 * @param options the options
 	 */
 	QueueCalls(OperationChannel lane, EventFeed<QueueListener<E>> feed, QueueWaitLists waits, Encoding<E> encoding,
 			QueueOptions<E> options) {
@@ -188,7 +186,6 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	/**
 	 * Returns whether a failure only ends a drain: it says that nothing happened, but
 	 * elements were removed before.
-	 * @param failure the failure
 	 * @param drained what was removed before
 	 * @return whether to be content with that
 	 */
@@ -248,7 +245,6 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	/**
 	 * Looks for several elements.
-	 * @param elements the elements
 	 * @return whether all of them are there
 	 */
 	CompletableFuture<Boolean> containsAll(Collection<? extends E> elements) {

@@ -62,8 +62,6 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	/**
 	 * Creates a queue.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called when the instance is closed
 	 */
 	QueueProxy(PrimitiveSession session, String name, QueueOptions<E> options, Runnable onClose) {

@@ -90,7 +90,6 @@ final class QueueWaitLists {
 
 	/**
 	 * Begins to wait for an element.
-	 * @return the wait
 	 */
 	Wait<byte[]> take() {
 		return this.takes.begin(this.gate, (number) -> new QueueMessages.Take(this.id, number, true));
@@ -99,7 +98,6 @@ final class QueueWaitLists {
 	/**
 	 * Begins to wait for an element for a limited time.
 	 * @param timeout the time, positive
-	 * @return the wait
 	 */
 	Wait<byte[]> take(Duration timeout) {
 		Wait<byte[]> wait = take();
@@ -110,7 +108,6 @@ final class QueueWaitLists {
 	/**
 	 * Begins to wait for room.
 	 * @param element the element to put
-	 * @return the wait
 	 */
 	Wait<Boolean> put(byte[] element) {
 		return this.puts.begin(this.gate, (number) -> new QueueMessages.Put(this.id, number, element, this.settings));
@@ -120,7 +117,6 @@ final class QueueWaitLists {
 	 * Begins to wait for room for a limited time.
 	 * @param element the element to put
 	 * @param timeout the time, positive
-	 * @return the wait
 	 */
 	Wait<Boolean> put(byte[] element, Duration timeout) {
 		Wait<Boolean> wait = put(element);
@@ -134,7 +130,6 @@ final class QueueWaitLists {
 
 	/**
 	 * Waits for an element on behalf of a blocking API.
-	 * @param wait the wait
 	 * @return the element, or empty if the time ran out
 	 * @throws InterruptedException if the thread is interrupted before there is one
 	 */
@@ -144,7 +139,6 @@ final class QueueWaitLists {
 
 	/**
 	 * Waits for room on behalf of a blocking API.
-	 * @param wait the wait
 	 * @return whether the element was put
 	 * @throws InterruptedException if the thread is interrupted before it was
 	 */
@@ -179,7 +173,6 @@ final class QueueWaitLists {
 	/**
 	 * Returns a future for users of a wait for an element.
 	 * @param <R> the type of the future
-	 * @param wait the wait
 	 * @param mapping makes the value of the future from the element
 	 * @return the future; ending it early ends the wait
 	 */
@@ -190,7 +183,6 @@ final class QueueWaitLists {
 	/**
 	 * Returns a future for users of a wait for room.
 	 * @param <R> the type of the future
-	 * @param wait the wait
 	 * @param mapping makes the value of the future from whether there was room
 	 * @return the future; ending it early ends the wait
 	 */
@@ -200,7 +192,6 @@ final class QueueWaitLists {
 
 	/**
 	 * Called in the mailbox for each event.
-	 * @param event the event
 	 */
 	void onEvent(Event event) {
 		if (event instanceof QueueMessages.Granted granted) {
@@ -228,7 +219,6 @@ final class QueueWaitLists {
 	/**
 	 * Called in the mailbox for each state of the session.
 	 * @param session the id of the session
-	 * @param state the state
 	 */
 	void onState(long session, SessionState state) {
 		this.sessionId = session;

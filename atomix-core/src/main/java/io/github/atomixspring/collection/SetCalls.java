@@ -66,9 +66,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	/**
 	 * Creates the operations.
 	 * @param lane the way to the cluster
-	 * @param feed the listeners
 	 * @param encoding the encoding of the elements
-	 * @param options the options
 	 */
 	SetCalls(OperationChannel lane, EventFeed<SetListener<E>> feed, Encoding<E> encoding, SetOptions<E> options) {
 		this.lane = lane;
@@ -155,8 +153,8 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Result.Entries> fetch(List<KeyForm> forms, ReadConsistency howFresh) {
-		return this.lane.query(new SetMessages.Get(this.lane.id(), KeyForms.bytes(forms), KeyForms.of(forms)),
-				howFresh, Result.Entries.class);
+		return this.lane.query(new SetMessages.Get(this.lane.id(), KeyForms.bytes(forms), KeyForms.of(forms)), howFresh,
+				Result.Entries.class);
 	}
 
 	private CompletableFuture<Boolean> retainPart(List<EncodedKey> part) {
@@ -249,10 +247,8 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	/**
 	 * Returns the command with which a transaction adds or removes an element.
-	 * @param element the element
 	 * @param presence not null to add it
 	 * @param timeToLive the time to live in milliseconds; zero for the default
-	 * @return the command
 	 */
 	Command unconditional(byte[] element, byte @Nullable [] presence, long timeToLive) {
 		return (presence != null)

@@ -57,8 +57,6 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 	/**
 	 * Creates a set.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called when the instance is closed
 	 */
 	SetProxy(PrimitiveSession session, String name, SetOptions<E> options, Runnable onClose) {
@@ -70,7 +68,6 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 
 	/**
 	 * Returns the elements of this set for transactions: cells that only are there.
-	 * @return the cells
 	 */
 	TransactionalCells<E, Boolean> cells() {
 		return new TransactionalCells<>(participant(), this.encoding,

@@ -68,7 +68,6 @@ final class Candidacies {
 	 * Creates an empty instance.
 	 * @param session the session of the node
 	 * @param id the election
-	 * @param mailbox the mailbox
 	 * @param onEntered called in the mailbox when a candidate was entered
 	 */
 	Candidacies(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, Runnable onEntered) {
@@ -204,7 +203,6 @@ final class Candidacies {
 	 * removed: a campaign that is under way may enter it again, and would make a leader
 	 * of which nobody knows.
 	 * @param candidate the name
-	 * @param reason what it has
 	 * @return completes when the cluster does not have it
 	 */
 	private CompletableFuture<?> remove(String candidate, String reason) {

@@ -79,7 +79,6 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	/**
 	 * Creates an election.
 	 * @param session the session of the node
-	 * @param name the name
 	 * @param onClose called when the instance is closed
 	 */
 	ElectionProxy(PrimitiveSession session, String name, Runnable onClose) {
@@ -146,7 +145,6 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 
 	/**
 	 * Adds an observer.
-	 * @param observer the observer
 	 * @return the registration, once the cluster knows of it
 	 */
 	CompletableFuture<Registration> register(LeadershipObserver observer) {
@@ -168,7 +166,6 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	/**
 	 * Enters a candidate.
 	 * @param candidate the name
-	 * @return the leadership
 	 */
 	CompletableFuture<Leadership> enter(String candidate) {
 		check(candidate);
@@ -212,7 +209,6 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 
 	/**
 	 * Reads the leadership.
-	 * @return the leadership
 	 */
 	CompletableFuture<Leadership> read() {
 		return lane()
@@ -364,8 +360,6 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	/**
 	 * Returns what observers see. A leadership that a candidate of this node won in an
 	 * earlier session is nobody's: this node gave it up, and the cluster will.
-	 * @param leadership the leadership
-	 * @return what observers see
 	 */
 	private Leadership present(ElectionMessages.Leadership leadership) {
 		boolean past = this.candidacies.contains(leadership.leader()) && !isOwn(leadership);

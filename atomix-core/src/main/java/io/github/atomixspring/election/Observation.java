@@ -35,7 +35,6 @@ final class Observation {
 
 	/**
 	 * Creates the observation of an observer that was not told anything.
-	 * @param observer the observer
 	 */
 	Observation(LeadershipObserver observer) {
 		this.observer = observer;
@@ -47,7 +46,6 @@ final class Observation {
 
 	/**
 	 * Takes note that the observer is told of a known leadership.
-	 * @return the type of the event
 	 */
 	LeadershipEvent.Type known() {
 		LeadershipEvent.Type type = this.current ? LeadershipEvent.Type.CHANGED : LeadershipEvent.Type.RESYNC;
@@ -68,8 +66,6 @@ final class Observation {
 
 	/**
 	 * Takes note of an event for the observer.
-	 * @param type its type
-	 * @param leadership its leadership
 	 * @return whether it tells of more than a change among the candidates that wait, so
 	 * that it must not be dropped
 	 */

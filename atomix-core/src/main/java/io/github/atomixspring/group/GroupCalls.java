@@ -47,7 +47,6 @@ final class GroupCalls implements AsyncDistributedGroup {
 	 * @param lane the way to the cluster
 	 * @param group the group, which has its state in a mailbox
 	 * @param watch the view that is kept by events
-	 * @param options the options
 	 */
 	GroupCalls(OperationChannel lane, GroupProxy group, GroupWatch watch, GroupOptions options) {
 		this.lane = lane;

@@ -56,8 +56,6 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 	/**
 	 * Creates a group.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called when the instance is closed
 	 */
 	GroupProxy(PrimitiveSession session, String name, GroupOptions options, Runnable onClose) {
@@ -98,10 +96,7 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 
 	/**
 	 * Joins with a member, in the mailbox.
-	 * @param id the id
 	 * @param persistent whether the member stays when the session ends
-	 * @param metadata its metadata
-	 * @return the member
 	 */
 	CompletableFuture<LocalGroupMember> enter(String id, boolean persistent, Map<String, String> metadata) {
 		CompletableFuture<LocalGroupMember> entered = new CompletableFuture<>();
@@ -163,8 +158,6 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 
 	/**
 	 * Adds a listener, in the mailbox.
-	 * @param listener the listener
-	 * @return the registration
 	 */
 	CompletableFuture<Registration> listen(GroupLeaderListener listener) {
 		CompletableFuture<Registration> added = new CompletableFuture<>();

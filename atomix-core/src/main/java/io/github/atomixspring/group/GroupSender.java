@@ -67,8 +67,6 @@ final class GroupSender implements WaitList.Protocol<Sent> {
 	/**
 	 * Sends a message and does not wait for its consumers.
 	 * @param channel the name of the channel
-	 * @param options the options
-	 * @param content the content
 	 * @return the answer
 	 */
 	CompletableFuture<Sent> send(String channel, ProducerOptions options, byte[] content) {
@@ -89,8 +87,6 @@ final class GroupSender implements WaitList.Protocol<Sent> {
 	/**
 	 * Sends a message whose outcome is waited for.
 	 * @param channel the name of the channel
-	 * @param options the options
-	 * @param content the content
 	 * @return the wait; its outcome is empty if the time runs out
 	 */
 	Wait<Sent> begin(String channel, ProducerOptions options, byte[] content) {
@@ -162,7 +158,6 @@ final class GroupSender implements WaitList.Protocol<Sent> {
 	/**
 	 * Returns the exception for a message whose outcome is not known.
 	 * @param reason why
-	 * @return the exception
 	 */
 	UnknownOutcomeException unknown(String reason) {
 		return new UnknownOutcomeException(Long.toString(this.session.id()),
@@ -173,7 +168,6 @@ final class GroupSender implements WaitList.Protocol<Sent> {
 	/**
 	 * Returns the answer of a wait.
 	 * @param outcome the outcome of the wait
-	 * @return the answer
 	 */
 	Sent resolve(Optional<Sent> outcome) {
 		Sent sent = outcome.orElseThrow(() -> unknown("the time ran out"));

@@ -121,7 +121,6 @@ final class GroupWatch {
 
 	/**
 	 * Returns whether there was a view already.
-	 * @return whether there is one
 	 */
 	boolean isLoaded() {
 		CompletableFuture<Void> attempt = this.loaded;
@@ -130,7 +129,6 @@ final class GroupWatch {
 
 	/**
 	 * Returns whether what is known was confirmed since the session was last suspended.
-	 * @return whether it is certain
 	 */
 	boolean isCertain() {
 		return this.known.state.version() >= this.confirmed;
@@ -248,7 +246,6 @@ final class GroupWatch {
 
 	/**
 	 * Called in the mailbox for a change.
-	 * @param change the change
 	 */
 	void changed(GroupMessages.Changed change) {
 		this.feed.announceGap();
@@ -312,8 +309,6 @@ final class GroupWatch {
 
 	/**
 	 * Adds a listener.
-	 * @param listener the listener
-	 * @return the registration
 	 */
 	CompletableFuture<Registration> add(GroupListener listener) {
 		return begin().thenCompose((nothing) -> register(() -> {
@@ -328,7 +323,6 @@ final class GroupWatch {
 	 * Adds a function that is called in the mailbox with the present view and each later
 	 * one.
 	 * @param viewer the function
-	 * @return the registration
 	 */
 	CompletableFuture<Registration> addViewer(Consumer<GroupView> viewer) {
 		return begin().thenCompose((nothing) -> register(() -> {
@@ -341,7 +335,6 @@ final class GroupWatch {
 	/**
 	 * Makes a registration in the mailbox.
 	 * @param registration makes it
-	 * @return the registration
 	 */
 	private CompletableFuture<Registration> register(Supplier<Registration> registration) {
 		CompletableFuture<Registration> added = new CompletableFuture<>();
@@ -351,7 +344,6 @@ final class GroupWatch {
 
 	/**
 	 * Called in the mailbox for each state of the session.
-	 * @param state the state
 	 */
 	void onState(SessionState state) {
 		this.feed.onState(state);

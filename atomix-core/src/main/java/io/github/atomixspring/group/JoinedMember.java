@@ -58,10 +58,6 @@ final class JoinedMember implements LocalGroupMember {
 	/**
 	 * Creates a member that has not entered.
 	 * @param members those of its group
-	 * @param id the id
-	 * @param persistent whether it is persistent
-	 * @param metadata its metadata
-	 * @param consumers its consumers
 	 * @param caller waits until it has entered
 	 */
 	JoinedMember(LocalMembers members, String id, boolean persistent, Map<String, String> metadata,
@@ -147,8 +143,6 @@ final class JoinedMember implements LocalGroupMember {
 
 	/**
 	 * Takes note that the cluster has removed the member that entered under a number.
-	 * @param number the number
-	 * @return whether it is this one
 	 */
 	boolean left(long number) {
 		GroupMessages.Member member = this.entered;

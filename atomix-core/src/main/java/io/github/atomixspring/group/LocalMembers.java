@@ -103,8 +103,6 @@ final class LocalMembers {
 	/**
 	 * Joins with a member. Called in the mailbox.
 	 * @param member the id
-	 * @param persistent whether it is persistent
-	 * @param metadata its metadata
 	 * @param caller is told the member
 	 */
 	void join(String member, boolean persistent, Map<String, String> metadata,
@@ -197,7 +195,6 @@ final class LocalMembers {
 
 	/**
 	 * Takes a member out.
-	 * @param member the member
 	 * @return completes when the cluster has done so
 	 */
 	CompletableFuture<Void> leave(JoinedMember member) {
@@ -229,10 +226,6 @@ final class LocalMembers {
 	 * Adds a consumer to a member.
 	 * @param <T> the type of the messages
 	 * @param <R> the type of the replies
-	 * @param member the member
-	 * @param channel the channel
-	 * @param handler the handler
-	 * @return the registration
 	 */
 	<T, R> CompletableFuture<Registration> consume(JoinedMember member, GroupChannel<T, R> channel,
 			GroupMessageHandler<T, R> handler) {
@@ -252,7 +245,6 @@ final class LocalMembers {
 
 	/**
 	 * Called in the mailbox for a message to a member.
-	 * @param delivered the message
 	 */
 	void deliver(GroupMessages.Delivered delivered) {
 		JoinedMember member = this.members.get(delivered.member());
@@ -287,7 +279,6 @@ final class LocalMembers {
 
 	/**
 	 * Returns the session of the node.
-	 * @return the session
 	 */
 	PrimitiveSession session() {
 		return this.session;
@@ -295,7 +286,6 @@ final class LocalMembers {
 
 	/**
 	 * Returns the term in which a member leads, if this node can vouch for it.
-	 * @param member the member
 	 * @return the term, or empty
 	 */
 	OptionalLong term(JoinedMember member) {
@@ -309,7 +299,6 @@ final class LocalMembers {
 	/**
 	 * Returns what this node shows of a leadership: none that a member of its own has and
 	 * for which it cannot vouch. Called in the mailbox.
-	 * @param leadership the leadership
 	 * @return what is shown
 	 */
 	GroupLeadership present(GroupLeadership leadership) {
@@ -320,7 +309,6 @@ final class LocalMembers {
 
 	/**
 	 * Called in the mailbox when a member has left the group.
-	 * @param gone the member
 	 */
 	void left(Member gone) {
 		JoinedMember member = this.members.get(gone.id());
@@ -350,7 +338,6 @@ final class LocalMembers {
 	 * Ends a member that a view does not show, unless it entered after that or went with
 	 * the session: then it comes back in the next one. A view can tell of that before
 	 * this node hears, while commands are only answered in a session that lives.
-	 * @param member the member
 	 * @param entered the member as it entered
 	 */
 	private void endIfRemoved(JoinedMember member, Member entered) {
@@ -390,7 +377,6 @@ final class LocalMembers {
 
 	/**
 	 * Called in the mailbox for each state of the session.
-	 * @param state the state
 	 */
 	void onState(SessionState state) {
 		if (state == SessionState.EXPIRED || state == SessionState.CLOSED) {

@@ -71,10 +71,7 @@ final class MemberConsumer<T, R> {
 
 	/**
 	 * Creates a consumer.
-	 * @param group the group
 	 * @param member the id of the member
-	 * @param channel the channel
-	 * @param handler the handler
 	 * @param mailbox the mailbox of the group
 	 * @param cleanup submits what must arrive
 	 * @param session the session of the node
@@ -107,7 +104,6 @@ final class MemberConsumer<T, R> {
 
 	/**
 	 * Takes a message. Called in the mailbox.
-	 * @param delivered the message
 	 */
 	void deliver(GroupMessages.Delivered delivered) {
 		GroupMessages.Settle done = this.settled;

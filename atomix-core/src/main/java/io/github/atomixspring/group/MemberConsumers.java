@@ -51,7 +51,6 @@ final class MemberConsumers {
 	/**
 	 * Creates an instance without consumers.
 	 * @param session the session of the node
-	 * @param group the group
 	 * @param mailbox the mailbox of the group
 	 * @param member the id of the member
 	 */
@@ -67,8 +66,6 @@ final class MemberConsumers {
 	 * Adds a consumer. Called in the mailbox.
 	 * @param <T> the type of the messages
 	 * @param <R> the type of the replies
-	 * @param channel the channel
-	 * @param handler the handler
 	 * @param entered whether the member is known to the cluster
 	 * @param added is told the registration
 	 */
@@ -133,7 +130,6 @@ final class MemberConsumers {
 
 	/**
 	 * Called in the mailbox for a message to the member.
-	 * @param delivered the message
 	 */
 	void deliver(GroupMessages.Delivered delivered) {
 		MemberConsumer<?, ?> consumer = this.consumers.get(delivered.channel());

@@ -57,7 +57,6 @@ final class Members {
 
 	/**
 	 * Checks an id.
-	 * @param id the id
 	 * @return the id
 	 */
 	static String check(String id) {

@@ -76,7 +76,6 @@ final class PartitionsProxy implements GroupPartitions {
 
 	/**
 	 * Takes the registration of {@link #accept(GroupView)}.
-	 * @param newRegistration the registration
 	 * @return completes when there is a table
 	 */
 	CompletableFuture<Void> opened(Registration newRegistration) {
@@ -86,7 +85,6 @@ final class PartitionsProxy implements GroupPartitions {
 
 	/**
 	 * Called in the mailbox of the group for each view.
-	 * @param view the view
 	 */
 	void accept(GroupView view) {
 		// Elsewhere: a large table takes its time.

@@ -53,8 +53,6 @@ final class ProducerProxy<T, R> implements GroupProducer<T, R> {
 	 * Creates a producer.
 	 * @param lane the way of the group to the cluster
 	 * @param sender sends messages
-	 * @param channel the channel
-	 * @param options the options
 	 */
 	ProducerProxy(OperationChannel lane, GroupSender sender, GroupChannel<T, R> channel, ProducerOptions options) {
 		this.lane = lane;

@@ -87,7 +87,6 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 * Creates an empty instance.
 	 * @param session the session of the node
 	 * @param id the lock
-	 * @param mailbox the mailbox
 	 * @param clock the clock of leases in nanoseconds
 	 * @param lossHandler is told of lost grants
 	 */
@@ -152,7 +151,6 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	/**
 	 * Gives a grant back.
-	 * @param grant the grant
 	 * @return completes when the cluster has done so
 	 */
 	CompletableFuture<Void> unlock(Grant grant) {
@@ -193,7 +191,6 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	/**
 	 * Returns whether this node can vouch for a grant.
-	 * @param grant the grant
 	 * @return whether it is surely held
 	 */
 	boolean isHeld(Grant grant) {
@@ -287,7 +284,6 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	/**
 	 * Called in the mailbox for each event.
-	 * @param event the event
 	 */
 	void onEvent(Event event) {
 		if (event instanceof LockMessages.Granted granted) {
@@ -326,7 +322,6 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	/**
 	 * Called in the mailbox for each state of the session.
 	 * @param id the id of the session
-	 * @param state the state
 	 */
 	void onState(long id, SessionState state) {
 		switch (state) {
@@ -364,7 +359,6 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 		/**
 		 * Called in the mailbox or on an internal thread, once for each lost grant.
-		 * @param grant the grant
 		 */
 		void lost(Grant grant);
 

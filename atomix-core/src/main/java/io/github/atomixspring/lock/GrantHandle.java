@@ -32,11 +32,6 @@ final class GrantHandle implements LockHandle {
 
 	private final Grant grant;
 
-	/**
-	 * Creates a handle.
-	 * @param lock the lock
-	 * @param grant the grant
-	 */
 	GrantHandle(LockProxy lock, Grant grant) {
 		this.lock = lock;
 		this.grant = grant;

@@ -56,7 +56,6 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 	/**
 	 * Creates a lock.
 	 * @param session the session of the node
-	 * @param name the name
 	 * @param onClose called when the instance is closed
 	 * @param clock the monotonic clock in nanoseconds
 	 */
@@ -288,7 +287,6 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 
 	/**
 	 * Returns the acquisitions and grants of this instance.
-	 * @return the acquisitions
 	 */
 	Acquisitions acquisitions() {
 		return this.acquisitions;
@@ -314,7 +312,6 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 
 	/**
 	 * Returns the session for the handles.
-	 * @return the session
 	 */
 	PrimitiveSession node() {
 		return session();

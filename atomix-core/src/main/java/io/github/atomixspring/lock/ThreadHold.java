@@ -32,7 +32,6 @@ final class ThreadHold {
 
 	/**
 	 * Creates a hold that was entered once.
-	 * @param grant the grant
 	 * @param lost an older hold of the thread, lost and not yet told so, or null
 	 */
 	ThreadHold(Grant grant, @Nullable ThreadHold lost) {

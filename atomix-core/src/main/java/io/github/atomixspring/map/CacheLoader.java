@@ -44,7 +44,6 @@ final class CacheLoader {
 
 	/**
 	 * Creates a loader.
-	 * @param cache the cache
 	 * @param pages asks for the page after a key
 	 * @param session the session of the node
 	 * @param mailbox the mailbox of the map

@@ -50,8 +50,6 @@ final class CounterMapProxy<K> extends AbstractPrimitive implements DistributedC
 	/**
 	 * Creates a counter map.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called when the instance is closed
 	 */
 	CounterMapProxy(PrimitiveSession session, String name, CounterMapOptions<K> options, Runnable onClose) {

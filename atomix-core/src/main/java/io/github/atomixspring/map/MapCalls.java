@@ -94,13 +94,10 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 * Creates the operations.
 	 * @param lane the way to the cluster
 	 * @param feed the listeners
-	 * @param keys the encoding of the keys
-	 * @param values the encoding of the values
 	 * @param caching the near cache, or null if there is none
-	 * @param options the options
 	 */
-	MapCalls(OperationChannel lane, EventFeed<KeyedListener<MapListener<K, V>>> feed, Encoding<K> keys, Encoding<V> values,
-			@Nullable NearCaching<K> caching, MapOptions<K, V> options) {
+	MapCalls(OperationChannel lane, EventFeed<KeyedListener<MapListener<K, V>>> feed, Encoding<K> keys,
+			Encoding<V> values, @Nullable NearCaching<K> caching, MapOptions<K, V> options) {
 		this.lane = lane;
 		this.feed = feed;
 		this.keys = keys;
@@ -137,7 +134,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	/**
 	 * Returns the lane for a query. A near cache that could not be filled before is now.
-	 * @return the lane
 	 */
 	final OperationChannel reading() {
 		if (this.caching != null) {
@@ -174,7 +170,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	/**
 	 * Looks for an entry in the near cache.
-	 * @param key the key
 	 * @param howFresh how fresh it must be
 	 * @return the cell, {@link NearCache#ABSENT} if there is no entry, or null if the
 	 * cluster must be asked
@@ -215,13 +210,12 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	private CompletableFuture<Result.Entries> fetch(List<KeyForm> forms, ReadConsistency howFresh) {
-		return reading().query(new MapMessages.Get(this.lane.id(), KeyForms.bytes(forms), KeyForms.of(forms)),
-				howFresh, Result.Entries.class);
+		return reading().query(new MapMessages.Get(this.lane.id(), KeyForms.bytes(forms), KeyForms.of(forms)), howFresh,
+				Result.Entries.class);
 	}
 
 	/**
 	 * Reads an entry.
-	 * @param key the key
 	 * @param howFresh how fresh it must be
 	 * @return the value and its version
 	 */
@@ -269,8 +263,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	/**
 	 * Looks for an entry.
-	 * @param key the key
-	 * @param value the value
 	 * @return whether the key has the value
 	 */
 	final CompletableFuture<Boolean> containsEntry(K key, V value) {
@@ -383,8 +375,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	/**
 	 * Returns the condition that an entry has a version.
-	 * @param version the version
-	 * @return the condition
 	 */
 	static Condition existing(long version) {
 		if (version <= 0) {
@@ -395,8 +385,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	/**
 	 * Writes an entry.
-	 * @param key the key
-	 * @param value the value
 	 * @param condition when to do it
 	 * @return the outcome
 	 */
@@ -406,9 +394,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	/**
 	 * Writes an entry for a time.
-	 * @param key the key
-	 * @param value the value
-	 * @param timeToLive the time to live
 	 * @param condition when to do it
 	 * @return the outcome
 	 */
@@ -419,7 +404,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	/**
 	 * Removes an entry.
-	 * @param key the encoded key
 	 * @param condition when to do it
 	 * @return the outcome
 	 */
@@ -429,7 +413,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	/**
 	 * Writes an entry, or removes it.
-	 * @param key the encoded key
 	 * @param value the value, or null to remove the entry
 	 * @param condition when to do it
 	 * @return the outcome
@@ -468,8 +451,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	private CompletableFuture<Updated> update(EncodedKey key, byte @Nullable [] value, long timeToLive,
 			Condition condition) {
-		return this.lane.submit(KeyedCommand.of(this.lane.id(), key, (bytes) -> new MapMessages.Update(this.lane.id(), bytes,
-				value, timeToLive, condition, condition.kind() <= Condition.PRESENT)), Updated.class);
+		return this.lane.submit(KeyedCommand.of(this.lane.id(), key, (bytes) -> new MapMessages.Update(this.lane.id(),
+				bytes, value, timeToLive, condition, condition.kind() <= Condition.PRESENT)), Updated.class);
 	}
 
 	final Command unconditional(byte[] key, byte @Nullable [] value, long timeToLive) {
@@ -517,7 +500,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	/**
 	 * Waits for the parts of a write.
-	 * @param parts the parts
 	 * @return completes when all are written
 	 */
 	private CompletableFuture<Void> allOf(List<CompletableFuture<Result.Done>> parts) {
@@ -595,7 +577,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	/**
 	 * Returns what listeners get of a change.
 	 * @param changed the event of the cluster
-	 * @return the event
 	 */
 	final MapEvent<K, V> toEvent(Event.EntryChanged changed) {
 		MapEvent.Type type = switch (changed.kind()) {
@@ -611,7 +592,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	/**
 	 * Entries that are written together.
 	 *
-	 * @param keys the keys
 	 * @param values their values
 	 */
 	private record Part(List<EncodedKey> keys, List<byte[]> values) {
@@ -682,7 +662,6 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 		/**
 		 * Takes a part of the answer.
-		 * @param entries the entries
 		 * @param asked the position after the last key asked for
 		 * @return the position of the first key to ask for now
 		 */

@@ -33,7 +33,6 @@ interface MapFunction<V> {
 	/**
 	 * Decides.
 	 * @param old the present value, or null
-	 * @return the decision
 	 */
 	Decision<V> apply(@Nullable V old);
 

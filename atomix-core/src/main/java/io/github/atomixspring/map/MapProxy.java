@@ -77,9 +77,6 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 	/**
 	 * Creates a map.
 	 * @param session the session of the node
-	 * @param type the type
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called when the instance is closed
 	 */
 	MapProxy(PrimitiveSession session, PrimitiveType type, String name, MapOptions<K, V> options, Runnable onClose) {
@@ -124,7 +121,6 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 
 	/**
 	 * Returns the operations.
-	 * @return the operations
 	 */
 	final MapCalls<K, V> calls() {
 		return this.calls;
@@ -132,7 +128,6 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 
 	/**
 	 * Returns the cells of this map for transactions.
-	 * @return the cells
 	 */
 	TransactionalCells<K, V> cells() {
 		return new TransactionalCells<>(participant(), this.keys, this.values,
@@ -323,7 +318,6 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 	/**
 	 * Replaces the values of entries, each by version as {@link #computeIfPresent} does.
 	 * @param entries the encoded entries
-	 * @param function the function
 	 */
 	final void replaceAll(Iterator<KeyValue> entries, BiFunction<? super K, ? super V, ? extends V> function) {
 		while (entries.hasNext()) {
@@ -356,7 +350,6 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 	/**
 	 * Returns an entry whose changes are written through.
 	 * @param entry the encoded entry
-	 * @return the entry
 	 */
 	final Map.Entry<K, V> liveEntry(KeyValue entry) {
 		return this.views.liveEntry(entry);

@@ -47,11 +47,6 @@ final class MapViews<K, V> {
 
 	private final MapCalls<K, V> calls;
 
-	/**
-	 * Creates the views.
-	 * @param map the map
-	 * @param calls its calls
-	 */
 	MapViews(MapProxy<K, V> map, MapCalls<K, V> calls) {
 		this.map = map;
 		this.calls = calls;
@@ -78,7 +73,6 @@ final class MapViews<K, V> {
 	/**
 	 * Returns the encoded entries. What is removed by it is the key as it is stored,
 	 * which this node might write otherwise.
-	 * @return the entries
 	 */
 	PageIterator<KeyValue> iterator() {
 		return new PageIterator<>(
@@ -109,9 +103,7 @@ final class MapViews<K, V> {
 	/**
 	 * Returns a spliterator that claims no size: others may change the map meanwhile.
 	 * @param <T> the type of the elements
-	 * @param iterator the iterator
 	 * @param characteristics more characteristics
-	 * @return the spliterator
 	 */
 	static <T> Spliterator<T> spliterator(Iterator<T> iterator, int characteristics) {
 		return Spliterators.spliteratorUnknownSize(iterator,

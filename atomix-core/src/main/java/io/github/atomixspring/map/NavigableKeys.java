@@ -38,7 +38,6 @@ final class NavigableKeys<K> extends AbstractSet<K> implements NavigableSet<K> {
 
 	/**
 	 * Creates the set.
-	 * @param map the map
 	 */
 	NavigableKeys(ConcurrentNavigableMap<K, ?> map) {
 		this.map = map;

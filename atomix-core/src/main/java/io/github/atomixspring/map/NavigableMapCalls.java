@@ -94,8 +94,6 @@ final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistr
 
 	/**
 	 * Reads the first or the last entry of a range.
-	 * @param range the range
-	 * @param last whether the last one
 	 * @return the entry, or null if the range is empty
 	 */
 	CompletableFuture<Map.@Nullable Entry<K, V>> edge(Range range, boolean last) {
@@ -104,8 +102,6 @@ final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistr
 
 	/**
 	 * Reads the entry that is next to a key within a range.
-	 * @param range the range
-	 * @param key the key
 	 * @param inclusive whether the entry of the key itself counts
 	 * @param downwards whether to look at smaller keys
 	 * @return the entry, or null if there is none
@@ -129,7 +125,6 @@ final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistr
 
 	/**
 	 * Reads a page of a range.
-	 * @param range the range
 	 * @param descending whether to begin with the last entry
 	 * @return the entries
 	 */
@@ -148,8 +143,6 @@ final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistr
 
 	/**
 	 * Removes the first or the last entry of a range.
-	 * @param range the range
-	 * @param last whether the last one
 	 * @return the entry, or null if the range is empty
 	 */
 	CompletableFuture<Map.@Nullable Entry<K, V>> poll(Range range, boolean last) {

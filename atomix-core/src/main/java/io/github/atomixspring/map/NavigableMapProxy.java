@@ -45,9 +45,6 @@ final class NavigableMapProxy<K, V> extends MapProxy<K, V> implements Distribute
 	/**
 	 * Creates a navigable map.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
-	 * @param keyCodec the codec of the keys
 	 * @param onClose called when the instance is closed
 	 */
 	NavigableMapProxy(PrimitiveSession session, String name, MapOptions<K, V> options, OrderedCodec<K> keyCodec,
@@ -60,7 +57,6 @@ final class NavigableMapProxy<K, V> extends MapProxy<K, V> implements Distribute
 
 	/**
 	 * Returns the order of the keys.
-	 * @return the order
 	 */
 	Comparator<K> order() {
 		return this.order;

@@ -86,7 +86,6 @@ final class NearCache<K> {
 
 	/**
 	 * Creates an empty cache that finds nothing.
-	 * @param keys the encoding of the keys
 	 * @param exact whether keys can stand for their bytes, see {@link Codecs#isExact}
 	 * @param limit the greatest number of entries
 	 * @param caughtUp tells whether no read was ahead of the events
@@ -101,7 +100,6 @@ final class NearCache<K> {
 	/**
 	 * Returns under what an entry is found: the key itself where that is as good as its
 	 * bytes, which saves to encode it.
-	 * @param key the key
 	 * @return the identity of the key
 	 */
 	Object identify(K key) {

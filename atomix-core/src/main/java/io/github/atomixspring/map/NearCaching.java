@@ -41,7 +41,6 @@ final class NearCaching<K> {
 
 	/**
 	 * Creates it.
-	 * @param cache the cache
 	 * @param loader loads it
 	 * @param feed has the events sent once the map was created, and calls back in the
 	 * mailbox each time that they begin to come
@@ -71,7 +70,6 @@ final class NearCaching<K> {
 
 	/**
 	 * Called for each event before anything completes that it could belong to.
-	 * @param event the event
 	 */
 	void observe(Event event) {
 		if (event instanceof Event.EntryChanged changed) {
@@ -84,7 +82,6 @@ final class NearCaching<K> {
 
 	/**
 	 * Called for each state of the session, in order with the events.
-	 * @param state the state
 	 */
 	void observe(SessionState state) {
 		if (isLoss(state)) {
@@ -94,7 +91,6 @@ final class NearCaching<K> {
 
 	/**
 	 * Called in the mailbox for each event.
-	 * @param event the event
 	 */
 	void handle(Event event) {
 		if (isLoss(event)) {
@@ -104,7 +100,6 @@ final class NearCaching<K> {
 
 	/**
 	 * Called in the mailbox for each state of the session.
-	 * @param state the state
 	 */
 	void handle(SessionState state) {
 		if (isLoss(state)) {

@@ -54,9 +54,7 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 
 	/**
 	 * Creates a view.
-	 * @param map the map
 	 * @param ranges its operations on ranges
-	 * @param range the range
 	 * @param descending whether it begins with the last entry
 	 */
 	RangeView(NavigableMapProxy<K, V> map, NavigableMapCalls<K, V> ranges, Range range, boolean descending) {
@@ -341,7 +339,6 @@ final class RangeView<K, V> extends AbstractMap<K, V> implements ConcurrentNavig
 	 * @param to the last bound in the direction of this view, or null for that of this
 	 * view
 	 * @param toInclusive whether it belongs to the part
-	 * @return the view
 	 */
 	private ConcurrentNavigableMap<K, V> view(byte @Nullable [] from, boolean fromInclusive, byte @Nullable [] to,
 			boolean toInclusive) {

@@ -57,11 +57,9 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 	/**
 	 * Creates the operations.
 	 * @param lane the way to the cluster
-	 * @param feed the listeners
-	 * @param values the codec of nodes
-	 * @param options the options
 	 */
-	TreeCalls(OperationChannel lane, EventFeed<PathListener<V>> feed, NodeValueCodec<V> values, TreeOptions<V> options) {
+	TreeCalls(OperationChannel lane, EventFeed<PathListener<V>> feed, NodeValueCodec<V> values,
+			TreeOptions<V> options) {
 		this.lane = lane;
 		this.feed = feed;
 		this.values = values;
@@ -70,7 +68,6 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 
 	/**
 	 * Checks the path of a node.
-	 * @param path the path
 	 * @return the path
 	 */
 	private static String node(String path) {
@@ -88,7 +85,6 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 
 	/**
 	 * Checks the path of a node or of the root.
-	 * @param path the path
 	 * @return the path
 	 */
 	private static String nodeOrRoot(String path) {
@@ -271,8 +267,6 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 	 * A listener and the node it is for.
 	 *
 	 * @param <V> the type of the values
-	 * @param path the path
-	 * @param listener the listener
 	 */
 	record PathListener<V>(String path, TreeListener<V> listener) {
 

@@ -48,8 +48,6 @@ final class TreeProxy<V> extends AbstractPrimitive implements DistributedTree<V>
 	/**
 	 * Creates a tree.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called when the instance is closed
 	 */
 	TreeProxy(PrimitiveSession session, String name, TreeOptions<V> options, Runnable onClose) {

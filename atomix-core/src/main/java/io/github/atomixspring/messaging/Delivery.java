@@ -63,7 +63,6 @@ final class Delivery {
 
 	/**
 	 * Tells the cluster how it ended, unless that was told before.
-	 * @param command the command
 	 * @param delay how long to wait before that
 	 * @return whether the cluster took it from this consumer, also for later calls
 	 */

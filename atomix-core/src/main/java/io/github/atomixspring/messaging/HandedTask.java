@@ -63,8 +63,6 @@ final class HandedTask<T> extends AbstractHandedTask<T> {
 	/**
 	 * Gives a task back. One that always fails must not go round as fast as the cluster
 	 * can: that would fill the log.
-	 * @param delivery the delivery
-	 * @param queue the queue
 	 * @return whether the cluster took it
 	 */
 	static CompletableFuture<Boolean> fail(Delivery delivery, PrimitiveId queue) {

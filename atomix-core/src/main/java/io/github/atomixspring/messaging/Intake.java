@@ -89,7 +89,6 @@ final class Intake {
 	/**
 	 * Creates a consumer that is not registered.
 	 * @param session the session of the node
-	 * @param id the primitive
 	 * @param mailbox the mailbox of the primitive
 	 * @param number the number of the consumer, unique in the session
 	 * @param registration submits the registration
@@ -213,7 +212,6 @@ final class Intake {
 
 	/**
 	 * Tells the cluster how a delivery ended, until it knows.
-	 * @param delivery the delivery
 	 * @param command tells it
 	 * @param delay how long to wait before that
 	 */
@@ -275,7 +273,6 @@ final class Intake {
 	/**
 	 * Called in the mailbox for each state of the session.
 	 * @param newSession the id of the session
-	 * @param state the state
 	 */
 	void onState(long newSession, SessionState state) {
 		if (state == SessionState.EXPIRED || state == SessionState.CLOSED) {

@@ -63,7 +63,6 @@ final class Intakes {
 	/**
 	 * Creates an empty instance.
 	 * @param session the session of the node
-	 * @param id the primitive
 	 * @param mailbox the mailbox of the primitive
 	 * @param lane submits registrations
 	 */
@@ -142,7 +141,6 @@ final class Intakes {
 	/**
 	 * Called in the mailbox for each state of the session.
 	 * @param newSession the id of the session
-	 * @param state the state
 	 */
 	void onState(long newSession, SessionState state) {
 		List.copyOf(this.intakes.values()).forEach((intake) -> intake.onState(newSession, state));

@@ -70,7 +70,6 @@ final class LeasedSubscriptions<T> {
 
 	/**
 	 * Adds a listener.
-	 * @param listener the listener
 	 * @param feed has the cluster send messages
 	 * @return the subscription, once the listener has begun with a resync
 	 */

@@ -62,7 +62,6 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 	/**
 	 * Creates a message bus.
 	 * @param session the session of the node
-	 * @param name the name
 	 * @param onClose called when the instance is closed
 	 */
 	MessageBusProxy(PrimitiveSession session, String name, Runnable onClose) {

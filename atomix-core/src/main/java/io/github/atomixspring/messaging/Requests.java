@@ -57,7 +57,6 @@ final class Requests<E> {
 	/**
 	 * Creates an empty instance.
 	 * @param session the session of the node
-	 * @param id the primitive
 	 * @param mailbox the mailbox of the primitive
 	 * @param lane submits the commands of requests
 	 * @param end returns the end of which a receipt tells that is not awaited
@@ -93,7 +92,6 @@ final class Requests<E> {
 	 * Returns the exception for a request of which nobody can say how it ended.
 	 * @param reason why
 	 * @param cause the cause, or null
-	 * @return the exception
 	 */
 	UnknownOutcomeException unknown(String reason, @Nullable Throwable cause) {
 		return new UnknownOutcomeException(this.session.id() + "/?",
@@ -183,7 +181,6 @@ final class Requests<E> {
 	/**
 	 * Called in the mailbox when a request has ended.
 	 * @param request the number of the request
-	 * @param end the end
 	 */
 	void ended(long request, E end) {
 		this.waits.granted(request, end);
@@ -198,7 +195,6 @@ final class Requests<E> {
 
 	/**
 	 * Called in the mailbox for each state of the session.
-	 * @param state the state
 	 */
 	void onState(SessionState state) {
 		this.waits.onState(state);

@@ -65,8 +65,6 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	/**
 	 * Creates a task queue.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called when the instance is closed
 	 */
 	TaskQueueProxy(PrimitiveSession session, String name, TaskQueueOptions<T> options, Runnable onClose) {
@@ -116,7 +114,6 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	/**
 	 * Submits a task that is encoded already.
-	 * @param task the bytes of the task
 	 * @return completes when it is committed
 	 */
 	CompletableFuture<Void> submitEncoded(byte[] task) {

@@ -66,8 +66,6 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 	/**
 	 * Creates a topic.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param codec the codec
 	 * @param onClose called when the instance is closed
 	 */
 	TopicProxy(PrimitiveSession session, String name, Codec<T> codec, Runnable onClose) {

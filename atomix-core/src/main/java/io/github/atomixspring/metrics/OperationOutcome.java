@@ -16,16 +16,6 @@
 
 package io.github.atomixspring.metrics;
 
-import java.util.concurrent.CancellationException;
-
-import io.github.atomixspring.primitive.CommandRejectedException;
-import io.github.atomixspring.primitive.ConfigurationMismatchException;
-import io.github.atomixspring.primitive.LimitExceededException;
-import io.github.atomixspring.primitive.PrimitiveClosedException;
-import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.primitive.UnknownOutcomeException;
-import org.jspecify.annotations.Nullable;
-
 /**
  * How an operation ended.
  *
@@ -71,6 +61,6 @@ public enum OperationOutcome {
 	/**
 	 * It failed in another way.
 	 */
-	ERROR;
+	ERROR
 
 }

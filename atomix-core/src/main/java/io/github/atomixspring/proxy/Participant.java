@@ -29,6 +29,8 @@ import io.github.atomixspring.session.PrimitiveSession;
  * @param session the session of the node
  * @param ready completes when the primitive may be used: its configuration is accepted
  * and it is not closed
+ * @since 0.1.0
+ * @hidden
  */
 public record Participant(PrimitiveId id, PrimitiveSession session, Supplier<CompletableFuture<Void>> ready) {
 

@@ -36,6 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param read makes the query for the cells of several keys, which answers those that
  * exist as entries
  * @param write makes the command that writes a cell without a condition
+ * @since 0.1.0
+ * @hidden
  */
 public record TransactionalCells<K, V>(Participant participant, Encoding<K> keys, Encoding<V> values,
 		Function<List<KeyForm>, Query> read, Writer write) {

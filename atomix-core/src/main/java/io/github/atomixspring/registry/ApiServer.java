@@ -61,7 +61,6 @@ final class ApiServer {
 	/**
 	 * Returns the address that Kubernetes tells a pod.
 	 * @param environment the variables of the process
-	 * @return the address
 	 * @throws RegistrySetupException outside of a pod
 	 */
 	static URI addressIn(Map<String, String> environment) {
@@ -159,8 +158,6 @@ final class ApiServer {
 		/**
 		 * Returns whether Kubernetes refuses for a reason. The status alone may be that
 		 * of a proxy.
-		 * @param reason the reason
-		 * @return whether it does
 		 */
 		boolean is(String reason) {
 			return reason.equals(this.body.path("reason").asString(""));

@@ -70,7 +70,6 @@ enum SqlDialect {
 	/**
 	 * Returns a query for one row whose column {@code IS_STANDBY} is 1 on a server that
 	 * may lag behind the primary, and 0 otherwise.
-	 * @return the query
 	 */
 	String selectStandby() {
 		String condition = switch (this) {
@@ -91,7 +90,6 @@ enum SqlDialect {
 	 * success with a warning when its wait for a synchronous standby is canceled. That
 	 * warning has no state of its own, and its text is translated.
 	 * @param warning a warning of a statement that has succeeded
-	 * @return whether it may
 	 */
 	boolean castsDoubt(SQLWarning warning) {
 		return this == POSTGRESQL && hasState(warning, "01000");
@@ -100,7 +98,6 @@ enum SqlDialect {
 	/**
 	 * Returns whether a write may report no rows although it has changed one, as with the
 	 * option {@code NOCOUNT} of SQL Server.
-	 * @return whether it may
 	 */
 	boolean mayHideUpdateCounts() {
 		return this == SQLSERVER;
@@ -122,7 +119,6 @@ enum SqlDialect {
 	/**
 	 * Returns whether a statement was rolled back because of a concurrent one.
 	 * @param failure the failure of the statement
-	 * @return whether it was
 	 */
 	boolean isConflict(SQLException failure) {
 		return hasState(failure, "40001") || switch (this) {
@@ -138,7 +134,6 @@ enum SqlDialect {
 	 * Returns whether a schema, a table, a column or a right is missing. Some databases
 	 * do not tell which.
 	 * @param failure the failure of a statement
-	 * @return whether one is
 	 */
 	boolean isNotSetUp(SQLException failure) {
 		return switch (this) {
@@ -154,7 +149,6 @@ enum SqlDialect {
 	 * Returns whether any of the databases refuses a user, which it does before it says
 	 * which it is.
 	 * @param failure the failure to connect
-	 * @return whether the user is refused
 	 */
 	static boolean isRefusedLogin(SQLException failure) {
 		// The states of Oracle and SQL Server say no more than that something has failed.

@@ -25,6 +25,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
@@ -32,6 +33,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the implementations of the primitives need of the session of their node. Internal.
+ *
+ * @since 0.1.0
+ * @hidden
  */
 public interface PrimitiveSession extends Session {
 
@@ -50,8 +54,8 @@ public interface PrimitiveSession extends Session {
 
 	/**
 	 * Submits a command that is another one from
-	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL} on. Which of them
-	 * takes effect is decided where it does.
+	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL} on. Which of
+	 * them takes effect is decided where it does.
 	 * @param command the command below that level
 	 * @param renewed the command from there on, or null if it is the same
 	 * @return the result, as for {@link #submit(Command)}
@@ -73,7 +77,8 @@ public interface PrimitiveSession extends Session {
 	 * Returns since when the cluster takes keys and values as the present codecs write
 	 * them. This node may hear of it a moment later.
 	 * @return the first version that was given at
-	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}, or 0 below that level
+	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}, or 0 below
+	 * that level
 	 */
 	long renewal();
 
@@ -179,5 +184,11 @@ public interface PrimitiveSession extends Session {
 	 * @return the timeout
 	 */
 	Duration operationTimeout();
+
+	/**
+	 * Returns the scheduler of the node.
+	 * @return the scheduler
+	 */
+	Scheduler scheduler();
 
 }

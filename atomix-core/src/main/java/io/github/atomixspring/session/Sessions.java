@@ -20,6 +20,9 @@ import io.github.atomixspring.internal.session.Placement;
 
 /**
  * The sessions of a node, one with each partition of its cluster. Internal.
+ *
+ * @since 0.1.0
+ * @hidden
  */
 public interface Sessions {
 

@@ -64,7 +64,6 @@ final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicB
 	/**
 	 * Creates a barrier.
 	 * @param session the session of the node
-	 * @param name the name
 	 * @param parties how many parties must arrive
 	 * @param onClose called when the instance is closed
 	 */
@@ -89,7 +88,6 @@ final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicB
 	/**
 	 * Arrives at the barrier and leaves it after a time.
 	 * @param timeout the time
-	 * @return the wait
 	 */
 	Wait<Passage> begin(Duration timeout) {
 		Duration limit = timeout.isNegative() ? Duration.ZERO : Durations.bounded(timeout);

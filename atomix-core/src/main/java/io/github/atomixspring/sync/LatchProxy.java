@@ -47,7 +47,6 @@ final class LatchProxy extends AbstractPrimitive implements DistributedCountDown
 	/**
 	 * Creates a latch.
 	 * @param session the session of the node
-	 * @param name the name
 	 * @param count from where it is counted down
 	 * @param onClose called when the instance is closed
 	 */

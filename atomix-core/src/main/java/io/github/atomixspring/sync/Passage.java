@@ -23,7 +23,6 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
 /**
  * How a wait at a barrier ended.
  *
- * @param end the end
  * @param index how many were still to come at the arrival
  */
 record Passage(End end, int index) {
@@ -39,7 +38,6 @@ record Passage(End end, int index) {
 	/**
 	 * Returns the index of one who passed.
 	 * @param barrier what to call the barrier
-	 * @return the index
 	 * @throws BrokenBarrierException if the barrier was broken
 	 */
 	int requirePassed(Object barrier) throws BrokenBarrierException {

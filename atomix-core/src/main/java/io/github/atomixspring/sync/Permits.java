@@ -82,7 +82,6 @@ final class Permits implements WaitList.Protocol<Holding> {
 	 * Creates an empty instance.
 	 * @param session the session of the node
 	 * @param id the semaphore
-	 * @param mailbox the mailbox
 	 * @param gate what a request has to pass before it is submitted
 	 * @param lossHandler is told of lost permits
 	 */
@@ -138,7 +137,6 @@ final class Permits implements WaitList.Protocol<Holding> {
 	/**
 	 * Lets a thread release what was acquired for it.
 	 * @param holding what was acquired
-	 * @param thread the thread
 	 */
 	void assign(Holding holding, Thread thread) {
 		this.mailbox.execute(() -> {
@@ -273,7 +271,6 @@ final class Permits implements WaitList.Protocol<Holding> {
 
 	/**
 	 * Called in the mailbox for each event.
-	 * @param event the event
 	 */
 	void onEvent(Event event) {
 		if (event instanceof SemaphoreMessages.Granted granted) {
@@ -309,7 +306,6 @@ final class Permits implements WaitList.Protocol<Holding> {
 	/**
 	 * Called in the mailbox for each state of the session.
 	 * @param id the id of the session
-	 * @param state the state
 	 */
 	void onState(long id, SessionState state) {
 		switch (state) {

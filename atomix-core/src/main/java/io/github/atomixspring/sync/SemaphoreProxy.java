@@ -48,7 +48,6 @@ final class SemaphoreProxy extends AbstractPrimitive implements DistributedSemap
 	/**
 	 * Creates a semaphore.
 	 * @param session the session of the node
-	 * @param name the name
 	 * @param permits how many permits there are at first
 	 * @param onClose called when the instance is closed
 	 */

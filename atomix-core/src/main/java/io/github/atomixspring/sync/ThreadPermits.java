@@ -77,7 +77,6 @@ final class ThreadPermits {
 	/**
 	 * Takes permits: those that a thread acquired last, then those of others.
 	 * @param count how many, at most those that are there
-	 * @param thread the thread
 	 * @param action called with each holding, from which nothing was taken yet, and how
 	 * much to take
 	 */

@@ -91,7 +91,6 @@ final class Buffer {
 
 	/**
 	 * Keeps what was read.
-	 * @param primitive the primitive
 	 * @param key the key, never read before
 	 * @param version the version, or zero if there is nothing
 	 */
@@ -101,9 +100,6 @@ final class Buffer {
 
 	/**
 	 * Keeps a write in place of an earlier one at the same place.
-	 * @param primitive the primitive
-	 * @param key the key
-	 * @param wording the command
 	 * @param size the size of the value
 	 */
 	void write(PrimitiveId primitive, byte[] key, KeyedCommand wording, int size) {
@@ -155,7 +151,8 @@ final class Buffer {
 	 */
 	@Nullable KeyedCommand toReadOnly() {
 		return (this.queries > 1)
-				? new KeyedCommand(new Commit(this.reads.get(0).primitive(), List.of(), this.reads, List.of()), null) : null;
+				? new KeyedCommand(new Commit(this.reads.get(0).primitive(), List.of(), this.reads, List.of()), null)
+				: null;
 	}
 
 	/**

@@ -158,7 +158,6 @@ final class CellBuffer<K, V> {
 
 	/**
 	 * Writes a cell.
-	 * @param key the key
 	 * @param value the value, or null to remove it
 	 * @param timeToLive the time to live in milliseconds; zero for the default
 	 */

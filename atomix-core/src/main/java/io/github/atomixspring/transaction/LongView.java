@@ -50,7 +50,6 @@ final class LongView implements TransactionalLong {
 
 	/**
 	 * Creates a view.
-	 * @param number the number
 	 * @param buffer the buffer of the transaction
 	 */
 	LongView(Participant number, Buffer buffer) {

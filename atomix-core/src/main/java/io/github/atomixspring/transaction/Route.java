@@ -45,7 +45,6 @@ final class Route {
 
 	/**
 	 * Takes in a primitive, or a claim that the transaction depends on.
-	 * @param id the primitive
 	 * @return the session of the transaction
 	 * @throws CrossPartitionException if it lives in another partition than the first one
 	 */
@@ -73,7 +72,6 @@ final class Route {
 
 	/**
 	 * Returns the session of the transaction.
-	 * @return the session
 	 */
 	PrimitiveSession session() {
 		return this.sessions.of(this.partition);

@@ -38,8 +38,6 @@ final class IdGeneratorProxy extends AbstractPrimitive implements DistributedIdG
 	/**
 	 * Creates a generator.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called when the instance is closed
 	 */
 	IdGeneratorProxy(PrimitiveSession session, String name, IdGeneratorOptions options, Runnable onClose) {

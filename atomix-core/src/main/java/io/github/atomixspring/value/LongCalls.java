@@ -49,8 +49,6 @@ final class LongCalls implements AsyncDistributedLong {
 	/**
 	 * Creates the operations.
 	 * @param lane the way to the cluster
-	 * @param feed the listeners
-	 * @param options the options
 	 */
 	LongCalls(OperationChannel lane, EventFeed<LongListener> feed, LongOptions options) {
 		this.lane = lane;

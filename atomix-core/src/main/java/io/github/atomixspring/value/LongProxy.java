@@ -45,8 +45,6 @@ final class LongProxy extends AbstractPrimitive implements DistributedLong {
 	/**
 	 * Creates a number.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called when the instance is closed
 	 */
 	LongProxy(PrimitiveSession session, String name, LongOptions options, Runnable onClose) {
@@ -57,7 +55,6 @@ final class LongProxy extends AbstractPrimitive implements DistributedLong {
 
 	/**
 	 * Returns this number for transactions.
-	 * @return the participant
 	 */
 	Participant inTransaction() {
 		return participant();

@@ -57,9 +57,7 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 	/**
 	 * Creates the operations.
 	 * @param lane the way to the cluster
-	 * @param feed the listeners
 	 * @param encoding the encoding of the value
-	 * @param options the options
 	 */
 	ValueCalls(OperationChannel lane, EventFeed<ValueListener<V>> feed, Encoding<V> encoding, ValueOptions<V> options) {
 		this.lane = lane;

@@ -57,8 +57,6 @@ final class ValueProxy<V> extends AbstractPrimitive implements DistributedValue<
 	/**
 	 * Creates a value.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called when the instance is closed
 	 */
 	ValueProxy(PrimitiveSession session, String name, ValueOptions<V> options, Runnable onClose) {

@@ -327,7 +327,6 @@ class ValuePropertyTests {
 	/**
 	 * A type with a way to make values, and equal ones that were made otherwise.
 	 *
-	 * @param type the type
 	 * @param values makes a value
 	 * @param copy makes an equal value
 	 */

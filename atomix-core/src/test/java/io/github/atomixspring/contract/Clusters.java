@@ -155,7 +155,6 @@ final class Clusters implements AutoCloseable {
 	/**
 	 * Returns members that do not lead, if two can be found.
 	 * @param number the number of the follower
-	 * @return the follower
 	 */
 	private Atomix follower(int number) {
 		List<AtomixReplica> followers = this.three.stream()

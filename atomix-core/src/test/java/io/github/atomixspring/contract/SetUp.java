@@ -40,7 +40,6 @@ enum SetUp {
 
 	/**
 	 * Returns the node under test.
-	 * @return the node
 	 */
 	Atomix node() {
 		return Clusters.get().node(this);
@@ -48,7 +47,6 @@ enum SetUp {
 
 	/**
 	 * Returns another node of the same cluster.
-	 * @return the node
 	 */
 	Atomix other() {
 		return Clusters.get().other(this);

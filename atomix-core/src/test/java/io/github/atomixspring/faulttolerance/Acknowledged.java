@@ -54,8 +54,6 @@ final class Acknowledged {
 
 	/**
 	 * Reads the files of writers. The last line of each may be cut off.
-	 * @param files the files
-	 * @return what was acknowledged
 	 */
 	static Acknowledged read(Collection<Path> files) throws IOException {
 		Acknowledged acknowledged = new Acknowledged();

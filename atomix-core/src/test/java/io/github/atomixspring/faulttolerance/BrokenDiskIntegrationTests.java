@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.link.ClientConnector;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
@@ -107,7 +108,7 @@ class BrokenDiskIntegrationTests {
 
 	private static SessionClient session(TestCluster cluster) {
 		SessionClient session = new SessionClient(
-				SessionConfig.of("test", "client")
+				SessionConfig.of("test", "client", Scheduler.system("test"))
 					.withTimeout(Nodes.SESSION_TIMEOUT)
 					.withOperationTimeout(Duration.ofSeconds(8)),
 				new ClientConnector("client", cluster.members(), null), null);

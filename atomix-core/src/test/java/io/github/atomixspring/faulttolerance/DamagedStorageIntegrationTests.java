@@ -30,6 +30,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.StorageException;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.testing.TestCluster;
@@ -103,7 +104,8 @@ class DamagedStorageIntegrationTests {
 	private static void run(Work work) throws Exception {
 		cluster.start();
 		cluster.awaitLeader();
-		SessionConfig config = SessionConfig.of("test", "client").withCloseTimeout(Duration.ofSeconds(2));
+		SessionConfig config = SessionConfig.of("test", "client", Scheduler.system("test"))
+			.withCloseTimeout(Duration.ofSeconds(2));
 		try (SessionClient session = new SessionClient(config, cluster.member("n1").connector(), null)) {
 			session.start();
 			work.perform(session);

@@ -75,7 +75,6 @@ class LinearizableReadsIntegrationTests {
 
 	/**
 	 * Asks Ratis for a read by its option {@code LINEARIZABLE}, which the members set.
-	 * @param division the division
 	 * @return completes if Ratis takes the division for the leader
 	 */
 	private static CompletableFuture<Void> readIndex(RaftServer.Division division) {

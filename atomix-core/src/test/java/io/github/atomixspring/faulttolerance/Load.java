@@ -74,7 +74,6 @@ public abstract class Load {
 
 	/**
 	 * Judges what was recorded.
-	 * @return the verdict
 	 */
 	public abstract Verdict judge();
 

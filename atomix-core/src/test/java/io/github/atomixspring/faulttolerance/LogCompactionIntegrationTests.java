@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.RaftMember;
 import io.github.atomixspring.internal.server.ServerConfig;
 import io.github.atomixspring.internal.server.TestMembers;
@@ -72,7 +73,7 @@ class LogCompactionIntegrationTests {
 			.withRaftProperties(settings);
 		this.member = TestMembers.withSpace((id) -> this.capacity - used()).create(config, new Firewall());
 		TestMembers.start(this.member);
-		this.session = new SessionClient(SessionConfig.of("test", "n1")
+		this.session = new SessionClient(SessionConfig.of("test", "n1", Scheduler.system("test"))
 			.withTimeout(TestCluster.PATIENCE)
 			.withOperationTimeout(TestCluster.PATIENCE), this.member.connector(), this.member.localReader());
 		this.session.start();

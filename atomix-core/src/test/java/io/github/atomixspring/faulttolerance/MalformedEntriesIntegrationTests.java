@@ -141,7 +141,8 @@ class MalformedEntriesIntegrationTests {
 		Arrays.fill(endless, (byte) 0x9F);
 		entries.add(endless);
 		// Of a later version, and of unknown types
-		entries.add(MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION + 1, 0, List.of(new LogEntry.Verify()))));
+		entries
+			.add(MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION + 1, 0, List.of(new LogEntry.Verify()))));
 		entries.add(MessageCodec.LOG_ENTRY.encode(new LogEntry(-1, 0, List.of())));
 		entries.add(new byte[] { (byte) 0x83, 1, 0, (byte) 0x81, (byte) 0x82, 0x62, '9', '9', (byte) 0x80 });
 		entries.add("{\"@class\":\"java.lang.ProcessBuilder\"}".getBytes(StandardCharsets.UTF_8));

@@ -28,6 +28,7 @@ import java.util.function.UnaryOperator;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.internal.link.ClientConnector;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.EngineSeams;
 import io.github.atomixspring.internal.server.RaftMember;
 import io.github.atomixspring.internal.server.ServerConfig;
@@ -139,7 +140,6 @@ public final class Nodes implements AutoCloseable {
 
 	/**
 	 * Returns the names of all nodes, the client last.
-	 * @return the names
 	 */
 	public List<String> all() {
 		List<String> all = new ArrayList<>(this.cluster.ids());
@@ -182,7 +182,7 @@ public final class Nodes implements AutoCloseable {
 	 * @return the session, started
 	 */
 	public SessionClient newSession(String node, Duration timeout, Duration operationTimeout) {
-		SessionConfig config = SessionConfig.of("test", sessionName(node))
+		SessionConfig config = SessionConfig.of("test", sessionName(node), Scheduler.system("test"))
 			.withTimeout(timeout)
 			.withOperationTimeout(operationTimeout)
 			.withCloseTimeout(Duration.ofMillis(200));
@@ -271,7 +271,6 @@ public final class Nodes implements AutoCloseable {
 	 * Returns the name under which the network knows the session of a node: that of a
 	 * member can be cut off alone.
 	 * @param node the name of the node
-	 * @return the name
 	 */
 	public static String sessionName(String node) {
 		return node + "-session";
@@ -280,7 +279,6 @@ public final class Nodes implements AutoCloseable {
 	/**
 	 * Waits until all members run and follow one leader, and checks that they have the
 	 * same state at one index.
-	 * @return the digest
 	 * @throws Exception if they have not
 	 */
 	public StateDigest awaitEqualDigests() throws Exception {

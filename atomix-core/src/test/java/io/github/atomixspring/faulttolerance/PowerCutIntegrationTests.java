@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.link.ClientConnector;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
@@ -81,7 +82,7 @@ class PowerCutIntegrationTests {
 
 	private static SessionClient session(TestCluster cluster) {
 		SessionClient session = new SessionClient(
-				SessionConfig.of("test", "client")
+				SessionConfig.of("test", "client", Scheduler.system("test"))
 					.withTimeout(Nodes.SESSION_TIMEOUT)
 					.withOperationTimeout(Duration.ofSeconds(20)),
 				new ClientConnector("client", cluster.members(), null), null);

@@ -61,7 +61,6 @@ public abstract class RecordedLoad<I, O> extends Load {
 	 * Returns a name that changes now and then: short histories are easier to judge.
 	 * @param prefix how it begins
 	 * @param times how often it is used
-	 * @return the name
 	 */
 	public String key(String prefix, int times) {
 		return prefix + (this.calls.getAndIncrement() / times);
@@ -71,7 +70,6 @@ public abstract class RecordedLoad<I, O> extends Load {
 	 * Makes and records a call.
 	 * @param caller who calls
 	 * @param input what is asked for
-	 * @param call the call
 	 * @return the answer, or null if there is none
 	 * @throws Exception if it ends as it must not
 	 */

@@ -92,7 +92,6 @@ public final class SmallDisk implements AutoCloseable {
 	 * Makes a disk in memory.
 	 * @param directory where it is mounted
 	 * @param megabytes its size
-	 * @return the disk
 	 */
 	static SmallDisk inMemory(Path directory, int megabytes) throws IOException {
 		SmallDisk disk = new SmallDisk(Files.createDirectories(directory), null, megabytes);
@@ -104,7 +103,6 @@ public final class SmallDisk implements AutoCloseable {
 	 * Makes a disk with the file system ext4.
 	 * @param directory where it is mounted
 	 * @param megabytes its size
-	 * @return the disk
 	 */
 	public static SmallDisk ofImage(Path directory, int megabytes) throws IOException {
 		Path image = directory.resolveSibling(directory.getFileName() + ".img");
@@ -129,7 +127,6 @@ public final class SmallDisk implements AutoCloseable {
 
 	/**
 	 * Returns where it is mounted.
-	 * @return the directory
 	 */
 	public Path directory() {
 		return this.directory;

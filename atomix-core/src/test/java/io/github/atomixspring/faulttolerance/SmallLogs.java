@@ -47,7 +47,6 @@ public final class SmallLogs {
 
 	/**
 	 * Hands the leadership over until a member has it and serves.
-	 * @param nodes the nodes
 	 * @param wanted the member that is to lead
 	 */
 	public static void lead(Nodes nodes, String wanted) {
@@ -66,7 +65,6 @@ public final class SmallLogs {
 
 	/**
 	 * Cuts a follower off until it needs a snapshot, and lets it lead when it has it.
-	 * @param nodes the nodes
 	 * @param load returns when the log has grown
 	 */
 	public static void installSnapshot(Nodes nodes, Runnable load) {

@@ -84,7 +84,6 @@ public final class TimesToLive {
 	/**
 	 * An entry.
 	 *
-	 * @param key the key
 	 * @param begun when its put began
 	 * @param ended when its put ended
 	 */
@@ -95,7 +94,6 @@ public final class TimesToLive {
 	/**
 	 * A look for an entry.
 	 *
-	 * @param entry the entry
 	 * @param begun when the look began
 	 * @param ended when it ended
 	 * @param present whether the entry was there

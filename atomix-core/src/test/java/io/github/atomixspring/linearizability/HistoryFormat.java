@@ -65,7 +65,6 @@ public final class HistoryFormat<I, O> {
 
 	/**
 	 * Writes a history to a file.
-	 * @param history the history
 	 * @param file the file, created with its directories or overwritten
 	 */
 	public void write(History<I, O> history, Path file) {
@@ -77,8 +76,6 @@ public final class HistoryFormat<I, O> {
 	/**
 	 * Reads a history from a file. What follows the last line break was torn off by the
 	 * end of its process and is left out.
-	 * @param file the file
-	 * @return the history
 	 */
 	public History<I, O> read(Path file) {
 		try {

@@ -34,7 +34,6 @@ public final class LinearizabilityAssertions {
 	 * Fails unless a history is proven to be linearizable; keeps it under
 	 * {@code target/histories} if so.
 	 * @param name the name of the file to keep it in
-	 * @param history the history
 	 * @param model the sequential model
 	 * @param format the form of the file
 	 * @param <I> the type of inputs

@@ -73,7 +73,6 @@ public final class LinearizabilityChecker<S, I, O> {
 	 * Returns a checker with another budget for each independent part of a history.
 	 * @param time how long to search
 	 * @param configurations how many configurations to keep
-	 * @return the checker
 	 */
 	public LinearizabilityChecker<S, I, O> withBudget(Duration time, int configurations) {
 		return new LinearizabilityChecker<>(this.model, new Budget(time, configurations));

@@ -97,7 +97,6 @@ public final class MapModel implements DeterministicModel<Optional<String>, MapM
 	 * Operation on a key of a map.
 	 *
 	 * @param kind what is asked
-	 * @param key the key
 	 * @param expected the value that must be there, only for {@link Kind#REPLACE}
 	 * @param value the new value, if there is one
 	 */

@@ -35,7 +35,6 @@ public interface Model<S, I, O> {
 
 	/**
 	 * Returns the state before the first operation.
-	 * @return the state
 	 */
 	S initialState();
 
@@ -73,7 +72,6 @@ public interface Model<S, I, O> {
 	 * Tells whether an operation is illegal in a state and in all states that can follow.
 	 * The search gives up such states at once; it is correct to always answer
 	 * {@code false}.
-	 * @param state the state
 	 * @param input what was asked for
 	 * @param output what was answered
 	 * @return {@code true} if it can never become legal
@@ -85,7 +83,6 @@ public interface Model<S, I, O> {
 	/**
 	 * Tells whether an operation with an unknown outcome can have no effect in a state
 	 * and in all states that can follow. It is correct to always answer {@code false}.
-	 * @param state the state
 	 * @param input what was asked for
 	 * @return {@code true} if its time is over
 	 */

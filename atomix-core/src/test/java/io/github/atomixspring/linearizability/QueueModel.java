@@ -127,7 +127,6 @@ public final class QueueModel implements Model<List<QueueModel.Slot>, QueueModel
 	 * Operation on a queue.
 	 *
 	 * @param kind what is asked
-	 * @param queue the queue
 	 * @param value the value that is offered or put back
 	 */
 	public record Input(Kind kind, String queue, @Nullable String value) {
@@ -153,7 +152,6 @@ public final class QueueModel implements Model<List<QueueModel.Slot>, QueueModel
 	/**
 	 * A value in a queue.
 	 *
-	 * @param value the value
 	 * @param reserved whether it was taken and will be put back
 	 */
 	record Slot(String value, boolean reserved) {

@@ -73,7 +73,6 @@ public final class SetModel implements DeterministicModel<Boolean, SetModel.Inpu
 	 * Operation on an element of a set.
 	 *
 	 * @param kind what is asked
-	 * @param element the element
 	 */
 	public record Input(Kind kind, String element) {
 

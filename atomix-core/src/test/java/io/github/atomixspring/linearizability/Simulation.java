@@ -119,7 +119,6 @@ final class Simulation<I, O> {
 	 * Something to do.
 	 *
 	 * @param time when
-	 * @param action what
 	 */
 	private record Event(long time, Runnable action) {
 	}

@@ -29,7 +29,6 @@ public record ValueResult(@Nullable String value, boolean success) {
 
 	/**
 	 * Creates the answer of an operation that returns a value or nothing.
-	 * @param value the value
 	 * @return the answer
 	 */
 	public static ValueResult of(@Nullable String value) {

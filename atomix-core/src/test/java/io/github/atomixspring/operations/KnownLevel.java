@@ -39,7 +39,6 @@ final class KnownLevel {
 	/**
 	 * Returns the greatest level that a release knows.
 	 * @param classpath the class path of the release
-	 * @return the level
 	 * @throws IOException if the class path cannot be read
 	 */
 	static int ofRelease(String classpath) throws IOException {
@@ -49,7 +48,9 @@ final class KnownLevel {
 			urls[i] = Path.of(entries[i]).toUri().toURL();
 		}
 		try (URLClassLoader release = new URLClassLoader(urls, null)) {
-			return release.loadClass("io.github.atomixspring.internal.protocol.FeatureLevel").getField("LATEST").getInt(null);
+			return release.loadClass("io.github.atomixspring.internal.protocol.FeatureLevel")
+				.getField("LATEST")
+				.getInt(null);
 		}
 		catch (ClassNotFoundException ex) {
 			// The first releases had no levels.
@@ -62,8 +63,6 @@ final class KnownLevel {
 
 	/**
 	 * Returns for which level the directory of a member is marked.
-	 * @param directory the directory
-	 * @return the level
 	 */
 	static int ofDirectory(Path directory) {
 		try {

@@ -89,7 +89,6 @@ final class Ledger {
 
 	/**
 	 * Returns how many numbers were counted.
-	 * @return the number
 	 */
 	synchronized int size() {
 		return this.counted.size();

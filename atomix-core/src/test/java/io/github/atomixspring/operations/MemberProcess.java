@@ -70,7 +70,6 @@ final class MemberProcess {
 	 * @param members the members, or the JDBC URL of a registry
 	 * @param ledger takes what the load has done
 	 * @param options options for its JVM
-	 * @return the process
 	 * @throws IOException if it cannot be started
 	 */
 	static MemberProcess start(String id, String classpath, Path directory, String members, Ledger ledger,
@@ -106,7 +105,6 @@ final class MemberProcess {
 
 	/**
 	 * Gives a command.
-	 * @param command the command
 	 * @return the answer
 	 * @throws IOException if the process does not hear or does not answer
 	 */

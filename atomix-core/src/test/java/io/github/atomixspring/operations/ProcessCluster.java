@@ -137,7 +137,6 @@ final class ProcessCluster implements AutoCloseable {
 	/**
 	 * Runs a change of the cluster, during which the loads must not pause for long.
 	 * @param outcome what the change achieves, for the output
-	 * @param change the change
 	 * @throws IOException if a process does not answer
 	 */
 	void underLoad(String outcome, Change change) throws IOException {

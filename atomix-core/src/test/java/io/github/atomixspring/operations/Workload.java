@@ -163,7 +163,6 @@ public final class Workload implements Runnable {
 	 * A key with a computed getter, which the first release wrote as a field.
 	 *
 	 * @param sku the name
-	 * @param size the size
 	 */
 	public record Item(String sku, int size) {
 

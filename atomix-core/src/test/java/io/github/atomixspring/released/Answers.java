@@ -40,7 +40,6 @@ final class Answers {
 	/**
 	 * Takes an answer, or the exception in its place.
 	 * @param question what is asked
-	 * @param answer the answer
 	 */
 	void take(String question, Callable<? extends @Nullable Object> answer) {
 		String text;
@@ -56,8 +55,6 @@ final class Answers {
 	/**
 	 * Takes an answer that is to be what was written, and says so where it is not.
 	 * @param question what is asked
-	 * @param written what was written
-	 * @param answer the answer
 	 */
 	void take(String question, @Nullable Object written, Callable<? extends @Nullable Object> answer) {
 		take(question, answer);

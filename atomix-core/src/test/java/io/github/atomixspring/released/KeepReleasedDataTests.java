@@ -36,8 +36,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 
 /**
  * Keeps data of another release, whose library is named by the system property
- * {@code keep.from}, under the name {@code keep.as}. Run by
- * {@code scripts/keep-data.sh}.
+ * {@code keep.from}, under the name {@code keep.as}. Run by {@code scripts/keep-data.sh}.
  */
 @EnabledIfSystemProperty(named = "keep.from", matches = ".+")
 class KeepReleasedDataTests {

@@ -61,7 +61,6 @@ public final class ReleasedNode implements AutoCloseable {
 
 	/**
 	 * Starts it.
-	 * @param directory its directory
 	 * @param partitions the number of partitions
 	 */
 	ReleasedNode(Path directory, int partitions) {

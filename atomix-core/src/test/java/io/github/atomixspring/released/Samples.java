@@ -86,8 +86,6 @@ public final class Samples {
 
 	/**
 	 * A record with a method that looks like a getter.
-	 *
-	 * @param code the code
 	 */
 	public record Sku(String code) {
 

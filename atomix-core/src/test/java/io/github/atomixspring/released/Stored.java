@@ -27,7 +27,6 @@ interface Stored {
 
 	/**
 	 * Writes it.
-	 * @param member the member
 	 * @param other another node; both vanish without a word afterwards
 	 * @throws Exception if it cannot be written
 	 */
@@ -35,7 +34,6 @@ interface Stored {
 
 	/**
 	 * Reads it, and in the end uses it up.
-	 * @param node a node
 	 * @param answers takes what is answered
 	 */
 	void read(Atomix node, Answers answers);

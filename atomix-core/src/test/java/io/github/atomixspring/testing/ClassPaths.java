@@ -31,7 +31,6 @@ public final class ClassPaths {
 
 	/**
 	 * Returns the class path of this process.
-	 * @return the class path
 	 */
 	public static String present() {
 		return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
@@ -39,8 +38,6 @@ public final class ClassPaths {
 
 	/**
 	 * Returns the class path of this process with the library of another release.
-	 * @param library the library
-	 * @return the class path
 	 */
 	public static String withLibrary(String library) {
 		String classes = Path.of("target", "classes").toString();

@@ -60,8 +60,6 @@ public final class FreePorts {
 
 	/**
 	 * Returns whether a port of the loopback interface is free.
-	 * @param port the port
-	 * @return whether it is
 	 */
 	public static boolean isFree(int port) {
 		try (ServerSocket socket = new ServerSocket()) {

@@ -99,7 +99,6 @@ public final class Relay implements AutoCloseable {
 	/**
 	 * Hangs up on new connections that do not begin with HTTP/2, as members of the first
 	 * release do.
-	 * @param only whether to do so
 	 */
 	public void passOnlyHttp(boolean only) {
 		this.onlyHttp = only;

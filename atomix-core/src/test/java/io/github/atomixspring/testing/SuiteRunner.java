@@ -34,7 +34,6 @@ public final class SuiteRunner {
 
 	/**
 	 * Runs a suite.
-	 * @param suite the suite
 	 * @return the names of the tests that failed, and why
 	 */
 	public static List<String> run(Test suite) {

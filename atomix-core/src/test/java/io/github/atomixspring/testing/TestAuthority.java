@@ -120,7 +120,6 @@ public final class TestAuthority {
 
 	/**
 	 * Returns credentials that trust this authority and have no key.
-	 * @return the trust
 	 */
 	public TrustManagerFactory trust() {
 		return trust(this);
@@ -141,8 +140,6 @@ public final class TestAuthority {
 
 	/**
 	 * Returns the trust in authorities.
-	 * @param authorities the authorities
-	 * @return the trust
 	 */
 	public static TrustManagerFactory trust(TestAuthority... authorities) {
 		try {

@@ -92,7 +92,6 @@ public final class TestCluster implements AutoCloseable {
 	/**
 	 * Returns a cluster that is not started.
 	 * @param size the number of members
-	 * @return the cluster
 	 */
 	public static TestCluster of(int size) {
 		return builder(size).build();
@@ -101,7 +100,6 @@ public final class TestCluster implements AutoCloseable {
 	/**
 	 * Returns a builder.
 	 * @param size the number of members
-	 * @return the builder
 	 */
 	public static Builder builder(int size) {
 		return new Builder(size);
@@ -120,17 +118,12 @@ public final class TestCluster implements AutoCloseable {
 		return this.factory.create(config(id), this.firewall);
 	}
 
-	/**
-	 * Returns the members.
-	 * @return the members
-	 */
 	public List<Member> members() {
 		return List.copyOf(this.members);
 	}
 
 	/**
 	 * Returns the ids of the members.
-	 * @return the ids
 	 */
 	public List<String> ids() {
 		return List.copyOf(this.nodes.keySet());
@@ -138,8 +131,6 @@ public final class TestCluster implements AutoCloseable {
 
 	/**
 	 * Returns the configuration of a member.
-	 * @param id the id
-	 * @return the configuration
 	 */
 	public ServerConfig config(String id) {
 		return this.customizer.apply(ServerConfig.of(this.name, id, this.members, directory(id)));
@@ -147,8 +138,6 @@ public final class TestCluster implements AutoCloseable {
 
 	/**
 	 * Returns the directory of a member.
-	 * @param id the id
-	 * @return the directory
 	 */
 	public Path directory(String id) {
 		return this.root.resolve(id);
@@ -156,8 +145,6 @@ public final class TestCluster implements AutoCloseable {
 
 	/**
 	 * Returns a member, which may be stopped.
-	 * @param id the id
-	 * @return the member
 	 */
 	public RaftMember member(String id) {
 		return Objects.requireNonNull(this.nodes.get(id), id);
@@ -165,7 +152,6 @@ public final class TestCluster implements AutoCloseable {
 
 	/**
 	 * Returns the network.
-	 * @return the network
 	 */
 	public Firewall firewall() {
 		return this.firewall;
@@ -173,7 +159,6 @@ public final class TestCluster implements AutoCloseable {
 
 	/**
 	 * Starts all members.
-	 * @return this cluster
 	 */
 	public TestCluster start() {
 		ids().forEach(this::start);
@@ -183,7 +168,6 @@ public final class TestCluster implements AutoCloseable {
 	/**
 	 * Starts a member. One that was just stopped may need some seconds more to leave its
 	 * directory.
-	 * @param id the id
 	 */
 	public void start(String id) {
 		TestMembers.start(member(id));
@@ -191,7 +175,6 @@ public final class TestCluster implements AutoCloseable {
 
 	/**
 	 * Stops a member in order.
-	 * @param id the id
 	 */
 	public void stop(String id) {
 		member(id).stop();
@@ -206,7 +189,6 @@ public final class TestCluster implements AutoCloseable {
 
 	/**
 	 * Stops a member without a word to the others.
-	 * @param id the id
 	 */
 	public void kill(String id) {
 		isolate(id);
@@ -216,7 +198,6 @@ public final class TestCluster implements AutoCloseable {
 
 	/**
 	 * Deletes the directory of a stopped member.
-	 * @param id the id
 	 */
 	public void wipe(String id) {
 		delete(directory(id));
@@ -224,7 +205,6 @@ public final class TestCluster implements AutoCloseable {
 
 	/**
 	 * Cuts a member off from all others.
-	 * @param id the id
 	 */
 	public void isolate(String id) {
 		for (String other : ids()) {
@@ -237,7 +217,6 @@ public final class TestCluster implements AutoCloseable {
 
 	/**
 	 * Connects a member to all others again.
-	 * @param id the id
 	 */
 	public void heal(String id) {
 		for (String other : ids()) {
@@ -255,8 +234,6 @@ public final class TestCluster implements AutoCloseable {
 
 	/**
 	 * Returns the status of a member.
-	 * @param id the id
-	 * @return the status
 	 */
 	public NodeStatus status(String id) {
 		return member(id).status();
@@ -299,8 +276,6 @@ public final class TestCluster implements AutoCloseable {
 
 	/**
 	 * Waits until a member is in a state.
-	 * @param id the id
-	 * @param state the state
 	 */
 	public void awaitState(String id, NodeState state) {
 		Awaitility.await()
@@ -324,8 +299,6 @@ public final class TestCluster implements AutoCloseable {
 	/**
 	 * Ends members at the same time: each of them takes up to a second.
 	 * @param <T> the type of the members
-	 * @param members the members
-	 * @param end what ends one
 	 */
 	public static <T> void atOnce(Collection<T> members, Consumer<T> end) {
 		CompletableFuture
@@ -387,8 +360,6 @@ public final class TestCluster implements AutoCloseable {
 
 		/**
 		 * Sets the name of the cluster.
-		 * @param clusterName the name
-		 * @return this builder
 		 */
 		public Builder name(String clusterName) {
 			this.name = clusterName;
@@ -397,8 +368,6 @@ public final class TestCluster implements AutoCloseable {
 
 		/**
 		 * Sets the directory in which the members have theirs. It is not deleted.
-		 * @param directory the directory
-		 * @return this builder
 		 */
 		public Builder root(Path directory) {
 			this.root = directory;
@@ -407,8 +376,6 @@ public final class TestCluster implements AutoCloseable {
 
 		/**
 		 * Sets what makes the members.
-		 * @param memberFactory the factory
-		 * @return this builder
 		 */
 		public Builder factory(Factory memberFactory) {
 			this.factory = memberFactory;
@@ -418,8 +385,6 @@ public final class TestCluster implements AutoCloseable {
 		/**
 		 * Changes the configurations, with which no pause of a busy machine makes a
 		 * leader fall before. Members that have just started do not wait so long for one.
-		 * @param change the change
-		 * @return this builder
 		 */
 		public Builder config(UnaryOperator<ServerConfig> change) {
 			UnaryOperator<ServerConfig> before = this.customizer;
@@ -429,7 +394,6 @@ public final class TestCluster implements AutoCloseable {
 
 		/**
 		 * Returns the cluster, not started.
-		 * @return the cluster
 		 */
 		public TestCluster build() {
 			return new TestCluster(this);

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A fenced block of a page.
  *
- * @param page the page
  * @param line the number of its first line
  * @param language what it is written in, or an empty text
  * @param marker the line before it
@@ -39,7 +38,6 @@ record Block(Path page, int line, String language, String marker, String text) {
 
 	/**
 	 * Returns the blocks of a page.
-	 * @param page the page
 	 * @return the blocks, in their order
 	 */
 	static List<Block> of(Path page) {
@@ -69,8 +67,6 @@ record Block(Path page, int line, String language, String marker, String text) {
 
 	/**
 	 * Returns the blocks of a page that are written in a language.
-	 * @param page the page
-	 * @param language the language
 	 * @return the blocks, in their order
 	 */
 	static List<Block> of(Path page, String language) {
@@ -79,7 +75,6 @@ record Block(Path page, int line, String language, String marker, String text) {
 
 	/**
 	 * Returns where the block is, for messages.
-	 * @return the place
 	 */
 	String place() {
 		return "line " + this.line + " of " + this.page;
@@ -87,7 +82,6 @@ record Block(Path page, int line, String language, String marker, String text) {
 
 	/**
 	 * Takes off the indentation that all lines have.
-	 * @param lines the lines
 	 * @return the text
 	 */
 	static String normalize(List<String> lines) {

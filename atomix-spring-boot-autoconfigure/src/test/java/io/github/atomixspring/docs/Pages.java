@@ -31,7 +31,6 @@ final class Pages {
 
 	/**
 	 * Returns the directory of the project, whichever module the tests run in.
-	 * @return the directory
 	 */
 	static Path root() {
 		Path directory = Path.of("").toAbsolutePath();
@@ -46,8 +45,6 @@ final class Pages {
 
 	/**
 	 * Returns the text of a page.
-	 * @param page the page
-	 * @return the text
 	 */
 	static String read(Path page) {
 		try {

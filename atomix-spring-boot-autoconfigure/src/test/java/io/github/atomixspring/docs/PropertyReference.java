@@ -80,7 +80,6 @@ final class PropertyReference {
 
 	/**
 	 * Returns the names of all properties.
-	 * @return the names
 	 */
 	List<String> names() {
 		return this.properties.stream().map(Property::name).toList();
@@ -89,7 +88,6 @@ final class PropertyReference {
 	/**
 	 * Returns the names of the properties of a group.
 	 * @param prefix the name of the group, or that of a single property
-	 * @return the names
 	 */
 	List<String> names(String prefix) {
 		return in(prefix).map(Property::name).toList();
@@ -183,8 +181,6 @@ final class PropertyReference {
 	/**
 	 * A property in Markdown.
 	 *
-	 * @param name the name
-	 * @param type the type
 	 * @param defaultValue the default, or an empty text
 	 * @param description what it means
 	 */

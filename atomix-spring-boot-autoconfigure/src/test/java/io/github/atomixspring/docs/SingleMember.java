@@ -41,7 +41,6 @@ public class SingleMember implements BeforeAllCallback {
 
 	/**
 	 * Returns the running node.
-	 * @return the node
 	 */
 	public static Atomix atomix() {
 		return atomix;
@@ -54,7 +53,6 @@ public class SingleMember implements BeforeAllCallback {
 
 	/**
 	 * Finds a port of the loopback interface that nobody uses.
-	 * @return the port
 	 */
 	static int freePort() {
 		return FreePort.find();

@@ -50,7 +50,6 @@ public final class TestMember implements AutoCloseable {
 
 	/**
 	 * Creates a member that is not started.
-	 * @return the member
 	 */
 	public static TestMember create() {
 		return new TestMember();

@@ -60,7 +60,6 @@ class FencedCounter {
 	/**
 	 * Writes the number.
 	 * @param token the fencing token of the writer
-	 * @param number the number
 	 * @throws StaleTokenException if a greater token was seen
 	 */
 	void write(long token, long number) {
@@ -111,7 +110,6 @@ class FencedCounter {
 	 * The content of the file.
 	 *
 	 * @param token the greatest token seen
-	 * @param number the number
 	 */
 	private record State(long token, long number) {
 

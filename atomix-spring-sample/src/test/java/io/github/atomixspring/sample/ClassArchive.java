@@ -41,7 +41,6 @@ final class ClassArchive {
 	/**
 	 * Returns how the JVM is told to use the archive.
 	 * @param jar the built jar
-	 * @return the options
 	 */
 	static List<String> options(Path jar) {
 		return List.of("-XX:SharedArchiveFile=" + archive(directory(jar)), "-Xlog:cds=off", "-Xlog:cds+dynamic=off");

@@ -87,7 +87,6 @@ final class Contenders implements AutoCloseable {
 
 	/**
 	 * Lets nobody contend through a member and waits until nobody does.
-	 * @param member the member
 	 */
 	void pause(String member) {
 		this.paused = member;
@@ -133,7 +132,6 @@ final class Contenders implements AutoCloseable {
 
 	/**
 	 * Returns the greatest token of an increment that was acknowledged.
-	 * @return the token
 	 */
 	long token() {
 		return this.token.get();

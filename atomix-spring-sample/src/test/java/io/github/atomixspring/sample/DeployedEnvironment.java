@@ -96,8 +96,6 @@ final class DeployedEnvironment {
 	/**
 	 * Returns a property.
 	 * @param <T> the type
-	 * @param name its name
-	 * @param type its type
 	 * @param otherwise what holds if it is not set
 	 * @return the value
 	 */

@@ -163,7 +163,6 @@ class FrozenLeaderIntegrationTests {
 	/**
 	 * A leader that was frozen in the middle of its work.
 	 *
-	 * @param term its term
 	 * @param late how many steps it still wanted to take in that term when it was resumed
 	 */
 	private record Frozen(long term, long late) {

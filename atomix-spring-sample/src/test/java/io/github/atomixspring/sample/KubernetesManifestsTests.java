@@ -221,7 +221,6 @@ class KubernetesManifestsTests {
 	/**
 	 * Returns what the sample sees in a pod.
 	 * @param pod the name of the pod
-	 * @return the environment
 	 */
 	private DeployedEnvironment environment(String pod) {
 		Map<String, String> variables = new HashMap<>();

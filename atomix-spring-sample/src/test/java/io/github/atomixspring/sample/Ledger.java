@@ -95,10 +95,8 @@ final class Ledger implements AutoCloseable {
 	 * What a process did or wanted to do.
 	 *
 	 * @param nanos when it was asked for
-	 * @param node the node
 	 * @param token the token of the node
 	 * @param work what the node worked on
-	 * @param step what it did
 	 * @param accepted whether the token was great enough
 	 */
 	record Entry(long nanos, String node, long token, String work, String step, boolean accepted) {

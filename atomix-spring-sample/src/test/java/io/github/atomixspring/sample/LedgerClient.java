@@ -42,7 +42,6 @@ final class LedgerClient {
 	 * Writes an entry.
 	 * @param token the token of the writer
 	 * @param work what it works on
-	 * @param step what it does
 	 * @return whether the ledger has seen no greater token
 	 * @throws IOException if the ledger could not be asked
 	 * @throws InterruptedException if the thread was interrupted

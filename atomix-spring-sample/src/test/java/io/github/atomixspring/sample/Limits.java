@@ -66,7 +66,6 @@ public final class Limits {
 
 	/**
 	 * Prints what was measured.
-	 * @param what what it is
 	 * @param nanos the time in nanoseconds
 	 * @return the time
 	 */

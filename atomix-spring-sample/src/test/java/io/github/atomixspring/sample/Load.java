@@ -53,7 +53,6 @@ final class Load implements AutoCloseable {
 
 	/**
 	 * Begins.
-	 * @param process the process
 	 * @param retry the processes that get what this one did not do, and then nothing is
 	 * added: that must not be repeated
 	 */

@@ -58,7 +58,6 @@ final class Manifests {
 	/**
 	 * Reads manifests.
 	 * @param yaml one document for each
-	 * @return the manifests
 	 * @throws IllegalArgumentException if one has not the form of its kind
 	 */
 	static Manifests read(String yaml) {
@@ -78,7 +77,6 @@ final class Manifests {
 	 * Returns the manifest of a kind.
 	 * @param <T> the kind
 	 * @param type the kind, of which there has to be one
-	 * @return the manifest
 	 */
 	<T extends HasMetadata> T the(Class<T> type) {
 		List<T> found = this.all.stream().filter(type::isInstance).map(type::cast).toList();

@@ -77,7 +77,6 @@ final class SampleCluster implements AutoCloseable {
 	 * @param root the directory of all data
 	 * @param host the host of the members
 	 * @param options further options of all processes
-	 * @return the cluster
 	 */
 	static SampleCluster processedAheadOfTime(Path root, String host, String... options) {
 		return new SampleCluster(root, new String[] { "-Dspring.aot.enabled=true" }, host, options);
@@ -102,7 +101,6 @@ final class SampleCluster implements AutoCloseable {
 	/**
 	 * Has all processes that are started from now on run further beans.
 	 * @param extension the class of a bean, which may have further ones
-	 * @return this cluster
 	 */
 	SampleCluster with(Class<?> extension) {
 		this.program = SampleProcess.sampleWith(extension);
@@ -112,7 +110,6 @@ final class SampleCluster implements AutoCloseable {
 	/**
 	 * Starts a member with the arguments of the original example.
 	 * @param member the address of the member
-	 * @return the process
 	 */
 	SampleProcess start(String member) {
 		List<String> arguments = new ArrayList<>(List.of(directoryName(member), member));
@@ -120,10 +117,6 @@ final class SampleCluster implements AutoCloseable {
 		return start(member, arguments);
 	}
 
-	/**
-	 * Starts the client.
-	 * @return the process
-	 */
 	SampleProcess startClient() {
 		return start(CLIENT,
 				List.of("--atomix.mode=client", "--atomix.cluster.members=" + String.join(",", this.members)));
@@ -140,7 +133,6 @@ final class SampleCluster implements AutoCloseable {
 
 	/**
 	 * Starts all members and waits until they are healthy.
-	 * @return this cluster
 	 */
 	SampleCluster startAll() {
 		this.members.forEach(this::start);
@@ -166,7 +158,6 @@ final class SampleCluster implements AutoCloseable {
 
 	/**
 	 * Returns all processes there ever were.
-	 * @return the processes
 	 */
 	SampleProcesses processes() {
 		return this.processes;
@@ -174,7 +165,6 @@ final class SampleCluster implements AutoCloseable {
 
 	/**
 	 * Returns the member that leads the consensus.
-	 * @return the process of the leader
 	 */
 	SampleProcess raftLeader() {
 		return Awaitility.await("leader of the consensus")
@@ -188,7 +178,6 @@ final class SampleCluster implements AutoCloseable {
 
 	/**
 	 * Returns what a process says of its node.
-	 * @param process the process
 	 * @return the details of its health
 	 */
 	static JsonNode health(SampleProcess process) {

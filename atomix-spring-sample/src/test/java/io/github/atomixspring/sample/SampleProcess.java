@@ -136,7 +136,6 @@ public final class SampleProcess implements AutoCloseable {
 	/**
 	 * Returns the class path of the tests without the sample itself: what stands behind
 	 * the jar of the archive must not change what comes first.
-	 * @return the class path
 	 */
 	private static String otherClassPath() {
 		Path sample = Path
@@ -157,10 +156,8 @@ public final class SampleProcess implements AutoCloseable {
 	 * Starts a process.
 	 * @param name the name, for messages
 	 * @param directory the working directory
-	 * @param jvmOptions options of the JVM
 	 * @param program how the JVM is told what to run
 	 * @param arguments the arguments of the program
-	 * @return the process
 	 */
 	static SampleProcess start(String name, Path directory, List<String> jvmOptions, List<String> program,
 			List<String> arguments) {
@@ -309,7 +306,6 @@ public final class SampleProcess implements AutoCloseable {
 
 	/**
 	 * Gets until there is something.
-	 * @param path the path
 	 * @return the answer
 	 */
 	Reply awaitOk(String path) {
@@ -424,7 +420,6 @@ public final class SampleProcess implements AutoCloseable {
 	/**
 	 * Something that a process printed.
 	 *
-	 * @param process the process
 	 * @param match what was looked for
 	 * @param nanos when it was read, in nanoseconds
 	 */

@@ -63,7 +63,6 @@ public final class SampleProcesses implements AutoCloseable {
 
 	/**
 	 * Finds a port that is free on all interfaces.
-	 * @return the port
 	 */
 	public static int freePort() {
 		int port = FIRST_PORT + turn.getAndIncrement() % PORTS;
@@ -83,7 +82,6 @@ public final class SampleProcesses implements AutoCloseable {
 	 * @param name the name, for messages
 	 * @param directory the working directory
 	 * @param arguments the arguments of the sample
-	 * @return the process
 	 */
 	public SampleProcess start(String name, Path directory, List<String> arguments) {
 		return start(name, directory, SampleProcess.sample(), arguments);
@@ -95,7 +93,6 @@ public final class SampleProcesses implements AutoCloseable {
 	 * @param directory the working directory
 	 * @param program how the JVM is told what to run
 	 * @param arguments the arguments of the program
-	 * @return the process
 	 */
 	public SampleProcess start(String name, Path directory, List<String> program, List<String> arguments) {
 		SampleProcess process = SampleProcess.start(name, directory, this.jvmOptions, program, arguments);

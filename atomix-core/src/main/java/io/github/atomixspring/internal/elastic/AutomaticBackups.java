@@ -91,7 +91,6 @@ final class AutomaticBackups {
 
 	/**
 	 * Writes a backup, and deletes the oldest ones.
-	 * @param state the state
 	 * @param time the time in its name
 	 * @return the file
 	 * @throws IOException if it cannot be written anywhere

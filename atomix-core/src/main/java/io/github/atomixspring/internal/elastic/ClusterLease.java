@@ -107,7 +107,6 @@ final class ClusterLease {
 	/**
 	 * Returns a history whose numbers are above all that were given.
 	 * @param basis what was read
-	 * @return the history
 	 */
 	long nextHistory(RegistryView basis) {
 		return Math.max(basis.clock(), ClusterBootstrap.historyAbove(this.lastNumber.getAsLong()));
@@ -140,7 +139,6 @@ final class ClusterLease {
 	 * Returns whether it is time to renew the lease.
 	 * @param group whose lease it is
 	 * @param leader whether this node leads; others only do it if the leader does not
-	 * @return whether it is
 	 */
 	boolean isDue(String group, boolean leader) {
 		return fullMillis() - remainingMillis(group) >= this.length / ((leader) ? RENEWALS : 2);

@@ -65,7 +65,6 @@ record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable V
 	 * @param survivor its only voter
 	 * @param group the id of its Raft group
 	 * @param history the present one if nothing is lost, or else a later one
-	 * @return the record
 	 */
 	ClusterRecord succeededBy(Voter survivor, String group, long history) {
 		// Those who outlived a dissolution have had their chance.
@@ -94,7 +93,6 @@ record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable V
 	/**
 	 * Returns the record without a change under way.
 	 * @param committed the voters according to the log
-	 * @return the record
 	 */
 	ClusterRecord settled(List<PeerInfo> committed) {
 		List<Voter> all = new ArrayList<>(named());

@@ -31,8 +31,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * How a node finds its cluster and takes part in it.
  *
- * @param registry the registry
- * @param options the options
  * @param leaveTimeout how long a voter that is stopped waits at most for another node to
  * get its data and its vote
  * @param backupDirectory where automatic backups are written, or null for a directory
@@ -57,7 +55,6 @@ public record ElasticConfig(ClusterRegistry registry, RegistryOptions options, D
 	/**
 	 * Returns a directory for a node that does not exist yet.
 	 * @param parent where it is to be, or null for the temporary files of the system
-	 * @return the directory
 	 */
 	public static Path directoryIn(@Nullable Path parent) {
 		return TemporaryDirectories.name((parent != null) ? parent : Path.of(System.getProperty("java.io.tmpdir")));
@@ -65,8 +62,6 @@ public record ElasticConfig(ClusterRegistry registry, RegistryOptions options, D
 
 	/**
 	 * Returns the status of a node that does not run.
-	 * @param registry its registry
-	 * @return the status
 	 */
 	public static RegistryStatus stopped(ClusterRegistry registry) {
 		return new RegistryStatus(registry.toString(), "The node is stopped", 0, 0, false, List.of(), List.of(), false,

@@ -26,20 +26,15 @@ import io.github.atomixspring.internal.storage.StorageDirectory;
  *
  * @param member the configuration of the member
  * @param config how it takes part
- * @param engine its engine
- * @param calls the calls of the registry
- * @param store the record
- * @param lease the lease of the cluster
  * @param neighbors the other nodes
- * @param log its log
  * @param superseded the log that it has kept from an earlier membership
  * @param mandate whether it may serve
  * @param proof whether its registry is that of the cluster
  * @param admission whether that of other nodes is
  */
-record ElasticContext(MemberConfig member, ElasticConfig config, ReplicaEngine engine, RegistryCalls calls, RecordStore store,
-		ClusterLease lease, GossipPeers neighbors, LocalLog log, SupersededLog superseded, RegistryServingLease mandate,
-		RegistryProof proof, RegistryAdmission admission) {
+record ElasticContext(MemberConfig member, ElasticConfig config, ReplicaEngine engine, RegistryCalls calls,
+		RecordStore store, ClusterLease lease, GossipPeers neighbors, LocalLog log, SupersededLog superseded,
+		RegistryServingLease mandate, RegistryProof proof, RegistryAdmission admission) {
 
 	static ElasticContext of(MemberConfig member, ElasticConfig config, ReplicaEngine engine, StorageDirectory storage,
 			NodeClient client) {

@@ -85,7 +85,7 @@ public final class ElasticNode implements AutoCloseable {
 
 	private final LeaderOutage leaderOutage = new LeaderOutage();
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
 	/**
 	 * When this peer was first seen to be more than a spare. The record has named it
@@ -97,8 +97,6 @@ public final class ElasticNode implements AutoCloseable {
 	 * Creates a node that does nothing yet.
 	 * @param member the configuration of the member
 	 * @param config how it takes part
-	 * @param engine its engine
-	 * @param storage its directory
 	 * @param client asks other nodes
 	 * @param exclusion makes a change of voters unless the feature level is being raised
 	 */
@@ -175,7 +173,8 @@ public final class ElasticNode implements AutoCloseable {
 		}
 		boolean uncertain = leader == null || this.leaderOutage.problem() != null
 				|| (this.involvedAt != null && !record.names(self.peer().id()));
-		return (uncertain) ? this.parts.electionTimeouts(1) : this.parts.config().options().lease().toNanos() / READS_PER_LEASE;
+		return (uncertain) ? this.parts.electionTimeouts(1)
+				: this.parts.config().options().lease().toNanos() / READS_PER_LEASE;
 	}
 
 	private Gossip describe(@Nullable ClusterRecord record) {
@@ -234,7 +233,6 @@ public final class ElasticNode implements AutoCloseable {
 	/**
 	 * Returns whether the cluster has gone on without this peer, so that the node has to
 	 * start its server again as another one.
-	 * @return whether it has to
 	 */
 	public boolean mustStartAgain() {
 		return !this.departure.hasBegun() && isOut(this.store.reading());
@@ -284,8 +282,8 @@ public final class ElasticNode implements AutoCloseable {
 		return standing;
 	}
 
-	private TakeoverPolicy.@Nullable Decision step(RaftNode node, RegistryView reading, Gossip self, @Nullable Gossip leader)
-			throws IOException {
+	private TakeoverPolicy.@Nullable Decision step(RaftNode node, RegistryView reading, Gossip self,
+			@Nullable Gossip leader) throws IOException {
 		if (this.parts.mandate().isSurrendered()) {
 			this.departure.dissolve(reading);
 			return null;

@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Where a node with a registry stands.
  *
- * @param state its state
  * @param problem what it waits for, if anything
  * @param voter whether it has a vote
  * @param leader the node that leads, if one is known
@@ -32,7 +31,6 @@ public record ElasticStatus(NodeState state, @Nullable String problem, boolean v
 	/**
 	 * Returns whether the node waits for a leader that serves. Ratis may still name one
 	 * that has no majority, that cannot be reached, or that is applying its log.
-	 * @return whether it does
 	 */
 	public boolean awaitsLeader() {
 		return this.leader == null && this.problem != null;

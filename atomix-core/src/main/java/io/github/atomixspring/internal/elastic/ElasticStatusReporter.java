@@ -45,7 +45,7 @@ final class ElasticStatusReporter {
 
 	private final ElasticContext parts;
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(30));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(30), System::nanoTime);
 
 	/**
 	 * The peer as which this node has come to take part. It stays ready while voters and
@@ -65,10 +65,8 @@ final class ElasticStatusReporter {
 
 	/**
 	 * Returns where a node stands whose cluster has a leader.
-	 * @param record the record
 	 * @param self what this node says
 	 * @param leader what the leader says
-	 * @return where it stands
 	 */
 	ElasticStatus led(ClusterRecord record, Gossip self, Gossip leader) {
 		Gossip.Lead lead = Objects.requireNonNull(leader.lead());
@@ -133,7 +131,6 @@ final class ElasticStatusReporter {
 	 * @param record the record, if one is known
 	 * @param self what this node says
 	 * @param decision what it does about it, if anything yet
-	 * @return where it stands
 	 */
 	ElasticStatus leaderless(@Nullable ClusterRecord record, Gossip self, TakeoverPolicy.@Nullable Decision decision) {
 		boolean running = self.peer().equals(this.accepted);

@@ -80,7 +80,6 @@ final class GossipPeers {
 	 * Asks those whose turn it is. All ask the voters. The leader also asks those who
 	 * call it. While there is none, all ask those, and the former voters. Used by one
 	 * thread.
-	 * @param record the record
 	 * @param self what this node says
 	 */
 	void ask(ClusterRecord record, Gossip self) {
@@ -160,7 +159,6 @@ final class GossipPeers {
 
 	/**
 	 * Returns another node that leads.
-	 * @param record the record
 	 * @return its last answer, or null if none that answers does
 	 */
 	@Nullable Gossip leader(ClusterRecord record) {
@@ -172,8 +170,6 @@ final class GossipPeers {
 
 	/**
 	 * Returns whether a peer knew that this node is leaving when it last answered.
-	 * @param peer the peer
-	 * @return whether it did
 	 */
 	boolean knowsOfLeaving(String peer) {
 		Neighbor neighbor = this.all.get(peer);
@@ -193,7 +189,6 @@ final class GossipPeers {
 
 	/**
 	 * Returns for how long a peer has been asked without answering with an open log.
-	 * @param peer the peer
 	 * @return the nanoseconds of {@link #uptime()}
 	 */
 	long absence(String peer) {
@@ -204,7 +199,6 @@ final class GossipPeers {
 
 	/**
 	 * Returns for how long a peer has not called this node.
-	 * @param peer the peer
 	 * @return the nanoseconds of {@link #uptime()}
 	 */
 	long silence(String peer) {
@@ -218,7 +212,6 @@ final class GossipPeers {
 
 	/**
 	 * Returns how many calls in a row a peer has not answered.
-	 * @param peer the peer
 	 * @return the number
 	 */
 	int failures(String peer) {
@@ -228,7 +221,6 @@ final class GossipPeers {
 
 	/**
 	 * Returns why a peer does not answer, if a configuration is to blame.
-	 * @param peer the peer
 	 * @return the reason, or null
 	 */
 	@Nullable String problem(String peer) {

@@ -109,7 +109,6 @@ final class GracefulShutdown {
 
 	/**
 	 * Waits until the cluster can do without this node, or the time is up.
-	 * @return whether it can
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	boolean await() throws InterruptedException {
@@ -136,7 +135,8 @@ final class GracefulShutdown {
 	// During a transfer the leader needs its followers, too, and cannot remove them.
 	private boolean isNeeded() {
 		ClusterRecord record = this.parts.store().record();
-		return record != null && !this.parts.neighbors().staying().heardWithin(this.parts.electionTimeouts(IN_TOUCH)).isEmpty()
+		return record != null
+				&& !this.parts.neighbors().staying().heardWithin(this.parts.electionTimeouts(IN_TOUCH)).isEmpty()
 				&& (record.joining() != null
 						|| voters(record).stream().noneMatch((node) -> !node.leaving() && node.log().index() >= 0));
 	}

@@ -72,7 +72,6 @@ public final class LeaderFinder {
 	 * leads. Nothing resets the connections to a pod whose address is gone, and the
 	 * session alone would notice only after several keep-alives.
 	 * @param address the other end
-	 * @param link the link
 	 */
 	public void watch(String address, Link link) {
 		this.watched.set(new Watched(address, link));

@@ -49,13 +49,15 @@ final class LeaderHandover {
 
 	/**
 	 * Looks for a better leader.
-	 * @param record the record
 	 * @param self what this node says, which leads
 	 * @return the voter, or null if this node should go on leading
 	 */
 	@Nullable Choice find(ClusterRecord record, Gossip self) {
 		GossipPeers neighbors = this.parts.neighbors();
-		List<Gossip> voters = neighbors.answers().stream().filter((other) -> ElasticStatusReporter.isVoter(record, other)).toList();
+		List<Gossip> voters = neighbors.answers()
+			.stream()
+			.filter((other) -> ElasticStatusReporter.isVoter(record, other))
+			.toList();
 		List<String> unheard = voters.stream()
 			.map((other) -> other.peer().id())
 			.filter((peer) -> neighbors.silence(peer) > this.parts.electionTimeouts(SILENCE))
@@ -82,7 +84,6 @@ final class LeaderHandover {
 	/**
 	 * A better leader.
 	 *
-	 * @param peer its peer
 	 * @param reason why it is better
 	 */
 	record Choice(String peer, String reason) {

@@ -145,7 +145,6 @@ final class LocalLog {
 	/**
 	 * Begins an epoch as its only voter, with the newest log that this node has.
 	 * @param node the server
-	 * @param epoch the epoch
 	 * @return whether it has inherited a log
 	 * @throws IOException if it cannot be opened
 	 */

@@ -57,7 +57,6 @@ public final class OwnAddress {
 	 * Returns this node.
 	 * @param id its id, or null for the name of this machine and a random suffix
 	 * @param options its host and port, as far as they are given
-	 * @return the node
 	 * @throws ClusterConfigurationException if others could not reach it
 	 */
 	public static Member of(@Nullable String id, RegistryOptions options) {
@@ -104,7 +103,6 @@ public final class OwnAddress {
 	 * Chooses the address that others most likely reach.
 	 * @param addresses those of this machine, in the order of its interfaces
 	 * @param named the one that the name of this machine stands for, if any
-	 * @return the address
 	 */
 	static InetAddress choose(List<InetAddress> addresses, @Nullable InetAddress named) {
 		return addresses.stream()

@@ -34,8 +34,6 @@ final class Quorums {
 
 	/**
 	 * Returns whether each majority has one of some peers in it.
-	 * @param peers the peers
-	 * @param voters the voters
 	 * @return whether the peers are at least half of the voters
 	 */
 	static boolean isHalf(Collection<String> peers, List<String> voters) {

@@ -34,7 +34,6 @@ import tools.jackson.databind.json.JsonMapper;
  * @param clock milliseconds that are never behind the clock of any writer so far, nor
  * behind the numbers that the cluster has given; the next history begins above it
  * @param lease for how many milliseconds after this was written the cluster may serve
- * @param cluster the record
  * @param unproven true if the writer had no {@link RegistryProof}, or else absent. It
  * only describes this write, so a release that does not know it may drop it
  */

@@ -51,9 +51,9 @@ final class RegistryAdmission {
 
 	private final AtomicBoolean requested = new AtomicBoolean();
 
-	private final Interval writes = new Interval(MIN_WRITE_INTERVAL);
+	private final Interval writes = new Interval(MIN_WRITE_INTERVAL, System::nanoTime);
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
 	RegistryAdmission(MemberConfig member, String registry, Supplier<ClusterRecord.@Nullable Epoch> epoch) {
 		this.member = member;

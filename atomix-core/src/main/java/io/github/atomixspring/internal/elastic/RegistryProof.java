@@ -155,7 +155,6 @@ final class RegistryProof {
 	 * that has read their very last write then renews the lease for them, and still gets
 	 * neither a session nor a vote.
 	 * @param leader what the leader says
-	 * @return whether it may
 	 */
 	synchronized boolean mayRenew(Gossip leader) {
 		RecordText text = observe();
@@ -169,7 +168,6 @@ final class RegistryProof {
 	/**
 	 * Takes note of the answer of another node. If it is a voter whose lease comes from a
 	 * write that the next reading does not show, this registry is a copy.
-	 * @param answer the answer
 	 * @param askedAt when the question was sent
 	 */
 	synchronized void heard(Gossip answer, long askedAt) {

@@ -39,7 +39,8 @@ final class RegistryServingLease implements ServingLease {
 
 	private volatile boolean surrendered;
 
-	RegistryServingLease(RecordStore store, ClusterLease lease, LocalLog log, RegistryAdmission admission, boolean pauses) {
+	RegistryServingLease(RecordStore store, ClusterLease lease, LocalLog log, RegistryAdmission admission,
+			boolean pauses) {
 		this.store = store;
 		this.lease = lease;
 		this.log = log;

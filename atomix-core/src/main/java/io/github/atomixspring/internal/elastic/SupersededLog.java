@@ -74,13 +74,12 @@ final class SupersededLog {
 	}
 
 	private static Interval attempts() {
-		return new Interval(TimeUnit.MINUTES.toNanos(1));
+		return new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 	}
 
 	/**
 	 * Takes a log that no server has open, unless the one that is kept is newer.
 	 * @param log its directory, which is moved
-	 * @param history its history
 	 * @param closed its state machine, if that is still in memory
 	 * @throws StorageException if it cannot be moved
 	 */
@@ -238,7 +237,6 @@ final class SupersededLog {
 	/**
 	 * What is known of the log.
 	 *
-	 * @param history its history
 	 * @param end its end, or null if it is damaged
 	 * @param leavesRoom whether the disk has room for another one of its size
 	 */

@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node does while its cluster has no leader: it follows the {@link TakeoverPolicy}.
- * Used by one thread.
+ * What a node does while its cluster has no leader: it follows the
+ * {@link TakeoverPolicy}. Used by one thread.
  * <p>
  * A write whose answer is lost needs no care. A log never opens again once it is sealed,
  * so that the write is right whenever it arrives, and the node learns of it by reading.
@@ -214,7 +214,6 @@ final class Takeover {
 	/**
 	 * Begins the epoch that the registry has given to this node.
 	 * @param node the server
-	 * @param begun the epoch
 	 * @throws IOException if the log cannot be opened
 	 */
 	void begin(RaftNode node, ClusterRecord.Epoch begun) throws IOException {

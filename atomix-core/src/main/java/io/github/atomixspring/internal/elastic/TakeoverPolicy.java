@@ -43,12 +43,10 @@ final class TakeoverPolicy {
 
 	/**
 	 * Decides what to do.
-	 * @param record the record
 	 * @param self this node
 	 * @param others the other nodes that answer
 	 * @param expired whether the lease has ended
 	 * @param stuck whether there has been no leader for longer than elections take
-	 * @return the decision
 	 */
 	static Decision decide(ClusterRecord record, Gossip self, Collection<Gossip> others, boolean expired,
 			boolean stuck) {

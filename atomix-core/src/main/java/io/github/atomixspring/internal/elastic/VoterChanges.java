@@ -68,7 +68,7 @@ final class VoterChanges {
 
 	private final LeaderHandover betterLeader;
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(10));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(10), System::nanoTime);
 
 	private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
 
@@ -89,7 +89,6 @@ final class VoterChanges {
 
 	/**
 	 * Returns what this node knows as the leader.
-	 * @param record the record
 	 * @param log the state of its log
 	 * @param leaving whether it is being stopped
 	 * @return that, or null if it does not lead, or no majority answers
@@ -114,8 +113,8 @@ final class VoterChanges {
 		GossipPeers neighbors = this.parts.neighbors();
 		Map<String, VoterPlan.State> states = new LinkedHashMap<>();
 		for (Voter voter : record.named()) {
-			states.put(voter.peer(), (neighbors.absence(voter.peer()) >= this.parts.electionTimeouts(DEATH)) ? VoterPlan.State.DEAD
-					: VoterPlan.State.SILENT);
+			states.put(voter.peer(), (neighbors.absence(voter.peer()) >= this.parts.electionTimeouts(DEATH))
+					? VoterPlan.State.DEAD : VoterPlan.State.SILENT);
 		}
 		neighbors.answers()
 			.stream()

@@ -99,7 +99,6 @@ final class VoterPlan {
 	/**
 	 * A step.
 	 *
-	 * @param action what to do
 	 * @param peer with whom
 	 */
 	record Step(Action action, String peer) {

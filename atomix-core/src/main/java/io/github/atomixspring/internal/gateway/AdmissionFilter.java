@@ -63,7 +63,6 @@ final class AdmissionFilter {
 
 	/**
 	 * Divides a batch.
-	 * @param batch the batch
 	 * @param admission what of it is taken
 	 * @param legacy whether its client is restricted, see {@link LegacyClients}
 	 * @return what is to be appended in its place, and how many commands that refuses

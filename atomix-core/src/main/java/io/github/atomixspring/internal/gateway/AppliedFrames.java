@@ -64,7 +64,6 @@ final class AppliedFrames {
 	/**
 	 * Returns the frames: the events before the answers, each in their order.
 	 * @param index the log index
-	 * @param events the events
 	 * @param results the answers
 	 * @return the frames, at least one
 	 */

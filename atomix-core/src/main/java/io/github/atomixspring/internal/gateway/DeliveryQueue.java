@@ -26,9 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs deliveries in order, one at a time. A thread with an {@link DeferredTasks} runs them
- * itself while they are cheap. The rest is left to a thread of this queue, so that large
- * answers or many listeners do not hold up the log.
+ * Runs deliveries in order, one at a time. A thread with an {@link DeferredTasks} runs
+ * them itself while they are cheap. The rest is left to a thread of this queue, so that
+ * large answers or many listeners do not hold up the log.
  */
 final class DeliveryQueue {
 
@@ -72,7 +72,6 @@ final class DeliveryQueue {
 	/**
 	 * Adds a task.
 	 * @param cost about how many bytes it sends
-	 * @param task the task
 	 */
 	void add(long cost, Runnable task) {
 		this.tasks.add(new Task(Math.min(cost, BUDGET), task));

@@ -29,14 +29,12 @@ public interface DivisionListener {
 	 * Called for each applied entry.
 	 * @param index the log index
 	 * @param callId the call id with which this member appended it, or 0 if it did not
-	 * @param applied what it did
 	 * @param state the state after it
 	 */
 	void applied(long index, long callId, ApplyResult applied, ReplicatedState state);
 
 	/**
 	 * Called when this member leads and has applied everything of earlier terms.
-	 * @param state the state
 	 */
 	void leading(ReplicatedState state);
 

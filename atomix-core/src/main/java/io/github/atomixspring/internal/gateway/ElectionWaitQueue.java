@@ -53,7 +53,6 @@ final class ElectionWaitQueue {
 
 	/**
 	 * Answers a link as soon as there is no reason to wait.
-	 * @param link the link
 	 * @param answer answers it, in place of an earlier answer that still waits
 	 */
 	void enter(GatewayLink link, Runnable answer) {

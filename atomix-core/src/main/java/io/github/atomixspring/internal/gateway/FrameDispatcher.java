@@ -75,7 +75,6 @@ class FrameDispatcher {
 
 	/**
 	 * Closes a link after everything before.
-	 * @param link the link
 	 * @param last a last frame, or null
 	 */
 	void disconnect(GatewayLink link, @Nullable ServerFrame last) {
@@ -87,7 +86,6 @@ class FrameDispatcher {
 
 	/**
 	 * Takes note of a link that is served.
-	 * @param link the link
 	 * @param frame its first frame
 	 */
 	void welcome(GatewayLink link, ServerFrame frame) {
@@ -102,8 +100,6 @@ class FrameDispatcher {
 
 	/**
 	 * Takes note that a link waits for the session with a token.
-	 * @param token the token
-	 * @param link the link
 	 */
 	void opening(String token, GatewayLink link) {
 		add(() -> this.openings.put(token, link));
@@ -111,8 +107,6 @@ class FrameDispatcher {
 
 	/**
 	 * Brings a session to a link.
-	 * @param session the session
-	 * @param link the link
 	 * @param index the index of the state from which the events are
 	 * @param events the events that the session has not seen, or null if the session has
 	 * ended
@@ -134,7 +128,6 @@ class FrameDispatcher {
 	/**
 	 * Delivers what an entry did to the sessions whose links are here.
 	 * @param index the log index
-	 * @param applied what it did
 	 */
 	void applied(long index, ApplyResult applied) {
 		if (applied.deliveries().isEmpty() && applied.opened().isEmpty() && applied.ended().isEmpty()
@@ -210,8 +203,6 @@ class FrameDispatcher {
 
 	/**
 	 * Answers the hello of a link when the election is over, or has lasted too long.
-	 * @param link the link
-	 * @param answer answers it
 	 */
 	void afterElection(GatewayLink link, Runnable answer) {
 		add(() -> {
@@ -231,7 +222,6 @@ class FrameDispatcher {
 	/**
 	 * Ends the service of a link after everything before, and sends it to the next
 	 * leader.
-	 * @param link the link
 	 */
 	void redirect(GatewayLink link) {
 		add(() -> {

@@ -168,7 +168,6 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 
 	/**
 	 * Queues a submission for one of the next entries.
-	 * @param submission the submission
 	 * @return whether it was taken; if not, too much is queued or this member does not
 	 * lead
 	 */
@@ -200,7 +199,6 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	/**
 	 * Has a link invited with one of the next entries, when there is room. Its own
 	 * keep-alives make sure that there are some.
-	 * @param link its commands
 	 * @return whether this member leads
 	 */
 	boolean defer(LinkCommands link) {
@@ -310,7 +308,6 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 
 	/**
 	 * Runs a task with the state as it is, unless this member does not serve.
-	 * @param task the task
 	 */
 	void withState(StateTask task) {
 		LeaderTenure current = this.reign;
@@ -422,7 +419,8 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		}
 	}
 
-	private void appendOrEnd(LeaderTenure current, @Nullable LongFunction<LogEntry.Item> first, List<Submission> batch) {
+	private void appendOrEnd(LeaderTenure current, @Nullable LongFunction<LogEntry.Item> first,
+			List<Submission> batch) {
 		try {
 			// Without a mandate the replicated time stands still, too, so that sessions
 			// outlive the pause.
@@ -586,7 +584,8 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 				return;
 			}
 			this.counts.reignBegan();
-			this.reign = new LeaderTenure(log, state.stamp(), this.nanoClock, new ReadRounds(log, this::readThroughLog));
+			this.reign = new LeaderTenure(log, state.stamp(), this.nanoClock,
+					new ReadRounds(log, this::readThroughLog));
 			this.work.signal();
 		}
 		finally {

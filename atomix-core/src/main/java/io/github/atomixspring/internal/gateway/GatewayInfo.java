@@ -32,7 +32,6 @@ public interface GatewayInfo {
 
 	/**
 	 * Returns the name of the cluster.
-	 * @return the name
 	 */
 	String cluster();
 
@@ -44,20 +43,19 @@ public interface GatewayInfo {
 
 	/**
 	 * Returns the id of this node.
-	 * @return the id
 	 */
 	String node();
 
 	/**
 	 * Returns the number of partitions of the cluster.
-	 * @return the number
 	 */
 	int partitions();
 
 	/**
 	 * Returns since when keys have their present bytes.
 	 * @return the first version that was given at
-	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}, or 0 below that level
+	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}, or 0 below
+	 * that level
 	 */
 	long renewal();
 
@@ -87,7 +85,6 @@ public interface GatewayInfo {
 
 	/**
 	 * Returns what may be taken with regard to the disks and the memory of the members.
-	 * @return what may be taken
 	 */
 	Admission admission();
 
@@ -111,7 +108,6 @@ public interface GatewayInfo {
 
 	/**
 	 * Returns for how long this member may serve.
-	 * @return the mandate
 	 */
 	default ServingLease mandate() {
 		return ServingLease.UNLIMITED;

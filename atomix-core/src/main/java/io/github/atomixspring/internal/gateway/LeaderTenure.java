@@ -122,7 +122,6 @@ final class LeaderTenure {
 
 	/**
 	 * Takes note of an entry that is about to be appended.
-	 * @param entry the entry
 	 * @return its call id
 	 */
 	long pending(PendingEntry entry) {
@@ -133,7 +132,6 @@ final class LeaderTenure {
 
 	/**
 	 * Returns a pending entry, the first time it is asked for.
-	 * @param callId the call id
 	 * @return the entry, or null
 	 */
 	@Nullable PendingEntry complete(long callId) {
@@ -181,7 +179,6 @@ final class LeaderTenure {
 	 * them, whatever is in it. When a connection to a follower of the first release
 	 * breaks, the answers under way are lost, and only the answer to a later entry shows
 	 * that the follower has them all.
-	 * @return whether it is so
 	 */
 	boolean isStalled() {
 		return this.inFlight > 0 && this.nanoClock.getAsLong() - this.begun >= this.patience;

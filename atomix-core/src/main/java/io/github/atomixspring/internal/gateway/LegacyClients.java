@@ -90,7 +90,6 @@ public final class LegacyClients {
 
 	/**
 	 * Returns whether an operation gives the same answer to all releases at all levels.
-	 * @param operation the operation
 	 * @return whether a restricted client may use it
 	 */
 	static boolean isSafe(Operation operation) {

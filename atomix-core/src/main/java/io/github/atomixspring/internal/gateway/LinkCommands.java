@@ -86,7 +86,6 @@ final class LinkCommands {
 
 	/**
 	 * Returns whether commands were dropped that the session was not asked for yet.
-	 * @return whether it is so
 	 */
 	boolean isDeferred() {
 		return this.deferred;

@@ -56,8 +56,6 @@ public final class PartitionBackups {
 	/**
 	 * Captures the state as soon as this member, which need not lead, has applied an
 	 * index.
-	 * @param index the index
-	 * @return the state
 	 */
 	public CompletableFuture<CapturedState> capture(long index) {
 		CompletableFuture<CapturedState> captured = new CompletableFuture<>();
@@ -87,7 +85,6 @@ public final class PartitionBackups {
 	/**
 	 * Brings a piece of a backup to the log, so that all members have it at the same
 	 * index. This member must lead.
-	 * @param piece the piece
 	 * @return how far the backup was brought back after it
 	 */
 	public CompletableFuture<RestoreProgress> restore(LogEntry.Restore piece) {

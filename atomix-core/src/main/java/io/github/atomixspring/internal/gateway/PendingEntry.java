@@ -22,8 +22,6 @@ import io.github.atomixspring.internal.statemachine.ReplicatedState;
 
 /**
  * An entry in flight and the submissions in it.
- *
- * @param submissions the submissions
  */
 record PendingEntry(List<Submission> submissions) implements StateTask {
 

@@ -24,8 +24,6 @@ import io.github.atomixspring.internal.statemachine.ReplicatedState;
  * A query that waits for its turn.
  *
  * @param link the link it came over
- * @param ask the frame
- * @param query the query
  */
 record PendingRead(GatewayLink link, ClientFrame.Ask ask, Query query) implements StateTask {
 

@@ -36,7 +36,6 @@ public final class Queries {
 	/**
 	 * Answers a query.
 	 * @param state the state, which must stand still
-	 * @param query the query
 	 * @return the answer, which is a failure if the query has thrown
 	 */
 	public static Result answer(ReplicatedState state, Query query) {

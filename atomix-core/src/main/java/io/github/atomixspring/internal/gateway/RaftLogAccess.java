@@ -36,7 +36,6 @@ public interface RaftLogAccess {
 	/**
 	 * Runs a task once an index is applied here.
 	 * @param index the log index
-	 * @param task the task
 	 */
 	void whenApplied(long index, StateTask task);
 

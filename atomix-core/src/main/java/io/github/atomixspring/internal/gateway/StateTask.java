@@ -25,7 +25,6 @@ public interface StateTask {
 
 	/**
 	 * Called with the state standing still; must not block.
-	 * @param state the state
 	 * @param index the log index it has applied
 	 */
 	void run(ReplicatedState state, long index);

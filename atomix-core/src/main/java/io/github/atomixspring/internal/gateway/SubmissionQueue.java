@@ -67,7 +67,6 @@ final class SubmissionQueue {
 
 	/**
 	 * Adds a submission.
-	 * @param submission the submission
 	 * @param now the monotonic time
 	 * @return whether it was taken; if not, too much is queued
 	 */
@@ -90,7 +89,6 @@ final class SubmissionQueue {
 
 	/**
 	 * Removes what goes into one entry.
-	 * @return the submissions
 	 */
 	List<Submission> take() {
 		List<Submission> batch = new ArrayList<>();
@@ -123,7 +121,6 @@ final class SubmissionQueue {
 
 	/**
 	 * Has a link wait for room.
-	 * @param link its commands
 	 */
 	void defer(LinkCommands link) {
 		this.deferred.add(link);
@@ -147,7 +144,6 @@ final class SubmissionQueue {
 
 	/**
 	 * Removes everything.
-	 * @return the submissions
 	 */
 	List<Submission> clear() {
 		List<Submission> dropped = new ArrayList<>(this.overtaking);
@@ -170,7 +166,6 @@ final class SubmissionQueue {
 
 	/**
 	 * Returns the size of what is queued.
-	 * @return the bytes
 	 */
 	long bytes() {
 		return this.bytes;
@@ -182,7 +177,6 @@ final class SubmissionQueue {
 
 	/**
 	 * Returns whether more is queued than one entry takes. Needs no lock.
-	 * @return whether it is so
 	 */
 	boolean isCongested() {
 		return this.bytes > MAX_ENTRY_BYTES;

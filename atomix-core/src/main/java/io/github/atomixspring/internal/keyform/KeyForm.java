@@ -44,8 +44,6 @@ public record KeyForm(byte[] bytes, @Nullable List<Integer> unset) {
 
 	/**
 	 * Returns a key that has no other spellings.
-	 * @param bytes its bytes
-	 * @return the spelling
 	 */
 	public static KeyForm exact(byte[] bytes) {
 		return new KeyForm(bytes, null);
@@ -77,8 +75,6 @@ public record KeyForm(byte[] bytes, @Nullable List<Integer> unset) {
 
 	/**
 	 * Returns whether a stored key is this one.
-	 * @param stored the stored key
-	 * @return whether it is
 	 */
 	public boolean matches(KeyForm stored) {
 		return Arrays.equals(this.bytes, stored.bytes)
@@ -105,7 +101,6 @@ public record KeyForm(byte[] bytes, @Nullable List<Integer> unset) {
 
 	/**
 	 * Returns where a field ends.
-	 * @param json the bytes
 	 * @param start the offset of its name
 	 * @return the offset of the comma or brace behind its value
 	 */
@@ -160,7 +155,6 @@ public record KeyForm(byte[] bytes, @Nullable List<Integer> unset) {
 
 		/**
 		 * Returns the first key that is not before some bytes.
-		 * @param bytes the bytes
 		 * @return the key, or null
 		 */
 		byte @Nullable [] ceiling(byte[] bytes);

@@ -25,7 +25,6 @@ public interface KeyFormCodec<T> {
 
 	/**
 	 * Finds the unset fields of a key.
-	 * @param key the key
 	 * @param bytes what this codec writes for it, or wrote before
 	 * @return the spelling
 	 */

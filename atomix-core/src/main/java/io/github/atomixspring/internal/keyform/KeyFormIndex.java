@@ -38,7 +38,6 @@ public final class KeyFormIndex {
 
 	/**
 	 * Takes note of a key that is stored.
-	 * @param key the key
 	 */
 	public void add(KeyForm key) {
 		if (!key.offsets().isEmpty()) {
@@ -61,7 +60,6 @@ public final class KeyFormIndex {
 
 	/**
 	 * Looks for a key: with its own bytes, else with fewer fields, else with more.
-	 * @param key the key
 	 * @param keys all stored keys
 	 * @return the bytes under which it is stored, or null
 	 */

@@ -35,7 +35,6 @@ public record KeyForms(List<List<Integer>> unset) {
 
 	/**
 	 * Describes keys.
-	 * @param keys the keys
 	 * @return their unset fields, or null if all are exact
 	 */
 	public static @Nullable KeyForms of(List<KeyForm> keys) {
@@ -49,7 +48,6 @@ public record KeyForms(List<List<Integer>> unset) {
 
 	/**
 	 * Returns the bytes of keys.
-	 * @param keys the keys
 	 * @return their bytes
 	 */
 	public static List<byte[]> bytes(List<KeyForm> keys) {

@@ -63,8 +63,6 @@ public final class UnsetFields {
 
 	/**
 	 * Finds the unset fields of a key.
-	 * @param key the key
-	 * @param bytes its bytes
 	 * @return the spelling, or null if these are the bytes of another writer
 	 */
 	public @Nullable KeyForm find(Object key, byte[] bytes) {

@@ -66,8 +66,6 @@ public final class CallThreads implements AutoCloseable {
 
 	/**
 	 * Makes a channel use these threads.
-	 * @param builder the builder of the channel
-	 * @return the builder
 	 */
 	public NettyChannelBuilder configure(NettyChannelBuilder builder) {
 		return builder.eventLoopGroup(this.group)

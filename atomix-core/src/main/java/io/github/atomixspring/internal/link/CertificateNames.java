@@ -50,7 +50,6 @@ public record CertificateNames(Set<String> alternatives, Set<String> commonNames
 
 	/**
 	 * Reads the names in a certificate that was checked.
-	 * @param certificate the certificate
 	 * @return the names; none if they cannot be read
 	 */
 	public static CertificateNames of(X509Certificate certificate) {

@@ -30,7 +30,6 @@ public interface Connector extends AutoCloseable {
 	/**
 	 * Opens a link. Does not block: a link that cannot be opened is closed.
 	 * @param handler receives the frames, perhaps before this method returns
-	 * @return the link
 	 */
 	Link connect(LinkHandler handler);
 

@@ -59,7 +59,6 @@ final class EventBudget {
 
 	/**
 	 * Takes note that an event waits for one link more or less.
-	 * @param event the event
 	 * @param change 1 or -1
 	 */
 	synchronized void count(Event event, int change) {

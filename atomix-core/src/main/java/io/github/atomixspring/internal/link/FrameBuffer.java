@@ -43,7 +43,6 @@ final class FrameBuffer {
 
 	/**
 	 * Sends a frame, or lets it wait.
-	 * @param frame the frame
 	 * @return whether it was taken; if not, too much waits already
 	 */
 	synchronized boolean send(byte[] frame) {
@@ -93,13 +92,11 @@ final class FrameBuffer {
 
 		/**
 		 * Returns whether the transport takes frames without buffering much.
-		 * @return whether it does
 		 */
 		boolean isReady();
 
 		/**
 		 * Sends a frame.
-		 * @param frame the frame
 		 */
 		void send(byte[] frame);
 

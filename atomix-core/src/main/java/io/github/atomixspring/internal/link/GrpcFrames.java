@@ -73,7 +73,6 @@ final class GrpcFrames {
 	/**
 	 * Returns the headers of a link.
 	 * @param partition the number of its partition
-	 * @return the headers
 	 */
 	static Metadata headers(int partition) {
 		Metadata headers = new Metadata();
@@ -85,7 +84,6 @@ final class GrpcFrames {
 
 	/**
 	 * Returns to which partition a link leads.
-	 * @param headers its headers
 	 * @param partitions the number of partitions
 	 * @return the number of its partition, or -1 if there is no such partition
 	 */

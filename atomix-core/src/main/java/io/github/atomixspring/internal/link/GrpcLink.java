@@ -82,7 +82,6 @@ final class GrpcLink extends ClientCall.Listener<byte[]> implements Link {
 	 * @param threads the threads of the connection
 	 * @param handler receives the frames
 	 * @param whenClosed is told after the handler that the link is closed
-	 * @return the link
 	 */
 	static GrpcLink open(String address, int partition, @Nullable SslContext ssl, CallThreads threads,
 			LinkHandler handler, Consumer<GrpcLink> whenClosed) {
@@ -126,7 +125,6 @@ final class GrpcLink extends ClientCall.Listener<byte[]> implements Link {
 
 	/**
 	 * Returns whether the handler was told of the end.
-	 * @return whether it was
 	 */
 	boolean isClosed() {
 		return this.closed;
@@ -169,8 +167,6 @@ final class GrpcLink extends ClientCall.Listener<byte[]> implements Link {
 
 	/**
 	 * Sends on the call.
-	 *
-	 * @param call the call
 	 */
 	private record CallSink(ClientCall<byte[], byte[]> call) implements FrameBuffer.Sink {
 

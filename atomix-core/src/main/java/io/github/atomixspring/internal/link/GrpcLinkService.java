@@ -79,7 +79,6 @@ public final class GrpcLinkService {
 
 	/**
 	 * Returns what a gRPC server needs to offer the service.
-	 * @return the definition
 	 */
 	public ServerServiceDefinition definition() {
 		return ServerServiceDefinition.builder(GrpcFrames.SERVICE).addMethod(GrpcFrames.OPEN, this::open).build();
@@ -87,7 +86,6 @@ public final class GrpcLinkService {
 
 	/**
 	 * Returns what a gRPC server needs to limit the frames of links while they arrive.
-	 * @return the factory of tracers
 	 */
 	public static ServerStreamTracer.Factory frameLimits() {
 		ServerStreamTracer none = new ServerStreamTracer() {

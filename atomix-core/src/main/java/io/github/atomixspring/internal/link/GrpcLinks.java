@@ -47,7 +47,6 @@ final class GrpcLinks implements AutoCloseable {
 	 * Opens a link. Does not block: a link that cannot be opened is closed.
 	 * @param address the address of a member as {@code host:port}
 	 * @param handler receives the frames
-	 * @return the link
 	 */
 	Link connect(String address, LinkHandler handler) {
 		CallThreads current = threads();

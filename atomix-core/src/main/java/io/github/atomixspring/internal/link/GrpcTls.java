@@ -41,9 +41,7 @@ public final class GrpcTls {
 	 * Has a channel speak TLS, or not. With TLS it checks that the certificate of the
 	 * other end is for the host it was opened to, or {@linkplain TlsConfig#anyHost() that
 	 * of a member}.
-	 * @param builder the builder of the channel
 	 * @param context the context of {@link #client(TlsConfig)}, or null for plain text
-	 * @return the builder
 	 */
 	public static NettyChannelBuilder apply(NettyChannelBuilder builder, @Nullable SslContext context) {
 		return (context != null) ? builder.useTransportSecurity().sslContext(context) : builder.usePlaintext();
@@ -82,7 +80,6 @@ public final class GrpcTls {
 	 * Returns the context for the end that accepts connections, which demands the
 	 * certificate of the other one.
 	 * @param tls the configuration
-	 * @return the context
 	 * @throws ClusterConfigurationException if there is no such protocol or cipher suite
 	 */
 	public static SslContext server(TlsConfig tls) {

@@ -26,7 +26,6 @@ public interface Link {
 
 	/**
 	 * Sends a frame; never blocks. Frames sent after the link was closed are dropped.
-	 * @param frame the frame
 	 */
 	void send(ClientFrame frame);
 

@@ -25,7 +25,6 @@ public interface LinkAcceptor {
 	 * Accepts a link. Frames must be sent to it by one thread at a time.
 	 * @param handler receives the frames of the gateway, perhaps before this method
 	 * returns
-	 * @return the link
 	 */
 	Link accept(LinkHandler handler);
 

@@ -26,7 +26,6 @@ public interface LinkHandler {
 
 	/**
 	 * Called for each frame.
-	 * @param frame the frame
 	 */
 	void received(ServerFrame frame);
 
@@ -47,7 +46,6 @@ public interface LinkHandler {
 
 	/**
 	 * Sets who is told, without any lock, when the answers that had to wait are sent.
-	 * @param listener the listener
 	 */
 	default void onRoomForAnswers(Runnable listener) {
 	}

@@ -59,7 +59,6 @@ public final class Links implements AutoCloseable {
 	 * Opens a link. Does not block: a link that cannot be opened is closed.
 	 * @param address the address of a member
 	 * @param handler takes what arrives
-	 * @return the link
 	 */
 	public Link connect(String address, LinkHandler handler) {
 		Member member = Member.parse(address);

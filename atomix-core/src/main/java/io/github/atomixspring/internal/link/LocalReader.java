@@ -30,7 +30,6 @@ public interface LocalReader {
 	 * Answers a query if the given log index is applied here, or soon will be.
 	 * @param minIndex the log index
 	 * @param session the session that asks, or 0
-	 * @param query the query
 	 * @return the answer; fails if another member should be asked
 	 */
 	CompletableFuture<Answer> read(long minIndex, long session, Query query);

@@ -35,7 +35,6 @@ public record NamePattern(boolean commonName, Pattern pattern) {
 	 * Parses a name.
 	 * @param text the name, in which {@code *} stands for any characters but {@code .}
 	 * and {@code /}; {@code CN=} before it means the common name of the subject
-	 * @return the pattern
 	 */
 	public static NamePattern parse(String text) {
 		String lower = text.trim().toLowerCase(Locale.ROOT);
@@ -48,7 +47,6 @@ public record NamePattern(boolean commonName, Pattern pattern) {
 	/**
 	 * Returns whether a certificate has such a name.
 	 * @param names the names in the certificate
-	 * @return whether it has
 	 */
 	public boolean matches(CertificateNames names) {
 		return ((this.commonName) ? names.commonNames() : names.alternatives()).stream()

@@ -26,7 +26,6 @@ public final class PeerProblemException extends IOException {
 	/**
 	 * Creates an exception.
 	 * @param address the address of the other node
-	 * @param problem the problem
 	 * @param cause what the library says
 	 */
 	PeerProblemException(String address, String problem, Throwable cause) {

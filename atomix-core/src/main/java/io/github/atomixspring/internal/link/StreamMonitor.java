@@ -67,7 +67,6 @@ final class StreamMonitor extends ServerStreamTracer {
 	/**
 	 * Resets the stream. Closing the call is not enough: its status waits behind what the
 	 * peer does not read, which stays in memory until then.
-	 * @param reason the reason
 	 */
 	void reset(String reason) {
 		Context.CancellableContext current = this.context;

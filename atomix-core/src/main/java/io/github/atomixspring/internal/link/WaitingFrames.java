@@ -64,8 +64,6 @@ final class WaitingFrames {
 
 	/**
 	 * Returns about how many bytes a frame has when it is encoded.
-	 * @param frame the frame
-	 * @return the bytes
 	 */
 	static long weight(ServerFrame frame) {
 		long weight = overhead(frame);
@@ -90,7 +88,6 @@ final class WaitingFrames {
 
 	/**
 	 * Adds a frame. The answer to a keep-alive overtakes bulk data.
-	 * @param frame the frame
 	 */
 	void add(ServerFrame frame) {
 		if (frame instanceof ServerFrame.Alive alive) {
@@ -118,7 +115,6 @@ final class WaitingFrames {
 	 * Returns whether a session may renew its lease before it has a frame. It must not
 	 * before an event that may end what it holds, such as the loss of a lock or a change
 	 * of leaders.
-	 * @param frame the frame
 	 * @return whether it only carries data
 	 */
 	private static boolean isBulk(ServerFrame frame) {

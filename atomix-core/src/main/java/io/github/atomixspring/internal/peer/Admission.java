@@ -65,7 +65,6 @@ public record Admission(Level level, String reason) {
 
 	/**
 	 * Returns what is left of two admissions.
-	 * @param other the other one
 	 * @return the one that takes less
 	 */
 	public Admission and(Admission other) {
@@ -74,8 +73,6 @@ public record Admission(Level level, String reason) {
 
 	/**
 	 * Returns whether a command is taken.
-	 * @param command the command
-	 * @return whether it is
 	 */
 	public boolean takes(Command command) {
 		return switch (this.level) {
@@ -88,7 +85,6 @@ public record Admission(Level level, String reason) {
 
 	/**
 	 * Returns what is said to commands that are not taken.
-	 * @return the code of the error
 	 */
 	public ErrorCode code() {
 		return (this.level == Level.REMOVALS) ? ErrorCode.MEMORY : ErrorCode.STORAGE;
@@ -96,7 +92,6 @@ public record Admission(Level level, String reason) {
 
 	/**
 	 * Returns what is thrown where something is not taken.
-	 * @return the exception
 	 */
 	public UnavailableException toException() {
 		return (this.level == Level.REMOVALS) ? new InsufficientMemoryException(this.reason)

@@ -31,7 +31,6 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
  * @param outcome {@link #DONE}, {@link #REFUSED}, {@link #NO_ROOM}, {@link #NO_MEMORY},
  * {@link #UNKNOWN}, or another number for what was not done and may be asked again
  * @param text the reason if it was not done
- * @param index the index
  * @param restored how many pieces are there
  * @param primitives how many primitives the partition has
  */
@@ -85,8 +84,6 @@ public record BackupReply(int outcome, String text, long index, int restored, in
 
 	/**
 	 * Returns the answer for a failure.
-	 * @param failure the failure
-	 * @return the answer
 	 */
 	public static BackupReply failed(Throwable failure) {
 		Throwable cause = AtomixException.unwrap(failure);
@@ -106,17 +103,12 @@ public record BackupReply(int outcome, String text, long index, int restored, in
 		return new BackupReply(outcome, ChangeReply.printable(String.valueOf(cause.getMessage())), 0, 0, 0);
 	}
 
-	/**
-	 * Returns the progress.
-	 * @return the progress
-	 */
 	public RestoreProgress progress() {
 		return new RestoreProgress(this.restored, this.primitives);
 	}
 
 	/**
 	 * Returns this answer if it says that it was done.
-	 * @return this answer
 	 * @throws AtomixException if it was not done or may not have been
 	 */
 	public BackupReply orThrow() {

@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the version of the protocol
  * @param cluster the name of the cluster
- * @param clusterId the id of the cluster
  * @param partition the number of the partition
  * @param piece the piece; null to ask for the index
  */

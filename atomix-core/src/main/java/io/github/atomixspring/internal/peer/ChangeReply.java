@@ -74,7 +74,6 @@ public record ChangeReply(int outcome, String text) {
 
 	/**
 	 * Makes a text of any origin one that may be sent.
-	 * @param text the text
 	 * @return one line of it
 	 */
 	public static String printable(String text) {

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the version of the protocol
  * @param cluster the name of the cluster
- * @param clusterId the id of the cluster
  * @param node the id of the node
  * @param address the address of the node as {@code host:port}; null to remove it
  * @param forced whether to remove it although there may be no majority without it
@@ -75,7 +74,6 @@ public record ChangeRequest(int version, String cluster, String clusterId, Strin
 
 	/**
 	 * Returns a copy that says that it was asked before and not answered.
-	 * @return the copy
 	 */
 	public ChangeRequest again() {
 		return new ChangeRequest(this.version, this.cluster, this.clusterId, this.node, this.address, this.forced, true,
@@ -85,7 +83,6 @@ public record ChangeRequest(int version, String cluster, String clusterId, Strin
 	/**
 	 * Returns the request for another partition.
 	 * @param number the number of the partition
-	 * @return the request
 	 */
 	public ChangeRequest of(int number) {
 		return new ChangeRequest(this.version, this.cluster, this.clusterId, this.node, this.address, this.forced,

@@ -22,7 +22,6 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 /**
  * Asks a member how far it knows another one to have come.
  *
- * @param group the group
  * @param peer the peer id of the incarnation it is about
  */
 @JsonFormat(shape = Shape.ARRAY)

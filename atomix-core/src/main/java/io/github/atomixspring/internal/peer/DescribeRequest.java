@@ -51,7 +51,6 @@ public record DescribeRequest(int version, String cluster, @Nullable String clus
 
 	/**
 	 * Checks a text of another member.
-	 * @param text the text
 	 * @throws IllegalArgumentException if it is missing, too long or not printable
 	 */
 	static void checkText(@Nullable String text) {

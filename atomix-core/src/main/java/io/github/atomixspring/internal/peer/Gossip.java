@@ -64,7 +64,6 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 
 	/**
 	 * Returns whether the node has a log with entries, be it a superseded one.
-	 * @return whether it has
 	 */
 	public boolean hasData() {
 		return this.log.index() >= 0 || this.superseded != null;
@@ -154,7 +153,6 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	/**
 	 * What the leader knows.
 	 *
-	 * @param term its term
 	 * @param level the feature level of the cluster
 	 * @param full whether there are as many voters as wanted
 	 * @param newcomer the peer that it is giving a vote to, if any

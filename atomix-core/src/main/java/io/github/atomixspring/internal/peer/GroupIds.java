@@ -30,7 +30,6 @@ public final class GroupIds {
 
 	/**
 	 * Returns the id of a group.
-	 * @param clusterId the id of the cluster
 	 * @param partition the number of the partition
 	 * @return the id of the cluster itself for the first partition, else a UUID derived
 	 * from that and the number by name (RFC 9562, version 3)
@@ -43,7 +42,6 @@ public final class GroupIds {
 
 	/**
 	 * Returns the partition of a group.
-	 * @param clusterId the id of the cluster
 	 * @param partitions the number of its partitions
 	 * @param group the id of the group
 	 * @return the number of the partition, or -1 if the group is none of the cluster

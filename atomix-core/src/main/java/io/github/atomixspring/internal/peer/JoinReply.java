@@ -32,7 +32,6 @@ public record JoinReply(boolean accepted, @Nullable String reason, @Nullable Str
 
 	/**
 	 * Returns an answer to one who is a peer.
-	 * @return the answer
 	 */
 	public static JoinReply yes() {
 		return new JoinReply(true, null, null);
@@ -41,7 +40,6 @@ public record JoinReply(boolean accepted, @Nullable String reason, @Nullable Str
 	/**
 	 * Returns an answer to one who is no peer.
 	 * @param reason why not
-	 * @return the answer
 	 */
 	public static JoinReply no(String reason) {
 		return new JoinReply(false, reason, null);

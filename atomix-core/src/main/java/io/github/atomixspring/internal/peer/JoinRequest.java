@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the version of the protocol
  * @param cluster the name of the cluster
- * @param clusterId the id of the cluster
  * @param node the id of the node
  * @param peer the id of its new incarnation
  * @param partition the number of the partition whose leader is asked
@@ -71,7 +70,6 @@ public record JoinRequest(int version, String cluster, String clusterId, String 
 
 	/**
 	 * Checks a role.
-	 * @param role the role
 	 * @throws IllegalArgumentException if there is none such
 	 */
 	static void checkRole(int role) {

@@ -24,8 +24,6 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
  * know it refuses the directory from then on.
  *
  * @param cluster the name of the cluster
- * @param clusterId the id of the cluster
- * @param level the level
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record LevelRequest(String cluster, String clusterId, int level) {

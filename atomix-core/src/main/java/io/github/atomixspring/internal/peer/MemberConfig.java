@@ -23,6 +23,7 @@ import java.util.Map;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,49 +33,41 @@ public interface MemberConfig {
 
 	/**
 	 * Returns the name of the cluster.
-	 * @return the name
 	 */
 	String cluster();
 
 	/**
 	 * Returns this member.
-	 * @return the member
 	 */
 	Member self();
 
 	/**
 	 * Returns the configured members, this one and listeners as well.
-	 * @return the members
 	 */
 	List<Member> members();
 
 	/**
 	 * Returns the directory of this member.
-	 * @return the directory
 	 */
 	Path directory();
 
 	/**
 	 * Returns the host to which the server binds.
-	 * @return the host
 	 */
 	String bindHost();
 
 	/**
 	 * Returns the least time without a leader before an election; the most is twice that.
-	 * @return the time
 	 */
 	Duration effectiveElectionTimeout();
 
 	/**
 	 * Returns the number of log entries between two snapshots.
-	 * @return the number
 	 */
 	long snapshotThreshold();
 
 	/**
 	 * Returns the settings of Ratis that win over all others.
-	 * @return the settings
 	 */
 	Map<String, String> raftProperties();
 
@@ -86,7 +79,6 @@ public interface MemberConfig {
 
 	/**
 	 * Returns the number of partitions.
-	 * @return the number
 	 */
 	int partitions();
 
@@ -101,5 +93,7 @@ public interface MemberConfig {
 	 * @return the percentage; 0 or 100 for no limit
 	 */
 	int maxHeapUse();
+
+	Scheduler scheduler();
 
 }

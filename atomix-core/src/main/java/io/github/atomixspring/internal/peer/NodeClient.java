@@ -90,10 +90,8 @@ public final class NodeClient implements AutoCloseable, TermClient {
 
 	/**
 	 * Asks a member to describe itself.
-	 * @param member the member
 	 * @param request who asks
 	 * @param timeout how long to wait
-	 * @return the description
 	 */
 	public CompletableFuture<NodeDescription> describe(Member member, DescribeRequest request, Duration timeout) {
 		return call(member, NodeService.DESCRIBE, NodeService.DESCRIBE_REQUEST.encode(request), NodeService.DESCRIPTION,
@@ -102,8 +100,6 @@ public final class NodeClient implements AutoCloseable, TermClient {
 
 	/**
 	 * Asks a member to take this incarnation into the cluster.
-	 * @param member the member
-	 * @param request the request
 	 * @return the answer
 	 */
 	public CompletableFuture<JoinReply> join(Member member, JoinRequest request) {
@@ -114,7 +110,6 @@ public final class NodeClient implements AutoCloseable, TermClient {
 	/**
 	 * Asks the leader to add or to remove a member.
 	 * @param leader the member that leads
-	 * @param request the request
 	 * @param timeout how long to wait
 	 * @return the answer
 	 */
@@ -125,8 +120,6 @@ public final class NodeClient implements AutoCloseable, TermClient {
 
 	/**
 	 * Has a member come back in another role.
-	 * @param member the member
-	 * @param request the request
 	 * @param timeout how long to wait
 	 * @return the answer; fails if the member does not know such requests
 	 */
@@ -138,7 +131,6 @@ public final class NodeClient implements AutoCloseable, TermClient {
 	/**
 	 * Asks the leader of a partition for what a backup needs.
 	 * @param leader the member that leads
-	 * @param request the request
 	 * @param timeout how long to wait
 	 * @return the answer
 	 */
@@ -149,8 +141,6 @@ public final class NodeClient implements AutoCloseable, TermClient {
 
 	/**
 	 * Asks a member to mark its directory for a feature level.
-	 * @param member the member
-	 * @param request the level
 	 * @param timeout how long to wait
 	 * @return the answer
 	 */
@@ -161,7 +151,6 @@ public final class NodeClient implements AutoCloseable, TermClient {
 
 	/**
 	 * Asks a member how far it knows another one to have come.
-	 * @param member the member
 	 * @param request the incarnation it is about
 	 * @param timeout how long to wait
 	 * @return the answer; fails if it is of a release that cannot tell
@@ -173,7 +162,6 @@ public final class NodeClient implements AutoCloseable, TermClient {
 
 	/**
 	 * Tells a node with a registry how this one is, and asks it the same.
-	 * @param address its address
 	 * @param self how this one is
 	 * @param timeout how long to wait
 	 * @return its answer

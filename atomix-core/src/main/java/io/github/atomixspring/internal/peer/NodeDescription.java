@@ -48,7 +48,6 @@ import org.jspecify.annotations.Nullable;
  * @param problem what is wrong, or null
  * @param role the name of its {@link Role}
  * @param leader the id of the leading node, or null
- * @param term the term
  * @param lastIndex the index of the last log entry
  * @param commitIndex the index of the last committed entry
  * @param appliedIndex the index of the last applied entry
@@ -99,12 +98,8 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 
 	/**
 	 * Returns the description of a member.
-	 * @param metadata its metadata
-	 * @param peers the peers
 	 * @param members the configured members
-	 * @param status its status
 	 * @param level the greatest feature level that it knows
-	 * @return the description
 	 */
 	public static NodeDescription of(NodeMetadata metadata, List<PeerInfo> peers, List<Member> members,
 			NodeStatus status, int level) {
@@ -124,7 +119,6 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 
 	/**
 	 * Returns members in the form in which they are compared.
-	 * @param members the members
 	 * @return {@code id=host:port} of each, of those without a vote followed by
 	 * {@code (listener)}, sorted
 	 */
@@ -137,8 +131,6 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 
 	/**
 	 * Returns whether the member is in a phase.
-	 * @param expected the phase
-	 * @return whether it is
 	 */
 	public boolean isIn(NodeMetadata.Phase expected) {
 		return expected.name().equals(this.phase);
@@ -148,7 +140,6 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 	 * Returns whether the member can be taken in now: its Raft server runs. The leader
 	 * sends a snapshot at once, and one that comes before the division is made as a whole
 	 * stops that division for good.
-	 * @return whether it can be
 	 */
 	public boolean waitsToJoin() {
 		return isIn(NodeMetadata.Phase.JOINING) && NodeState.JOINING.name().equals(this.state);
@@ -156,7 +147,6 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 
 	/**
 	 * Returns whether the member believes to lead.
-	 * @return whether it does
 	 */
 	public boolean leads() {
 		return Role.LEADER.name().equals(this.role);
@@ -185,8 +175,6 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 
 	/**
 	 * Returns the status of the member.
-	 * @param configured the configured members
-	 * @return the status
 	 */
 	public NodeStatus toStatus(List<Member> configured) {
 		NodeState nodeState = find(NodeState.values(), this.state, NodeState.FAILED);
@@ -213,9 +201,7 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 	 * Returns the value of a name, which may come from another release.
 	 * @param <E> the type of the values
 	 * @param values all values
-	 * @param name the name
 	 * @param otherwise the value of a name that is not known
-	 * @return the value
 	 */
 	static <E extends Enum<E>> E find(E[] values, String name, E otherwise) {
 		return Arrays.stream(values).filter((value) -> value.name().equals(name)).findFirst().orElse(otherwise);

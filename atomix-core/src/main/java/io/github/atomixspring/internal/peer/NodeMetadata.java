@@ -74,7 +74,6 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 	 * @param node the id of the node
 	 * @param peer the id of the incarnation
 	 * @param partitions the number of partitions
-	 * @return the metadata
 	 */
 	public static NodeMetadata create(String cluster, String node, String peer, int partitions) {
 		return new NodeMetadata(formatOf(partitions, FeatureLevel.BASE), cluster, null, node, peer, Phase.NEW, false,
@@ -90,8 +89,6 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 
 	/**
 	 * Returns a copy for another feature level.
-	 * @param newLevel the level
-	 * @return the copy
 	 */
 	public NodeMetadata withLevel(int newLevel) {
 		return new NodeMetadata(formatOf(this.partitions, newLevel), this.cluster, this.clusterId, this.node, this.peer,
@@ -100,8 +97,6 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 
 	/**
 	 * Returns a copy with another number of partitions.
-	 * @param number the number
-	 * @return the copy
 	 */
 	public NodeMetadata withPartitions(int number) {
 		return new NodeMetadata(formatOf(number, this.level), this.cluster, this.clusterId, this.node, this.peer,
@@ -111,9 +106,6 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 	/**
 	 * Returns a copy that knows the cluster.
 	 * @param id the id of the cluster
-	 * @param newPhase the phase
-	 * @param newPeers the peers
-	 * @return the copy
 	 */
 	public NodeMetadata with(String id, Phase newPhase, List<PeerInfo> newPeers) {
 		return new NodeMetadata(this.format, this.cluster, id, this.node, this.peer, newPhase, this.started, newPeers,
@@ -124,7 +116,6 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 	 * Returns a copy for a new incarnation, which has the log and asks to be taken in.
 	 * @param newPeer the id of the new incarnation
 	 * @param newRole the role for which it asks
-	 * @return the copy
 	 */
 	public NodeMetadata reborn(String newPeer, int newRole) {
 		return new NodeMetadata(this.format, this.cluster, this.clusterId, this.node, newPeer, Phase.JOINING,
@@ -133,7 +124,6 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 
 	/**
 	 * Returns a copy whose Raft log was opened.
-	 * @return the copy
 	 */
 	public NodeMetadata withStarted() {
 		return new NodeMetadata(this.format, this.cluster, this.clusterId, this.node, this.peer, this.phase, true,

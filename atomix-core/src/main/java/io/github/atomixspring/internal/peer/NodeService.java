@@ -176,7 +176,6 @@ public final class NodeService {
 	/**
 	 * Returns the definition of the service.
 	 * @param handler answers the requests
-	 * @return the definition
 	 */
 	public static ServerServiceDefinition define(Handler handler) {
 		return ServerServiceDefinition.builder(NAME)
@@ -245,20 +244,17 @@ public final class NodeService {
 		/**
 		 * Describes this member.
 		 * @param request who asks
-		 * @return the description
 		 */
 		NodeDescription describe(DescribeRequest request);
 
 		/**
 		 * Takes a new incarnation of a member into the cluster if this member leads.
-		 * @param request the request
 		 * @return the answer
 		 */
 		CompletableFuture<JoinReply> join(JoinRequest request);
 
 		/**
 		 * Adds a member to the cluster or removes one if this member leads.
-		 * @param request the request
 		 * @return the answer
 		 */
 		CompletableFuture<ChangeReply> change(ChangeRequest request);
@@ -272,7 +268,6 @@ public final class NodeService {
 
 		/**
 		 * Does what a backup needs of this member, which leads a partition.
-		 * @param request the request
 		 * @return what was done
 		 */
 		CompletableFuture<BackupReply> backup(BackupRequest request);
@@ -280,7 +275,6 @@ public final class NodeService {
 		/**
 		 * Tells the term that this member has now.
 		 * @param request which incarnation is asked
-		 * @return the term
 		 */
 		TermReply term(TermRequest request);
 

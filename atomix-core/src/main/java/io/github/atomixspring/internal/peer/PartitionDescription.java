@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * @param partition the number of the partition
  * @param role the name of its {@link Role}
  * @param leader the id of the leading node, or null
- * @param term the term
  * @param lastIndex the index of the last log entry
  * @param commitIndex the index of the last committed entry
  * @param appliedIndex the index of the last applied entry
@@ -52,8 +51,6 @@ record PartitionDescription(int partition, String role, @Nullable String leader,
 
 	/**
 	 * Returns the description of a status.
-	 * @param status the status
-	 * @return the description
 	 */
 	static PartitionDescription of(PartitionStatus status) {
 		StateDigest digest = status.digest();
@@ -62,10 +59,6 @@ record PartitionDescription(int partition, String role, @Nullable String leader,
 				(digest != null) ? digest.index() : -1, (digest != null) ? digest.value() : null);
 	}
 
-	/**
-	 * Returns the status.
-	 * @return the status
-	 */
 	PartitionStatus toStatus() {
 		return new PartitionStatus(this.partition, NodeDescription.find(Role.values(), this.role, Role.NONE),
 				this.leader, this.term, this.lastIndex, this.commitIndex, this.appliedIndex, this.snapshotIndex,

@@ -55,7 +55,6 @@ public record PeerInfo(String id, String address, boolean listener) {
 
 	/**
 	 * Returns the peers of a configuration, those without a vote as well.
-	 * @param configuration the configuration
 	 * @return the peers, in the order of their ids; none if there are no voters, which
 	 * means that this member has yet to hear of the cluster
 	 */
@@ -77,9 +76,7 @@ public record PeerInfo(String id, String address, boolean listener) {
 
 	/**
 	 * Returns whether a peer is part of a configuration, with or without a vote.
-	 * @param configuration the configuration
 	 * @param peer the id of the peer
-	 * @return whether it is
 	 */
 	public static boolean contains(RaftConfiguration configuration, String peer) {
 		return listOf(configuration).stream().anyMatch((other) -> other.id().equals(peer));
@@ -87,7 +84,6 @@ public record PeerInfo(String id, String address, boolean listener) {
 
 	/**
 	 * Returns whether the members of a configuration are being changed.
-	 * @param configuration the configuration
 	 * @return whether it is the one on the way from the old to the new members
 	 */
 	public static boolean isChanging(RaftConfiguration configuration) {
@@ -96,7 +92,6 @@ public record PeerInfo(String id, String address, boolean listener) {
 
 	/**
 	 * Returns whether the members of a partition are those of its configuration for good.
-	 * @param division the division
 	 * @return whether that is committed, and none is on the way from old to new members
 	 */
 	public static boolean isSettled(RaftServer.Division division) {
@@ -107,7 +102,6 @@ public record PeerInfo(String id, String address, boolean listener) {
 
 	/**
 	 * Returns whether the member of a division has no vote.
-	 * @param division the division
 	 * @return whether it is a listener for good
 	 */
 	public static boolean isListener(RaftServer.Division division) {
@@ -118,7 +112,6 @@ public record PeerInfo(String id, String address, boolean listener) {
 	 * Returns the id of a peer.
 	 * @param node the id of the node
 	 * @param incarnation what tells this incarnation of the node from others
-	 * @return the id
 	 */
 	public static String idOf(String node, String incarnation) {
 		return node.replace(":", COLON) + "@" + incarnation;
@@ -127,7 +120,6 @@ public record PeerInfo(String id, String address, boolean listener) {
 	/**
 	 * Returns the id of the node of a peer.
 	 * @param peer the id of the peer
-	 * @return the id of the node
 	 */
 	public static String nodeOf(String peer) {
 		int at = peer.lastIndexOf('@');
@@ -136,16 +128,11 @@ public record PeerInfo(String id, String address, boolean listener) {
 
 	/**
 	 * Returns the id of the node.
-	 * @return the id of the node
 	 */
 	public String node() {
 		return nodeOf(this.id);
 	}
 
-	/**
-	 * Returns the peer.
-	 * @return the peer
-	 */
 	public RaftPeer toRaftPeer() {
 		return RaftPeer.newBuilder()
 			.setId(this.id)

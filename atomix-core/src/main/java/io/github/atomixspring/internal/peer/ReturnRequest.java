@@ -25,7 +25,6 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
  *
  * @param version the version of the protocol
  * @param cluster the name of the cluster
- * @param clusterId the id of the cluster
  * @param peer the id of the incarnation that is meant
  * @param role the role in which it is to come back, {@link JoinRequest#VOTER} or
  * {@link JoinRequest#LISTENER}, or {@link JoinRequest#AS_BEFORE} if it is not to

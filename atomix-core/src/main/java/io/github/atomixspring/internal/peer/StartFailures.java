@@ -50,10 +50,8 @@ public final class StartFailures {
 
 	/**
 	 * Translates a failure.
-	 * @param failure the failure
 	 * @param config the configuration of the member
 	 * @param reported what the state machine said before, or null
-	 * @return the exception
 	 */
 	public static AtomixException translate(Throwable failure, MemberConfig config, @Nullable String reported) {
 		Path directory = config.directory().toAbsolutePath();
@@ -96,7 +94,6 @@ public final class StartFailures {
 	 * Returns the exception for a file that the system does not give or take.
 	 * @param path the file or directory
 	 * @param cause what it says
-	 * @return the exception
 	 */
 	public static StorageException unusable(Path path, IOException cause) {
 		return new StorageException(path, "cannot be read or written (" + cause + ")",
@@ -112,7 +109,6 @@ public final class StartFailures {
 
 	/**
 	 * Returns what is behind a failure.
-	 * @param failure the failure
 	 * @return its first cause
 	 */
 	public static String root(Throwable failure) {

@@ -25,8 +25,6 @@ public interface TermClient {
 
 	/**
 	 * Asks a member for its term.
-	 * @param address its address
-	 * @param group the group
 	 * @param peer its peer id; another incarnation must not answer for it
 	 * @return the term it has after it was asked; fails if it does not answer in time
 	 */

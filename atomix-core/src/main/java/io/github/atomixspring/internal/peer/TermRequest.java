@@ -22,7 +22,6 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 /**
  * Asks a member for its term.
  *
- * @param group the group
  * @param peer the peer id of the incarnation that is asked
  */
 @JsonFormat(shape = Shape.ARRAY)

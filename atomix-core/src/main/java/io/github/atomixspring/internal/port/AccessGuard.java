@@ -55,7 +55,7 @@ final class AccessGuard extends ServerTransportFilter implements ServerIntercept
 
 	private final PeerRoles roles;
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
 	/**
 	 * Creates a guard.

@@ -50,7 +50,6 @@ final class LendingServerChannel extends NioServerSocketChannel {
 
 		/**
 		 * Stops reading. The socket is still closed through this channel.
-		 * @return the socket
 		 */
 		SocketChannel lend() {
 			config().setAutoRead(false);

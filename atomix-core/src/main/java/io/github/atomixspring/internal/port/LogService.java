@@ -28,7 +28,6 @@ public interface LogService extends WireService {
 
 	/**
 	 * Reads a frame for a test network.
-	 * @param frame the frame
 	 * @param reply whether the service has sent it
 	 * @return the message of Ratis in it, or null if it has none
 	 * @throws IOException if the frame is damaged

@@ -66,7 +66,6 @@ final class MessageDelays implements ServerInterceptor {
 
 	/**
 	 * Returns the service of the log behind the filter.
-	 * @param service the service
 	 * @return the service whose frames may be late
 	 */
 	WireService delay(LogService service) {

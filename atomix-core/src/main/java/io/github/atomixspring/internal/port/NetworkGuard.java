@@ -86,7 +86,6 @@ final class NetworkGuard implements ServerInterceptor {
 
 	/**
 	 * Returns a service of the wire behind the same filter.
-	 * @param service the service
 	 * @return the service whose frames may vanish
 	 */
 	WireService guard(WireService service) {

@@ -54,7 +54,6 @@ final class PeerRoles {
 	/**
 	 * Returns whether a certificate is that of a member.
 	 * @param names the names in the certificate
-	 * @return whether it is
 	 */
 	boolean isMember(CertificateNames names) {
 		if (!this.members.isEmpty()) {
@@ -68,7 +67,6 @@ final class PeerRoles {
 	 * Returns whether a certificate is that of a client, or of a member, which may do all
 	 * that clients may.
 	 * @param names the names in the certificate
-	 * @return whether it is
 	 */
 	boolean isClient(CertificateNames names) {
 		return this.clients.isEmpty() || this.clients.stream().anyMatch((client) -> client.matches(names))

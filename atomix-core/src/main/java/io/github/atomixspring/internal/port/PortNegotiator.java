@@ -60,7 +60,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 
 	private final InternalProtocolNegotiator.ProtocolNegotiator negotiator;
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
 	private final PendingConnections newcomers = new PendingConnections();
 

@@ -105,7 +105,6 @@ final class PortSecurity {
 
 	/**
 	 * Protects a server. What it installs sees calls before what was installed until now.
-	 * @param builder its builder
 	 * @param wire takes the connections of the wire
 	 */
 	void apply(NettyServerBuilder builder, WirePort wire) {

@@ -39,7 +39,6 @@ public record PortServices(List<LinkAcceptor> gateways, List<ServerServiceDefini
 	/**
 	 * Returns the services behind another interceptor.
 	 * @param interceptor sees calls before the others
-	 * @return the services
 	 */
 	public PortServices behind(ServerInterceptor interceptor) {
 		return new PortServices(this.gateways, this.services,

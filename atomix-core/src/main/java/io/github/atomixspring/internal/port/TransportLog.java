@@ -40,7 +40,7 @@ final class TransportLog implements Filter {
 
 	private static final TransportLog INSTANCE = new TransportLog();
 
-	private final Interval every = new Interval(TimeUnit.MINUTES.toNanos(1));
+	private final Interval every = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
 	private TransportLog() {
 	}

@@ -55,7 +55,7 @@ final class WirePort {
 
 	private static final Logger logger = LoggerFactory.getLogger(WirePort.class);
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
 	private final PendingConnections newcomers = new PendingConnections(MAX_NEWCOMERS);
 
@@ -82,7 +82,6 @@ final class WirePort {
 
 	/**
 	 * Takes over a connection whose preface was read.
-	 * @param context its context
 	 * @param tls whether the other end wants TLS; what this node has decides
 	 */
 	void serve(ChannelHandlerContext context, boolean tls) {

@@ -131,7 +131,6 @@ public final class BarrierMessages {
 	 * The state of a barrier.
 	 *
 	 * @param waiting how many parties wait
-	 * @param broken whether it is broken
 	 * @param known whether the arrival asked for waits
 	 */
 	@JsonTypeName("23")

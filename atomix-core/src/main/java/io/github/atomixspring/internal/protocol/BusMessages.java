@@ -40,7 +40,6 @@ public final class BusMessages {
 	 * @param target the bus
 	 * @param request the number of the request, unique in the session
 	 * @param consumer the name of the consumers
-	 * @param message the message
 	 */
 	@JsonTypeName("78")
 	public record Send(PrimitiveId target, long request, String consumer, byte[] message) implements Command {

@@ -49,13 +49,11 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 
 	/**
 	 * Returns the primitive the command is for.
-	 * @return the id
 	 */
 	PrimitiveId target();
 
 	/**
 	 * Returns from which {@link FeatureLevel} of the cluster on there is this command.
-	 * @return the level
 	 */
 	default int level() {
 		return FeatureLevel.BASE;
@@ -75,7 +73,6 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	 * Creates a primitive if it does not exist, and checks its configuration if it does.
 	 * Answers {@link Result.Done}.
 	 *
-	 * @param target the primitive
 	 * @param configuration pairs of name and value, sorted by name
 	 */
 	@JsonTypeName("1")
@@ -89,8 +86,6 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 
 	/**
 	 * Deletes a primitive. Answers {@link Result.Flag}: whether it existed.
-	 *
-	 * @param target the primitive
 	 */
 	@JsonTypeName("2")
 	record Destroy(PrimitiveId target) implements Command, Releasing {
@@ -103,8 +98,6 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	/**
 	 * Starts to send the events of a primitive to the session. Answers
 	 * {@link Result.Done}.
-	 *
-	 * @param target the primitive
 	 */
 	@JsonTypeName("3")
 	record Listen(PrimitiveId target) implements Command, Releasing {
@@ -117,8 +110,6 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	/**
 	 * Stops to send the events of a primitive to the session. Answers
 	 * {@link Result.Done}.
-	 *
-	 * @param target the primitive
 	 */
 	@JsonTypeName("4")
 	record Unlisten(PrimitiveId target) implements Command, Releasing {

@@ -57,7 +57,6 @@ public record Condition(int kind, byte @Nullable [] value, long version) {
 
 	/**
 	 * The condition that always holds.
-	 * @return the condition
 	 */
 	public static Condition always() {
 		return new Condition(ALWAYS, null, 0);
@@ -65,7 +64,6 @@ public record Condition(int kind, byte @Nullable [] value, long version) {
 
 	/**
 	 * Holds if there is no value.
-	 * @return the condition
 	 */
 	public static Condition absent() {
 		return new Condition(ABSENT, null, 0);
@@ -73,7 +71,6 @@ public record Condition(int kind, byte @Nullable [] value, long version) {
 
 	/**
 	 * Holds if there is a value.
-	 * @return the condition
 	 */
 	public static Condition present() {
 		return new Condition(PRESENT, null, 0);
@@ -82,7 +79,6 @@ public record Condition(int kind, byte @Nullable [] value, long version) {
 	/**
 	 * Holds if the value has these bytes.
 	 * @param value the bytes; null expects no value
-	 * @return the condition
 	 */
 	public static Condition value(byte @Nullable [] value) {
 		return new Condition(VALUE, value, 0);
@@ -91,7 +87,6 @@ public record Condition(int kind, byte @Nullable [] value, long version) {
 	/**
 	 * Holds if the value has this version.
 	 * @param version the version; zero expects no value
-	 * @return the condition
 	 */
 	public static Condition version(long version) {
 		return new Condition(VERSION, null, version);

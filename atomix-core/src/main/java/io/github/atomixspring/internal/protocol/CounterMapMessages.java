@@ -31,7 +31,6 @@ public final class CounterMapMessages {
 	 * Adds to the number of a key. Answers {@link LongMessages.Updated}.
 	 *
 	 * @param target the map
-	 * @param key the key
 	 * @param delta what to add
 	 */
 	@JsonTypeName("50")
@@ -47,7 +46,6 @@ public final class CounterMapMessages {
 	 * {@link LongMessages.Updated}.
 	 *
 	 * @param target the map
-	 * @param key the key
 	 * @param expected the expected number
 	 * @param value the new number
 	 */

@@ -34,7 +34,6 @@ public final class DeliveryMessages {
 	 * Registers a consumer. Answers {@link Assignments}: what it has at present, of which
 	 * it was told by events before. Repeating the registration changes nothing.
 	 *
-	 * @param target the primitive
 	 * @param consumer the number of the consumer, unique in the session
 	 * @param name what it consumes; empty where there is only one
 	 * @param parallelism how much it takes at a time; at least one
@@ -55,7 +54,6 @@ public final class DeliveryMessages {
 	/**
 	 * Takes a consumer away. Answers {@link Result.Flag}: whether it was there.
 	 *
-	 * @param target the primitive
 	 * @param consumer the number of the consumer
 	 */
 	@JsonTypeName("75")
@@ -70,7 +68,6 @@ public final class DeliveryMessages {
 	 * Reads the content of an assignment. Answers {@link Result.Entries} with one entry,
 	 * or none if it is not in force.
 	 *
-	 * @param target the primitive
 	 * @param token the token of the assignment
 	 */
 	@JsonTypeName("70")
@@ -84,9 +81,7 @@ public final class DeliveryMessages {
 	/**
 	 * Something was handed to a consumer.
 	 *
-	 * @param source the primitive
 	 * @param consumer the number of the consumer
-	 * @param assignment the assignment
 	 * @param content what was handed over
 	 */
 	@JsonTypeName("72")
@@ -104,8 +99,6 @@ public final class DeliveryMessages {
 
 	/**
 	 * What a consumer has.
-	 *
-	 * @param assignments the assignments
 	 */
 	@JsonTypeName("71")
 	public record Assignments(List<Assignment> assignments) implements Result {

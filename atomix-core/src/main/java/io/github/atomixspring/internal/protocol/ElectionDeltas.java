@@ -50,7 +50,6 @@ public final class ElectionDeltas {
 	 * Returns events as they are sent.
 	 * @param events the next events of the link
 	 * @param shared what was encoded for other links
-	 * @return the events
 	 */
 	public List<NumberedEvent> encode(List<NumberedEvent> events, Shared shared) {
 		return replace(events, (event) -> {
@@ -69,7 +68,6 @@ public final class ElectionDeltas {
 	/**
 	 * Returns events as they were made.
 	 * @param events the next events of the session
-	 * @return the events
 	 * @throws ProtocolException if one refers to a list that is not known
 	 */
 	public List<NumberedEvent> decode(List<NumberedEvent> events) {

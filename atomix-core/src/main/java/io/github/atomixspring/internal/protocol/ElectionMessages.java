@@ -120,7 +120,6 @@ public final class ElectionMessages {
 	 * An election changed.
 	 *
 	 * @param source the election
-	 * @param leadership the leadership
 	 * @param evicted the candidate of this session that was evicted, or null
 	 */
 	@JsonTypeName("5")
@@ -178,7 +177,6 @@ public final class ElectionMessages {
 	 * @param leader the candidate, or null
 	 * @param leaderNode the node of the candidate, or null
 	 * @param leaderSession the session of the candidate, or zero
-	 * @param term the term
 	 * @param candidates all candidates, the leader first
 	 */
 	@JsonTypeName("11")

@@ -84,7 +84,6 @@ public enum ErrorCode {
 
 	/**
 	 * Returns the number that stands for this error on the wire and in snapshots.
-	 * @return the code
 	 */
 	public int code() {
 		return this.code;
@@ -92,7 +91,6 @@ public enum ErrorCode {
 
 	/**
 	 * Returns the error with the given code.
-	 * @param code the code
 	 * @return the error, or {@link #INTERNAL} if it is not known
 	 */
 	public static ErrorCode ofCode(int code) {
@@ -107,7 +105,6 @@ public enum ErrorCode {
 	/**
 	 * Returns a failure with this code.
 	 * @param message the reason
-	 * @return the failure
 	 */
 	public Result.Failure failure(String message) {
 		return new Result.Failure(this.code, message);

@@ -38,13 +38,11 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 
 	/**
 	 * Returns the primitive the event is from, or null if it concerns the whole session.
-	 * @return the id
 	 */
 	@Nullable PrimitiveId source();
 
 	/**
 	 * Returns about how many bytes the event takes beside its fixed part.
-	 * @return the weight
 	 */
 	default long weight() {
 		return 0;
@@ -65,8 +63,6 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 
 	/**
 	 * The primitive was destroyed.
-	 *
-	 * @param source the primitive
 	 */
 	@JsonTypeName("2")
 	record Destroyed(PrimitiveId source) implements Event {
@@ -84,7 +80,6 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 	 * @param key the key; empty for a value
 	 * @param old the value before, or null
 	 * @param value the value after, or null
-	 * @param version the version
 	 * @param spellings the unset fields of the key, or null
 	 */
 	@JsonTypeName("6")

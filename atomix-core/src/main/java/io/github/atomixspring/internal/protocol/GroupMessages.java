@@ -127,7 +127,6 @@ public final class GroupMessages {
 	 * @param member the id of the member if it is {@link #DIRECT}
 	 * @param execution what the sender waits for
 	 * @param chance decides which consumer gets it if it is {@link #RANDOM}
-	 * @param content the content
 	 */
 	@JsonTypeName("95")
 	public record Send(PrimitiveId target, long number, String channel, int delivery, @Nullable String member,
@@ -172,7 +171,6 @@ public final class GroupMessages {
 
 		/**
 		 * Returns whether delivery and execution are among the constants.
-		 * @return whether they are
 		 */
 		public boolean hasKnownKinds() {
 			return this.delivery >= DIRECT && this.delivery <= BROADCAST && this.execution >= SYNC
@@ -292,7 +290,6 @@ public final class GroupMessages {
 	 * @param message the number of the message
 	 * @param execution what the sender waits for
 	 * @param sender the node that sent it
-	 * @param content the content
 	 */
 	@JsonTypeName("91")
 	public record Delivered(PrimitiveId source, String member, long entering, String channel, long message,
@@ -313,7 +310,6 @@ public final class GroupMessages {
 	 *
 	 * @param source the group
 	 * @param number the number of the request
-	 * @param outcomes the outcomes
 	 */
 	@JsonTypeName("92")
 	public record Completed(PrimitiveId source, long number, List<Outcome> outcomes) implements Event {
@@ -372,7 +368,6 @@ public final class GroupMessages {
 
 		/**
 		 * There is nothing to wait for.
-		 * @param outcomes the outcomes
 		 * @return the answer
 		 */
 		public static Sent done(List<Outcome> outcomes) {
@@ -464,7 +459,6 @@ public final class GroupMessages {
 	/**
 	 * A member.
 	 *
-	 * @param id the id
 	 * @param number the number of its entering, greater than all before
 	 * @param node the node that entered it
 	 * @param session the session that entered it, or zero if that has ended
@@ -481,7 +475,6 @@ public final class GroupMessages {
 
 		/**
 		 * Returns about how many bytes the member takes.
-		 * @return the weight
 		 */
 		public long weight() {
 			long weight = this.id.length() + this.node.length();
@@ -495,9 +488,6 @@ public final class GroupMessages {
 
 	/**
 	 * One thing that a member tells of itself.
-	 *
-	 * @param name the name
-	 * @param value the value
 	 */
 	@JsonFormat(shape = Shape.ARRAY)
 	public record Attribute(String name, String value) {

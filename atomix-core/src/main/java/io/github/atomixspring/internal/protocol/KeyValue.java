@@ -34,7 +34,6 @@ public record KeyValue(byte[] key, byte[] value, long version) {
 
 	/**
 	 * Returns how many bytes key and value have.
-	 * @return the bytes
 	 */
 	public int size() {
 		return this.key.length + this.value.length;

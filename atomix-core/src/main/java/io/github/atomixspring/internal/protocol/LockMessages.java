@@ -170,7 +170,6 @@ public final class LockMessages {
 	/**
 	 * Who holds a lock.
 	 *
-	 * @param held whether it is held
 	 * @param node the name of the holder's node
 	 * @param session the holder's session
 	 * @param token the fencing token

@@ -51,7 +51,6 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 
 		/**
 		 * Returns from which {@link FeatureLevel} of the cluster on there is this item.
-		 * @return the level
 		 */
 		default int level() {
 			return FeatureLevel.BASE;
@@ -80,7 +79,6 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	 * @param session the id of the session
 	 * @param acknowledged the sequence number up to which the session has all answers
 	 * @param eventsSeen the number up to which the session has all events
-	 * @param commands the commands
 	 */
 	@JsonTypeName("2")
 	public record Batch(long session, long acknowledged, long eventsSeen, List<Sequenced> commands) implements Item {
@@ -127,7 +125,6 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	 * @param backup identifies what is brought back
 	 * @param forced whether to do it although there are primitives
 	 * @param number the number of the part, from 0 on without a gap
-	 * @param last whether it is the last one
 	 * @param content the parts of a snapshot in it
 	 */
 	@JsonTypeName("6")
@@ -167,7 +164,6 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	 * @param first the number of the first command
 	 * @param last the number of the last command
 	 * @param code the code of the error
-	 * @param reason the reason
 	 */
 	@JsonTypeName("8")
 	public record Refusal(long session, long acknowledged, long eventsSeen, long first, long last, int code,

@@ -103,7 +103,6 @@ public final class LongMessages {
 	 * @param reset whether it became zero by its time to live
 	 * @param old the number before
 	 * @param value the number after
-	 * @param version the version
 	 */
 	@JsonTypeName("7")
 	public record Changed(PrimitiveId source, boolean reset, long old, long value, long version) implements Event {

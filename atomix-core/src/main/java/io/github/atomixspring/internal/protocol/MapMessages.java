@@ -40,7 +40,6 @@ public final class MapMessages {
 	 * Writes one entry of a map under a condition. Answers {@link Result.Updated}.
 	 *
 	 * @param target the map
-	 * @param key the key
 	 * @param value the new value, or null to remove the entry
 	 * @param timeToLive the time to live; zero for the default of the map
 	 * @param condition when to write
@@ -65,7 +64,6 @@ public final class MapMessages {
 	 * Writes several entries of a map. Answers {@link Result.Done}.
 	 *
 	 * @param target the map
-	 * @param entries the entries
 	 * @param timeToLive the time to live; zero for the default of the map
 	 */
 	@JsonTypeName("13")
@@ -101,7 +99,6 @@ public final class MapMessages {
 	 * keys after the last entry were not looked at.
 	 *
 	 * @param target the map
-	 * @param keys the keys
 	 * @param spellings the unset fields of the keys, or null
 	 */
 	@JsonTypeName("3")
@@ -134,7 +131,6 @@ public final class MapMessages {
 	 * Reads whether an entry has a value. Answers {@link Result.Flag}.
 	 *
 	 * @param target the map
-	 * @param value the value
 	 */
 	@JsonTypeName("5")
 	public record ContainsValue(PrimitiveId target, byte[] value) implements Query {

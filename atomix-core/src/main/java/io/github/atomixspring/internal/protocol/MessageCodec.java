@@ -94,8 +94,6 @@ public final class MessageCodec<T> {
 	/**
 	 * Returns a codec for another record type, for instance a part of a snapshot.
 	 * @param <T> the type
-	 * @param type the type
-	 * @return the codec
 	 */
 	public static <T> MessageCodec<T> of(Class<T> type) {
 		return new MessageCodec<>(type);
@@ -103,8 +101,6 @@ public final class MessageCodec<T> {
 
 	/**
 	 * Encodes a message.
-	 * @param message the message
-	 * @return its bytes
 	 */
 	public byte[] encode(T message) {
 		ObjectWriter writer = this.writer;
@@ -120,7 +116,6 @@ public final class MessageCodec<T> {
 	 * software were the one before it.
 	 * @param type the type of the messages
 	 * @param kind the kind of message
-	 * @return the exception
 	 */
 	public static ProtocolException unknown(Class<?> type, Class<?> kind) {
 		JsonTypeName name = kind.getAnnotation(JsonTypeName.class);
@@ -140,7 +135,6 @@ public final class MessageCodec<T> {
 
 	/**
 	 * Decodes a message.
-	 * @param bytes the bytes
 	 * @return the message
 	 * @throws ProtocolException if they are no message of this type
 	 */

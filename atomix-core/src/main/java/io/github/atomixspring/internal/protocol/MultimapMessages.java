@@ -36,8 +36,6 @@ public final class MultimapMessages {
 	 * {@link Result.Flag}: whether any was added.
 	 *
 	 * @param target the multimap
-	 * @param key the key
-	 * @param values the values
 	 * @param timeToLive the time to live; zero for none
 	 * @param natural whether a multimap that is not created yet has the natural order of
 	 * values
@@ -56,8 +54,6 @@ public final class MultimapMessages {
 	 * Removes one value of a key. Answers {@link Result.Flag}: whether it was there.
 	 *
 	 * @param target the multimap
-	 * @param key the key
-	 * @param value the value
 	 */
 	@JsonTypeName("43")
 	public record Remove(PrimitiveId target, byte[] key, byte[] value) implements Command {
@@ -78,7 +74,6 @@ public final class MultimapMessages {
 	 * more than fit into the answer, the others are left and nothing is added.
 	 *
 	 * @param target the multimap
-	 * @param key the key
 	 * @param values the values to add
 	 * @param timeToLive the time to live of the values to add; zero for none
 	 * @param natural whether a multimap that is not created yet has the natural order of

@@ -35,8 +35,6 @@ public final class NavigableMapMessages {
 	 * the entry, or with none if the range was empty.
 	 *
 	 * @param target the map
-	 * @param range the range
-	 * @param last whether the last one
 	 */
 	@JsonTypeName("52")
 	public record Poll(PrimitiveId target, Range range, boolean last) implements Command {
@@ -55,7 +53,6 @@ public final class NavigableMapMessages {
 	 * Removes all entries of a range. Answers {@link Result.Done}.
 	 *
 	 * @param target the map
-	 * @param range the range
 	 */
 	@JsonTypeName("53")
 	public record ClearRange(PrimitiveId target, Range range) implements Command {
@@ -76,7 +73,6 @@ public final class NavigableMapMessages {
 	 * {@link MapMessages#MAX_ANSWER_BYTES}.
 	 *
 	 * @param target the map
-	 * @param range the range
 	 * @param descending whether to begin with the last entry
 	 * @param limit the largest number of entries
 	 */
@@ -92,7 +88,6 @@ public final class NavigableMapMessages {
 	 * Counts the entries of a range. Answers {@link Result.Number}.
 	 *
 	 * @param target the map
-	 * @param range the range
 	 */
 	@JsonTypeName("51")
 	public record RangeSize(PrimitiveId target, Range range) implements Query {
@@ -122,7 +117,6 @@ public final class NavigableMapMessages {
 		 * Returns this range with another lower bound.
 		 * @param bound the bound, or null for none
 		 * @param inclusive whether it belongs to the range
-		 * @return the range
 		 */
 		public Range startingAt(byte @Nullable [] bound, boolean inclusive) {
 			return new Range(bound, inclusive, this.to, this.toInclusive);
@@ -132,7 +126,6 @@ public final class NavigableMapMessages {
 		 * Returns this range with another upper bound.
 		 * @param bound the bound, or null for none
 		 * @param inclusive whether it belongs to the range
-		 * @return the range
 		 */
 		public Range endingAt(byte @Nullable [] bound, boolean inclusive) {
 			return new Range(this.from, this.fromInclusive, bound, inclusive);

@@ -23,7 +23,6 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
  * An event with its number in the session.
  *
  * @param number the number, consecutive from 1
- * @param event the event
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record NumberedEvent(long number, Event event) {

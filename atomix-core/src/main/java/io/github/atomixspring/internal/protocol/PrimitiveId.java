@@ -24,7 +24,6 @@ import io.github.atomixspring.primitive.PrimitiveType;
  * The identity of a primitive on the cluster.
  *
  * @param type the code of the type
- * @param name the name
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record PrimitiveId(int type, String name) implements Comparable<PrimitiveId> {
@@ -45,9 +44,6 @@ public record PrimitiveId(int type, String name) implements Comparable<Primitive
 
 	/**
 	 * Creates the id of a primitive.
-	 * @param type the type
-	 * @param name the name
-	 * @return the id
 	 */
 	public static PrimitiveId of(PrimitiveType type, String name) {
 		return new PrimitiveId(type.code(), name);

@@ -30,7 +30,6 @@ public class ProtocolException extends AtomixException {
 	 * Creates an exception.
 	 * @param code {@link ErrorCode#MALFORMED} or {@link ErrorCode#UNSUPPORTED}
 	 * @param message what was wrong
-	 * @param cause the cause
 	 */
 	public ProtocolException(ErrorCode code, String message, @Nullable Throwable cause) {
 		super(message, cause);
@@ -39,7 +38,6 @@ public class ProtocolException extends AtomixException {
 
 	/**
 	 * Returns whether the message is malformed or of an unknown type.
-	 * @return the code
 	 */
 	public ErrorCode code() {
 		return this.code;

@@ -38,7 +38,6 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 
 	/**
 	 * Returns the primitive the query is for, or null if it is for the whole state.
-	 * @return the id
 	 */
 	@Nullable PrimitiveId target();
 

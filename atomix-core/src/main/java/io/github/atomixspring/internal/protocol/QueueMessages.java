@@ -45,7 +45,6 @@ public final class QueueMessages {
 	 * Appends elements, all of them or none. Answers {@link Result.Flag}.
 	 *
 	 * @param target the queue
-	 * @param elements the elements
 	 * @param settings the configuration of a queue that is not created yet
 	 */
 	@JsonTypeName("33")
@@ -63,7 +62,6 @@ public final class QueueMessages {
 	 *
 	 * @param target the queue
 	 * @param number the number of the request, unique in the session
-	 * @param element the element
 	 * @param settings the configuration of a queue that is not created yet
 	 */
 	@JsonTypeName("34")
@@ -148,7 +146,6 @@ public final class QueueMessages {
 	 * Removes the first element that equals another. Answers {@link Result.Flag}.
 	 *
 	 * @param target the queue
-	 * @param element the element
 	 */
 	@JsonTypeName("39")
 	public record RemoveFirst(PrimitiveId target, byte[] element) implements Command {
@@ -168,7 +165,6 @@ public final class QueueMessages {
 	 * was there.
 	 *
 	 * @param target the queue
-	 * @param positions the positions
 	 */
 	@JsonTypeName("40")
 	public record RemoveAt(PrimitiveId target, List<Long> positions) implements Command {
@@ -219,7 +215,6 @@ public final class QueueMessages {
 	 * Reads whether all of some elements are there. Answers {@link Result.Flag}.
 	 *
 	 * @param target the queue
-	 * @param elements the elements
 	 */
 	@JsonTypeName("34")
 	public record Contains(PrimitiveId target, List<byte[]> elements) implements Query {

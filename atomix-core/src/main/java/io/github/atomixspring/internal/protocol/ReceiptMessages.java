@@ -30,7 +30,6 @@ public final class ReceiptMessages {
 	/**
 	 * Asks how a request stands whose end may have been missed. Answers {@link Receipt}.
 	 *
-	 * @param target the primitive
 	 * @param request the number of the request, unique in the session
 	 * @param number the number of the receipt
 	 */
@@ -46,7 +45,6 @@ public final class ReceiptMessages {
 	 * Gives up waiting for the end of a request, which goes on. Answers
 	 * {@link Result.Flag}: whether it was awaited.
 	 *
-	 * @param target the primitive
 	 * @param request the number of the request
 	 */
 	@JsonTypeName("71")
@@ -60,7 +58,6 @@ public final class ReceiptMessages {
 	/**
 	 * An awaited request has ended.
 	 *
-	 * @param source the primitive
 	 * @param request the number of the request
 	 * @param status a status of {@link Receipt}
 	 */

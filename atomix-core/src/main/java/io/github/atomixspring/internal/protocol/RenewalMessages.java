@@ -39,11 +39,9 @@ public final class RenewalMessages {
 	 * carries out a command with the latter, in whichever {@link KeyForm} they are
 	 * stored. Answers as that command does.
 	 *
-	 * @param target the primitive
 	 * @param keys the keys or elements whose bytes are others now
 	 * @param values the values of the one key of the command whose bytes are others now,
 	 * where it is a primitive that finds values by their bytes
-	 * @param command the command
 	 * @param spellings the unset fields of the keys and then the values of the command,
 	 * or null
 	 */
@@ -103,7 +101,6 @@ public final class RenewalMessages {
 
 		/**
 		 * Returns the former bytes with their unset fields.
-		 * @return the spelling
 		 */
 		public KeyForm formerSpelling() {
 			return KeyForms.at(this.spellings, 0, this.former);
@@ -111,7 +108,6 @@ public final class RenewalMessages {
 
 		/**
 		 * Returns the present bytes with their unset fields.
-		 * @return the spelling
 		 */
 		public KeyForm presentSpelling() {
 			return KeyForms.at(this.spellings, 1, this.present);
@@ -120,9 +116,7 @@ public final class RenewalMessages {
 		/**
 		 * Returns whether something that is stored under the former bytes is what the key
 		 * stands for.
-		 * @param version its version
 		 * @param first the first version given at {@link FeatureLevel#RENEWAL}
-		 * @return whether it is
 		 */
 		public boolean concerns(long version, long first) {
 			return !this.shared || version < first;

@@ -41,7 +41,6 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 
 	/**
 	 * Returns about how many bytes the result takes beside its fixed part.
-	 * @return the weight
 	 */
 	default long weight() {
 		return 0;
@@ -115,7 +114,6 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	/**
 	 * Entries.
 	 *
-	 * @param entries the entries
 	 * @param stored the bytes under which the entries are stored, or null if they are
 	 * those that were asked for
 	 */
@@ -133,7 +131,6 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 		/**
 		 * Returns the bytes under which an entry is stored.
 		 * @param index the place of the entry
-		 * @return the bytes
 		 */
 		public byte[] storedKey(int index) {
 			return (this.stored != null) ? this.stored.get(index) : this.entries.get(index).key();
@@ -149,7 +146,6 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	/**
 	 * Values that were removed.
 	 *
-	 * @param values the values
 	 * @param more whether there are more than fit into one answer
 	 */
 	@JsonTypeName("31")
@@ -167,8 +163,6 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 
 	/**
 	 * Primitives.
-	 *
-	 * @param ids the ids
 	 */
 	@JsonTypeName("12")
 	record Primitives(List<PrimitiveId> ids) implements Result {
@@ -186,7 +180,6 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	/**
 	 * Sessions.
 	 *
-	 * @param sessions the sessions
 	 * @param lowestRevision the lowest {@link Revision} among them; 0 from an earlier
 	 * release
 	 */
@@ -206,7 +199,6 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	/**
 	 * A session.
 	 *
-	 * @param id the id
 	 * @param node the name of its node
 	 * @param timeout the timeout in milliseconds
 	 * @param remaining the replicated time until it expires, in milliseconds
@@ -255,7 +247,6 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	/**
 	 * What an operator sees of a primitive: no keys and no values.
 	 *
-	 * @param name its name
 	 * @param holder the node that holds or leads it, or null
 	 * @param token the token or term of the holder
 	 * @param waiting how many wait

@@ -50,7 +50,6 @@ public final class Revision {
 	 * Adds the revision of this software to the token of a session. Members of all
 	 * releases keep the token, so any later leader can tell the revision of a session.
 	 * @param unique what identifies the request to open the session
-	 * @return the token
 	 */
 	public static String token(String unique) {
 		return unique + "/" + LATEST;

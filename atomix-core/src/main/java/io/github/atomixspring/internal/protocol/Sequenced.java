@@ -46,7 +46,6 @@ public record Sequenced(long sequence, byte[] command, byte @Nullable [] renewed
 
 	/**
 	 * Returns how many bytes the encoded commands have.
-	 * @return the bytes
 	 */
 	public int size() {
 		return this.command.length + ((this.renewed != null) ? this.renewed.length : 0);

@@ -35,7 +35,6 @@ public sealed interface ServerFrame {
 	 * This member leads and serves the link.
 	 *
 	 * @param version the version of the protocol
-	 * @param clusterId the id of the cluster
 	 * @param members the addresses of its members as {@code host:port}, or null if not
 	 * known
 	 * @param partitions the number of partitions of the cluster; 0 from an earlier
@@ -68,8 +67,6 @@ public sealed interface ServerFrame {
 
 	/**
 	 * This member will never serve this node. The link is closed after it.
-	 *
-	 * @param reason the reason
 	 */
 	@JsonTypeName("3")
 	record Rejected(String reason) implements ServerFrame {
@@ -182,7 +179,6 @@ public sealed interface ServerFrame {
 
 		/**
 		 * Returns this frame as it is sent ahead of earlier ones.
-		 * @return the frame
 		 */
 		public Alive overtaking() {
 			return new Alive(this.number, this.members, this.renewal, this.lease, 0, true);

@@ -35,7 +35,6 @@ public final class SetMessages {
 	 * whether any was added.
 	 *
 	 * @param target the set
-	 * @param elements the elements
 	 * @param timeToLive the time to live; zero for the default of the set
 	 */
 	@JsonTypeName("30")
@@ -51,7 +50,6 @@ public final class SetMessages {
 	 * Removes elements. Answers {@link Result.Flag}: whether any was removed.
 	 *
 	 * @param target the set
-	 * @param elements the elements
 	 */
 	@JsonTypeName("31")
 	public record Remove(PrimitiveId target, List<byte[]> elements) implements Command {
@@ -93,7 +91,6 @@ public final class SetMessages {
 	 * {@link MapMessages.Get} does.
 	 *
 	 * @param target the set
-	 * @param elements the elements
 	 * @param spellings the unset fields of the elements, or null
 	 */
 	@JsonTypeName("40")
@@ -113,7 +110,6 @@ public final class SetMessages {
 	 * Reads whether all of some elements are there. Answers {@link Result.Flag}.
 	 *
 	 * @param target the set
-	 * @param elements the elements
 	 * @param spellings the unset fields of the elements, or null
 	 */
 	@JsonTypeName("30")

@@ -21,9 +21,6 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 
 /**
  * One setting of the configuration of a primitive.
- *
- * @param name the name
- * @param value the value
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record Setting(String name, String value) {

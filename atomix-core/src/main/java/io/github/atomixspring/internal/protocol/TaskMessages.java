@@ -47,7 +47,6 @@ public final class TaskMessages {
 	 * @param target the queue
 	 * @param request the number of the request, unique in the session
 	 * @param awaited whether to tell when the task is done
-	 * @param task the task
 	 */
 	@JsonTypeName("76")
 	public record Submit(PrimitiveId target, long request, boolean awaited, byte[] task) implements Command {
@@ -91,7 +90,6 @@ public final class TaskMessages {
 	 * @param pending the tasks that wait
 	 * @param running the tasks that are assigned
 	 * @param completed the tasks done since the queue was created
-	 * @param consumers the consumers
 	 */
 	@JsonTypeName("72")
 	public record Counts(long pending, long running, long completed, int consumers) implements Result {

@@ -33,7 +33,6 @@ public final class TopicMessages {
 	 * @param target the topic
 	 * @param request the number of the request, unique in the session
 	 * @param awaited whether to tell when all subscribers have received it
-	 * @param message the message
 	 */
 	@JsonTypeName("72")
 	public record Publish(PrimitiveId target, long request, boolean awaited, byte[] message) implements Command {
@@ -49,7 +48,6 @@ public final class TopicMessages {
 	 * session and not acknowledged, or zero.
 	 *
 	 * @param target the topic
-	 * @param number the number
 	 */
 	@JsonTypeName("73")
 	public record Received(PrimitiveId target, long number) implements Command, Releasing {
@@ -65,7 +63,6 @@ public final class TopicMessages {
 	 * @param source the topic
 	 * @param number the number of the message; it only increases
 	 * @param awaited whether its receipt is to be acknowledged
-	 * @param message the message
 	 */
 	@JsonTypeName("71")
 	public record Published(PrimitiveId source, long number, boolean awaited, byte[] message) implements Event {

@@ -74,7 +74,6 @@ public final class TransactionMessages {
 	/**
 	 * What is to be so when a transaction is committed.
 	 *
-	 * @param primitive the primitive
 	 * @param key the key in it; empty where there is only one thing
 	 * @param number the version of what is stored there, zero for nothing; or the token
 	 * or term of a claim

@@ -49,8 +49,6 @@ public final class TreeMessages {
 	/**
 	 * Returns whether a text is the path of a node below the root: a separator before
 	 * each name, names that are not empty, and not too long.
-	 * @param text the text
-	 * @return whether it is a path
 	 */
 	public static boolean isPath(String text) {
 		return text.length() > 1 && text.length() <= MAX_PATH_LENGTH && text.charAt(0) == SEPARATOR
@@ -59,8 +57,6 @@ public final class TreeMessages {
 
 	/**
 	 * Returns the key of a path in entries and events.
-	 * @param path the path
-	 * @return the key
 	 */
 	public static byte[] key(String path) {
 		return path.getBytes(StandardCharsets.UTF_8);
@@ -68,8 +64,6 @@ public final class TreeMessages {
 
 	/**
 	 * Returns the path with a key.
-	 * @param key the key
-	 * @return the path
 	 */
 	public static String path(byte[] key) {
 		return new String(key, StandardCharsets.UTF_8);
@@ -79,7 +73,6 @@ public final class TreeMessages {
 	 * Writes a node. Answers {@link Outcome}.
 	 *
 	 * @param target the tree
-	 * @param path the path
 	 * @param value the new bytes
 	 * @param timeToLive the time to live in milliseconds; zero for no limit
 	 * @param condition when to write; {@link Condition#VERSION} and
@@ -99,7 +92,6 @@ public final class TreeMessages {
 	 * Removes a node without children. Answers {@link Outcome}.
 	 *
 	 * @param target the tree
-	 * @param path the path
 	 * @param condition when to remove it
 	 */
 	@JsonTypeName("55")
@@ -119,7 +111,6 @@ public final class TreeMessages {
 	 * Reads a node. Answers {@link Result.Entries} with one entry or none.
 	 *
 	 * @param target the tree
-	 * @param path the path
 	 */
 	@JsonTypeName("52")
 	public record Get(PrimitiveId target, String path) implements Query {

@@ -74,8 +74,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	/**
 	 * Creates an instance that is not open yet, of a primitive that need not be created.
 	 * @param session the session of the node
-	 * @param type the type
-	 * @param name the name
 	 * @param onClose called once, when the instance is closed
 	 */
 	protected AbstractPrimitive(PrimitiveSession session, PrimitiveType type, String name, Runnable onClose) {
@@ -85,8 +83,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	/**
 	 * Creates an instance that is not open yet.
 	 * @param session the session of the node
-	 * @param type the type
-	 * @param name the name
 	 * @param configuration the configuration with which the primitive is created before
 	 * it is used, or null if it need not be created
 	 * @param onClose called once, when the instance is closed
@@ -123,7 +119,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	 * Creates the feed of this instance, in its constructor.
 	 * @param <L> the type of the listeners
 	 * @param resync tells a listener that it may have missed events
-	 * @return the feed
 	 */
 	protected final <L> EventFeed<L> newFeed(Consumer<L> resync) {
 		return newFeed(resync, () -> {
@@ -135,7 +130,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	 * @param <L> the type of the listeners
 	 * @param resync tells a listener that it may have missed events
 	 * @param onGap called in the mailbox when the instance itself may have missed some
-	 * @return the feed
 	 */
 	protected final <L> EventFeed<L> newFeed(Consumer<L> resync, Runnable onGap) {
 		EventFeed<L> created = new EventFeed<>(this.session, this.id, this.mailbox, resync, onGap);
@@ -164,7 +158,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	/**
 	 * Called for each event before the mailbox is, and before anything completes that the
 	 * event could belong to. By one thread at a time, in order; must be short.
-	 * @param event the event
 	 */
 	protected void observe(Event event) {
 	}
@@ -172,7 +165,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	/**
 	 * Called for each state of the session before the mailbox is, in order with the
 	 * events.
-	 * @param state the state
 	 */
 	protected void observe(SessionState state) {
 	}
@@ -187,7 +179,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	/**
 	 * Called in the mailbox for each event.
-	 * @param event the event
 	 */
 	protected abstract void handle(Event event);
 
@@ -201,7 +192,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	/**
 	 * Called in the mailbox for each state of the session.
 	 * @param id the id of the session
-	 * @param state the state
 	 */
 	protected void handle(long id, SessionState state) {
 	}
@@ -225,7 +215,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	/**
 	 * Returns the id on the cluster.
-	 * @return the id
 	 */
 	protected final PrimitiveId id() {
 		return this.id;
@@ -233,7 +222,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	/**
 	 * Returns the session of the node.
-	 * @return the session
 	 */
 	protected final PrimitiveSession session() {
 		return this.session;
@@ -241,7 +229,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	/**
 	 * Returns the lane of the blocking API.
-	 * @return the lane
 	 */
 	protected final OperationChannel lane() {
 		return this.lane;
@@ -269,7 +256,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	/**
 	 * Returns the mailbox in which the state of this instance lives.
-	 * @return the mailbox
 	 */
 	protected final Mailbox mailbox() {
 		return this.mailbox;
@@ -356,10 +342,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 		}
 	}
 
-	/**
-	 * Returns whether this instance was closed.
-	 * @return whether it was closed
-	 */
 	public final boolean isClosed() {
 		return this.closed.get();
 	}
@@ -375,7 +357,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	/**
 	 * Returns the exception for the use of a closed instance.
-	 * @return the exception
 	 */
 	protected final PrimitiveClosedException closedException() {
 		return new PrimitiveClosedException("This instance of " + this + " was closed");
@@ -383,7 +364,6 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	/**
 	 * Returns type and name: never what is stored, and without asking the cluster.
-	 * @return type and name
 	 */
 	@Override
 	public final String toString() {

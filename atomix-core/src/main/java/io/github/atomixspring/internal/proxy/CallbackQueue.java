@@ -75,7 +75,6 @@ public final class CallbackQueue {
 
 	/**
 	 * Adds a call that is never dropped.
-	 * @param call the call
 	 */
 	public void add(Runnable call) {
 		add(new Call(call, KEPT), call);
@@ -84,7 +83,6 @@ public final class CallbackQueue {
 	/**
 	 * Adds a call that may be dropped.
 	 * @param weight about how many bytes it keeps in memory
-	 * @param call the call
 	 * @param replacement makes up for this call and for all before it that may be dropped
 	 */
 	public void add(long weight, Runnable call, Runnable replacement) {

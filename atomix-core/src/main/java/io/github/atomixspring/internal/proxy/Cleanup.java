@@ -54,7 +54,6 @@ public final class Cleanup {
 
 	/**
 	 * Submits a command. Called in the mailbox.
-	 * @param command the command
 	 * @return the outcome of the first try
 	 */
 	public CompletableFuture<Result> submit(Command command) {
@@ -63,7 +62,6 @@ public final class Cleanup {
 
 	/**
 	 * Submits a command. Called in the mailbox.
-	 * @param command the command
 	 * @param wanted asked in the mailbox before each further try
 	 * @return the outcome of the first try
 	 */

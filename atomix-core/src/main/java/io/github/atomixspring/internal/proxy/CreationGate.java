@@ -56,8 +56,6 @@ public final class CreationGate {
 	/**
 	 * Creates a closed gate.
 	 * @param session the session of the node
-	 * @param id the primitive
-	 * @param configuration its configuration
 	 */
 	public CreationGate(PrimitiveSession session, PrimitiveId id, List<Setting> configuration) {
 		this.session = session;
@@ -109,8 +107,6 @@ public final class CreationGate {
 
 	/**
 	 * Returns whether an operation was refused because the primitive does not exist.
-	 * @param failure the failure
-	 * @return whether it does not exist
 	 */
 	public static boolean isMissing(Throwable failure) {
 		return AtomixException.unwrap(failure) instanceof CommandRejectedException rejected
@@ -163,7 +159,6 @@ public final class CreationGate {
 	 *
 	 * @param <T> the type of the result
 	 * @param operation starts the operation
-	 * @param result the result
 	 */
 	private record Passage<T>(Supplier<CompletableFuture<T>> operation, CompletableFuture<T> result) {
 

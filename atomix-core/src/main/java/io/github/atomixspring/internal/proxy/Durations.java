@@ -36,7 +36,6 @@ public final class Durations {
 	/**
 	 * Returns a positive duration in milliseconds, rounded up so that it never ends
 	 * early.
-	 * @param duration the duration
 	 * @param name the name of the parameter
 	 * @return the milliseconds, at least one
 	 * @throws IllegalArgumentException if it is not positive
@@ -51,7 +50,6 @@ public final class Durations {
 
 	/**
 	 * Returns a duration that can be converted to nanoseconds.
-	 * @param duration the duration
 	 * @return the duration, or a hundred years if it is longer
 	 */
 	public static Duration bounded(Duration duration) {

@@ -34,8 +34,6 @@ public record EncodedKey(KeyForm spelling, @Nullable Renewal renewal) {
 
 	/**
 	 * Returns a key that has always been written in one way.
-	 * @param bytes its bytes
-	 * @return the key
 	 */
 	public static EncodedKey of(byte[] bytes) {
 		return new EncodedKey(KeyForm.exact(bytes), null);
@@ -43,7 +41,6 @@ public record EncodedKey(KeyForm spelling, @Nullable Renewal renewal) {
 
 	/**
 	 * Returns what is written from that level on.
-	 * @return the bytes
 	 */
 	public byte[] bytes() {
 		return this.spelling.bytes();
@@ -51,7 +48,6 @@ public record EncodedKey(KeyForm spelling, @Nullable Renewal renewal) {
 
 	/**
 	 * Returns what is written below that level.
-	 * @return the bytes
 	 */
 	byte[] former() {
 		return (this.renewal != null) ? this.renewal.former() : bytes();
@@ -77,7 +73,6 @@ public record EncodedKey(KeyForm spelling, @Nullable Renewal renewal) {
 
 	/**
 	 * Returns about how many bytes a command needs for this key.
-	 * @return the size
 	 */
 	public int size() {
 		return size(this.spelling) + ((this.renewal != null) ? size(this.renewal.formerSpelling()) : 0);

@@ -65,7 +65,6 @@ public final class Encoding<T> {
 
 	/**
 	 * Creates an encoding.
-	 * @param codec the codec
 	 * @param what what it encodes, for messages
 	 * @param session the session of the node
 	 */
@@ -82,8 +81,6 @@ public final class Encoding<T> {
 
 	/**
 	 * Encodes a value.
-	 * @param value the value
-	 * @return its bytes
 	 */
 	public byte[] encode(T value) {
 		return encode(value, this.codec);
@@ -123,7 +120,6 @@ public final class Encoding<T> {
 	 * @param stored the bytes that are read
 	 * @param written the others
 	 * @param codec the codec that has written them
-	 * @return whether it is
 	 */
 	private boolean isReadAs(byte[] stored, byte[] written, Codec<T> codec) {
 		try {
@@ -158,7 +154,6 @@ public final class Encoding<T> {
 	/**
 	 * Encodes a key or an element, under which something is found. One that was decoded
 	 * by {@link #decodeKey} stands for the bytes that it comes from.
-	 * @param key the key
 	 * @return its bytes
 	 */
 	public EncodedKey encodeKey(T key) {
@@ -170,8 +165,6 @@ public final class Encoding<T> {
 
 	/**
 	 * Returns the bytes of {@link #encodeKey} without finding its other forms.
-	 * @param key the key
-	 * @return the bytes
 	 */
 	public byte[] bytesOfKey(T key) {
 		byte[] bytes = write(key, this.keyCodec::encode);
@@ -203,7 +196,6 @@ public final class Encoding<T> {
 
 	/**
 	 * Decodes a value.
-	 * @param bytes its bytes
 	 * @return the value
 	 */
 	public T decode(byte[] bytes) {
@@ -260,7 +252,6 @@ public final class Encoding<T> {
 	 * cannot be decoded.
 	 * @param contents the bytes of the result
 	 * @param reason why it cannot be decoded
-	 * @return the exception
 	 */
 	public static UnreadableResultException unreadable(List<byte[]> contents, CodecException reason) {
 		return new UnreadableResultException(
@@ -270,7 +261,6 @@ public final class Encoding<T> {
 
 	/**
 	 * Decodes a key or an element.
-	 * @param bytes its bytes
 	 * @return the key, which from now on stands for these bytes, whatever this node would
 	 * write for it
 	 */
@@ -318,7 +308,6 @@ public final class Encoding<T> {
 	/**
 	 * Chooses what is stored under a key: the latest, if there is something under each of
 	 * its forms.
-	 * @param key the key
 	 * @param entries what was found under its forms
 	 * @return the entry, or null if there is none
 	 */
@@ -343,7 +332,6 @@ public final class Encoding<T> {
 	/**
 	 * Returns whether a key may be stored under its former bytes although there is
 	 * something under the present ones.
-	 * @param key the key
 	 * @return whether both have to be looked at
 	 */
 	public boolean isAmbiguous(T key) {
@@ -372,9 +360,7 @@ public final class Encoding<T> {
 	/**
 	 * Returns whether an earlier release has written something for a value. Another value
 	 * may be read from it now.
-	 * @param value the value
 	 * @param stored what was written
-	 * @param version its version
 	 * @return whether it was written for the value, as far as anybody can tell
 	 */
 	private boolean isFormer(T value, byte[] stored, long version) {
@@ -402,9 +388,7 @@ public final class Encoding<T> {
 	/**
 	 * Returns whether two values are equal and only differ in what a key does not keep,
 	 * such as the order of a {@code LinkedHashMap}.
-	 * @param stored the bytes of one
 	 * @param written the bytes of the other
-	 * @return whether they are
 	 */
 	private boolean isSameKey(byte[] stored, byte[] written) {
 		if (this.keyCodec == this.codec) {

@@ -80,7 +80,6 @@ public final class EventFeed<L> {
 	/**
 	 * Creates a feed whose owner calls the listeners itself.
 	 * @param session the session of the node
-	 * @param id the primitive
 	 * @param mailbox the mailbox of the primitive
 	 * @param onGap called in the mailbox when events may have been missed
 	 */
@@ -98,17 +97,12 @@ public final class EventFeed<L> {
 		this.listeners = new ListenerSet<>(session::newSerialExecutor, "'" + id.name() + "'");
 	}
 
-	/**
-	 * Returns the listeners.
-	 * @return the listeners
-	 */
 	public ListenerSet<L> listeners() {
 		return this.listeners;
 	}
 
 	/**
 	 * Adds a listener.
-	 * @param listener the listener
 	 * @param closed the exception if the primitive was closed meanwhile
 	 * @return the registration, once the cluster knows of it
 	 */
@@ -158,7 +152,6 @@ public final class EventFeed<L> {
 	/**
 	 * Calls all listeners. Called in the mailbox.
 	 * @param event the event that the call tells of
-	 * @param call calls one
 	 */
 	public void publish(Event event, Consumer<L> call) {
 		publish(event, (listener) -> true, call);
@@ -169,7 +162,6 @@ public final class EventFeed<L> {
 	 * instead. Called in the mailbox.
 	 * @param event the event that the call tells of
 	 * @param concerned tells whether it concerns a listener
-	 * @param call calls one
 	 */
 	public void publish(Event event, Predicate<L> concerned, Consumer<L> call) {
 		announceGap();
@@ -224,7 +216,6 @@ public final class EventFeed<L> {
 
 	/**
 	 * Called in the mailbox for each state of the session.
-	 * @param state the state
 	 */
 	public void onState(SessionState state) {
 		if (state == SessionState.EXPIRED || state == SessionState.CLOSED) {

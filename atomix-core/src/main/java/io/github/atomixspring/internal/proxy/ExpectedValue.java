@@ -51,8 +51,6 @@ public final class ExpectedValue {
 	/**
 	 * Returns whether a value is the expected one.
 	 * @param stored the bytes of the value
-	 * @param version its version
-	 * @return whether it is
 	 */
 	public boolean matches(byte[] stored, long version) {
 		return this.bytes != null && (Arrays.equals(stored, this.bytes) || this.likeness.isAlike(stored, version));

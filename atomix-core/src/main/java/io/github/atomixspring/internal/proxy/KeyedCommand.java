@@ -40,7 +40,6 @@ public record KeyedCommand(Command command, @Nullable Command renewed) {
 
 	/**
 	 * Returns the command at the latest level.
-	 * @return the command
 	 */
 	public Command latest() {
 		return (this.renewed != null) ? this.renewed : this.command;
@@ -48,10 +47,7 @@ public record KeyedCommand(Command command, @Nullable Command renewed) {
 
 	/**
 	 * Makes a command about one key.
-	 * @param target the primitive
-	 * @param key the key
 	 * @param command makes the command from the bytes of the key
-	 * @return the command
 	 */
 	public static KeyedCommand of(PrimitiveId target, EncodedKey key, Function<byte[], Command> command) {
 		return of(target, List.of(key), (keys) -> command.apply(keys.get(0)));
@@ -59,10 +55,7 @@ public record KeyedCommand(Command command, @Nullable Command renewed) {
 
 	/**
 	 * Makes a command about several keys.
-	 * @param target the primitive
-	 * @param keys the keys
 	 * @param command makes the command from the bytes of the keys
-	 * @return the command
 	 */
 	public static KeyedCommand of(PrimitiveId target, List<EncodedKey> keys, Function<List<byte[]>, Command> command) {
 		return of(target, keys, List.of(), (words, values) -> command.apply(words));
@@ -70,11 +63,8 @@ public record KeyedCommand(Command command, @Nullable Command renewed) {
 
 	/**
 	 * Makes a command about values that are found by their bytes, too.
-	 * @param target the primitive
 	 * @param keys the keys; one if there are values
-	 * @param values the values of that key
 	 * @param command makes the command from the bytes of the keys and of the values
-	 * @return the command
 	 */
 	public static KeyedCommand of(PrimitiveId target, List<EncodedKey> keys, List<EncodedKey> values,
 			BiFunction<List<byte[]>, List<byte[]>, Command> command) {

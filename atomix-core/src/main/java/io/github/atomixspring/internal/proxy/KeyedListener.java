@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * A listener and the key it is for.
  *
  * @param <L> the type of the listener
- * @param listener the listener
  * @param key the key, or null for all keys
  */
 public record KeyedListener<L>(L listener, @Nullable EncodedKey key) {
@@ -38,8 +37,6 @@ public record KeyedListener<L>(L listener, @Nullable EncodedKey key) {
 
 	/**
 	 * Returns whether an event is for the listener.
-	 * @param changed the event
-	 * @return whether the listener is for it
 	 */
 	public boolean concerns(Event.EntryChanged changed) {
 		KeyForm stored = KeyForms.at(changed.spellings(), 0, changed.key());

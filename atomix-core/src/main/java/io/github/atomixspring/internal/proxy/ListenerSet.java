@@ -55,7 +55,6 @@ public final class ListenerSet<L> {
 
 	/**
 	 * Adds a listener.
-	 * @param listener the listener
 	 * @return the registration; after it was closed no further call begins
 	 */
 	public Entry<L> add(L listener) {
@@ -67,7 +66,6 @@ public final class ListenerSet<L> {
 
 	/**
 	 * Calls all listeners, however slow they are.
-	 * @param call calls one
 	 */
 	public void forEach(Consumer<L> call) {
 		this.entries.forEach((entry) -> entry.call(call));
@@ -75,7 +73,6 @@ public final class ListenerSet<L> {
 
 	/**
 	 * Returns the registrations.
-	 * @return the registrations
 	 */
 	public Iterable<Entry<L>> entries() {
 		return this.entries;
@@ -83,7 +80,6 @@ public final class ListenerSet<L> {
 
 	/**
 	 * Returns whether there is no listener.
-	 * @return whether it is empty
 	 */
 	public boolean isEmpty() {
 		return this.entries.isEmpty();
@@ -117,17 +113,12 @@ public final class ListenerSet<L> {
 			this.queue = new CallbackQueue(executor, set.source);
 		}
 
-		/**
-		 * Returns the listener.
-		 * @return the listener
-		 */
 		public L listener() {
 			return this.listener;
 		}
 
 		/**
 		 * Calls the listener after the calls before, however slow it is.
-		 * @param call calls it
 		 */
 		public void call(Consumer<L> call) {
 			this.queue.add(() -> invoke(call));
@@ -136,7 +127,6 @@ public final class ListenerSet<L> {
 		/**
 		 * Calls the listener after the calls before, unless too many wait for it.
 		 * @param weight about how many bytes the call keeps in memory
-		 * @param call calls it
 		 * @param replacement makes up for this call and for those before it that were
 		 * offered
 		 */
@@ -146,7 +136,6 @@ public final class ListenerSet<L> {
 
 		/**
 		 * Calls the listener at once. Only from within a call of it.
-		 * @param call calls it
 		 */
 		public void invoke(Consumer<L> call) {
 			try {

@@ -30,7 +30,6 @@ public final class Names {
 	/**
 	 * Checks a name.
 	 * @param what what it is the name of, for the exception
-	 * @param name the name
 	 * @return the name
 	 * @throws IllegalArgumentException if it is blank or has a control character
 	 */

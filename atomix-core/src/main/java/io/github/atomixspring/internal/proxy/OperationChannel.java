@@ -48,7 +48,6 @@ public final class OperationChannel implements WaitList.Gate {
 
 	/**
 	 * Creates a lane.
-	 * @param primitive the primitive
 	 * @param gate creates the primitive, or null if it need not be created
 	 */
 	OperationChannel(AbstractPrimitive primitive, @Nullable CreationGate gate) {
@@ -63,7 +62,6 @@ public final class OperationChannel implements WaitList.Gate {
 
 	/**
 	 * Returns the lane of the async API.
-	 * @return the lane
 	 */
 	public OperationChannel forUsers() {
 		return new OperationChannel(this.primitive, this.gate, Caller.ASYNC);
@@ -72,7 +70,6 @@ public final class OperationChannel implements WaitList.Gate {
 	/**
 	 * Returns the lane of callers that block, also if they are interrupted, until each of
 	 * their commands is answered. Reads of other threads do not wait for those.
-	 * @return the lane
 	 */
 	public OperationChannel blocking() {
 		return new OperationChannel(this.primitive, this.gate, Caller.BLOCKING);
@@ -80,7 +77,6 @@ public final class OperationChannel implements WaitList.Gate {
 
 	/**
 	 * Returns the id of the primitive on the cluster.
-	 * @return the id
 	 */
 	public PrimitiveId id() {
 		return this.primitive.id();
@@ -88,7 +84,6 @@ public final class OperationChannel implements WaitList.Gate {
 
 	/**
 	 * Returns the session of the node.
-	 * @return the session
 	 */
 	public PrimitiveSession session() {
 		return this.primitive.session();
@@ -100,7 +95,6 @@ public final class OperationChannel implements WaitList.Gate {
 	 * callback it would wait for itself.
 	 * @param <T> the type of the result
 	 * @param future the future, which completes on an internal thread
-	 * @return the future for the caller
 	 */
 	public <T> CompletableFuture<T> expose(CompletableFuture<T> future) {
 		return (this.caller == Caller.ASYNC) ? session().expose(future) : future;
@@ -146,9 +140,7 @@ public final class OperationChannel implements WaitList.Gate {
 	/**
 	 * Submits a command.
 	 * @param <R> the type of the result
-	 * @param command the command
 	 * @param result the type of the result
-	 * @return the result
 	 */
 	public <R extends Result> CompletableFuture<R> submit(Command command, Class<R> result) {
 		return submit(new KeyedCommand(command, null), result);
@@ -157,9 +149,7 @@ public final class OperationChannel implements WaitList.Gate {
 	/**
 	 * Submits a command about keys or elements.
 	 * @param <R> the type of the result
-	 * @param wording the command
 	 * @param result the type of the result
-	 * @return the result
 	 */
 	public <R extends Result> CompletableFuture<R> submit(KeyedCommand wording, Class<R> result) {
 		return pass(() -> send(wording).thenApply(result::cast));
@@ -173,10 +163,8 @@ public final class OperationChannel implements WaitList.Gate {
 	/**
 	 * Asks a query.
 	 * @param <R> the type of the result
-	 * @param query the query
 	 * @param consistency how fresh the answer is
 	 * @param result the type of the result
-	 * @return the result
 	 */
 	public <R extends Result> CompletableFuture<R> query(Query query, ReadConsistency consistency, Class<R> result) {
 		Objects.requireNonNull(consistency, "'consistency' must not be null");
@@ -185,7 +173,6 @@ public final class OperationChannel implements WaitList.Gate {
 
 	/**
 	 * Submits a command that is answered with yes or no.
-	 * @param command the command
 	 * @return the answer
 	 */
 	public CompletableFuture<Boolean> flag(Command command) {
@@ -194,7 +181,6 @@ public final class OperationChannel implements WaitList.Gate {
 
 	/**
 	 * Submits a command about keys or elements that is answered with yes or no.
-	 * @param wording the command
 	 * @return the answer
 	 */
 	public CompletableFuture<Boolean> flag(KeyedCommand wording) {
@@ -203,7 +189,6 @@ public final class OperationChannel implements WaitList.Gate {
 
 	/**
 	 * Asks a query that is answered with yes or no.
-	 * @param query the query
 	 * @param consistency how fresh the answer is
 	 * @return the answer
 	 */
@@ -213,7 +198,6 @@ public final class OperationChannel implements WaitList.Gate {
 
 	/**
 	 * Asks how many there are of something.
-	 * @param query the query
 	 * @param consistency how fresh the answer is
 	 * @return the number, as collections count
 	 */
@@ -224,9 +208,7 @@ public final class OperationChannel implements WaitList.Gate {
 
 	/**
 	 * Asks for entries.
-	 * @param query the query
 	 * @param consistency how fresh the answer is
-	 * @return the entries
 	 */
 	public CompletableFuture<List<KeyValue>> entries(Query query, ReadConsistency consistency) {
 		return query(query, consistency, Result.Entries.class).thenApply(Result.Entries::entries);
@@ -236,7 +218,6 @@ public final class OperationChannel implements WaitList.Gate {
 	 * Adds a listener.
 	 * @param <L> the type of the listeners
 	 * @param feed the listeners
-	 * @param listener the listener
 	 * @return the registration, once the cluster knows of it
 	 */
 	public <L> CompletableFuture<Registration> listen(EventFeed<L> feed, L listener) {

@@ -37,7 +37,6 @@ final class OriginalBytes {
 
 	/**
 	 * Takes note of an object that was read.
-	 * @param object the object
 	 * @param stored the bytes it was read from
 	 * @param written the bytes that this node writes for it
 	 */
@@ -53,7 +52,6 @@ final class OriginalBytes {
 
 	/**
 	 * Returns the bytes for which an object stands.
-	 * @param object the object
 	 * @param written the bytes that this node writes for it
 	 * @return the bytes it was read from, or null if there is no note of it or it has
 	 * changed since then

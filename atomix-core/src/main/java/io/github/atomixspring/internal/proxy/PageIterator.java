@@ -86,7 +86,6 @@ public final class PageIterator<T> implements Iterator<T> {
 	 * Returns an iterator over what the items stand for.
 	 * @param <R> the type
 	 * @param mapping maps an item
-	 * @return the iterator
 	 */
 	public <R> Iterator<R> map(Function<T, R> mapping) {
 		return new Iterator<>() {

@@ -66,7 +66,6 @@ public final class Wait<T> {
 	/**
 	 * Returns the number under which it was granted. Only for the owner of a grant, or in
 	 * the mailbox.
-	 * @return the number
 	 */
 	public long number() {
 		return this.number;

@@ -105,7 +105,6 @@ public final class WaitList<T> {
 	/**
 	 * Creates an empty instance.
 	 * @param session the session of the node
-	 * @param id the primitive
 	 * @param mailbox the mailbox of the primitive
 	 * @param protocol how the primitive talks about waiting
 	 */
@@ -122,7 +121,6 @@ public final class WaitList<T> {
 	 * @param request submits the request with the given number; called in the mailbox,
 	 * and again with another number where the wait is put to the cluster again. Repeating
 	 * a request must be answered as it stands
-	 * @return the wait
 	 */
 	public Wait<T> begin(LongFunction<CompletableFuture<Result>> request) {
 		Wait<T> wait = new Wait<>(request, this.session.newWait(this.id, Optional::isEmpty));
@@ -132,11 +130,9 @@ public final class WaitList<T> {
 
 	/**
 	 * Begins a wait whose request has to pass a gate.
-	 * @param gate the gate
 	 * @param request makes the request with the given number; called in the mailbox, and
 	 * again with another number where the wait is put to the cluster again. Repeating a
 	 * request must be answered as it stands
-	 * @return the wait
 	 */
 	public Wait<T> begin(Gate gate, LongFunction<Command> request) {
 		return begin((number) -> gate.submit(request.apply(number), () -> isLeaving(number)));
@@ -145,7 +141,6 @@ public final class WaitList<T> {
 	/**
 	 * Ends a wait after a time: its outcome is empty then, unless the grant is final and
 	 * came before.
-	 * @param wait the wait
 	 * @param timeout the time, positive
 	 */
 	public void limit(Wait<T> wait, Duration timeout) {
@@ -156,7 +151,6 @@ public final class WaitList<T> {
 	/**
 	 * Ends a wait as if its time had run out. Its outcome says whether it was granted
 	 * before.
-	 * @param wait the wait
 	 */
 	public void end(Wait<T> wait) {
 		this.mailbox.execute(() -> {
@@ -169,7 +163,6 @@ public final class WaitList<T> {
 	/**
 	 * Ends a wait whose owner does not want the outcome any more. What was granted is
 	 * given back, unless it is final.
-	 * @param wait the wait
 	 */
 	public void withdraw(Wait<T> wait) {
 		this.mailbox.execute(() -> {
@@ -210,7 +203,6 @@ public final class WaitList<T> {
 
 	/**
 	 * Lets the cluster decide whether a final grant or the withdrawal came first.
-	 * @param wait the wait
 	 */
 	private void decide(Wait<T> wait) {
 		if (wait.isWithdrawing()) {
@@ -264,7 +256,6 @@ public final class WaitList<T> {
 	/**
 	 * Ends a wait whose owner does not want the outcome any more, with an exception. Does
 	 * nothing if it has an outcome. Called in the mailbox.
-	 * @param wait the wait
 	 * @param reason the exception
 	 */
 	public void withdraw(Wait<T> wait, Throwable reason) {
@@ -278,9 +269,7 @@ public final class WaitList<T> {
 	 * Returns a future for users. Whatever ends it but the outcome itself withdraws the
 	 * wait, and a grant that finds it ended is given back.
 	 * @param <R> the type of the future
-	 * @param wait the wait
 	 * @param mapping makes the value of the future from what was granted
-	 * @return the future
 	 */
 	public <R> CompletableFuture<R> expose(Wait<T> wait, Function<Optional<T>, R> mapping) {
 		return expose(wait, mapping, () -> {
@@ -292,10 +281,8 @@ public final class WaitList<T> {
 	 * wait, and a grant that finds it ended is given back. One that cannot be mapped is
 	 * taken all the same: it would only be in the way of others.
 	 * @param <R> the type of the future
-	 * @param wait the wait
 	 * @param mapping makes the value of the future from what was granted
 	 * @param taken called when the future has taken what was granted
-	 * @return the future
 	 */
 	public <R> CompletableFuture<R> expose(Wait<T> wait, Function<Optional<T>, R> mapping, Runnable taken) {
 		CompletableFuture<R> exposed = new CompletableFuture<>();
@@ -434,7 +421,6 @@ public final class WaitList<T> {
 
 	/**
 	 * Called in the mailbox for each state of the session.
-	 * @param state the state
 	 */
 	public void onState(SessionState state) {
 		switch (state) {
@@ -570,7 +556,6 @@ public final class WaitList<T> {
 
 	/**
 	 * Returns whether a wait ended before and went on only for the answer that came now.
-	 * @param wait the wait
 	 * @return whether there is nothing more to wait for
 	 */
 	private boolean hasEnded(Wait<T> wait) {
@@ -595,7 +580,6 @@ public final class WaitList<T> {
 	/**
 	 * Withdraws a request of which a command is on its way: it may be applied after what
 	 * made the cluster forget the request.
-	 * @param wait the wait
 	 */
 	private void giveBackIfAsked(Wait<T> wait) {
 		if (wait.isAsked()) {
@@ -617,7 +601,6 @@ public final class WaitList<T> {
 		/**
 		 * Returns what an answer to a request says.
 		 * @param result the result of the command
-		 * @return the answer
 		 */
 		Answer<T> answer(Result result);
 
@@ -625,7 +608,6 @@ public final class WaitList<T> {
 		 * Returns the command that withdraws a request, or gives back what was granted
 		 * for it; for a request that is not known it does nothing.
 		 * @param number the number of the request
-		 * @return the command
 		 */
 		Command withdrawal(long number);
 
@@ -676,7 +658,6 @@ public final class WaitList<T> {
 		 * Returns whether what was granted cannot be given back. The end of a wait is
 		 * then decided by the cluster: {@link #answer(Result)} is asked what the answer
 		 * to the withdrawal says, a grant that came before or a refusal.
-		 * @return whether a grant is final
 		 */
 		default boolean isFinal() {
 			return false;
@@ -687,7 +668,6 @@ public final class WaitList<T> {
 		 * somebody has seen it. The end of a wait must not hide that: while a request is
 		 * not answered, a wait ends with the answer, or with
 		 * {@link UnknownOutcomeException} if that is lost.
-		 * @return whether a grant can be lost
 		 */
 		default boolean isPerishable() {
 			return false;
@@ -710,7 +690,6 @@ public final class WaitList<T> {
 		 * It is granted.
 		 * @param <T> the type of what is granted
 		 * @param grant what is granted
-		 * @return the answer
 		 */
 		public static <T> Answer<T> granted(T grant) {
 			return new Answer<>(false, false, Optional.of(grant));
@@ -719,7 +698,6 @@ public final class WaitList<T> {
 		/**
 		 * It is queued.
 		 * @param <T> the type of what is granted
-		 * @return the answer
 		 */
 		public static <T> Answer<T> queued() {
 			return new Answer<>(true, false, Optional.empty());
@@ -728,7 +706,6 @@ public final class WaitList<T> {
 		/**
 		 * It is queued and will have to collect what it waits for.
 		 * @param <T> the type of what is granted
-		 * @return the answer
 		 */
 		public static <T> Answer<T> collecting() {
 			return new Answer<>(true, true, Optional.empty());
@@ -737,7 +714,6 @@ public final class WaitList<T> {
 		/**
 		 * It is refused.
 		 * @param <T> the type of what is granted
-		 * @return the answer
 		 */
 		public static <T> Answer<T> refused() {
 			return new Answer<>(false, false, Optional.empty());
@@ -754,7 +730,6 @@ public final class WaitList<T> {
 		/**
 		 * Submits a command, in the mailbox, as soon as it may pass, unless it is not
 		 * wanted any more then.
-		 * @param command the command
 		 * @param wanted whether it is still wanted, asked in the mailbox
 		 * @return the result, never completed if the command was not wanted
 		 */

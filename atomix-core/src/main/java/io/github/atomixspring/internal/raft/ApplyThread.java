@@ -47,7 +47,6 @@ final class ApplyThread {
 	/**
 	 * Waits until no snapshot is being loaded. One that is installed before that would be
 	 * forgotten, and nothing would ever be applied again.
-	 * @param division the division
 	 * @throws IOException if that takes too long, or the thread has ended
 	 */
 	static void awaitApplying(RaftServer.Division division) throws IOException {
@@ -73,7 +72,6 @@ final class ApplyThread {
 	 * Has the thread end after its present entry, before the division is closed. Ratis
 	 * would wait until all that is committed is applied, which never happens once an
 	 * entry or a snapshot has failed.
-	 * @param division the division
 	 */
 	@SuppressWarnings("unchecked")
 	static void stop(RaftServer.Division division) {

@@ -112,7 +112,6 @@ public final class Carryover {
 	 * Makes a sealed log that of a new group with one voter.
 	 * @param from the directory of the sealed log
 	 * @param to the directory of the group
-	 * @param voter the voter
 	 * @throws IOException if that fails
 	 */
 	public void inherit(Path from, Path to, PeerInfo voter) throws IOException {
@@ -131,7 +130,6 @@ public final class Carryover {
 
 	/**
 	 * Makes the directory of a member with one partition ready for a division.
-	 * @param storage the directory
 	 * @throws StorageException if that cannot be done, or if something is missing
 	 */
 	public void prepare(StorageDirectory storage) {

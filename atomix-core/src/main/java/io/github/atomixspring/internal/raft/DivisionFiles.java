@@ -176,7 +176,6 @@ final class DivisionFiles {
 
 	/**
 	 * Returns whether the files are enough to open the division again.
-	 * @return whether they are
 	 */
 	boolean areComplete() {
 		try {
@@ -243,7 +242,6 @@ final class DivisionFiles {
 
 	/**
 	 * Returns whether an entry may be acknowledged.
-	 * @param index its index
 	 * @return whether the next division will have it
 	 */
 	boolean isKept(long index) {

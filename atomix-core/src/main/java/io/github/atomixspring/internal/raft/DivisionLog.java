@@ -142,7 +142,6 @@ class DivisionLog implements RaftLogAccess {
 
 	/**
 	 * Returns whether this member leads and has applied everything of earlier terms.
-	 * @return whether it is so
 	 */
 	boolean isReady() {
 		return this.division.getInfo().isLeaderReady();

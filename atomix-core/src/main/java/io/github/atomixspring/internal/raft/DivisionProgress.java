@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * How far a division has come at one moment and, if it leads, how far its followers have.
  *
- * @param role its role
  * @param campaigning whether an election of its own is under way
  * @param start the index of the first entry in its log
  * @param last the index of the last one
@@ -49,7 +48,6 @@ public record DivisionProgress(RaftPeerRole role, boolean campaigning, long star
 
 	/**
 	 * Looks at a division. May wait for its log.
-	 * @param division the division
 	 * @param campaigning whether an election of its own is under way
 	 * @return its progress, or null if the members are being changed at the moment
 	 */

@@ -133,11 +133,9 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 
 	/**
 	 * Creates a state machine.
-	 * @param snapshots its snapshots
 	 * @param listener told of what it does
 	 * @param failures told when it cannot go on
 	 * @param level the greatest feature level that it knows
-	 * @return the state machine
 	 */
 	RatisStateMachine create(SnapshotStore snapshots, DivisionListener listener, FailureListener failures, int level) {
 		return new RatisStateMachine(snapshots, listener, failures, level);

@@ -47,11 +47,11 @@ public final class FileMonitor {
 	private static final String ADVICE = "If a cleaner of temporary files did that, set atomix.storage.directory"
 			+ " to a directory that it leaves alone";
 
-	private final Interval checkTimer = new Interval(TimeUnit.SECONDS.toNanos(1));
+	private final Interval checkTimer = new Interval(TimeUnit.SECONDS.toNanos(1), System::nanoTime);
 
-	private final Interval touchTimer = new Interval(TimeUnit.MINUTES.toNanos(10));
+	private final Interval touchTimer = new Interval(TimeUnit.MINUTES.toNanos(10), System::nanoTime);
 
-	private final Interval failureLog = new Interval(TimeUnit.MINUTES.toNanos(1));
+	private final Interval failureLog = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
 	private final StorageDirectory storage;
 

@@ -202,7 +202,6 @@ public final class GroupDirectory {
 	 * Makes a peer the only voter, whatever the log says. The configuration gets the
 	 * index behind the log, where that peer writes the same one when it has elected
 	 * itself.
-	 * @param peer the peer
 	 * @throws IOException if it cannot be written
 	 */
 	public void setOnlyVoter(PeerInfo peer) throws IOException {

@@ -39,7 +39,6 @@ public final class KnownLeader {
 
 	/**
 	 * Returns the leader of a division.
-	 * @param division the division
 	 * @return the peer that leads, or null if none is known or a listener has not heard
 	 * of it for as long as voters wait at most
 	 */
@@ -51,7 +50,6 @@ public final class KnownLeader {
 
 	/**
 	 * Returns the node of the leader of a division.
-	 * @param division the division
 	 * @return the id of the node, or null as above
 	 */
 	public static @Nullable String nodeOf(RaftServer.Division division) {

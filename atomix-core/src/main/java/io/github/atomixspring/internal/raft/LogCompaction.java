@@ -80,9 +80,9 @@ final class LogCompaction {
 
 	private static final long PURGE_SECONDS = 10;
 
-	private final Interval retryWhileFull = new Interval(TimeUnit.MINUTES.toNanos(1));
+	private final Interval retryWhileFull = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
-	private final Interval warnings = new Interval(TimeUnit.MINUTES.toNanos(1));
+	private final Interval warnings = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
 	private final AtomicBoolean scheduled = new AtomicBoolean();
 
@@ -118,10 +118,8 @@ final class LogCompaction {
 
 	/**
 	 * Creates an instance.
-	 * @param limits the limits
 	 * @param directory the directory of the segments
 	 * @param snapshots the snapshots of the division
-	 * @param division the division
 	 * @param takeSnapshot begins a snapshot unless one is being written
 	 */
 	LogCompaction(LogLimits limits, Path directory, SnapshotStore snapshots, RaftServer.Division division,

@@ -86,7 +86,6 @@ record LogLimits(int partitions, long segmentBytes, boolean automatic, boolean a
 
 	/**
 	 * Returns how much this log grows between two snapshots of a small state.
-	 * @return the bytes
 	 */
 	long intervalBytes() {
 		return Math.max(INTERVAL_BYTES / this.partitions, this.segmentBytes);
@@ -96,7 +95,6 @@ record LogLimits(int partitions, long segmentBytes, boolean automatic, boolean a
 	 * Returns how much this log keeps behind its snapshot for a member that needs it.
 	 * @param snapshotBytes the size of the snapshot, which that member gets otherwise
 	 * @param spare the room on the disk above the reserve
-	 * @return the bytes
 	 */
 	long catchUpBytes(long snapshotBytes, long spare) {
 		return Math.max(Math.max(intervalBytes(), snapshotBytes),

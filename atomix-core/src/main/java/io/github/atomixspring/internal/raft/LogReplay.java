@@ -53,7 +53,6 @@ public final class LogReplay {
 	 * @param directory the directory of the Raft group
 	 * @param closed the closed state machine of this log, or null. Its state is taken
 	 * over and changed, since the heap may have no room for a second one
-	 * @return the state
 	 * @throws IOException if nothing can be read
 	 */
 	public static ReplicatedState stateAtEnd(Path directory, @Nullable StateMachine closed) throws IOException {

@@ -66,7 +66,6 @@ final class PeerChange {
 	 * Creates an instance.
 	 * @param division the division, which leads
 	 * @param before the peers before the change
-	 * @param after the peers after it
 	 * @param resignation makes the division give up its leadership
 	 */
 	PeerChange(RaftServer.Division division, List<PeerInfo> before, List<PeerInfo> after,

@@ -149,8 +149,8 @@ public final class PeerReconnector {
 			}
 			if (this.told == null && division.getInfo().isLeader()) {
 				this.told = division;
-				logger.warn("Member '{}' leads and hears nothing of member '{}' at {}", PeerReconnector.this.node, name(),
-						this.peer.getAddress());
+				logger.warn("Member '{}' leads and hears nothing of member '{}' at {}", PeerReconnector.this.node,
+						name(), this.peer.getAddress());
 			}
 			this.reconnection = PeerReconnector.this.client
 				.term(this.peer.getAddress(), division.getGroup().getGroupId().getUuid().toString(),

@@ -48,7 +48,6 @@ public final class PendingRejoin {
 
 	/**
 	 * Returns whether a removal of the member means that it is to come back.
-	 * @return whether it does
 	 */
 	public boolean isExpected() {
 		Wish current = this.wish;
@@ -65,7 +64,6 @@ public final class PendingRejoin {
 
 	/**
 	 * Returns whether the member is to leave now.
-	 * @return whether it is
 	 */
 	public boolean isDue() {
 		Wish current = this.wish;

@@ -103,7 +103,8 @@ final class RaftCallFilter implements ServerInterceptor {
 		@Override
 		public void onMessage(Q message) {
 			RaftRpcRequestProto header = header(message);
-			if (!this.refused && (header == null || RaftCallFilter.this.peer.equals(header.getReplyId().toStringUtf8()))) {
+			if (!this.refused
+					&& (header == null || RaftCallFilter.this.peer.equals(header.getReplyId().toStringUtf8()))) {
 				super.onMessage(message);
 			}
 			else if (!this.refused) {

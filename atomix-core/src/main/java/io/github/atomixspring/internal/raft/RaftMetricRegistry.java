@@ -141,7 +141,6 @@ final class RaftMetricRegistry implements RatisMetricRegistry {
 	 * Counts for Ratis.
 	 *
 	 * @param metrics knows whether anybody listens
-	 * @param metric the metric
 	 */
 	private record Counter(RaftMetrics metrics, RaftMetric.Counter metric) implements LongCounter {
 
@@ -166,7 +165,6 @@ final class RaftMetricRegistry implements RatisMetricRegistry {
 	 * Measures for Ratis.
 	 *
 	 * @param metrics knows whether anybody listens
-	 * @param metric the metric
 	 */
 	private record Timer(RaftMetrics metrics, RaftMetric.Timer metric) implements Timekeeper {
 

@@ -171,8 +171,6 @@ public final class RaftNode {
 	 * afterwards with the addresses of now. Needed up to Ratis 3.3.0.
 	 * @param builder the builder, complete but for the group
 	 * @param properties the properties in the builder
-	 * @param groups the groups
-	 * @return the server
 	 * @throws IOException if it cannot be built
 	 */
 	private static RaftServer build(RaftServer.Builder builder, RaftProperties properties, List<RaftGroup> groups)
@@ -221,7 +219,6 @@ public final class RaftNode {
 
 	/**
 	 * Returns the groups of the partitions of a cluster.
-	 * @param clusterId the id of the cluster
 	 * @param partitions their number
 	 * @param peers the peers; none if the leaders are to add this one
 	 * @return the groups by partition
@@ -237,8 +234,6 @@ public final class RaftNode {
 	 * Returns the peers with which a listener waits to be added. With none at all, Ratis
 	 * takes it for a voter until it starts again. Needed up to Ratis 3.3.0.
 	 * @param peer its id
-	 * @param address its address
-	 * @return the peers
 	 */
 	public static List<PeerInfo> peersOfNewListener(String peer, String address) {
 		return List.of(new PeerInfo(peer, address, true));
@@ -309,7 +304,6 @@ public final class RaftNode {
 
 	/**
 	 * Returns the divisions of all partitions that there are.
-	 * @return the divisions
 	 */
 	public List<RaftServer.Division> divisions() {
 		List<RaftServer.Division> divisions = new ArrayList<>();
@@ -336,9 +330,7 @@ public final class RaftNode {
 
 	/**
 	 * Returns what confirms the leadership of a division.
-	 * @param division the division
 	 * @param client asks members that the leader has no wire to
-	 * @return the check
 	 */
 	public LeadershipCheck leadershipCheck(RaftServer.Division division, TermClient client) {
 		return new QuorumCheck(division, this.replication.terms(client));
@@ -372,8 +364,6 @@ public final class RaftNode {
 	 * Returns whether a division has an election of its own under way. A candidate whose
 	 * election has failed, since it could not write its vote, never begins another one.
 	 * Needed up to Ratis 3.3.0.
-	 * @param division the division
-	 * @return whether it has
 	 */
 	public boolean isCampaigning(RaftServer.Division division) {
 		return division.getInfo().isCandidate() && this.threads.isAlive(division.getMemberId() + "-LeaderElection");
@@ -524,7 +514,6 @@ public final class RaftNode {
 
 	/**
 	 * Has a division give its leadership away.
-	 * @param division the division
 	 * @param successor who is to have it; null for whoever is elected, which Ratis does
 	 * even while members are being changed
 	 * @param timeoutMillis how long that may take

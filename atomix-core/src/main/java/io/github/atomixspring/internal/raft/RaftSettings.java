@@ -40,7 +40,6 @@ final class RaftSettings {
 	/**
 	 * Returns the settings of a member.
 	 * @param config the configuration of the member
-	 * @return the settings
 	 */
 	static RaftProperties of(MemberConfig config) {
 		RaftProperties properties = new RaftProperties();

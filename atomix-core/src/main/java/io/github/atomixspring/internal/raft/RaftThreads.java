@@ -92,7 +92,6 @@ final class RaftThreads extends ThreadGroup {
 	 * Returns whether a thread, of whatever group, is running code of a class.
 	 * @param name the name of the thread
 	 * @param type the name of the class
-	 * @return whether it is
 	 */
 	static boolean isIn(String name, String type) {
 		return Thread.getAllStackTraces()
@@ -178,8 +177,6 @@ final class RaftThreads extends ThreadGroup {
 	 * Returns whether a thread is one of the server. The group also has threads of pools
 	 * and timers that all servers share and that only were started by one of its own;
 	 * those do not have its name.
-	 * @param thread the thread
-	 * @return whether it is
 	 */
 	private boolean isOwn(Thread thread) {
 		return thread.getName().startsWith(getName() + "@");

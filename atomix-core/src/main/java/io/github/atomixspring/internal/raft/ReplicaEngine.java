@@ -41,7 +41,6 @@ public interface ReplicaEngine {
 	 * closed by then.
 	 * @param failures told when the division cannot go on
 	 * @param headroom knows the room on the disks and in the heaps
-	 * @return the state machine
 	 */
 	StateMachine newStateMachine(FailureListener failures, Headroom headroom);
 
@@ -55,8 +54,6 @@ public interface ReplicaEngine {
 	/**
 	 * Serves a division that has started. Its leadership is observed through the state
 	 * machine.
-	 * @param division the division
-	 * @param clusterId the id of the cluster
 	 * @param check confirms for reads that the division leads
 	 */
 	void serve(RaftServer.Division division, String clusterId, LeadershipCheck check);
@@ -83,7 +80,6 @@ public interface ReplicaEngine {
 
 	/**
 	 * Returns the gateway, which redirects links while it does not lead.
-	 * @return the gateway
 	 */
 	LinkAcceptor acceptor();
 
@@ -95,13 +91,11 @@ public interface ReplicaEngine {
 
 	/**
 	 * Returns the greatest number that the state has given, as far as it is applied here.
-	 * @return the number
 	 */
 	long lastNumber();
 
 	/**
 	 * Returns whether this member leads.
-	 * @return whether it leads
 	 */
 	boolean isLeading();
 
@@ -113,13 +107,11 @@ public interface ReplicaEngine {
 
 	/**
 	 * Returns the reader of the local state.
-	 * @return the reader
 	 */
 	LocalReader localReader();
 
 	/**
 	 * Returns what is known of the state machine.
-	 * @return the status
 	 */
 	EngineStatus status();
 
@@ -137,7 +129,6 @@ public interface ReplicaEngine {
 
 	/**
 	 * Returns the greatest feature level that is known here.
-	 * @return the level
 	 */
 	int knownLevel();
 
@@ -177,14 +168,11 @@ public interface ReplicaEngine {
 
 	/**
 	 * Captures the state as soon as this member has applied an index. It need not lead.
-	 * @param index the index
-	 * @return the state
 	 */
 	CompletableFuture<CapturedState> capture(long index);
 
 	/**
 	 * Appends a piece of a backup.
-	 * @param piece the piece
 	 * @return how far the backup was brought back after it; fails if this member does not
 	 * lead
 	 */

@@ -39,7 +39,6 @@ import org.jspecify.annotations.Nullable;
  * All that a division knew when it was closed, in memory: the state, the entries that
  * were not applied yet, the term and vote, and the configuration.
  *
- * @param state the state
  * @param applied the last entry that the state has applied; the index is -1 if none
  * @param tail the entries after that one
  * @param metadata knows the term and vote that were written last

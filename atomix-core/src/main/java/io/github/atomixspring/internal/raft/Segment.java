@@ -37,7 +37,6 @@ import org.apache.ratis.util.SizeInBytes;
 /**
  * A file of a Raft log.
  *
- * @param file the file
  * @param first the index of its first entry
  * @param last the index of its last entry, or {@link Long#MAX_VALUE} while it is open
  */

@@ -42,7 +42,6 @@ final class SegmentedLogs {
 	/**
 	 * Deletes the closed segments up to an entry. The public method keeps a number of
 	 * entries, however large they are.
-	 * @param log the log
 	 * @param index the entry, which a durable snapshot must cover
 	 * @return completes when the files are deleted; never if a snapshot of the leader
 	 * replaces the log before that
@@ -56,7 +55,6 @@ final class SegmentedLogs {
 	 * Drops segments from the cache if that is over its limit. While a follower is
 	 * behind, a leader drops at most one segment for each that it adds, so that the cache
 	 * keeps whatever it has once missed.
-	 * @param log the log
 	 */
 	static void evict(SegmentedRaftLog log) {
 		if (EVICT != null) {

@@ -217,7 +217,6 @@ class SnapshotStore {
 	/**
 	 * Returns whether the state has no snapshot that the log reaches back to, so that one
 	 * must be written.
-	 * @return whether it is so
 	 */
 	boolean isRequired() {
 		return this.required;
@@ -362,7 +361,6 @@ class SnapshotStore {
 
 	/**
 	 * Returns how much was applied after the last durable snapshot.
-	 * @return the bytes
 	 */
 	long uncoveredBytes() {
 		return this.appliedBytes.get() - this.coveredBytes;
@@ -370,7 +368,6 @@ class SnapshotStore {
 
 	/**
 	 * Returns how much was applied since the last snapshot was begun.
-	 * @return the bytes
 	 */
 	long bytesSinceBegin() {
 		return this.appliedBytes.get() - this.begunBytes;
@@ -401,7 +398,6 @@ class SnapshotStore {
 
 	/**
 	 * Returns whether a snapshot has failed just now.
-	 * @return whether one has
 	 */
 	boolean isPausing() {
 		return this.problem != null && System.nanoTime() - this.pauseEnd < 0;
@@ -417,7 +413,6 @@ class SnapshotStore {
 
 	/**
 	 * Runs a task between two snapshots, unless the store is closed.
-	 * @param task the task
 	 */
 	void execute(Runnable task) {
 		try {
@@ -431,7 +426,6 @@ class SnapshotStore {
 	/**
 	 * Takes note of a durable snapshot. One that was begun before another was installed
 	 * may end after that; Ratis closes a division that goes back.
-	 * @param index its index
 	 * @param bytes what was applied up to there
 	 */
 	private synchronized void advance(long index, long bytes) {
@@ -455,7 +449,6 @@ class SnapshotStore {
 
 	/**
 	 * Returns whether a snapshot is being written.
-	 * @return whether one is
 	 */
 	boolean isWriting() {
 		return this.writing;
@@ -492,7 +485,6 @@ class SnapshotStore {
 	/**
 	 * Computes the digest of a captured state in the background.
 	 * @param index the index of the state
-	 * @param parts the parts
 	 */
 	void computeDigest(long index, Iterator<SnapshotPart> parts) {
 		Iterator<SnapshotPart> paced = this.pace.walk(parts);

@@ -64,7 +64,6 @@ final class SnapshotThrottle {
 	/**
 	 * Begins a walk.
 	 * @param <T> the type of the parts
-	 * @param parts the parts
 	 * @return the same parts, with rests between them
 	 */
 	<T> Iterator<T> walk(Iterator<T> parts) {

@@ -130,7 +130,6 @@ public final class StallDetector {
 	/**
 	 * Returns whether the disk is slow: for longer just now, or again and again.
 	 * @param flushing how long written entries have not been forced
-	 * @return whether it is
 	 */
 	private boolean isSlow(long flushing) {
 		boolean crossed = flushing > this.unit && !this.slowFlush;

@@ -102,7 +102,6 @@ final class TermRecovery {
 	/**
 	 * Returns what the file contains.
 	 * @param metadata the term and vote
-	 * @return the content
 	 */
 	static SnapshotFile.Content content(RaftStorageMetadata metadata) {
 		Properties properties = new Properties();

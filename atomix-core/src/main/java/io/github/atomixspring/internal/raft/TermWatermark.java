@@ -57,7 +57,6 @@ final class TermWatermark {
 	/**
 	 * Returns the mark of the votes for others.
 	 * @param group the directory of the group
-	 * @return the mark
 	 */
 	static TermWatermark ofVotes(Path group) {
 		return new TermWatermark(group, VOTED);
@@ -66,7 +65,6 @@ final class TermWatermark {
 	/**
 	 * Returns the mark of the leaderships.
 	 * @param group the directory of the group
-	 * @return the mark
 	 */
 	static TermWatermark ofLeaderships(Path group) {
 		return new TermWatermark(group, LED);
@@ -75,7 +73,6 @@ final class TermWatermark {
 	/**
 	 * Raises the mark durably, if it is lower, and makes the vote durable that Ratis has
 	 * just written: it forces the file, but not its name.
-	 * @param term the term
 	 * @throws IOException if something cannot be written
 	 */
 	synchronized void raise(long term) throws IOException {

@@ -73,7 +73,8 @@ public final class VoteGuard implements ServerInterceptor {
 
 	private void mark(RequestVoteReplyProto vote) throws IOException {
 		String group = ProtoUtils.toRaftGroupId(vote.getServerReply().getRaftGroupId()).getUuid().toString();
-		this.marks.computeIfAbsent(group, (id) -> TermWatermark.ofVotes(this.directories.apply(id))).raise(vote.getTerm());
+		this.marks.computeIfAbsent(group, (id) -> TermWatermark.ofVotes(this.directories.apply(id)))
+			.raise(vote.getTerm());
 	}
 
 	/**

@@ -68,7 +68,6 @@ final class AppendRequests {
 	/**
 	 * Returns a heartbeat.
 	 * @param overtaking whether it may arrive before entries that were sent earlier
-	 * @return the request
 	 */
 	AppendEntriesRequestProto heartbeat(boolean overtaking) {
 		return request(List.of(),
@@ -123,7 +122,6 @@ final class AppendRequests {
 	 * both logs. Ratis takes a missing previous entry for index 0 instead of -1, and
 	 * would commit one entry more, whoever wrote it. Leader and follower both do this, as
 	 * either may be of an earlier release. Needed up to Ratis 3.3.0.
-	 * @param request the request
 	 * @return the request to send or to take
 	 */
 	static AppendEntriesRequestProto withCommitOfMatchedEntries(AppendEntriesRequestProto request) {

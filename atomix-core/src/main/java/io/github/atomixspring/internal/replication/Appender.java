@@ -63,7 +63,7 @@ final class Appender extends LogAppenderBase {
 
 	private static final long DETOUR_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-	private final Interval warnings = new Interval(TimeUnit.MINUTES.toNanos(1));
+	private final Interval warnings = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
 	private final AppendRequests requests = new AppendRequests(this, System::nanoTime);
 
@@ -184,7 +184,6 @@ final class Appender extends LogAppenderBase {
 
 	/**
 	 * Tells of a failure of this member. That a follower is silent is told elsewhere.
-	 * @param failure the failure
 	 */
 	void warn(Throwable failure) {
 		synchronized (this.warnings) {

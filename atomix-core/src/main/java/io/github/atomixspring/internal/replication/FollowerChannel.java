@@ -31,13 +31,11 @@ interface FollowerChannel {
 
 	/**
 	 * Sends entries or a heartbeat. Called by one thread at a time.
-	 * @param request the request
 	 */
 	void append(AppendEntriesRequestProto request);
 
 	/**
 	 * Sends a piece of a snapshot, after the one before was answered.
-	 * @param request the request
 	 * @return the answer; fails with the channel
 	 */
 	CompletableFuture<InstallSnapshotReplyProto> install(InstallSnapshotRequestProto request);

@@ -81,8 +81,6 @@ final class FollowerGuard {
 
 	/**
 	 * Takes entries or a heartbeat. Only entries wait for other requests.
-	 * @param division the division
-	 * @param request the request
 	 * @return the reply; fails if the entries cannot be written
 	 * @throws IOException if the division cannot take the request
 	 */
@@ -178,9 +176,6 @@ final class FollowerGuard {
 
 	/**
 	 * Takes a piece of a snapshot.
-	 * @param division the division
-	 * @param request the request
-	 * @return the reply
 	 * @throws IOException if the piece cannot be stored
 	 */
 	InstallSnapshotReplyProto install(RaftServer.Division division, InstallSnapshotRequestProto request)
@@ -197,7 +192,6 @@ final class FollowerGuard {
 	 * Checks that the log of a candidate is at rest, after it has raised its term. As the
 	 * leader, it would have its entries overwritten by a late append, or count the flush
 	 * index from before a truncation as its own acknowledgment.
-	 * @param division the division
 	 * @throws IOException if it must not ask for votes now
 	 */
 	void requireLogAtRest(RaftServer.Division division) throws IOException {

@@ -61,7 +61,6 @@ final class GuardedServer {
 
 	/**
 	 * Checks that this member may send a request for a vote.
-	 * @param request the request
 	 * @throws IOException if it may not
 	 */
 	void requireElectable(RequestVoteRequestProto request) throws IOException {

@@ -23,7 +23,6 @@ public interface Replica {
 
 	/**
 	 * Returns the feature level of the cluster as far as this member has applied the log.
-	 * @return the level
 	 */
 	int level();
 

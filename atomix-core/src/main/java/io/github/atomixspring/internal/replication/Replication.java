@@ -65,8 +65,6 @@ public final class Replication {
 
 	/**
 	 * Returns the replication of the server that has a division.
-	 * @param division the division
-	 * @return the replication
 	 */
 	public static Replication of(RaftServer.Division division) {
 		return ElectionRpc.of(division.getRaftServer()).replication();
@@ -92,7 +90,6 @@ public final class Replication {
 	/**
 	 * Returns a client that asks followers for their terms on their channels.
 	 * @param fallback asks those without a channel on the wire
-	 * @return the client
 	 */
 	public TermClient terms(TermClient fallback) {
 		return (address, group, peer) -> {
@@ -103,7 +100,6 @@ public final class Replication {
 
 	/**
 	 * Returns why a leading division cannot bring a follower up to date.
-	 * @param division the division
 	 * @return the problem, or null
 	 */
 	public @Nullable String problem(RaftServer.Division division) {
@@ -117,7 +113,6 @@ public final class Replication {
 
 	/**
 	 * Returns the appenders that run, which add and remove themselves.
-	 * @return the appenders
 	 */
 	Set<Appender> appenders() {
 		return this.appenders;

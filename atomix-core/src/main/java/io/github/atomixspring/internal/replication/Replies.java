@@ -63,7 +63,6 @@ final class Replies {
 	 * Turns the reply to a heartbeat into the reply to entries that the log already has.
 	 * @param last the index of the last of them, which the heartbeat had as its previous
 	 * @param reply the reply to the heartbeat
-	 * @return the reply to the entries
 	 */
 	static AppendEntriesReplyProto forEntriesUpTo(long last, AppendEntriesReplyProto reply) {
 		AppendEntriesReplyProto.Builder builder = reply.toBuilder().setIsHearbeat(false);

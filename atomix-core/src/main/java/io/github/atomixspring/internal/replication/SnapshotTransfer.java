@@ -52,7 +52,6 @@ final class SnapshotTransfer {
 	/**
 	 * Returns when the follower has what is in a snapshot.
 	 * @param appender the appender of the follower
-	 * @param channel its channel
 	 * @param snapshot the snapshot, which is one file
 	 * @throws IOException if the transfer fails
 	 * @throws InterruptedException if the appender is stopped

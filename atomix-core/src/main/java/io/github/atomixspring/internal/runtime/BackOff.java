@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.runtime;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /**
  * The growing pauses between the restarts of a server that keeps failing. Not
@@ -30,9 +31,15 @@ public final class BackOff {
 
 	private static final long FORGET = TimeUnit.MINUTES.toNanos(2);
 
+	private final LongSupplier nanoClock;
+
 	private long pause;
 
 	private long end;
+
+	public BackOff(LongSupplier nanoClock) {
+		this.nanoClock = nanoClock;
+	}
 
 	/**
 	 * Takes note of a failure. The pause doubles unless the last one was long ago.
@@ -48,7 +55,7 @@ public final class BackOff {
 	 * @return the pause in milliseconds
 	 */
 	public long failed(long least) {
-		long now = System.nanoTime();
+		long now = this.nanoClock.getAsLong();
 		if (this.pause == 0 || now - this.end > FORGET) {
 			this.pause = MIN_MILLIS;
 		}
@@ -62,10 +69,9 @@ public final class BackOff {
 
 	/**
 	 * Returns whether the pause is over.
-	 * @return whether it is
 	 */
 	public boolean isOver() {
-		return this.pause == 0 || System.nanoTime() - this.end >= 0;
+		return this.pause == 0 || this.nanoClock.getAsLong() - this.end >= 0;
 	}
 
 }

@@ -65,7 +65,6 @@ public final class DeferredTasks implements AutoCloseable {
 
 	/**
 	 * Leaves a task that does not block to the current thread.
-	 * @param task the task
 	 * @return whether the thread will run it
 	 */
 	public static boolean offer(Runnable task) {
@@ -75,7 +74,6 @@ public final class DeferredTasks implements AutoCloseable {
 
 	/**
 	 * Leaves a task that may block to the current thread.
-	 * @param task the task
 	 * @return whether the thread will run it
 	 */
 	public static boolean offerBlocking(Runnable task) {

@@ -16,12 +16,16 @@
 
 package io.github.atomixspring.internal.runtime;
 
+import java.util.function.LongSupplier;
+
 /**
  * Limits how often something is done. Not thread-safe.
  */
 public final class Interval {
 
 	private final long interval;
+
+	private final LongSupplier nanoClock;
 
 	private long next;
 
@@ -31,29 +35,28 @@ public final class Interval {
 	 * Creates an instance that is due at once.
 	 * @param interval the interval in nanoseconds
 	 */
-	public Interval(long interval) {
+	public Interval(long interval, LongSupplier nanoClock) {
+		this.nanoClock = nanoClock;
 		this.interval = interval;
 	}
 
 	/**
 	 * Returns whether it is time to do it, and takes it for done then.
-	 * @return whether it is time
 	 */
 	public boolean isDue() {
 		if (!isPast()) {
 			return false;
 		}
 		this.used = true;
-		this.next = System.nanoTime() + this.interval;
+		this.next = this.nanoClock.getAsLong() + this.interval;
 		return true;
 	}
 
 	/**
 	 * Returns whether it would be time to do it.
-	 * @return whether it would be
 	 */
 	boolean isPast() {
-		return !this.used || System.nanoTime() - this.next >= 0;
+		return !this.used || this.nanoClock.getAsLong() - this.next >= 0;
 	}
 
 }

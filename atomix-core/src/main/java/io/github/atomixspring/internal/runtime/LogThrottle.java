@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.runtime;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
  * Limits how often something is said about each of several sources. Safe for use by
@@ -29,21 +30,22 @@ public final class LogThrottle {
 
 	private final long interval;
 
+	private final LongSupplier nanoClock;
+
 	private final Map<String, Interval> sources = new HashMap<>();
 
 	/**
 	 * Creates an instance.
 	 * @param interval the interval for each source in nanoseconds
 	 */
-	public LogThrottle(long interval) {
+	public LogThrottle(long interval, LongSupplier nanoClock) {
+		this.nanoClock = nanoClock;
 		this.interval = interval;
 	}
 
 	/**
 	 * Returns whether it is time to say something about a source, and takes it for said
 	 * then. While there are too many sources, nothing is said about new ones.
-	 * @param source the source
-	 * @return whether it is time
 	 */
 	public boolean isDue(String source) {
 		synchronized (this.sources) {
@@ -55,7 +57,7 @@ public final class LogThrottle {
 				if (this.sources.size() >= MAX_SOURCES) {
 					return false;
 				}
-				every = new Interval(this.interval);
+				every = new Interval(this.interval, this.nanoClock);
 				this.sources.put(source, every);
 			}
 			return every.isDue();

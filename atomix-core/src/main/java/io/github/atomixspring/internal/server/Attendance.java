@@ -59,7 +59,7 @@ final class Attendance {
 
 	private final BiFunction<Member, DescribeRequest, CompletableFuture<NodeDescription>> questions;
 
-	private final Interval timer = new Interval(INTERVAL);
+	private final Interval timer = new Interval(INTERVAL, System::nanoTime);
 
 	/**
 	 * How many questions each incarnation has left unanswered.
@@ -72,7 +72,6 @@ final class Attendance {
 	 * Creates an instance.
 	 * @param node the id of this node
 	 * @param view what is known of it
-	 * @param roster the members
 	 * @param questions asks a member to describe itself
 	 */
 	Attendance(String node, MemberView view, MemberList roster,

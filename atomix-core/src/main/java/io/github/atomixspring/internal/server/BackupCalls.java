@@ -93,7 +93,6 @@ final class BackupCalls implements PartitionLeaders {
 
 	/**
 	 * Does what another member asks for.
-	 * @param request the request
 	 * @return what was done
 	 */
 	CompletableFuture<BackupReply> answer(BackupRequest request) {
@@ -132,8 +131,8 @@ final class BackupCalls implements PartitionLeaders {
 		// Where there is no such level yet there is nothing to forget.
 		return (piece.number() == BackupRequest.NO_PIECE) ? CompletableFuture.completedFuture(new RestoreProgress(0, 0))
 				: this.levels.require(partition, FeatureLevel.RESTORE).exceptionally((failure) -> {
-					throw new BackupException("The backup cannot be brought back yet: " + FeatureLevelUpgrader.message(failure),
-							failure);
+					throw new BackupException(
+							"The backup cannot be brought back yet: " + FeatureLevelUpgrader.message(failure), failure);
 				}).thenCompose((raised) -> engine.restore(piece));
 	}
 
@@ -145,9 +144,11 @@ final class BackupCalls implements PartitionLeaders {
 		BackupRequest request = new BackupRequest(NodeDescription.VERSION, this.config.cluster(),
 				Objects.requireNonNull(this.storage.metadata().clusterId()), partition, piece);
 		return this.client.backup(leader, request, CALL_TIMEOUT)
-			.exceptionally((failure) -> new BackupReply((piece != null) ? BackupReply.UNKNOWN : BackupReply.AGAIN,
-					ChangeReply.printable("Node '" + leader.id() + "' has not answered: " + FeatureLevelUpgrader.message(failure)), 0,
-					0, 0))
+			.exceptionally(
+					(failure) -> new BackupReply((piece != null) ? BackupReply.UNKNOWN : BackupReply.AGAIN,
+							ChangeReply.printable("Node '" + leader.id() + "' has not answered: "
+									+ FeatureLevelUpgrader.message(failure)),
+							0, 0, 0))
 			.thenApply(BackupReply::orThrow);
 	}
 

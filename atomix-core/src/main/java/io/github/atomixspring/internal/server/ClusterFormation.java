@@ -51,7 +51,6 @@ final class ClusterFormation {
 	 * @param peer the id of the incarnation of the member
 	 * @param answers what other members said, by their ids; those that did not answer are
 	 * missing
-	 * @return the decision
 	 */
 	static Decision decide(ServerConfig config, String peer, Map<String, NodeDescription> answers) {
 		List<NodeDescription> valid = new ArrayList<>();
@@ -103,7 +102,6 @@ final class ClusterFormation {
 	 * Checks the answer of a member.
 	 * @param config the configuration of the one who asked
 	 * @param member the member that was asked
-	 * @param answer the answer
 	 * @return what does not match, or null
 	 */
 	static @Nullable String check(ServerConfig config, Member member, NodeDescription answer) {
@@ -115,7 +113,6 @@ final class ClusterFormation {
 	 * Checks whether the member that was asked has answered, and has as many partitions.
 	 * @param config the configuration of the one who asked
 	 * @param member the member that was asked
-	 * @param answer the answer
 	 * @return who has answered instead, how it differs, or null
 	 */
 	static @Nullable String checkIdentity(ServerConfig config, Member member, NodeDescription answer) {
@@ -139,7 +136,6 @@ final class ClusterFormation {
 	 * Checks whether a member has the same members in its configuration. A cluster is
 	 * only made by those that have; afterwards they may differ while members come and go.
 	 * @param config the configuration of the one who asked
-	 * @param answer the answer
 	 * @return how the configurations differ, or null
 	 */
 	static @Nullable String checkMembers(ServerConfig config, NodeDescription answer) {
@@ -216,8 +212,6 @@ final class ClusterFormation {
 
 	/**
 	 * Make a cluster.
-	 *
-	 * @param peers its peers
 	 */
 	record Form(List<PeerInfo> peers) implements Decision {
 
@@ -225,9 +219,6 @@ final class ClusterFormation {
 
 	/**
 	 * Take part in the cluster that was made with this member.
-	 *
-	 * @param clusterId the id of the cluster
-	 * @param peers its peers
 	 */
 	record Adopt(String clusterId, List<PeerInfo> peers) implements Decision {
 
@@ -236,8 +227,6 @@ final class ClusterFormation {
 	/**
 	 * Ask the cluster to take this incarnation in: for the one before, or as a new
 	 * member.
-	 *
-	 * @param clusterId the id of the cluster
 	 */
 	record Join(String clusterId) implements Decision {
 

@@ -79,7 +79,6 @@ public final class ClusterProbe {
 	 * @param configured some members, whose addresses win over those that the cluster
 	 * knows
 	 * @param clusterId the id of the cluster, or null while the client does not know it
-	 * @return the probe
 	 */
 	public static ClusterProbe ofMembers(String cluster, String node, @Nullable TlsConfig tls, List<Member> configured,
 			Supplier<@Nullable String> clusterId) {
@@ -94,7 +93,6 @@ public final class ClusterProbe {
 	 * @param tls its credentials, or null
 	 * @param voters the present voters
 	 * @param clusterId the id of the cluster that the registry names, or null for none
-	 * @return the probe
 	 */
 	public static ClusterProbe ofVoters(String cluster, String node, @Nullable TlsConfig tls,
 			Supplier<List<Member>> voters, Supplier<@Nullable String> clusterId) {

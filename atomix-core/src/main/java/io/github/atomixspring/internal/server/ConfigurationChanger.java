@@ -54,8 +54,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * A change is the joint consensus of Raft ("In Search of an Understandable Consensus
  * Algorithm", section 6), which first brings a new member up to date. Whoever gets a vote
- * or loses it leaves the cluster for a moment and {@linkplain PendingRejoin comes back} as a
- * new incarnation.
+ * or loses it leaves the cluster for a moment and {@linkplain PendingRejoin comes back}
+ * as a new incarnation.
  */
 final class ConfigurationChanger {
 
@@ -99,7 +99,6 @@ final class ConfigurationChanger {
 
 	/**
 	 * Makes a change on the member that leads.
-	 * @param request what to change
 	 * @return what came of it
 	 */
 	CompletableFuture<ChangeReply> perform(ChangeRequest request) {
@@ -189,14 +188,13 @@ final class ConfigurationChanger {
 	 * such, and none may go back to software that does not: it would not tell others of
 	 * them.
 	 * @param partition the number of the partition
-	 * @param change the change
 	 * @return what came of it
 	 */
 	private CompletableFuture<ChangeReply> withListeners(int partition,
 			Supplier<CompletableFuture<ChangeReply>> change) {
 		return this.levels.require(partition, FeatureLevel.LISTENERS)
-			.handle((done, failure) -> (failure != null) ? reply(ChangeReply.again(FeatureLevelUpgrader.message(failure)))
-					: change.get())
+			.handle((done, failure) -> (failure != null)
+					? reply(ChangeReply.again(FeatureLevelUpgrader.message(failure))) : change.get())
 			.thenCompose((reply) -> reply);
 	}
 
@@ -204,7 +202,6 @@ final class ConfigurationChanger {
 	 * Adds a member to another partition that is one of the first.
 	 * @param leader the server, which leads the partition
 	 * @param peers the peers of the partition
-	 * @param request the request
 	 * @return what came of it
 	 */
 	private CompletableFuture<ChangeReply> follow(RaftNode leader, List<PeerInfo> peers, ChangeRequest request) {
@@ -289,8 +286,6 @@ final class ConfigurationChanger {
 
 	/**
 	 * Answers for a node that is no peer: it may be about to come back.
-	 * @param peers the peers
-	 * @param request the request
 	 * @return the answer
 	 */
 	private CompletableFuture<ChangeReply> absent(List<PeerInfo> peers, ChangeRequest request) {
@@ -338,10 +333,7 @@ final class ConfigurationChanger {
 	/**
 	 * Makes a change by which a member loses its vote, if the others can do without.
 	 * @param leader the server of this member, which leads
-	 * @param peers the peers
-	 * @param request the request
 	 * @param remedy what to do if they cannot
-	 * @param change the change
 	 * @return what came of it
 	 */
 	private CompletableFuture<ChangeReply> takeVote(RaftNode leader, List<PeerInfo> peers, ChangeRequest request,
@@ -366,7 +358,6 @@ final class ConfigurationChanger {
 
 	/**
 	 * Asks those who would be left whether they are there.
-	 * @param request the request
 	 * @param rest who would be left with a vote
 	 * @return why the rest would have no majority, or null
 	 */

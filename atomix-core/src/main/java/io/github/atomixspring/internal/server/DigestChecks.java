@@ -34,7 +34,7 @@ final class DigestChecks {
 
 	private final MemberContext context;
 
-	private final Interval timer = new Interval(TimeUnit.MINUTES.toNanos(1));
+	private final Interval timer = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
 	DigestChecks(MemberContext context) {
 		this.context = context;

@@ -65,9 +65,9 @@ final class ElasticMembership implements Membership {
 
 	private final DigestChecks verifications;
 
-	private final Interval watchTimer = new Interval(TimeUnit.SECONDS.toNanos(1));
+	private final Interval watchTimer = new Interval(TimeUnit.SECONDS.toNanos(1), System::nanoTime);
 
-	private final Interval snapshotTimer = new Interval(TimeUnit.MINUTES.toNanos(1));
+	private final Interval snapshotTimer = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
 	private final FormerPeers formerPeers;
 

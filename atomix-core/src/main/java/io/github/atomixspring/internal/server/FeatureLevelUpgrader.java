@@ -90,7 +90,7 @@ final class FeatureLevelUpgrader {
 
 	private final MemberView view;
 
-	private final Interval timer = new Interval(INTERVAL);
+	private final Interval timer = new Interval(INTERVAL, System::nanoTime);
 
 	/**
 	 * Whether all members knew the next level when this one last looked as the leader.
@@ -102,7 +102,7 @@ final class FeatureLevelUpgrader {
 	private final AtomicReference<CompletableFuture<Void>> lastPreparation = new AtomicReference<>(
 			CompletableFuture.completedFuture(null));
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(10));
+	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(10), System::nanoTime);
 
 	FeatureLevelUpgrader(MemberContext context) {
 		this.config = context.config();
@@ -181,7 +181,6 @@ final class FeatureLevelUpgrader {
 	/**
 	 * Brings a partition to a level. This member must lead it.
 	 * @param partition the number of the partition
-	 * @param level the level
 	 * @return completes when it has the level; fails with {@link UnavailableException} if
 	 * a member does not know it or does not answer, or members are being changed
 	 */
@@ -263,7 +262,6 @@ final class FeatureLevelUpgrader {
 
 	/**
 	 * Says whether all members know a level.
-	 * @param level the level
 	 * @return completes with null if they do, else with what keeps one from it
 	 */
 	CompletableFuture<@Nullable String> whoLacks(int level) {
@@ -300,9 +298,7 @@ final class FeatureLevelUpgrader {
 
 	/**
 	 * Has a member mark its directory for a level.
-	 * @param member the member
 	 * @param peer the id of its incarnation
-	 * @param level the level
 	 * @return completes when the mark is on its disk, or fails
 	 */
 	CompletableFuture<Void> mark(Member member, String peer, int level) {
@@ -348,7 +344,6 @@ final class FeatureLevelUpgrader {
 
 	/**
 	 * Returns the greatest level of the partitions, as this member knows them.
-	 * @return the level
 	 */
 	int level() {
 		return this.engines.stream().mapToInt(ReplicaEngine::level).max().orElse(FeatureLevel.BASE);
@@ -369,7 +364,6 @@ final class FeatureLevelUpgrader {
 	 * Makes a change of the members or of the level of this cluster, unless there is
 	 * another one under way.
 	 * @param <T> the type of the outcome
-	 * @param change the change
 	 * @return the outcome; fails with {@link UnavailableException} if there is another
 	 * one
 	 */

@@ -116,17 +116,17 @@ final class FixedMembership implements Membership {
 
 	private final Attendance attendance;
 
-	private final Interval contradictionLog = new Interval(TimeUnit.MINUTES.toNanos(1));
+	private final Interval contradictionLog = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
-	private final Interval waitingLog = new Interval(TimeUnit.SECONDS.toNanos(10));
+	private final Interval waitingLog = new Interval(TimeUnit.SECONDS.toNanos(10), System::nanoTime);
 
-	private final Interval joinTimer = new Interval(JOIN_INTERVAL);
+	private final Interval joinTimer = new Interval(JOIN_INTERVAL, System::nanoTime);
 
-	private final Interval watchTimer = new Interval(WATCH_INTERVAL);
+	private final Interval watchTimer = new Interval(WATCH_INTERVAL, System::nanoTime);
 
 	private final DigestChecks verifications;
 
-	private final Interval markTimer = new Interval(MARK_INTERVAL);
+	private final Interval markTimer = new Interval(MARK_INTERVAL, System::nanoTime);
 
 	private final Map<Integer, CommitWatermark> commitMarks = new ConcurrentHashMap<>();
 

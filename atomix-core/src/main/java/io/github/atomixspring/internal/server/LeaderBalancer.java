@@ -76,9 +76,9 @@ final class LeaderBalancer {
 
 	private final MemberView view;
 
-	private final Interval timer = new Interval(INTERVAL);
+	private final Interval timer = new Interval(INTERVAL, System::nanoTime);
 
-	private final BackOff backOff = new BackOff();
+	private final BackOff backOff = new BackOff(System::nanoTime);
 
 	private @Nullable CompletableFuture<Boolean> running;
 
@@ -134,7 +134,6 @@ final class LeaderBalancer {
 	/**
 	 * Asks the others whether they run, and hands over one partition.
 	 * @param node the server
-	 * @param leaders the leaders
 	 * @return whether it was handed over, or need not be
 	 */
 	private CompletableFuture<Boolean> balance(RaftNode node, List<@Nullable String> leaders) {

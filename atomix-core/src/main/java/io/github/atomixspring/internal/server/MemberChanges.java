@@ -160,7 +160,6 @@ final class MemberChanges {
 
 	/**
 	 * Makes a change on the member that leads.
-	 * @param request what to change
 	 * @return what came of it
 	 */
 	CompletableFuture<ChangeReply> perform(ChangeRequest request) {

@@ -27,8 +27,6 @@ import io.github.atomixspring.internal.storage.StorageDirectory;
  *
  * @param config its configuration
  * @param engines the engines of its partitions
- * @param storage its directory
- * @param roster the members
  * @param client asks them
  * @param view what is known of the member
  */

@@ -68,7 +68,6 @@ final class MemberList {
 
 	/**
 	 * Returns the members of the cluster, or the configured ones before its formation.
-	 * @return the members
 	 */
 	List<Member> members() {
 		return this.source.get();
@@ -89,7 +88,6 @@ final class MemberList {
 	/**
 	 * Returns who can be asked about the cluster: its members and those that are
 	 * configured, but not this one.
-	 * @return the other members
 	 */
 	List<Member> others() {
 		Map<String, Member> others = new LinkedHashMap<>();
@@ -111,7 +109,6 @@ final class MemberList {
 	/**
 	 * Returns the peer at the address that is configured now: addresses may change
 	 * between two starts.
-	 * @param peer the peer
 	 * @return the peer to be reached
 	 */
 	PeerInfo current(PeerInfo peer) {
@@ -120,7 +117,6 @@ final class MemberList {
 
 	/**
 	 * Returns the member that a peer is.
-	 * @param peer the peer
 	 * @return the member, at the address that is configured now, but with a vote if and
 	 * only if the cluster has given it one
 	 */

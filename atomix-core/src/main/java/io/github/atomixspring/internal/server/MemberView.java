@@ -94,7 +94,6 @@ final class MemberView {
 
 	/**
 	 * Sets the state.
-	 * @param state the state
 	 * @param problem what is wrong, or null
 	 */
 	void set(NodeState state, @Nullable String problem) {
@@ -194,7 +193,6 @@ final class MemberView {
 
 	/**
 	 * Returns who asks when this member asks others.
-	 * @return the request
 	 */
 	DescribeRequest request() {
 		return new DescribeRequest(NodeDescription.VERSION, this.config.cluster(), this.storage.metadata().clusterId(),
@@ -203,7 +201,6 @@ final class MemberView {
 
 	/**
 	 * Returns a request of this member that does not compare configurations.
-	 * @return the request
 	 */
 	DescribeRequest anonymousRequest() {
 		return new DescribeRequest(NodeDescription.VERSION, this.config.cluster(), this.storage.metadata().clusterId(),
@@ -212,7 +209,6 @@ final class MemberView {
 
 	/**
 	 * Returns the status of the member.
-	 * @return the status
 	 */
 	NodeStatus status() {
 		Condition current = this.condition;
@@ -363,7 +359,6 @@ final class MemberView {
 	/**
 	 * The state of the member.
 	 *
-	 * @param state the state
 	 * @param problem what is wrong, or null
 	 * @param withoutVote what stands in the place of its partition, on a node with a
 	 * registry that has no vote

@@ -37,7 +37,6 @@ interface PartitionLeaders {
 	/**
 	 * Has a piece of a backup appended.
 	 * @param partition the number of the partition
-	 * @param piece the piece
 	 * @return how far the backup was brought back after it; fails if the leader is not
 	 * found, if it does not take the piece, or if it is not known whether it did
 	 */

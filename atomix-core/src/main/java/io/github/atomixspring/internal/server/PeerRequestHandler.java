@@ -94,10 +94,10 @@ final class PeerRequestHandler implements NodeService.Handler {
 
 	private final @Nullable ElasticNode elasticNode;
 
-	private final LogThrottle warnings = new LogThrottle(WARN_INTERVAL);
+	private final LogThrottle warnings = new LogThrottle(WARN_INTERVAL, System::nanoTime);
 
-	PeerRequestHandler(MemberContext context, MemberChanges changes, FeatureLevelUpgrader levels, BackupCalls backups, SplitClusterDetector claims,
-			@Nullable ElasticNode elasticNode) {
+	PeerRequestHandler(MemberContext context, MemberChanges changes, FeatureLevelUpgrader levels, BackupCalls backups,
+			SplitClusterDetector claims, @Nullable ElasticNode elasticNode) {
 		this.config = context.config();
 		this.storage = context.storage();
 		this.client = context.client();
@@ -233,7 +233,6 @@ final class PeerRequestHandler implements NodeService.Handler {
 
 	/**
 	 * Returns who asks to be taken in.
-	 * @param request the request
 	 * @param former its incarnation before, or null if there is none
 	 * @return the member at the address at which it must answer, or null if there is none
 	 * such
@@ -255,7 +254,6 @@ final class PeerRequestHandler implements NodeService.Handler {
 	/**
 	 * Takes an incarnation into another partition that is a member of the first one.
 	 * @param current the server
-	 * @param request the request
 	 * @return the answer
 	 */
 	private CompletableFuture<JoinReply> follow(RaftNode current, JoinRequest request) {
@@ -316,7 +314,6 @@ final class PeerRequestHandler implements NodeService.Handler {
 	/**
 	 * Returns whether a partition may count on the vote of this member.
 	 * @param current its server
-	 * @return whether one may
 	 */
 	private static boolean hasVote(RaftNode current) {
 		return current.divisions()

@@ -175,7 +175,6 @@ final class Polls {
 	/**
 	 * Says which members a member without a leader reaches.
 	 * @param known the answers of the others
-	 * @param clusterId the id of the cluster
 	 * @return the text
 	 */
 	String describeQuorum(Map<String, NodeDescription> known, @Nullable String clusterId) {

@@ -299,7 +299,6 @@ public final class RaftMember implements AutoCloseable {
 
 	/**
 	 * Returns the configuration.
-	 * @return the configuration
 	 */
 	public ServerConfig config() {
 		return this.config;
@@ -307,7 +306,6 @@ public final class RaftMember implements AutoCloseable {
 
 	/**
 	 * Returns what the member knows of itself and its cluster, without asking anyone.
-	 * @return the status
 	 */
 	public NodeStatus status() {
 		Supervisor current = this.supervisor;
@@ -333,7 +331,6 @@ public final class RaftMember implements AutoCloseable {
 
 	/**
 	 * Returns the metrics of the Raft server, of the present one and of those after it.
-	 * @return the metrics
 	 */
 	public RaftMetrics metrics() {
 		return this.metrics;
@@ -342,7 +339,6 @@ public final class RaftMember implements AutoCloseable {
 	/**
 	 * Asks all members for their status.
 	 * @param timeout how long to wait for those that do not answer
-	 * @return the report
 	 */
 	public ClusterReport report(Duration timeout) {
 		Supervisor current = this.supervisor;
@@ -413,7 +409,6 @@ public final class RaftMember implements AutoCloseable {
 
 	/**
 	 * Returns the reader of the local state of the first partition.
-	 * @return the reader
 	 */
 	public LocalReader localReader() {
 		return localReader(0);
@@ -422,7 +417,6 @@ public final class RaftMember implements AutoCloseable {
 	/**
 	 * Returns the reader of the local state of a partition.
 	 * @param partition the number of the partition
-	 * @return the reader
 	 */
 	public LocalReader localReader(int partition) {
 		return this.engines.get(partition).localReader();
@@ -439,7 +433,6 @@ public final class RaftMember implements AutoCloseable {
 
 	/**
 	 * Returns what raises the feature level while this member runs.
-	 * @return the levels
 	 */
 	FeatureLevelUpgrader levels() {
 		return Objects.requireNonNull(this.supervisor).levels();
@@ -447,7 +440,6 @@ public final class RaftMember implements AutoCloseable {
 
 	/**
 	 * Returns the engine of the first partition.
-	 * @return the engine
 	 */
 	ReplicaEngine engine() {
 		return first();

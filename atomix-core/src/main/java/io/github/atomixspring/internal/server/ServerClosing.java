@@ -51,7 +51,6 @@ final class ServerClosing {
 
 	/**
 	 * Hands over the leadership of a server, if it has it.
-	 * @param server the server
 	 * @param timeout how long that may take; zero for not at all
 	 */
 	void handOver(RaftNode server, Duration timeout) {
@@ -129,7 +128,6 @@ final class ServerClosing {
 
 	/**
 	 * Returns whether the last server is closed.
-	 * @return whether it is
 	 */
 	boolean isDone() {
 		return this.last.isDone();
@@ -145,9 +143,7 @@ final class ServerClosing {
 
 	/**
 	 * Waits for something that a stop has to wait for.
-	 * @param future the future
 	 * @param deadline the monotonic time until which to wait
-	 * @param what what it is
 	 */
 	void await(CompletableFuture<Void> future, long deadline, String what) {
 		try {
@@ -166,7 +162,6 @@ final class ServerClosing {
 
 	/**
 	 * Runs a task once the last server is closed.
-	 * @param task the task
 	 */
 	void whenDone(Runnable task) {
 		this.last.whenComplete((done, ex) -> task.run());

@@ -36,6 +36,7 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.elastic.ElasticConfig;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.StartFailures;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,6 @@ import org.jspecify.annotations.Nullable;
  * The configuration of a member.
  *
  * @param cluster the name of the cluster, the same on all members
- * @param self this member, one of the members
  * @param members all members, listeners as well, the same on all of them
  * @param directory the directory of this member and of no other
  * @param bindHost the host to which the server binds
@@ -65,11 +65,13 @@ import org.jspecify.annotations.Nullable;
  * whatever other nodes say
  * @param elastic how the member finds its cluster by a registry, or null if the members
  * are fixed
+ * @param scheduler the scheduler of the node
  */
 public record ServerConfig(String cluster, Member self, List<Member> members, Path directory, String bindHost,
 		Duration sessionTimeout, @Nullable Duration electionTimeout, long snapshotThreshold,
 		Map<String, String> raftProperties, boolean insecure, @Nullable TlsConfig tls, int partitions,
-		long minFreeSpace, int maxHeapUse, boolean single, @Nullable ElasticConfig elastic) implements MemberConfig {
+		long minFreeSpace, int maxHeapUse, boolean single, @Nullable ElasticConfig elastic,
+		Scheduler scheduler) implements MemberConfig {
 
 	/**
 	 * The default of the number of log entries between two snapshots.
@@ -107,11 +109,9 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	 * Creates a configuration of a member of which nobody has said that it is meant to be
 	 * alone.
 	 * @param cluster the name of the cluster
-	 * @param self this member
 	 * @param members all members
 	 * @param directory the directory of this member
 	 * @param bindHost the host to which the server binds
-	 * @param sessionTimeout the session timeout
 	 * @param electionTimeout the least time without a leader before an election, or null
 	 * @param snapshotThreshold the number of log entries between two snapshots
 	 * @param raftProperties settings of Ratis
@@ -127,7 +127,8 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 			Map<String, String> raftProperties, boolean insecure, @Nullable TlsConfig tls, int partitions,
 			long minFreeSpace, int maxHeapUse) {
 		this(cluster, self, members, directory, bindHost, sessionTimeout, electionTimeout, snapshotThreshold,
-				raftProperties, insecure, tls, partitions, minFreeSpace, maxHeapUse, false, null);
+				raftProperties, insecure, tls, partitions, minFreeSpace, maxHeapUse, false, null,
+				Scheduler.system(self.id()));
 	}
 
 	/**
@@ -187,9 +188,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 
 	/**
 	 * Finds a member by its id.
-	 * @param id the id
 	 * @param members all members
-	 * @return the member
 	 * @throws ClusterConfigurationException if it is not among them
 	 */
 	public static Member find(String id, List<Member> members) {
@@ -215,103 +214,92 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	 * Returns a copy with timeouts.
 	 * @param session the session timeout
 	 * @param election the election timeout, or null for the default
-	 * @return the copy
 	 */
 	public ServerConfig withTimeouts(Duration session, @Nullable Duration election) {
 		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost, session, election,
 				this.snapshotThreshold, this.raftProperties, this.insecure, this.tls, this.partitions,
-				this.minFreeSpace, this.maxHeapUse, this.single, this.elastic);
+				this.minFreeSpace, this.maxHeapUse, this.single, this.elastic, this.scheduler);
 	}
 
 	/**
 	 * Returns a copy with another host to bind to.
-	 * @param host the host
 	 * @param allowInsecure whether it need not be the loopback interface
-	 * @return the copy
 	 */
 	public ServerConfig withBindHost(String host, boolean allowInsecure) {
 		return new ServerConfig(this.cluster, this.self, this.members, this.directory, host, this.sessionTimeout,
 				this.electionTimeout, this.snapshotThreshold, this.raftProperties, allowInsecure, this.tls,
-				this.partitions, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic);
+				this.partitions, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic, this.scheduler);
 	}
 
 	/**
 	 * Returns a copy with another number of log entries between two snapshots.
 	 * @param threshold the number
-	 * @return the copy
 	 */
 	public ServerConfig withSnapshotThreshold(long threshold) {
 		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
 				this.sessionTimeout, this.electionTimeout, threshold, this.raftProperties, this.insecure, this.tls,
-				this.partitions, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic);
+				this.partitions, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic, this.scheduler);
 	}
 
 	/**
 	 * Returns a copy with more settings of Ratis.
 	 * @param properties the settings
-	 * @return the copy
 	 */
 	public ServerConfig withRaftProperties(Map<String, String> properties) {
 		Map<String, String> all = new HashMap<>(this.raftProperties);
 		all.putAll(properties);
 		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
 				this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, all, this.insecure, this.tls,
-				this.partitions, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic);
+				this.partitions, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic, this.scheduler);
 	}
 
 	/**
 	 * Returns a copy with TLS.
 	 * @param protection protects all connections, or null for plain text
-	 * @return the copy
 	 */
 	public ServerConfig withTls(@Nullable TlsConfig protection) {
 		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
 				this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure,
-				protection, this.partitions, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic);
+				protection, this.partitions, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic,
+				this.scheduler);
 	}
 
 	/**
 	 * Returns a copy with another number of partitions.
-	 * @param number the number
-	 * @return the copy
 	 */
 	public ServerConfig withPartitions(int number) {
 		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
 				this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure,
-				this.tls, number, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic);
+				this.tls, number, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic, this.scheduler);
 	}
 
 	/**
 	 * Returns a copy with another limit for the free space of the disk.
 	 * @param bytes how many bytes must be free; zero for no limit
-	 * @return the copy
 	 */
 	public ServerConfig withMinFreeSpace(long bytes) {
 		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
 				this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure,
-				this.tls, this.partitions, bytes, this.maxHeapUse, this.single, this.elastic);
+				this.tls, this.partitions, bytes, this.maxHeapUse, this.single, this.elastic, this.scheduler);
 	}
 
 	/**
 	 * Returns a copy with another limit for the use of the heap.
 	 * @param percent how many percent may be in use; 0 or 100 for no limit
-	 * @return the copy
 	 */
 	public ServerConfig withMaxHeapUse(int percent) {
 		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
 				this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure,
-				this.tls, this.partitions, this.minFreeSpace, percent, this.single, this.elastic);
+				this.tls, this.partitions, this.minFreeSpace, percent, this.single, this.elastic, this.scheduler);
 	}
 
 	/**
 	 * Returns a copy that says whether a member without others is meant to be alone.
-	 * @param alone whether it is
-	 * @return the copy
 	 */
 	public ServerConfig withSingle(boolean alone) {
 		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
 				this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure,
-				this.tls, this.partitions, this.minFreeSpace, this.maxHeapUse, alone, this.elastic);
+				this.tls, this.partitions, this.minFreeSpace, this.maxHeapUse, alone, this.elastic, this.scheduler);
 	}
 
 	/**
@@ -432,7 +420,6 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 
 	/**
 	 * Checks that nodes can connect to members.
-	 * @param members the members
 	 * @throws ClusterConfigurationException if one has a host to which nobody can
 	 */
 	public static void checkHosts(List<Member> members) {

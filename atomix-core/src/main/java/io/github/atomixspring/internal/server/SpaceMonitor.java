@@ -65,9 +65,9 @@ final class SpaceMonitor {
 
 	private final FeatureLevelUpgrader levels;
 
-	private final Interval timer = new Interval(INTERVAL);
+	private final Interval timer = new Interval(INTERVAL, System::nanoTime);
 
-	private final Interval handOverTimer = new Interval(HAND_OVER_INTERVAL);
+	private final Interval handOverTimer = new Interval(HAND_OVER_INTERVAL, System::nanoTime);
 
 	SpaceMonitor(Headroom headroom, MemberView view, Polls polls, FeatureLevelUpgrader levels) {
 		this.headroom = headroom;

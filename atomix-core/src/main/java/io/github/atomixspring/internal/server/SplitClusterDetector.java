@@ -145,7 +145,6 @@ final class SplitClusterDetector {
 	/**
 	 * What a node has said.
 	 *
-	 * @param members its members
 	 * @param clusterId the id of its cluster, or null if it has none yet
 	 * @param time when it said so
 	 */

@@ -60,7 +60,7 @@ final class StrayPeers {
 
 	private final MemberChanges changes;
 
-	private final Interval timer = new Interval(INTERVAL);
+	private final Interval timer = new Interval(INTERVAL, System::nanoTime);
 
 	private @Nullable CompletableFuture<Void> running;
 

@@ -105,7 +105,7 @@ final class Supervisor {
 
 	private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
 
-	private final BackOff backOff = new BackOff();
+	private final BackOff backOff = new BackOff(System::nanoTime);
 
 	private volatile int generation;
 
@@ -141,7 +141,8 @@ final class Supervisor {
 		this.stallWatch = new StallMonitor(config, this.view, this::stalled);
 		this.fileWatch = new FileMonitor(storage, engines.get(0).carryover());
 		this.closing = new ServerClosing(config.self().id());
-		PeerRequestHandler answers = new PeerRequestHandler(context, this.changes, this.levels, calls, claims, this.elasticNode);
+		PeerRequestHandler answers = new PeerRequestHandler(context, this.changes, this.levels, calls, claims,
+				this.elasticNode);
 		this.services = new PortServices(engines.stream().map(ReplicaEngine::acceptor).toList(),
 				List.of(NodeService.define(answers)), List.of(new VoteGuard(storage::groupDirectory)), filter);
 		this.executor = Executors.newSingleThreadScheduledExecutor((task) -> {
@@ -189,7 +190,6 @@ final class Supervisor {
 
 	/**
 	 * Returns what is known of the member.
-	 * @return the view
 	 */
 	MemberView view() {
 		return this.view;
@@ -197,7 +197,6 @@ final class Supervisor {
 
 	/**
 	 * Returns what adds and removes members.
-	 * @return the changes
 	 */
 	MemberChanges changes() {
 		return this.changes;
@@ -205,7 +204,6 @@ final class Supervisor {
 
 	/**
 	 * Returns what raises the feature level.
-	 * @return the levels
 	 */
 	FeatureLevelUpgrader levels() {
 		return this.levels;
@@ -213,7 +211,6 @@ final class Supervisor {
 
 	/**
 	 * Returns what writes backups and brings them back.
-	 * @return the backups
 	 */
 	Backups backups() {
 		return this.backups;
@@ -337,7 +334,6 @@ final class Supervisor {
 	 * Closes a server that is to be started again. What follows is the same as after a
 	 * failure.
 	 * @param node the server
-	 * @param reason the reason
 	 */
 	private void startAgain(RaftNode node, String reason) {
 		String text = "The member " + reason + " and starts its server again";
@@ -465,7 +461,6 @@ final class Supervisor {
 	/**
 	 * Why a server can no longer take part.
 	 *
-	 * @param reason the reason
 	 * @param cause the cause, or null
 	 * @param pauseMillis how long to wait at least before the next server
 	 */

@@ -58,8 +58,6 @@ final class AnnouncedState {
 
 	/**
 	 * Returns whether the session is in a state, which perhaps is not announced yet.
-	 * @param other the state
-	 * @return whether it is
 	 */
 	boolean is(SessionState other) {
 		return this.state == other;
@@ -93,7 +91,6 @@ final class AnnouncedState {
 	/**
 	 * The session is not CONNECTED any more.
 	 * @param session the id of the session
-	 * @param entered its state
 	 */
 	void enter(long session, SessionState entered) {
 		this.state = entered;

@@ -107,7 +107,6 @@ final class CallbackExecutor implements Executor {
 
 	/**
 	 * Returns whether the current thread runs a callback of this executor.
-	 * @return whether it does
 	 */
 	boolean isCallback() {
 		return Thread.currentThread() instanceof CallbackThread thread && thread.executor == this;

@@ -76,7 +76,6 @@ final class CommandLane {
 
 	/**
 	 * Adds a command.
-	 * @param command the command
 	 * @param awaited whether its caller blocks until it is settled
 	 */
 	void add(PendingCommand command, boolean awaited) {
@@ -249,7 +248,6 @@ final class CommandLane {
 
 	/**
 	 * Gives up what never left.
-	 * @return the commands
 	 */
 	List<PendingCommand> clearQueued() {
 		List<PendingCommand> cleared = new ArrayList<>();
@@ -288,7 +286,6 @@ final class CommandLane {
 
 	/**
 	 * Returns the number up to which all answers are here.
-	 * @return the number
 	 */
 	long acknowledged() {
 		return this.acknowledged;
@@ -296,7 +293,6 @@ final class CommandLane {
 
 	/**
 	 * Returns whether commands wait for answers on the current link.
-	 * @return whether they do
 	 */
 	boolean isBusy() {
 		return !this.batches.isEmpty();
@@ -304,7 +300,6 @@ final class CommandLane {
 
 	/**
 	 * Returns the size of all commands that are kept.
-	 * @return the bytes
 	 */
 	long bytes() {
 		return this.bytes;

@@ -65,7 +65,6 @@ final class CriticalSection {
 
 	/**
 	 * Runs a task under the lock, then does what it put into the queues.
-	 * @param task the task
 	 */
 	void run(Runnable task) {
 		this.lock.lock();
@@ -82,7 +81,6 @@ final class CriticalSection {
 	 * Runs a task under the lock, then sends what it has to send. It must not deliver
 	 * anything: the caller is a thread of the user, which completes nothing for others.
 	 * @param <T> the type of the result
-	 * @param task the task
 	 * @return the result
 	 */
 	<T> T call(Supplier<T> task) {
@@ -100,7 +98,6 @@ final class CriticalSection {
 
 	/**
 	 * Runs a task under the lock that puts nothing into the queues.
-	 * @param task the task
 	 */
 	void update(Runnable task) {
 		this.lock.lock();
@@ -115,7 +112,6 @@ final class CriticalSection {
 	/**
 	 * Has something done on a link after the release of the lock, after all that was
 	 * added before.
-	 * @param task the task
 	 */
 	void send(Runnable task) {
 		this.outbound.add(task);
@@ -123,7 +119,6 @@ final class CriticalSection {
 
 	/**
 	 * Has something told after the release of the lock, after all that was added before.
-	 * @param task the task
 	 */
 	void deliver(Runnable task) {
 		this.deliveries.add(task);
@@ -204,7 +199,6 @@ final class CriticalSection {
 	/**
 	 * Runs a task under the lock after a delay. Called under the lock.
 	 * @param delayNanos the delay in nanoseconds
-	 * @param task the task
 	 */
 	void schedule(long delayNanos, Runnable task) {
 		if (!this.open) {
@@ -220,7 +214,6 @@ final class CriticalSection {
 
 	/**
 	 * Runs a task of others on the thread of the timer after a delay, without the lock.
-	 * @param delay the delay
 	 * @param task the task; must not block
 	 * @return closes to cancel
 	 */
@@ -245,7 +238,6 @@ final class CriticalSection {
 	/**
 	 * Returns whether the current thread delivers or belongs to the timer, so that the
 	 * session stands still while it blocks.
-	 * @return whether it is so
 	 */
 	boolean isInternalThread() {
 		return this.deliveries.isHeldByCurrentThread() || this.timer.isCurrentThread();

@@ -41,7 +41,6 @@ final class DrainQueue {
 
 	/**
 	 * Adds a task. The caller must drain once it has released its locks.
-	 * @param task the task
 	 */
 	void add(Runnable task) {
 		this.tasks.add(task);
@@ -86,7 +85,6 @@ final class DrainQueue {
 
 	/**
 	 * Returns whether the current thread is running one of the tasks.
-	 * @return whether it is
 	 */
 	boolean isHeldByCurrentThread() {
 		return this.owner.isHeldByCurrentThread();

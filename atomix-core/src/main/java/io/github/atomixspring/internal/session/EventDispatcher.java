@@ -44,9 +44,6 @@ final class EventDispatcher {
 
 	/**
 	 * Adds a handler of the events of a primitive and of the states.
-	 * @param source the primitive
-	 * @param handler the handler
-	 * @return the registration
 	 */
 	Registration subscribe(PrimitiveId source, EventHandler handler) {
 		Objects.requireNonNull(source, "'source' must not be null");
@@ -66,9 +63,7 @@ final class EventDispatcher {
 
 	/**
 	 * Adds a listener of the states.
-	 * @param listener the listener
 	 * @param executor calls it
-	 * @return the registration
 	 */
 	Registration listen(SessionListener listener, Executor executor) {
 		Listener entry = new Listener(listener, executor);
@@ -78,7 +73,6 @@ final class EventDispatcher {
 
 	/**
 	 * Hands out an event.
-	 * @param event the event
 	 */
 	void event(Event event) {
 		PrimitiveId source = event.source();
@@ -104,7 +98,6 @@ final class EventDispatcher {
 	/**
 	 * Hands out a state.
 	 * @param session the id of the session
-	 * @param state the state
 	 */
 	void state(long session, SessionState state) {
 		this.handlers.forEach((source, list) -> {

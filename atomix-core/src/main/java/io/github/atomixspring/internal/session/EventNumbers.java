@@ -48,7 +48,6 @@ final class EventNumbers {
 
 	/**
 	 * Returns the number up to which all events are here.
-	 * @return the number
 	 */
 	long seen() {
 		return this.seen;

@@ -45,7 +45,6 @@ final class EventProgress {
 
 	/**
 	 * Takes note that an event was handed out.
-	 * @param number its number
 	 */
 	void delivered(long number) {
 		this.delivered = number;

@@ -39,7 +39,6 @@ final class Failures {
 	/**
 	 * Returns the exception that stands for a refusal.
 	 * @param failure the refusal
-	 * @return the exception
 	 */
 	static AtomixException toException(Result.Failure failure) {
 		ErrorCode code = ErrorCode.ofCode(failure.code());
@@ -60,7 +59,6 @@ final class Failures {
 
 	/**
 	 * Completes the future of an operation.
-	 * @param future the future
 	 * @param result the answer; a refusal becomes an exception
 	 */
 	static void complete(CompletableFuture<Result> future, Result result) {
@@ -75,7 +73,6 @@ final class Failures {
 	/**
 	 * Returns whether the answer says that the session does not exist.
 	 * @param result the answer
-	 * @return whether it does
 	 */
 	static boolean isNoSession(Result result) {
 		return result instanceof Result.Failure failure && failure.code() == ErrorCode.NO_SESSION.code();
@@ -83,8 +80,6 @@ final class Failures {
 
 	/**
 	 * Returns a short text for a log line.
-	 * @param cause the cause
-	 * @return the text
 	 */
 	static String describe(@Nullable Throwable cause) {
 		if (cause == null) {

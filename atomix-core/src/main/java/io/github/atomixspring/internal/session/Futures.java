@@ -37,7 +37,6 @@ final class Futures {
 	/**
 	 * Waits for a future and keeps the interruption as the flag of the thread.
 	 * @param <T> the type of the result
-	 * @param future the future
 	 * @return the result
 	 * @throws RuntimeException the exception of the operation
 	 */
@@ -63,7 +62,6 @@ final class Futures {
 	/**
 	 * Waits for a future.
 	 * @param <T> the type of the result
-	 * @param future the future
 	 * @return the result
 	 * @throws InterruptedException if the thread is interrupted
 	 */
@@ -108,7 +106,6 @@ final class Futures {
 
 	/**
 	 * Waits for a bounded time. An interruption ends the wait and is kept as the flag.
-	 * @param latch the latch
 	 * @param timeout the longest time to wait
 	 * @return whether it was released
 	 */
@@ -124,7 +121,6 @@ final class Futures {
 
 	/**
 	 * Returns the nanoseconds of a duration, however long or negative.
-	 * @param duration the duration
 	 * @return the nanoseconds, at most what can be added to a clock
 	 */
 	static long nanos(Duration duration) {

@@ -67,7 +67,6 @@ final class Handshake {
 
 	/**
 	 * Returns the first frame on a link.
-	 * @return the frame
 	 */
 	ClientFrame.Hello hello() {
 		return new ClientFrame.Hello(PROTOCOL_VERSION, this.config.cluster(), this.clusterId, this.config.node(),
@@ -77,7 +76,6 @@ final class Handshake {
 	/**
 	 * Returns whether a refusal may only mean that the node has yet to read the latest
 	 * entry of its registry.
-	 * @return whether the node has a registry
 	 */
 	boolean followsRegistry() {
 		return this.connector.claim() != null;

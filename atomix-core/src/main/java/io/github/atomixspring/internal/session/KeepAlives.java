@@ -103,7 +103,6 @@ final class KeepAlives {
 	/**
 	 * A keep-alive that left.
 	 *
-	 * @param number its number
 	 * @param at the time of the lease before it left
 	 * @param acknowledged the number up to which all commands were answered then, or -1
 	 * if none waited for an answer

@@ -103,7 +103,6 @@ final class LeaderConnection implements SessionLink.Owner {
 
 	/**
 	 * Returns how far the current link has come.
-	 * @param stage the stage
 	 * @return whether there is a link in this stage
 	 */
 	boolean isAt(SessionLink.Stage stage) {
@@ -128,7 +127,6 @@ final class LeaderConnection implements SessionLink.Owner {
 
 	/**
 	 * The current link has come further.
-	 * @param stage the stage
 	 */
 	void enter(SessionLink.Stage stage) {
 		SessionLink current = this.link;
@@ -155,7 +153,6 @@ final class LeaderConnection implements SessionLink.Owner {
 
 	/**
 	 * Sends a frame on the current link.
-	 * @param frame the frame
 	 */
 	void send(ClientFrame frame) {
 		SessionLink current = this.link;
@@ -255,7 +252,6 @@ final class LeaderConnection implements SessionLink.Owner {
 	 * Gives a link up when the node at its other end is gone. That answers come late does
 	 * not say so: what goes through the log waits for the disks of a majority, and on a
 	 * new link it would only wait again.
-	 * @param target the link
 	 */
 	private void watch(SessionLink target) {
 		if (this.link != target) {

@@ -77,7 +77,6 @@ final class Lifecycle {
 
 	/**
 	 * Returns whether the session is being closed.
-	 * @return whether it is
 	 */
 	boolean isClosing() {
 		return this.phase == Phase.CLOSING;

@@ -225,7 +225,6 @@ final class Liveness {
 
 	/**
 	 * Returns whether a session is open, as far as the node knows.
-	 * @return whether one is
 	 */
 	boolean isOpen() {
 		return this.session != 0;
@@ -234,7 +233,6 @@ final class Liveness {
 	/**
 	 * Returns whether a session is the open one.
 	 * @param id the id of the session
-	 * @return whether it is
 	 */
 	boolean isOpen(long id) {
 		return this.session == id;
@@ -243,7 +241,6 @@ final class Liveness {
 	/**
 	 * Returns whether a session is open that had no contact for so long that it can be
 	 * given up.
-	 * @return whether it is so
 	 */
 	boolean isOverdue() {
 		long now = this.section.leaseTime();
@@ -252,7 +249,6 @@ final class Liveness {
 
 	/**
 	 * Returns the request to go on with the open session on a new link.
-	 * @return the frame
 	 */
 	ClientFrame.Resume resume() {
 		return new ClientFrame.Resume(this.session, this.exchange.progress().eventsSeen(), Revision.LATEST);
@@ -260,7 +256,6 @@ final class Liveness {
 
 	/**
 	 * Returns the request to close the open session.
-	 * @return the frame
 	 */
 	ClientFrame.Close close() {
 		return new ClientFrame.Close(this.session);
@@ -268,7 +263,6 @@ final class Liveness {
 
 	/**
 	 * The open session has ended although the node wants it.
-	 * @param reason the reason
 	 */
 	void expire(String reason) {
 		logger.warn("Session {} of node '{}' expired: {}", this.session, this.config.node(), reason);
@@ -280,7 +274,6 @@ final class Liveness {
 
 	/**
 	 * The open session has ended.
-	 * @param reason the reason
 	 */
 	void end(String reason) {
 		this.exchange.end("session " + this.session + " has ended: " + reason);

@@ -67,7 +67,6 @@ final class LocalLease {
 	/**
 	 * Returns whether the session surely lives.
 	 * @param now the time of the lease
-	 * @return whether it does
 	 */
 	boolean isValid(long now) {
 		return this.held && now - this.deadline < 0;

@@ -52,7 +52,6 @@ final class LocalReads {
 
 	/**
 	 * Asks the member in this process.
-	 * @param query the query
 	 * @return the read, or null if the member cannot be asked
 	 */
 	@Nullable Read read(Query query) {
@@ -71,7 +70,6 @@ final class LocalReads {
 
 	/**
 	 * Takes note of what an answer reveals.
-	 * @param read the read
 	 * @return the answer, or null if there is none or it must not be shown since another
 	 * session began meanwhile
 	 */
@@ -98,7 +96,6 @@ final class LocalReads {
 
 	/**
 	 * Returns how far the events of the present session were handed out.
-	 * @return the progress
 	 */
 	EventProgress progress() {
 		return this.progress;
@@ -133,7 +130,6 @@ final class LocalReads {
 	 * A query that the member in this process was asked.
 	 *
 	 * @param asked the progress of the session that asked
-	 * @param answer the answer
 	 */
 	record Read(EventProgress asked, CompletableFuture<LocalReader.Answer> answer) {
 

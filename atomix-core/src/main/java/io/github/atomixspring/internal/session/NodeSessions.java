@@ -97,7 +97,6 @@ public final class NodeSessions implements Sessions, AutoCloseable {
 	/**
 	 * Does something that may wait with all at the same time. With a session on whose
 	 * threads this is called it is done there, so that it does not wait for itself.
-	 * @param action what to do
 	 */
 	private void forAll(Consumer<SessionClient> action) {
 		SessionClient own = this.sessions.stream()

@@ -124,8 +124,8 @@ final class ObservedFuture<T extends @Nullable Object> extends CompletableFuture
 		if (failure instanceof CommandRejectedException || failure instanceof ConfigurationMismatchException) {
 			return OperationOutcome.REJECTED;
 		}
-		return (failure instanceof PrimitiveClosedException || failure instanceof CancellationException) ? OperationOutcome.CANCELLED
-				: OperationOutcome.ERROR;
+		return (failure instanceof PrimitiveClosedException || failure instanceof CancellationException)
+				? OperationOutcome.CANCELLED : OperationOutcome.ERROR;
 	}
 
 }

@@ -41,7 +41,6 @@ public final class ObservedOperations {
 
 	/**
 	 * Adds an observer. It is told of what begins from now on.
-	 * @param observer the observer
 	 * @return closes to remove it; it may still be told of what has begun
 	 */
 	public Registration add(OperationObserver observer) {
@@ -83,7 +82,6 @@ public final class ObservedOperations {
 	/**
 	 * Begins an operation.
 	 * @param <T> the type of its result
-	 * @param kind the kind
 	 * @param type the type of the primitive, or null
 	 * @param name the name of the primitive, or null
 	 * @param internal whether the library itself begins it

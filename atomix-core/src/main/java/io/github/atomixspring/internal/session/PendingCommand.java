@@ -69,7 +69,6 @@ final class PendingCommand {
 	 * Returns whether a state surely has the effect of this command, or nobody counts on
 	 * it any more.
 	 * @param index the log index of the state
-	 * @return whether it is so
 	 */
 	boolean isSeenAt(long index) {
 		return (this.result != null) ? this.index <= index : this.settled;

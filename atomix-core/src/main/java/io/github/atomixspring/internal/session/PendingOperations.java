@@ -108,8 +108,8 @@ final class PendingOperations {
 	 */
 	private int gathering;
 
-	PendingOperations(CriticalSection section, SessionConfig config, Lifecycle lifecycle, LeaderConnection uplink, LocalReads localReads,
-			EventDispatcher dispatcher) {
+	PendingOperations(CriticalSection section, SessionConfig config, Lifecycle lifecycle, LeaderConnection uplink,
+			LocalReads localReads, EventDispatcher dispatcher) {
 		this.section = section;
 		this.config = config;
 		this.lifecycle = lifecycle;
@@ -126,7 +126,6 @@ final class PendingOperations {
 
 	/**
 	 * Submits a command.
-	 * @param command the command
 	 * @param renewed what takes its place from {@link FeatureLevel#RENEWAL} on, or null
 	 * @param future takes the result
 	 * @param awaited whether its caller blocks until it is settled
@@ -179,7 +178,6 @@ final class PendingOperations {
 
 	/**
 	 * Asks a query that is not answered yet.
-	 * @param query the query
 	 * @param linearizable whether the answer must have all effects so far
 	 * @param read what the member in this process was asked, or null if it was not
 	 * @param future takes the result
@@ -312,7 +310,6 @@ final class PendingOperations {
 
 	/**
 	 * Returns how far the session has come.
-	 * @return the progress
 	 */
 	Progress progress() {
 		return new Progress(this.commands.acknowledged(), this.events.seen(), this.commands.isBusy());
@@ -421,7 +418,6 @@ final class PendingOperations {
 
 	/**
 	 * Takes the answer to a query.
-	 * @param answer the answer
 	 */
 	void answered(ServerFrame.Answer answer) {
 		PendingQuery query = this.queries.answered(answer);
@@ -490,7 +486,6 @@ final class PendingOperations {
 
 	/**
 	 * The session has ended: what left in it gets no answer any more.
-	 * @param reason the reason
 	 */
 	void end(String reason) {
 		long ended = this.session;

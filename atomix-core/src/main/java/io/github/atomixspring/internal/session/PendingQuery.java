@@ -68,7 +68,6 @@ final class PendingQuery {
 
 	/**
 	 * Returns whether the query may leave: after the command before it.
-	 * @return whether it may
 	 */
 	boolean mayLeave() {
 		if (this.after == null || this.after.settled) {

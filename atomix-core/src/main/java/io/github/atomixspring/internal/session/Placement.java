@@ -47,7 +47,6 @@ public final class Placement {
 	/**
 	 * Returns the part of a name that counts.
 	 * @param name the name of a primitive
-	 * @return the tag
 	 */
 	public static String tagOf(String name) {
 		int open = name.indexOf('{');

@@ -65,7 +65,6 @@ final class QueryLane {
 	 * @param after the command before it, or null
 	 * @param deadline when it times out
 	 * @param future takes the answer
-	 * @return the query
 	 */
 	PendingQuery add(byte[] bytes, boolean linearizable, @Nullable PendingCommand after, long deadline,
 			CompletableFuture<Result> future) {
@@ -77,7 +76,6 @@ final class QueryLane {
 
 	/**
 	 * Has a query asked on the link.
-	 * @param query the query
 	 */
 	void ask(PendingQuery query) {
 		if (this.pending.containsKey(query.id)) {
@@ -116,7 +114,6 @@ final class QueryLane {
 
 	/**
 	 * Takes an answer.
-	 * @param answer the answer
 	 * @return the query it is for, or null if it is not good for any
 	 */
 	@Nullable PendingQuery answered(ServerFrame.Answer answer) {
@@ -136,7 +133,6 @@ final class QueryLane {
 
 	/**
 	 * Takes a query out.
-	 * @param query the query
 	 * @return whether it waited
 	 */
 	boolean remove(PendingQuery query) {
@@ -217,7 +213,6 @@ final class QueryLane {
 
 	/**
 	 * Returns the size of all queries that wait.
-	 * @return the bytes
 	 */
 	long bytes() {
 		return this.bytes;

@@ -56,7 +56,6 @@ final class RefusalPause {
 
 	/**
 	 * Checks that a command may leave.
-	 * @param command the command
 	 * @param now the monotonic time
 	 * @throws AtomixException that of the refusal, if it would be refused most probably
 	 */

@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -52,8 +53,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * Its parts share one lock, in {@link CriticalSection}, and call each other only
  * downwards: {@link SessionProtocol} decides what the frames of the leader mean,
- * {@link Liveness} knows how surely the session lives, {@link PendingOperations} keeps the
- * operations until they are answered, {@link LeaderConnection} finds the leader.
+ * {@link Liveness} knows how surely the session lives, {@link PendingOperations} keeps
+ * the operations until they are answered, {@link LeaderConnection} finds the leader.
  */
 public final class SessionClient implements PrimitiveSession, AutoCloseable {
 
@@ -115,7 +116,8 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 		Handshake handshake = new Handshake(config, this.section, connector);
 		LeaderConnection uplink = new LeaderConnection(this.section, config, connector, handshake, random);
 		this.localReads = new LocalReads(reader);
-		this.exchange = new PendingOperations(this.section, config, this.lifecycle, uplink, this.localReads, this.dispatcher);
+		this.exchange = new PendingOperations(this.section, config, this.lifecycle, uplink, this.localReads,
+				this.dispatcher);
 		Liveness liveness = new Liveness(this.section, config, uplink, this.exchange, this.announced);
 		this.protocol = new SessionProtocol(config, this.lifecycle, handshake, uplink, this.exchange, liveness);
 	}
@@ -252,8 +254,6 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 	/**
 	 * Adds a listener that is called at once by the thread that hands out events. It must
 	 * not block.
-	 * @param listener the listener
-	 * @return the registration
 	 */
 	Registration addInternalListener(SessionListener listener) {
 		return this.dispatcher.listen(listener, Runnable::run);
@@ -261,7 +261,6 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 
 	/**
 	 * Returns what was announced last.
-	 * @return what is announced
 	 */
 	SessionView announced() {
 		return this.announced.view();
@@ -270,7 +269,6 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 	/**
 	 * Returns whether the current thread is one of this session, which must not wait for
 	 * itself.
-	 * @return whether it is
 	 */
 	boolean isOwnThread() {
 		return this.section.isInternalThread() || this.callbacks.isCallback();
@@ -289,6 +287,11 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 	@Override
 	public Executor newSerialExecutor() {
 		return new SerialExecutor(this.callbacks);
+	}
+
+	@Override
+	public Scheduler scheduler() {
+		return this.config.scheduler();
 	}
 
 	@Override

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,10 +37,11 @@ import org.jspecify.annotations.Nullable;
  * @param maxCommandBytes the largest size of one encoded command or query
  * @param callbackExecutor runs the callbacks of the user, or null for threads of our own
  * @param partitions the number of partitions of the cluster, each with a session
+ * @param scheduler the scheduler of the node
  */
 public record SessionConfig(String cluster, String node, Duration timeout, Duration operationTimeout,
 		Duration closeTimeout, int maxBatchesInFlight, int maxBytesInFlight, int maxCommandBytes,
-		@Nullable Executor callbackExecutor, int partitions) {
+		@Nullable Executor callbackExecutor, int partitions, Scheduler scheduler) {
 
 	/**
 	 * The shortest timeout of a session: below it the margin of the lease eats it up.
@@ -85,44 +87,37 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	 * Returns the default settings.
 	 * @param cluster the name of the cluster
 	 * @param node the id of the node
-	 * @return the settings
 	 */
-	public static SessionConfig of(String cluster, String node) {
+	public static SessionConfig of(String cluster, String node, Scheduler scheduler) {
 		return new SessionConfig(cluster, node, DEFAULT_TIMEOUT, DEFAULT_OPERATION_TIMEOUT, DEFAULT_CLOSE_TIMEOUT, 2,
-				DEFAULT_MAX_BYTES_IN_FLIGHT, DEFAULT_MAX_COMMAND_BYTES, null, 1);
+				DEFAULT_MAX_BYTES_IN_FLIGHT, DEFAULT_MAX_COMMAND_BYTES, null, 1, scheduler);
 	}
 
 	/**
 	 * Returns settings with another timeout of the session.
-	 * @param timeout the timeout
-	 * @return the settings
 	 */
 	public SessionConfig withTimeout(Duration timeout) {
 		return new SessionConfig(this.cluster, this.node, timeout, this.operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
-				this.partitions);
+				this.partitions, this.scheduler);
 	}
 
 	/**
 	 * Returns settings with another operation timeout.
-	 * @param operationTimeout the timeout
-	 * @return the settings
 	 */
 	public SessionConfig withOperationTimeout(Duration operationTimeout) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, operationTimeout, this.closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
-				this.partitions);
+				this.partitions, this.scheduler);
 	}
 
 	/**
 	 * Returns settings with another close timeout.
-	 * @param closeTimeout the timeout
-	 * @return the settings
 	 */
 	public SessionConfig withCloseTimeout(Duration closeTimeout) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, closeTimeout,
 				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
-				this.partitions);
+				this.partitions, this.scheduler);
 	}
 
 	/**
@@ -130,33 +125,31 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	 * @param maxBatchesInFlight how many batches of commands may be unanswered
 	 * @param maxBytesInFlight the largest sum of the sizes of unanswered operations
 	 * @param maxCommandBytes the largest size of one encoded operation
-	 * @return the settings
 	 */
 	public SessionConfig withLimits(int maxBatchesInFlight, int maxBytesInFlight, int maxCommandBytes) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, this.closeTimeout,
-				maxBatchesInFlight, maxBytesInFlight, maxCommandBytes, this.callbackExecutor, this.partitions);
+				maxBatchesInFlight, maxBytesInFlight, maxCommandBytes, this.callbackExecutor, this.partitions,
+				this.scheduler);
 	}
 
 	/**
 	 * Returns settings with another executor of callbacks.
 	 * @param callbackExecutor the executor, or null for threads of our own
-	 * @return the settings
 	 */
 	public SessionConfig withCallbackExecutor(@Nullable Executor callbackExecutor) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, this.closeTimeout,
-				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, callbackExecutor,
-				this.partitions);
+				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, callbackExecutor, this.partitions,
+				this.scheduler);
 	}
 
 	/**
 	 * Returns settings with another number of partitions.
 	 * @param partitions the number
-	 * @return the settings
 	 */
 	public SessionConfig withPartitions(int partitions) {
 		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, this.closeTimeout,
-				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
-				partitions);
+				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor, partitions,
+				this.scheduler);
 	}
 
 	/**

@@ -116,7 +116,6 @@ final class SessionLink implements LinkHandler {
 
 	/**
 	 * Sends a frame. Called by the outbound queue.
-	 * @param frame the frame
 	 */
 	void send(ClientFrame frame) {
 		Link target = this.link;
@@ -181,14 +180,11 @@ final class SessionLink implements LinkHandler {
 
 		/**
 		 * A frame has arrived.
-		 * @param source the link
-		 * @param frame the frame
 		 */
 		void received(SessionLink source, ServerFrame frame);
 
 		/**
 		 * The link was closed or could not be opened.
-		 * @param source the link
 		 * @param cause the cause, or null if it was closed in order
 		 */
 		void lost(SessionLink source, @Nullable Throwable cause);

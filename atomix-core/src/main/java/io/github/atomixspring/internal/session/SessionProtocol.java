@@ -40,8 +40,8 @@ final class SessionProtocol {
 
 	private CompletableFuture<Void> whenClosed = new CompletableFuture<>();
 
-	SessionProtocol(SessionConfig config, Lifecycle lifecycle, Handshake handshake, LeaderConnection uplink, PendingOperations exchange,
-			Liveness liveness) {
+	SessionProtocol(SessionConfig config, Lifecycle lifecycle, Handshake handshake, LeaderConnection uplink,
+			PendingOperations exchange, Liveness liveness) {
 		this.config = config;
 		this.lifecycle = lifecycle;
 		this.handshake = handshake;
@@ -202,7 +202,6 @@ final class SessionProtocol {
 
 	/**
 	 * The cluster has ended the session: opens another at once if one is wanted.
-	 * @param reason the reason
 	 */
 	private void expire(String reason) {
 		endSession(reason);

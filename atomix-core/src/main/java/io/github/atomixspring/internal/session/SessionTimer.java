@@ -48,7 +48,6 @@ interface SessionTimer {
 
 	/**
 	 * Returns whether the current thread is the one of the timer.
-	 * @return whether it is
 	 */
 	boolean isCurrentThread();
 

@@ -22,7 +22,6 @@ import io.github.atomixspring.session.SessionState;
  * What is announced of a session.
  *
  * @param session the id of the session, or zero if none is open
- * @param state the state
  * @param deadline the time of the lease until which the session surely is CONNECTED
  */
 record SessionView(long session, SessionState state, long deadline) {
@@ -30,7 +29,6 @@ record SessionView(long session, SessionState state, long deadline) {
 	/**
 	 * Returns whether the session surely lives.
 	 * @param now the time of the lease
-	 * @return whether it does
 	 */
 	boolean isLive(long now) {
 		return this.state == SessionState.CONNECTED && now - this.deadline < 0;
@@ -39,7 +37,6 @@ record SessionView(long session, SessionState state, long deadline) {
 	/**
 	 * Returns the state by the clock.
 	 * @param now the time of the lease
-	 * @return the state
 	 */
 	SessionState stateAt(long now) {
 		return (this.state == SessionState.CONNECTED && !isLive(now)) ? SessionState.SUSPENDED : this.state;

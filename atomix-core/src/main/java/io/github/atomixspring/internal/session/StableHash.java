@@ -33,7 +33,6 @@ public final class StableHash {
 
 	/**
 	 * Returns the hash of a text.
-	 * @param text the text
 	 * @return the hash of its UTF-8 bytes
 	 */
 	public static long of(String text) {
@@ -42,8 +41,6 @@ public final class StableHash {
 
 	/**
 	 * Returns the hash of bytes.
-	 * @param bytes the bytes
-	 * @return the hash
 	 */
 	public static long of(byte[] bytes) {
 		long hash = OFFSET_BASIS;
@@ -57,7 +54,6 @@ public final class StableHash {
 	/**
 	 * Returns the hash of something with a number.
 	 * @param hash the hash of the thing
-	 * @param number the number
 	 * @return the hash of both
 	 */
 	public static long of(long hash, int number) {

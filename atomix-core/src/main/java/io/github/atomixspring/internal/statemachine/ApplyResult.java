@@ -45,7 +45,6 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 	/**
 	 * What a session is to receive.
 	 *
-	 * @param events the events
 	 * @param results the answers
 	 */
 	public record Delivery(List<NumberedEvent> events, List<NumberedResult> results) {
@@ -106,7 +105,8 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 		}
 
 		ApplyResult complete() {
-			return new ApplyResult(this.deliveries, this.opened, this.ended, this.stopped, null, this.expired, this.verify);
+			return new ApplyResult(this.deliveries, this.opened, this.ended, this.stopped, null, this.expired,
+					this.verify);
 		}
 
 		ApplyResult refused(@Nullable String reason) {

@@ -165,7 +165,6 @@ final class BarrierService extends Service {
 	/**
 	 * The state of a barrier.
 	 *
-	 * @param broken whether it is broken
 	 * @param waiters those who wait, in order
 	 */
 	@JsonTypeName("22")
@@ -176,7 +175,6 @@ final class BarrierService extends Service {
 	/**
 	 * A party that waits.
 	 *
-	 * @param session the session
 	 * @param number the number of the arrival
 	 * @param index how many were still to come when it arrived
 	 */

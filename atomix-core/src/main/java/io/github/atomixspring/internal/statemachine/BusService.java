@@ -283,7 +283,6 @@ final class BusService extends Service {
 	/**
 	 * The consumers of a message bus.
 	 *
-	 * @param consumers the consumers
 	 * @param turns the consumers by name, in the order of their turns
 	 */
 	@JsonTypeName("73")
@@ -305,7 +304,6 @@ final class BusService extends Service {
 	 * A consumer.
 	 *
 	 * @param consumer its session and number
-	 * @param name the name
 	 */
 	@JsonFormat(shape = Shape.ARRAY)
 	record ConsumerEntry(Request consumer, String name) {
@@ -315,7 +313,6 @@ final class BusService extends Service {
 	/**
 	 * A message.
 	 *
-	 * @param token the token
 	 * @param sender who awaits the reply, or null if nobody does any more
 	 * @param consumer who has it
 	 * @param content the message itself

@@ -40,8 +40,6 @@ sealed class Bytes implements Comparable<Bytes> {
 
 	/**
 	 * Returns the key of a number, in the order of numbers for positive ones.
-	 * @param number the number
-	 * @return the key
 	 */
 	static Bytes of(long number) {
 		byte[] content = new byte[Long.BYTES];
@@ -54,7 +52,6 @@ sealed class Bytes implements Comparable<Bytes> {
 	/**
 	 * Returns the number that {@link #of} made a key of.
 	 * @param content eight bytes
-	 * @return the number
 	 */
 	static long toLong(byte[] content) {
 		long number = 0;
@@ -66,8 +63,6 @@ sealed class Bytes implements Comparable<Bytes> {
 
 	/**
 	 * Returns a key that keeps its unset fields. They do not count in comparisons.
-	 * @param spelling the spelling
-	 * @return the key
 	 */
 	static Bytes of(KeyForm spelling) {
 		return spelling.offsets().isEmpty() ? new Bytes(spelling.bytes()) : new Spelled(spelling);
@@ -78,7 +73,6 @@ sealed class Bytes implements Comparable<Bytes> {
 	 * @param asked the key of an operation
 	 * @param keys the stored keys
 	 * @param index their index
-	 * @return the key
 	 */
 	static Bytes resolve(KeyForm asked, NavigableMap<Bytes, ?> keys, KeyFormIndex index) {
 		Bytes own = of(asked);

@@ -59,9 +59,7 @@ abstract class CellService extends Service {
 	/**
 	 * Answers with the entries of keys, each under the bytes that were asked for, up to a
 	 * limit of bytes.
-	 * @param keys the keys
 	 * @param spellings their unset fields, or null
-	 * @param context the context
 	 * @return the entries that exist
 	 */
 	final Result.Entries get(List<byte[]> keys, @Nullable KeyForms spellings, Context context) {

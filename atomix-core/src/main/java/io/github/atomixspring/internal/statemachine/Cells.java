@@ -68,7 +68,6 @@ final class Cells {
 
 	/**
 	 * Stores a cell. A key keeps the unset fields that its first writer gave it.
-	 * @param cell the cell
 	 */
 	private void store(Cell cell) {
 		Cell old = this.cells.put(cell.key, cell);
@@ -109,7 +108,6 @@ final class Cells {
 
 	/**
 	 * Checks a write of a transaction, whose conditions are those of the transaction.
-	 * @param timeToLive the time to live
 	 * @param condition the condition of the write
 	 * @return why it is refused, or null if it is not
 	 */
@@ -236,7 +234,6 @@ final class Cells {
 	/**
 	 * Returns the parts of a snapshot. Only references are copied now; the parts are made
 	 * when they are asked for.
-	 * @return the parts
 	 */
 	Iterator<SnapshotPart> capture() {
 		Cell[] captured = this.cells.values().toArray(Cell[]::new);
@@ -280,9 +277,6 @@ final class Cells {
 	/**
 	 * A cell.
 	 *
-	 * @param key the key
-	 * @param value the value
-	 * @param version the version
 	 * @param deadline the replicated time at which it expires, or zero
 	 */
 	record Cell(Bytes key, byte[] value, long version, long deadline) {
@@ -304,9 +298,6 @@ final class Cells {
 	/**
 	 * An entry.
 	 *
-	 * @param key the key
-	 * @param value the value
-	 * @param version the version
 	 * @param deadline the replicated time at which it expires, or zero
 	 */
 	@JsonFormat(shape = Shape.ARRAY)

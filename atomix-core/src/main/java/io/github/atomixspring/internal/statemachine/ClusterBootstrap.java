@@ -79,7 +79,6 @@ public final class ClusterBootstrap {
 
 	/**
 	 * Returns what is missing in the log of a cluster with a registry.
-	 * @param state the state
 	 * @param history when its history began, in milliseconds
 	 * @param founders the greatest feature level that all members know
 	 * @return what makes the next item from its stamp, or null if nothing is missing
@@ -96,7 +95,6 @@ public final class ClusterBootstrap {
 
 	/**
 	 * Returns the first history whose numbers are above a number.
-	 * @param number the number
 	 * @return when it begins, in milliseconds
 	 */
 	public static long historyAbove(long number) {

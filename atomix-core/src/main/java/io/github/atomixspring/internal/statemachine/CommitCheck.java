@@ -43,7 +43,6 @@ final class CommitCheck {
 	 * @param commit the transaction
 	 * @param bytes its encoded size
 	 * @param services returns the service of a primitive, only to be looked at
-	 * @param context the context
 	 * @return the answer if it is not committed, or null if it is
 	 */
 	static @Nullable Result check(Commit commit, int bytes, Function<PrimitiveId, Service> services, Context context) {

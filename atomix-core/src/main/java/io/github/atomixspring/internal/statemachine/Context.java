@@ -53,7 +53,6 @@ interface Context {
 	 * @param spellings those of the message, or null
 	 * @param index the place of the key in it
 	 * @param bytes the bytes of the key
-	 * @return the spelling
 	 */
 	default KeyForm asked(@Nullable KeyForms spellings, int index, byte[] bytes) {
 		return KeyForms.at((level() >= FeatureLevel.RENEWAL) ? spellings : null, index, bytes);
@@ -76,7 +75,6 @@ interface Context {
 	/**
 	 * Appends an event to the outbox of a session.
 	 * @param session the session; one that has ended is ignored
-	 * @param event the event
 	 */
 	void send(long session, Event event);
 
@@ -90,7 +88,6 @@ interface Context {
 
 	/**
 	 * Removes a timer.
-	 * @param primitive the primitive
 	 * @param key what would have fallen due
 	 * @param deadline the replicated time
 	 */
@@ -99,14 +96,11 @@ interface Context {
 	/**
 	 * Takes note that a session may have nothing left at a primitive although no command
 	 * of its own ended it.
-	 * @param primitive the primitive
-	 * @param session the session
 	 */
 	void left(PrimitiveId primitive, long session);
 
 	/**
 	 * Returns the name of the node of a session.
-	 * @param session the session
 	 * @return the name, or an empty string if the session has ended
 	 */
 	String node(long session);

@@ -78,7 +78,6 @@ final class GroupMail {
 	/**
 	 * Creates an instance without messages.
 	 * @param service the service whose messages they are
-	 * @param members the members of the group
 	 */
 	GroupMail(Service service, GroupMembers members) {
 		this.service = service;
@@ -162,7 +161,6 @@ final class GroupMail {
 
 	/**
 	 * Chooses one of the consumers of a channel.
-	 * @param channel the channel
 	 * @param chance decides
 	 * @return the member, or that of no member if there is no consumer
 	 */
@@ -232,8 +230,6 @@ final class GroupMail {
 
 	/**
 	 * Attaches a consumer, or sends it again what it has not settled.
-	 * @param member the member
-	 * @param channel the channel
 	 * @param context the rest of the state
 	 * @return whether it is attached, or a failure
 	 */
@@ -257,8 +253,6 @@ final class GroupMail {
 
 	/**
 	 * Detaches a consumer.
-	 * @param member the member
-	 * @param channel the channel
 	 * @param context the rest of the state
 	 * @return whether it was attached
 	 */
@@ -393,7 +387,6 @@ final class GroupMail {
 	/**
 	 * A queue. Its messages follow.
 	 *
-	 * @param channel the channel
 	 * @param member the member, or an empty text
 	 * @param presence who consumes
 	 * @param delivered whether the first message is on its way
@@ -405,8 +398,6 @@ final class GroupMail {
 
 	/**
 	 * A message.
-	 *
-	 * @param message the message
 	 */
 	@JsonTypeName("92")
 	record MessagePart(Message message) implements SnapshotPart {

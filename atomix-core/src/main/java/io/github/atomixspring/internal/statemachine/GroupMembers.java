@@ -163,7 +163,6 @@ final class GroupMembers {
 
 	/**
 	 * Removes a member.
-	 * @param member the member
 	 * @param context the rest of the state
 	 */
 	void remove(Member member, Context context) {
@@ -182,7 +181,6 @@ final class GroupMembers {
 	/**
 	 * Takes the members of a session that has ended out. Persistent ones stay, without a
 	 * session.
-	 * @param session the session
 	 * @param expiration after which time those are removed, or zero for never
 	 * @param context the rest of the state
 	 * @return the members as they were
@@ -316,7 +314,6 @@ final class GroupMembers {
 	/**
 	 * A member.
 	 *
-	 * @param member the member
 	 * @param deadline the replicated time at which it is removed, or zero
 	 */
 	@JsonFormat(shape = Shape.ARRAY)

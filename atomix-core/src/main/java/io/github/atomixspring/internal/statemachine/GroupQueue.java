@@ -148,7 +148,6 @@ final class GroupQueue {
 	 * @param execution what the sender waits for
 	 * @param chance what the sender drew for the choice of the consumer
 	 * @param node the node that sent it
-	 * @param content the content
 	 */
 	@JsonFormat(shape = Shape.ARRAY)
 	record Message(long id, long session, long number, int delivery, int execution, long chance, String node,

@@ -57,7 +57,6 @@ final class GroupRequests {
 
 	/**
 	 * Begins to wait.
-	 * @param request the request
 	 * @param awaited the numbers of the messages whose outcome counts
 	 */
 	void open(Request request, TreeSet<Long> awaited) {
@@ -66,7 +65,6 @@ final class GroupRequests {
 
 	/**
 	 * Takes note of what became of a message.
-	 * @param message the message
 	 * @param outcome the outcome, or null if it does not count any more
 	 * @param context the rest of the state
 	 */

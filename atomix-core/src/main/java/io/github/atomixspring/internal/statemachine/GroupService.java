@@ -84,7 +84,6 @@ final class GroupService extends Service {
 	 * Returns the member that a session takes out: its own one, or a dead one of its
 	 * node, which the session before has left behind.
 	 * @param id the id of the member
-	 * @param session the session
 	 * @param context the rest of the state
 	 * @return the member, or null if there is none
 	 */

@@ -263,8 +263,6 @@ final class LockService extends Service {
 	/**
 	 * A claim on a lock.
 	 *
-	 * @param session the session
-	 * @param acquisition the acquisition
 	 * @param token the fencing token, or zero if it waits
 	 * @param lease the lease in milliseconds, or zero
 	 * @param deadline the replicated time at which the lease ends, or zero

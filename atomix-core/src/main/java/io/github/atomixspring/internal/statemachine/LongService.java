@@ -146,7 +146,6 @@ final class LongService extends Service {
 	 * A number.
 	 *
 	 * @param value the number
-	 * @param version the version
 	 * @param deadline the replicated time at which it becomes zero, or zero
 	 */
 	@JsonTypeName("7")

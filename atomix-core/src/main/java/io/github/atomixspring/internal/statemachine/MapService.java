@@ -108,9 +108,7 @@ class MapService extends CellService {
 
 	/**
 	 * Answers with entries, up to a limit of bytes.
-	 * @param cells the cells
 	 * @param limit the largest number of entries
-	 * @return the entries
 	 */
 	static Result.Entries page(Iterable<Cell> cells, int limit) {
 		List<KeyValue> entries = new ArrayList<>();

@@ -468,8 +468,6 @@ final class MultimapService extends Service {
 	/**
 	 * An entry.
 	 *
-	 * @param key the key
-	 * @param value the value
 	 * @param position the position, which grows in the order of insertion
 	 * @param deadline the replicated time at which it expires, or zero
 	 */

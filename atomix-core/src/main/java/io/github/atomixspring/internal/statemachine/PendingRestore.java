@@ -40,8 +40,6 @@ final class PendingRestore {
 
 	/**
 	 * Returns whether a part is the next one.
-	 * @param part the part
-	 * @return whether it is
 	 */
 	boolean isNext(LogEntry.Restore part) {
 		return part.backup().equals(this.backup) && part.number() == this.parts.size();
@@ -61,7 +59,6 @@ final class PendingRestore {
 
 	/**
 	 * Makes the state that was backed up.
-	 * @return the state
 	 * @throws RuntimeException if the parts are not those of a snapshot
 	 */
 	ReplicatedState complete() {
@@ -70,7 +67,6 @@ final class PendingRestore {
 
 	/**
 	 * Captures what is there.
-	 * @return the parts
 	 */
 	Iterator<SnapshotPart> capture() {
 		List<SnapshotPart> captured = new ArrayList<>();

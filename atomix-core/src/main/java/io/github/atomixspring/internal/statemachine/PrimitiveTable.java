@@ -96,7 +96,6 @@ final class PrimitiveTable {
 
 	/**
 	 * Returns what earlier software does not know of a command.
-	 * @param command the command
 	 * @return the command, or the first one in it, that does not exist at this level; or
 	 * null
 	 */
@@ -165,7 +164,6 @@ final class PrimitiveTable {
 
 	/**
 	 * Notes whether the end of a session concerns a primitive.
-	 * @param primitive the primitive
 	 * @param id the id of the session
 	 */
 	void revise(PrimitiveId primitive, long id) {
@@ -217,8 +215,6 @@ final class PrimitiveTable {
 
 	/**
 	 * Lets a timer of a primitive fall due.
-	 * @param primitive the primitive
-	 * @param timer the timer
 	 */
 	void timeOut(PrimitiveId primitive, Timer timer) {
 		Service service = this.services.get(primitive);
@@ -230,7 +226,6 @@ final class PrimitiveTable {
 
 	/**
 	 * Takes from a session that has ended what it had.
-	 * @param session the session
 	 */
 	void release(SessionRecord session) {
 		for (PrimitiveId interest : session.interests()) {
@@ -245,8 +240,6 @@ final class PrimitiveTable {
 
 	/**
 	 * Answers a query.
-	 * @param target the primitive
-	 * @param query the query
 	 * @return the answer
 	 */
 	Result read(PrimitiveId target, Query query) {
@@ -263,7 +256,6 @@ final class PrimitiveTable {
 	/**
 	 * Returns the primitives in their order.
 	 * @param type the type, or zero for all
-	 * @return their ids
 	 */
 	List<PrimitiveId> list(int type) {
 		return this.services.keySet().stream().filter((id) -> type == 0 || type == id.type()).toList();
@@ -340,7 +332,6 @@ final class PrimitiveTable {
 
 	/**
 	 * Restores a primitive, to which the parts after this one belong.
-	 * @param part the part of a snapshot
 	 * @return takes those parts
 	 */
 	Service restore(SnapshotPart.Primitive part) {

@@ -41,7 +41,6 @@ final class QueueCapture implements Iterator<SnapshotPart> {
 	/**
 	 * Creates the parts.
 	 * @param elements the elements in the queue
-	 * @param requests the requests
 	 */
 	QueueCapture(Element[] elements, List<Item> requests) {
 		this.elements = elements;

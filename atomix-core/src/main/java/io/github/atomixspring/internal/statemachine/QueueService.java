@@ -480,8 +480,6 @@ final class QueueService extends Service {
 	/**
 	 * An element.
 	 *
-	 * @param position the position
-	 * @param content the content
 	 * @param deadline the replicated time at which it expires, or zero
 	 */
 	record Element(long position, byte[] content, long deadline) {
@@ -493,7 +491,6 @@ final class QueueService extends Service {
 		/**
 		 * Returns whether it has expired while somebody had it.
 		 * @param context tells the time
-		 * @return whether it has expired
 		 */
 		boolean isExpired(Context context) {
 			return this.deadline != 0 && this.deadline <= context.time();

@@ -44,7 +44,6 @@ final class Receipts {
 
 	/**
 	 * Returns the receipt of a request that is awaited.
-	 * @param request the request
 	 * @return the receipt, or null if it is not awaited
 	 */
 	@Nullable Receipt find(Request request) {
@@ -62,8 +61,6 @@ final class Receipts {
 
 	/**
 	 * Applies a command that concerns receipts.
-	 * @param command the command
-	 * @param session the session
 	 * @param born the number from which on the service knows what it was given
 	 * @return the result, or null if the command is another one
 	 */
@@ -84,8 +81,6 @@ final class Receipts {
 	/**
 	 * Returns whether somebody awaits what was taken under a number.
 	 * @param request the request with which it was given, or null
-	 * @param number the number
-	 * @return whether it is awaited
 	 */
 	boolean isAwaited(@Nullable Request request, long number) {
 		Long awaited = (request != null) ? this.waiters.get(request) : null;

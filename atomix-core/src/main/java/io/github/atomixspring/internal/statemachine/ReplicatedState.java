@@ -126,7 +126,6 @@ public final class ReplicatedState {
 	/**
 	 * Applies an entry of the log.
 	 * @param bytes the encoded entry
-	 * @return what it did
 	 * @throws UnknownLevelException if it brings the cluster to a level that is not known
 	 * here; nothing of it was applied
 	 */
@@ -281,7 +280,6 @@ public final class ReplicatedState {
 
 	/**
 	 * Answers a command of a session in its turn.
-	 * @param session the session
 	 * @param sequence the number of the command
 	 * @param command applies it
 	 */
@@ -331,7 +329,6 @@ public final class ReplicatedState {
 	/**
 	 * Becomes a state without sessions, with its time: what is due there is due after the
 	 * same time here. Sessions end with what they had, and their nodes open others.
-	 * @param other the state
 	 */
 	private void adopt(ReplicatedState other) {
 		endSessions();
@@ -349,7 +346,6 @@ public final class ReplicatedState {
 
 	/**
 	 * Answers a query.
-	 * @param query the query
 	 * @return the answer
 	 */
 	public Result read(Query query) {
@@ -446,7 +442,6 @@ public final class ReplicatedState {
 
 	/**
 	 * Returns the greatest number that was given, or id of a session.
-	 * @return the number
 	 */
 	public long lastNumber() {
 		return Math.max(this.number, this.sessions.lastId());
@@ -454,7 +449,6 @@ public final class ReplicatedState {
 
 	/**
 	 * Returns whether the cluster has given any number or id, or brought back some.
-	 * @return whether it has
 	 */
 	boolean isUsed() {
 		return this.number > 0 || this.sessions.lastId() > 0 || this.restored != null;
@@ -471,7 +465,6 @@ public final class ReplicatedState {
 	/**
 	 * Returns whether a session is open.
 	 * @param session the id
-	 * @return whether it is open
 	 */
 	public boolean hasSession(long session) {
 		return this.sessions.get(session) != null;
@@ -497,8 +490,6 @@ public final class ReplicatedState {
 
 	/**
 	 * Returns whether a session was opened with a token and is open.
-	 * @param token the token
-	 * @return whether it is open
 	 */
 	public boolean hasToken(String token) {
 		return this.sessions.hasToken(token);
@@ -517,7 +508,6 @@ public final class ReplicatedState {
 	/**
 	 * Returns the events of a session after a number.
 	 * @param session the id
-	 * @param number the number
 	 * @return the events kept
 	 */
 	public List<NumberedEvent> eventsAfter(long session, long number) {
@@ -542,7 +532,6 @@ public final class ReplicatedState {
 	/**
 	 * Captures the state. This copies references only; the parts are made from them when
 	 * the iterator is advanced, on any thread, while the state goes on changing.
-	 * @return the parts of a snapshot
 	 */
 	public Iterator<SnapshotPart> capture() {
 		List<Iterator<? extends SnapshotPart>> parts = new ArrayList<>();
@@ -568,7 +557,6 @@ public final class ReplicatedState {
 	/**
 	 * Makes the state that was captured.
 	 * @param parts the parts, in order
-	 * @return the state
 	 * @throws RuntimeException if the parts are not those of a snapshot
 	 */
 	public static ReplicatedState restore(Iterator<SnapshotPart> parts) {
@@ -579,7 +567,6 @@ public final class ReplicatedState {
 	 * Makes the state that was captured.
 	 * @param parts the parts, in order
 	 * @param known the greatest feature level that is known
-	 * @return the state
 	 * @throws RuntimeException if the parts are not those of a snapshot
 	 */
 	public static ReplicatedState restore(Iterator<SnapshotPart> parts, int known) {

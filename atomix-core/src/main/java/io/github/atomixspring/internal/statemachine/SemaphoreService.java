@@ -300,8 +300,6 @@ final class SemaphoreService extends Service {
 	/**
 	 * A claim on permits.
 	 *
-	 * @param session the session
-	 * @param acquisition the acquisition
 	 * @param permits how many permits
 	 * @param token the fencing token, or zero if it waits
 	 */

@@ -58,20 +58,15 @@ abstract class Service {
 
 	/**
 	 * Applies a command of this primitive.
-	 * @param command the command
 	 * @param session the session that submitted it, which exists
 	 * @param context the rest of the state
-	 * @return the result
 	 */
 	abstract Result apply(Command command, long session, Context context);
 
 	/**
 	 * Applies a command whose keys may be stored in another spelling.
-	 * @param command the command
 	 * @param spellings the unset fields of its keys, or null
 	 * @param session the id of its session
-	 * @param context the context
-	 * @return the result
 	 */
 	Result apply(Command command, @Nullable KeyForms spellings, long session, Context context) {
 		return apply(command, session, context);
@@ -80,7 +75,6 @@ abstract class Service {
 	/**
 	 * Returns the key under which something is stored, or is going to be.
 	 * @param asked the key of an operation
-	 * @return the key
 	 */
 	Bytes resolve(KeyForm asked) {
 		return new Bytes(asked.bytes());
@@ -98,7 +92,6 @@ abstract class Service {
 	/**
 	 * Checks a write of a transaction without doing it. What is not refused here,
 	 * {@link #apply} carries out whatever the writes of the transaction before it did.
-	 * @param write the write
 	 * @return why it is refused, or null if it is not
 	 */
 	Result.@Nullable Failure refusal(Command write) {
@@ -119,9 +112,7 @@ abstract class Service {
 
 	/**
 	 * Answers a query of this primitive.
-	 * @param query the query
 	 * @param context the rest of the state, only to be read
-	 * @return the result
 	 */
 	abstract Result read(Query query, Context context);
 
@@ -129,7 +120,6 @@ abstract class Service {
 	 * Returns what an operator sees. Called for all primitives at once, so its cost must
 	 * not grow with the content.
 	 * @param context the state around
-	 * @return the summary
 	 */
 	Result.Summary summary(Context context) {
 		return summaryOf(0);
@@ -141,7 +131,6 @@ abstract class Service {
 
 	/**
 	 * Releases everything a session holds here, except that it listens.
-	 * @param session the session
 	 * @param context the rest of the state
 	 */
 	void release(long session, Context context) {
@@ -149,7 +138,6 @@ abstract class Service {
 
 	/**
 	 * Called when a session has stopped to listen, but not when it has ended.
-	 * @param session the session
 	 * @param context the rest of the state
 	 */
 	void unlistened(long session, Context context) {
@@ -172,13 +160,11 @@ abstract class Service {
 
 	/**
 	 * Returns whether the service has no state worth keeping but its listeners.
-	 * @return whether it is empty
 	 */
 	abstract boolean isEmpty();
 
 	/**
 	 * Returns the sessions that hold something here, beside the listeners.
-	 * @return the sessions
 	 */
 	Collection<Long> holders() {
 		return List.of();
@@ -186,7 +172,6 @@ abstract class Service {
 
 	/**
 	 * Returns whether a session holds something here, beside listening.
-	 * @param session the session
 	 * @return whether it is among the {@link #holders()}
 	 */
 	boolean isHolder(long session) {
@@ -201,7 +186,6 @@ abstract class Service {
 
 	/**
 	 * Takes over a part that {@link #capture()} of this type returned.
-	 * @param part the part
 	 * @param context the rest of the state
 	 */
 	abstract void restore(SnapshotPart part, Context context);
@@ -252,7 +236,6 @@ abstract class Service {
 	 * Returns a setting as a number.
 	 * @param name the name of the setting
 	 * @param defaultValue what to return if it is not there or no number
-	 * @return the number
 	 */
 	final long setting(String name, long defaultValue) {
 		for (Setting setting : this.settings) {

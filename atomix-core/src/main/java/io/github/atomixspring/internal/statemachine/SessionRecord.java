@@ -103,7 +103,6 @@ final class SessionRecord {
 
 	/**
 	 * Has what this session keeps counted in other totals from now on.
-	 * @param next the totals
 	 */
 	void countIn(SessionTotals next) {
 		this.totals.add(-outboxSize(), -this.resultBytes);
@@ -172,7 +171,6 @@ final class SessionRecord {
 	 * Returns whether so many answers are kept that no further command may be applied
 	 * until some are acknowledged.
 	 * @param level the feature level
-	 * @return whether it is full
 	 */
 	boolean isFull(int level) {
 		boolean scarce = level >= FeatureLevel.SESSION_TOTALS
@@ -207,7 +205,6 @@ final class SessionRecord {
 	/**
 	 * Appends an event. Where the outbox is full its events are dropped and a
 	 * {@link Event.Resync} takes their place.
-	 * @param event the event
 	 * @return the events to send now, one
 	 */
 	NumberedEvent append(Event event) {

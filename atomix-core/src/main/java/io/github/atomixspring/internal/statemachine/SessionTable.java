@@ -74,7 +74,6 @@ final class SessionTable {
 
 	/**
 	 * Adds a session that was opened elsewhere or before.
-	 * @param session the session
 	 */
 	void add(SessionRecord session) {
 		session.countIn(this.totals);
@@ -85,7 +84,6 @@ final class SessionTable {
 
 	/**
 	 * Lets a session live for its timeout from now on.
-	 * @param session the session
 	 * @param time the present time
 	 */
 	void extend(SessionRecord session, long time) {
@@ -96,7 +94,6 @@ final class SessionTable {
 
 	/**
 	 * Removes a session.
-	 * @param id the id
 	 * @return the session, or null if it is not open
 	 */
 	@Nullable SessionRecord remove(long id) {

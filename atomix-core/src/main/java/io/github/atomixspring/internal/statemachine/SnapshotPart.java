@@ -57,7 +57,6 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 	/**
 	 * A session.
 	 *
-	 * @param id the id
 	 * @param token the token of its opening
 	 * @param node the name of the node
 	 * @param timeout the timeout in milliseconds
@@ -121,7 +120,6 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 	/**
 	 * The head of a primitive.
 	 *
-	 * @param id the id
 	 * @param explicit whether it was created on purpose
 	 * @param settings the configuration
 	 * @param listeners the sessions that listen

@@ -311,7 +311,6 @@ final class TaskService extends Service {
 	/**
 	 * A task.
 	 *
-	 * @param id the id
 	 * @param position its place in the line
 	 * @param deliveries how often it was assigned
 	 * @param request the request of the one who awaits it, or null
@@ -358,7 +357,6 @@ final class TaskService extends Service {
 	 *
 	 * @param born the id of its first task
 	 * @param completed how many tasks are done
-	 * @param consumers the consumers
 	 * @param ready those that can take a task, in the order of their turns
 	 */
 	@JsonTypeName("71")
@@ -369,8 +367,6 @@ final class TaskService extends Service {
 	/**
 	 * Tasks of a queue: first those that are assigned, by token, then the others in
 	 * order.
-	 *
-	 * @param tasks the tasks
 	 */
 	@JsonTypeName("72")
 	record Tasks(List<TaskEntry> tasks) implements SnapshotPart {
@@ -391,7 +387,6 @@ final class TaskService extends Service {
 	/**
 	 * A task.
 	 *
-	 * @param id the id
 	 * @param position its place in the line
 	 * @param deliveries how often it was assigned
 	 * @param request the request of the one who awaits it, or null

@@ -220,7 +220,6 @@ final class TopicService extends Service {
 	/**
 	 * An awaited message.
 	 *
-	 * @param number the number
 	 * @param request who awaits it, or null if nobody does any more
 	 * @param missing how many sessions have not received it
 	 */
@@ -232,7 +231,6 @@ final class TopicService extends Service {
 	/**
 	 * What a session has not acknowledged.
 	 *
-	 * @param session the session
 	 * @param numbers the numbers of messages, in order
 	 */
 	@JsonFormat(shape = Shape.ARRAY)

@@ -69,7 +69,6 @@ final class Waiters<W> {
 
 	/**
 	 * Removes a request.
-	 * @param request the request
 	 * @return what was kept of it, or null if it does not wait
 	 */
 	@Nullable W remove(Request request) {
@@ -82,7 +81,6 @@ final class Waiters<W> {
 
 	/**
 	 * Removes all requests of a session.
-	 * @param session the session
 	 * @return what was kept of them, in order
 	 */
 	List<W> removeAll(long session) {
@@ -105,7 +103,6 @@ final class Waiters<W> {
 
 	/**
 	 * Returns a copy of the requests of a session.
-	 * @param session the session
 	 * @return its requests, the oldest first
 	 */
 	List<Request> requests(long session) {
@@ -144,7 +141,6 @@ final class Waiters<W> {
 	/**
 	 * A request of a session.
 	 *
-	 * @param session the session
 	 * @param number the number of the request, unique in the session
 	 */
 	@JsonFormat(shape = Shape.ARRAY)

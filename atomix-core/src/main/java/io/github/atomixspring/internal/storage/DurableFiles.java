@@ -55,7 +55,6 @@ public final class DurableFiles {
 	 * Returns whether files have owners and permissions, and directories can be forced to
 	 * disk.
 	 * @param path the file or directory
-	 * @return whether it is so
 	 */
 	static boolean isPosix(Path path) {
 		return path.getFileSystem().supportedFileAttributeViews().contains("posix");
@@ -63,8 +62,6 @@ public final class DurableFiles {
 
 	/**
 	 * Opens a file to be written again, which only its owner can read.
-	 * @param file the file
-	 * @return the channel
 	 * @throws IOException if it cannot be opened
 	 */
 	public static FileChannel create(Path file) throws IOException {
@@ -74,9 +71,7 @@ public final class DurableFiles {
 
 	/**
 	 * Opens a file, which only its owner can read if it is made by that.
-	 * @param file the file
 	 * @param options how to open it
-	 * @return the channel
 	 * @throws IOException if it cannot be opened
 	 */
 	public static FileChannel open(Path file, Set<? extends OpenOption> options) throws IOException {
@@ -158,7 +153,6 @@ public final class DurableFiles {
 	/**
 	 * Forces the entries of the directory of a file to disk, so that a rename to the file
 	 * is durable.
-	 * @param file the file
 	 * @throws IOException if it cannot be forced
 	 */
 	public static void forceDirectoryOf(Path file) throws IOException {
@@ -167,7 +161,6 @@ public final class DurableFiles {
 
 	/**
 	 * Forces the entries of a directory to disk, where the system can do that.
-	 * @param directory the directory
 	 * @throws IOException if they cannot be forced
 	 */
 	public static void forceDirectory(Path directory) throws IOException {

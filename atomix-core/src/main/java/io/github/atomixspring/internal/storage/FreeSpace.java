@@ -49,7 +49,6 @@ public interface FreeSpace {
 	/**
 	 * Returns the room for a snapshot that frees the disk, and may use most of the
 	 * reserve for that.
-	 * @return the room
 	 */
 	default FreeSpace withReserve() {
 		return this;

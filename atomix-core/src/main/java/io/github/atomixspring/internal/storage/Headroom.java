@@ -104,7 +104,6 @@ public final class Headroom implements FreeSpace {
 
 	/**
 	 * Returns the room of this member on its disk.
-	 * @return the status
 	 */
 	public StorageStatus storage() {
 		return this.disk.status();
@@ -112,7 +111,6 @@ public final class Headroom implements FreeSpace {
 
 	/**
 	 * Returns the use of the heap of this member.
-	 * @return the status
 	 */
 	public MemoryStatus memory() {
 		return this.heap.status();

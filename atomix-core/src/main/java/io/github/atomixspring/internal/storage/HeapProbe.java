@@ -23,7 +23,6 @@ public interface HeapProbe {
 
 	/**
 	 * Returns the present use.
-	 * @return the use
 	 */
 	HeapUse use();
 

@@ -169,7 +169,6 @@ class MemoryGuard {
 
 	/**
 	 * Returns the use of the heap.
-	 * @return the status
 	 */
 	MemoryStatus status() {
 		return this.status;

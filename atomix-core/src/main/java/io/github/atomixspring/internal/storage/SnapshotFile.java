@@ -73,7 +73,6 @@ public final class SnapshotFile {
 	 * Writes a snapshot so that the file is either whole and durable or not there.
 	 * @param target the file
 	 * @param level the feature level of the state
-	 * @param parts the parts
 	 * @throws IOException if it cannot be written
 	 */
 	static void write(Path target, int level, Iterator<SnapshotPart> parts) throws IOException {
@@ -84,12 +83,12 @@ public final class SnapshotFile {
 	 * Writes a snapshot so that the file is either whole and durable or not there.
 	 * @param target the file
 	 * @param level the feature level of the state
-	 * @param parts the parts
 	 * @param room asked now and then whether there is room to go on
 	 * @return the MD5 digest of the file, by which Ratis checks a transfer
 	 * @throws IOException if it cannot be written
 	 */
-	public static byte[] write(Path target, int level, Iterator<SnapshotPart> parts, FreeSpace room) throws IOException {
+	public static byte[] write(Path target, int level, Iterator<SnapshotPart> parts, FreeSpace room)
+			throws IOException {
 		MessageDigest md5 = newDigest("MD5");
 		replace(target, (stream) -> write(new DigestOutputStream(stream, md5), level, parts, room));
 		return md5.digest();
@@ -130,9 +129,7 @@ public final class SnapshotFile {
 
 	/**
 	 * Writes a snapshot to a stream.
-	 * @param stream the stream
 	 * @param level the feature level of the state
-	 * @param parts the parts
 	 * @param room asked now and then whether there is room to go on
 	 * @throws IOException if it cannot be written
 	 */
@@ -163,7 +160,6 @@ public final class SnapshotFile {
 	 * Reads a snapshot.
 	 * @param source the file
 	 * @param known the greatest feature level that is known
-	 * @return the state
 	 * @throws IOException if it is damaged or of a newer format
 	 */
 	public static ReplicatedState read(Path source, int known) throws IOException {
@@ -179,7 +175,6 @@ public final class SnapshotFile {
 	 * Reads a snapshot or a backup.
 	 * @param source the file
 	 * @param known the greatest feature level that is known
-	 * @return the state
 	 * @throws IOException if it is damaged or of a newer format; the message does not
 	 * name the file
 	 */
@@ -191,9 +186,7 @@ public final class SnapshotFile {
 
 	/**
 	 * Reads a snapshot from a stream, and nothing behind it.
-	 * @param stream the stream
 	 * @param known the greatest feature level that is known
-	 * @return the state
 	 * @throws IOException if it is damaged or of a newer format
 	 */
 	public static ReplicatedState read(InputStream stream, int known) throws IOException {
@@ -226,8 +219,6 @@ public final class SnapshotFile {
 
 	/**
 	 * Encodes a part as it is in a file.
-	 * @param part the part
-	 * @return its bytes
 	 */
 	public static byte[] encode(SnapshotPart part) {
 		return WIRE.encode(part);
@@ -235,7 +226,6 @@ public final class SnapshotFile {
 
 	/**
 	 * Returns the digest of a state.
-	 * @param parts its parts
 	 * @return the digest in hexadecimal digits
 	 */
 	public static String digest(Iterator<SnapshotPart> parts) {
@@ -274,7 +264,6 @@ public final class SnapshotFile {
 
 		/**
 		 * Writes it.
-		 * @param stream the stream
 		 * @throws IOException if it cannot be written
 		 */
 		void write(OutputStream stream) throws IOException;

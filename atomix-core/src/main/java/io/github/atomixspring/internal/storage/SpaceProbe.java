@@ -38,7 +38,6 @@ public interface SpaceProbe {
 
 	/**
 	 * Returns how much this user can still write where a directory is.
-	 * @param directory the directory
 	 * @return the bytes
 	 * @throws IOException if that cannot be told
 	 */

@@ -47,7 +47,6 @@ final class StorageAccess {
 
 	/**
 	 * Makes the directory if it is not there.
-	 * @param directory the directory
 	 * @throws IOException if it is not accessible
 	 * @throws StorageException if it must not be used
 	 */
@@ -61,7 +60,6 @@ final class StorageAccess {
 
 	/**
 	 * Makes a directory if it is not there, and checks that it belongs to this user.
-	 * @param directory the directory
 	 * @throws IOException if it cannot be made or written
 	 */
 	static void create(Path directory) throws IOException {
@@ -95,7 +93,6 @@ final class StorageAccess {
 	/**
 	 * Checks that a directory that is used for the first time has nothing of others:
 	 * their files would be shut away.
-	 * @param directory the directory
 	 * @throws IOException if it cannot be read
 	 */
 	private static void checkContent(Path directory) throws IOException {

@@ -102,7 +102,6 @@ public final class StorageDirectory implements AutoCloseable {
 	 * @param cluster the name of the cluster
 	 * @param node the id of the node
 	 * @param partitions the number of partitions of the cluster
-	 * @return the open directory
 	 * @throws StorageException if it cannot be used
 	 * @throws ClusterMismatchException if it belongs to another cluster or node, or has
 	 * another number of partitions
@@ -157,17 +156,12 @@ public final class StorageDirectory implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Returns the metadata.
-	 * @return the metadata
-	 */
 	public NodeMetadata metadata() {
 		return this.metadata;
 	}
 
 	/**
 	 * Replaces the metadata durably. The feature level never falls.
-	 * @param newMetadata the metadata
 	 * @throws StorageException if it cannot be written
 	 */
 	public synchronized void update(NodeMetadata newMetadata) {
@@ -198,7 +192,6 @@ public final class StorageDirectory implements AutoCloseable {
 	 * Returns the directory of the Raft log and the snapshots of a partition.
 	 * @param known the metadata, which know the cluster
 	 * @param partition the number of the partition
-	 * @return the directory
 	 */
 	public Path groupDirectory(NodeMetadata known, int partition) {
 		String clusterId = Objects.requireNonNull(known.clusterId());
@@ -208,16 +201,11 @@ public final class StorageDirectory implements AutoCloseable {
 	/**
 	 * Returns the directory of the Raft log and the snapshots.
 	 * @param group the id of the Raft group, that of the cluster for the first partition
-	 * @return the directory
 	 */
 	public Path groupDirectory(String group) {
 		return this.path.resolve(RAFT_DIRECTORY).resolve(group);
 	}
 
-	/**
-	 * Returns the path.
-	 * @return the path
-	 */
 	public Path path() {
 		return this.path;
 	}

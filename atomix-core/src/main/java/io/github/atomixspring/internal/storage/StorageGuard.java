@@ -137,7 +137,6 @@ class StorageGuard {
 
 	/**
 	 * Returns the room of this member.
-	 * @return the status
 	 */
 	StorageStatus status() {
 		return this.status;

@@ -58,7 +58,6 @@ public final class TemporaryDirectories {
 	/**
 	 * Returns a directory that does not exist yet.
 	 * @param parent where it is to be
-	 * @return the directory
 	 */
 	public static Path name(Path parent) {
 		return parent.resolve(OWN_PREFIX + UUID.randomUUID());
@@ -104,7 +103,6 @@ public final class TemporaryDirectories {
 
 	/**
 	 * Deletes a directory with all that is in it, if it is there.
-	 * @param directory the directory
 	 * @throws StorageException if that fails
 	 */
 	public static void delete(Path directory) {

@@ -41,13 +41,11 @@ public interface Backlog {
 
 	/**
 	 * Returns whether the network has taken all but a few small frames.
-	 * @return whether it has
 	 */
 	boolean isEmpty();
 
 	/**
 	 * Sets who is told, without any lock, when some of the backlog has left.
-	 * @param listener the listener
 	 */
 	void onProgress(Runnable listener);
 

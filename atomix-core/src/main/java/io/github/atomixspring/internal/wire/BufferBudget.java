@@ -110,7 +110,6 @@ public final class BufferBudget {
 	 * Opens the account for what a connection sends.
 	 * @param granted is told when a buffer that had to wait is reserved
 	 * @param cutOff must end the connection; the account is closed by then
-	 * @return the account
 	 */
 	public Account openSending(Runnable granted, Runnable cutOff) {
 		return new Account(this.sending, granted, cutOff);
@@ -120,7 +119,6 @@ public final class BufferBudget {
 	 * Opens the account for what a connection receives.
 	 * @param granted is told when a buffer that had to wait is reserved
 	 * @param cutOff must end the connection; the account is closed by then
-	 * @return the account
 	 */
 	public Account openReceiving(Runnable granted, Runnable cutOff) {
 		return new Account(this.receiving, granted, cutOff);
@@ -267,7 +265,6 @@ public final class BufferBudget {
 
 		/**
 		 * Adds bytes to the buffer that have arrived and could not be made to wait.
-		 * @param bytes the bytes
 		 */
 		public void arrived(long bytes) {
 			synchronized (BufferBudget.this) {

@@ -95,7 +95,6 @@ public final class Connection implements FrameSink, Backlog {
 	 * @param tls makes its engine, or null for plain text
 	 * @param greeting what it is for
 	 * @param handler takes what arrives
-	 * @return the connection
 	 */
 	public static Connection to(String name, Member member, @Nullable Supplier<SSLEngine> tls, Greeting greeting,
 			FrameHandler handler) {
@@ -112,7 +111,6 @@ public final class Connection implements FrameSink, Backlog {
 	 * @param tls its engine, or null for plain text
 	 * @param service is asked when TLS is established and the greeting has come
 	 * @param end is told last, with the failure if there is one
-	 * @return the connection
 	 */
 	public static Connection from(String name, SocketChannel channel, @Nullable SSLEngine tls, WireService service,
 			Consumer<@Nullable Throwable> end) {
@@ -394,7 +392,6 @@ public final class Connection implements FrameSink, Backlog {
 
 	/**
 	 * Ends connections, and waits for their threads for a bounded time.
-	 * @param connections the connections
 	 */
 	public static void abortAll(Collection<Connection> connections) {
 		List<Connection> all = List.copyOf(connections);

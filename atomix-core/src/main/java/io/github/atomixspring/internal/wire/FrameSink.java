@@ -41,7 +41,6 @@ public interface FrameSink {
 	/**
 	 * Returns what was sent and has not left yet. A sink in front of another one returns
 	 * the backlog of that.
-	 * @return the backlog
 	 */
 	default Backlog backlog() {
 		return Backlog.NONE;

@@ -48,7 +48,6 @@ public record Greeting(byte service, int partition, String node) {
 	 * the preface of HTTP/2 and ends like a request, so that whatever expects HTTP hangs
 	 * up.
 	 * @param tls whether TLS follows
-	 * @return the bytes
 	 */
 	public static byte[] preface(boolean tls) {
 		return ("ATOMIX WIRE/1 " + ((tls) ? "SECURE" : "SIMPLE") + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);

@@ -120,7 +120,6 @@ final class SocketStream implements ByteStream, AutoCloseable {
 
 	/**
 	 * Returns whether some of the backlog has left since the last call.
-	 * @return whether it has
 	 */
 	boolean takeProgress() {
 		boolean any = this.progress;

@@ -23,17 +23,12 @@ import java.io.IOException;
  */
 public final class ViolationException extends IOException {
 
-	/**
-	 * Creates an exception.
-	 * @param problem what "it" does
-	 */
 	public ViolationException(String problem) {
 		super(problem);
 	}
 
 	/**
 	 * Returns the exception for a peer that has stalled in the middle of a large frame.
-	 * @return the exception
 	 */
 	public static ViolationException unfinishedFrame() {
 		return new ViolationException("it does not send the rest of a frame, and others need the memory");

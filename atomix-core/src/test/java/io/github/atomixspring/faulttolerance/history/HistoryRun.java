@@ -112,8 +112,6 @@ final class HistoryRun implements AutoCloseable {
 	/**
 	 * Returns the load of a type.
 	 * @param <L> the type
-	 * @param type the type
-	 * @return the load
 	 */
 	<L extends Load> L load(Class<L> type) {
 		return this.loads.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();

@@ -87,7 +87,6 @@ class LockLoad extends Load {
 
 	/**
 	 * Returns the answer to an acquisition.
-	 * @param result the result
 	 * @return the answer as a lock gives it, or null if it was none
 	 */
 	LockMessages.@Nullable Reply acquired(@Nullable Result result) {
@@ -100,7 +99,6 @@ class LockLoad extends Load {
 
 	/**
 	 * Returns the answer to a release.
-	 * @param result the result
 	 * @return whether something was held, or null if it was no answer
 	 */
 	@Nullable Boolean released(@Nullable Result result) {
@@ -110,8 +108,6 @@ class LockLoad extends Load {
 
 	/**
 	 * Returns whether a release found that the acquisition waited.
-	 * @param result the result
-	 * @return whether it waited
 	 */
 	boolean waited(@Nullable Result result) {
 		return result instanceof LockMessages.Released released && released.status() == LockMessages.Released.WITHDRAWN;
@@ -119,7 +115,6 @@ class LockLoad extends Load {
 
 	/**
 	 * Returns the event of a grant.
-	 * @param event the event
 	 * @return the event as a lock sends it, or null if it is another
 	 */
 	LockMessages.@Nullable Granted granted(Event event) {

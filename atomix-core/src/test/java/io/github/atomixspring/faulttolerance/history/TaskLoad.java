@@ -108,7 +108,6 @@ final class TaskLoad extends Load {
 
 	/**
 	 * Consumes on a session that dies with tasks unfinished.
-	 * @param session the session
 	 * @return the number of tasks that it has
 	 * @throws Exception if it cannot consume
 	 */

@@ -25,9 +25,9 @@ import io.github.atomixspring.internal.peer.Gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three nodes through several epochs, with the real {@link TakeoverPolicy}. Any node begins
- * to leave or is gone at any time, hears any of the others, and sees the lease ended or
- * not. A node that loses a takeover keeps its log until it has joined again.
+ * Three nodes through several epochs, with the real {@link TakeoverPolicy}. Any node
+ * begins to leave or is gone at any time, hears any of the others, and sees the lease
+ * ended or not. A node that loses a takeover keeps its log until it has joined again.
  * <p>
  * Data is a version number, which is zero for none and grows with a write.
  */
@@ -106,7 +106,8 @@ final class LeavingModel {
 			.toList(), event);
 	}
 
-	private static TakeoverPolicy.Decision decide(World world, int index, List<Integer> heard, boolean expired, Flaw flaw) {
+	private static TakeoverPolicy.Decision decide(World world, int index, List<Integer> heard, boolean expired,
+			Flaw flaw) {
 		String sketch = names(world, Seat.VOTER, " ") + names(world, Seat.JOINING, " +");
 		return TakeoverPolicy.decide(Sketches.record(sketch), gossip(world, index, flaw),
 				heard.stream().filter((other) -> other != index).map((other) -> gossip(world, other, flaw)).toList(),

@@ -31,11 +31,12 @@ import org.junit.jupiter.params.provider.EnumSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Searches all interleavings of one epoch, with the real {@link TakeoverPolicy}: voters come
- * and go, entries reach any of them, any node seals its log at any time and hears of any
- * others, and its claim reaches the registry at any later time. Raft is taken as right.
- * As in Ratis, a change may skip the joint configuration, once a majority has elected a
- * leader that has it. {@link LeavingModel} adds nodes that leave, over several epochs.
+ * Searches all interleavings of one epoch, with the real {@link TakeoverPolicy}: voters
+ * come and go, entries reach any of them, any node seals its log at any time and hears of
+ * any others, and its claim reaches the registry at any later time. Raft is taken as
+ * right. As in Ratis, a change may skip the joint configuration, once a majority has
+ * elected a leader that has it. {@link LeavingModel} adds nodes that leave, over several
+ * epochs.
  * <p>
  * Sets of nodes are bit masks. A node that is dead is one that takes no more steps.
  */

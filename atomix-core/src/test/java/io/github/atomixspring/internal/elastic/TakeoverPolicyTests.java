@@ -99,8 +99,8 @@ class TakeoverPolicyTests {
 			.map((sketch) -> node(sketch, Sketches.record(record)))
 			.toList();
 		List<String> given = Sketches.words(conditions);
-		assertThat(TakeoverPolicy.decide(Sketches.record(record).withAbandoned(given.contains("abandoned")), nodes.get(0),
-				nodes.subList(1, nodes.size()), given.contains("expired"), given.contains("stuck")))
+		assertThat(TakeoverPolicy.decide(Sketches.record(record).withAbandoned(given.contains("abandoned")),
+				nodes.get(0), nodes.subList(1, nodes.size()), given.contains("expired"), given.contains("stuck")))
 			.isEqualTo(expected);
 	}
 
@@ -117,9 +117,11 @@ class TakeoverPolicyTests {
 		ClusterRecord record = Sketches.record("a b").removingSilent("b");
 		record = record.settled(List.of(record.voters().get(0).toPeer()));
 		Gossip empty = Sketches.node("x", Gossip.Log.CLOSED, 0, -1);
-		assertThat(TakeoverPolicy.decide(record, empty, List.of(Sketches.node("b", Gossip.Log.VOTING, 0, 7)), true, true))
+		assertThat(
+				TakeoverPolicy.decide(record, empty, List.of(Sketches.node("b", Gossip.Log.VOTING, 0, 7)), true, true))
 			.isEqualTo(TakeoverPolicy.Decision.AWAIT_OTHERS);
-		assertThat(TakeoverPolicy.decide(record, empty, List.of(), true, true)).isEqualTo(TakeoverPolicy.Decision.START_OVER);
+		assertThat(TakeoverPolicy.decide(record, empty, List.of(), true, true))
+			.isEqualTo(TakeoverPolicy.Decision.START_OVER);
 	}
 
 	private static Gossip node(String sketch, ClusterRecord record) {

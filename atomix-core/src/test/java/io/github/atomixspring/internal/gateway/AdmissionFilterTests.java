@@ -74,8 +74,8 @@ class AdmissionFilterTests {
 
 	@Test
 	void commandsKeepTheirOrder() {
-		AdmissionFilter.Divided divided = AdmissionFilter.divide(batch(5, ADD, ADD, RELEASE, DESTROY, new byte[] { 1 }, ADD, RELEASE),
-				FULL, false);
+		AdmissionFilter.Divided divided = AdmissionFilter
+			.divide(batch(5, ADD, ADD, RELEASE, DESTROY, new byte[] { 1 }, ADD, RELEASE), FULL, false);
 		assertThat(divided.refused()).isEqualTo(4);
 		assertThat(divided.items()).hasSize(4);
 		assertThat(divided.items().get(0)).isEqualTo(refusal(5, 6));

@@ -181,7 +181,8 @@ class GatewayFlowTests {
 		TestLink link = TestLink.welcomed(this.gateway);
 		link.send(new ClientFrame.Open("w", "client", 60_000, Revision.LATEST));
 		long session = link.next(ServerFrame.Opened.class).session();
-		byte[] write = MessageCodec.COMMAND.encode(new ValueMessages.Update(VALUE, new byte[1_000_000], 0, Condition.always()));
+		byte[] write = MessageCodec.COMMAND
+			.encode(new ValueMessages.Update(VALUE, new byte[1_000_000], 0, Condition.always()));
 		for (int number = 1; number <= 20; number++) {
 			link.send(new ClientFrame.Submit(session, 0, 0, List.of(new Sequenced(number, write))));
 			if (number <= 18) {

@@ -110,7 +110,6 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	/**
 	 * Has the first leader write down when the cluster was born.
 	 * @param newBirth the time of the day in milliseconds
-	 * @return this member
 	 */
 	MemoryMember bornAt(long newBirth) {
 		this.birth = newBirth;

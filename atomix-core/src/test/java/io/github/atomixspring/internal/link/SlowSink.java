@@ -44,7 +44,6 @@ public final class SlowSink implements FrameSink, Backlog {
 
 	/**
 	 * Lets the network take the next frame.
-	 * @return the frame
 	 */
 	public ServerFrame take() throws InterruptedException {
 		byte[] frame = this.frames.poll(60, TimeUnit.SECONDS);

@@ -35,6 +35,7 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.link.ClientConnector;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -99,8 +100,9 @@ class PortNoiseIntegrationTests {
 
 	private SessionClient connect(boolean tls, String name) {
 		SessionClient client = new SessionClient(
-				SessionConfig.of("test", name).withOperationTimeout(TestCluster.PATIENCE), new ClientConnector(name,
-						List.of(member()), (tls) ? TlsConfig.of(this.authority.issue("app", "app.example")) : null),
+				SessionConfig.of("test", name, Scheduler.system("test")).withOperationTimeout(TestCluster.PATIENCE),
+				new ClientConnector(name, List.of(member()),
+						(tls) ? TlsConfig.of(this.authority.issue("app", "app.example")) : null),
 				null);
 		this.opened.add(client);
 		client.start();
@@ -282,7 +284,9 @@ class PortNoiseIntegrationTests {
 			Awaitility.await()
 				.atMost(Duration.ofSeconds(PendingConnections.PATIENCE_SECONDS - 2))
 				.pollInterval(Duration.ofMillis(100))
-				.until(() -> silent.stream().filter(PortNoiseIntegrationTests::isOpen).count() <= PendingConnections.LIMIT);
+				.until(() -> silent.stream()
+					.filter(PortNoiseIntegrationTests::isOpen)
+					.count() <= PendingConnections.LIMIT);
 			// One that comes now is heard nevertheless.
 			SessionClient another = connect(tls, "another");
 			add(another);

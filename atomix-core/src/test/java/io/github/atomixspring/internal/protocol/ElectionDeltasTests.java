@@ -49,7 +49,8 @@ class ElectionDeltasTests {
 
 	private static List<NumberedEvent> send(ElectionDeltas link, List<NumberedEvent> events) {
 		ServerFrame frame = new ServerFrame.Applied(1, link.encode(events, new ElectionDeltas.Shared()), List.of());
-		return ((ServerFrame.Applied) MessageCodec.SERVER_FRAME.decode(MessageCodec.SERVER_FRAME.encode(frame))).events();
+		return ((ServerFrame.Applied) MessageCodec.SERVER_FRAME.decode(MessageCodec.SERVER_FRAME.encode(frame)))
+			.events();
 	}
 
 	@Test

@@ -47,7 +47,8 @@ class MessageCodecTests {
 	void entrySurvivesRoundTrip() {
 		LogEntry entry = new LogEntry(1, 12, List.of(new LogEntry.Open("t", "n", 3),
 				new LogEntry.Batch(1, 2, 3, List.of(new Sequenced(4, new byte[] { 9 }))), new LogEntry.Verify()));
-		assertThat(MessageCodec.LOG_ENTRY.decode(MessageCodec.LOG_ENTRY.encode(entry))).usingRecursiveComparison().isEqualTo(entry);
+		assertThat(MessageCodec.LOG_ENTRY.decode(MessageCodec.LOG_ENTRY.encode(entry))).usingRecursiveComparison()
+			.isEqualTo(entry);
 	}
 
 	@Test
@@ -60,7 +61,8 @@ class MessageCodecTests {
 		assertThat(MessageCodec.SERVER_FRAME.decode(MessageCodec.SERVER_FRAME.encode(frame))).usingRecursiveComparison()
 			.isEqualTo(frame);
 		ClientFrame ask = new ClientFrame.Ask(1, true, 2, MessageCodec.QUERY.encode(new Query.ListSessions()), false);
-		assertThat(MessageCodec.CLIENT_FRAME.decode(MessageCodec.CLIENT_FRAME.encode(ask))).usingRecursiveComparison().isEqualTo(ask);
+		assertThat(MessageCodec.CLIENT_FRAME.decode(MessageCodec.CLIENT_FRAME.encode(ask))).usingRecursiveComparison()
+			.isEqualTo(ask);
 	}
 
 	@Test

@@ -53,7 +53,6 @@ final class SampleMessages {
 	/**
 	 * Makes a message.
 	 * @param type a record
-	 * @return the message
 	 */
 	Object message(Class<?> type) {
 		if (type == PrimitiveId.class) {
@@ -127,7 +126,6 @@ final class SampleMessages {
 	/**
 	 * Returns what tells a kind of message from the others.
 	 * @param type the class of the message
-	 * @return the code
 	 */
 	static int code(Class<?> type) {
 		return Integer.parseInt(type.getAnnotation(JsonTypeName.class).value());

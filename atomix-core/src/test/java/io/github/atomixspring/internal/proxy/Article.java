@@ -23,8 +23,6 @@ import io.github.atomixspring.codec.Codec;
 /**
  * An article as older software knows it: what newer software has written behind a slash
  * it reads over, as JSON of a class with one more field, and it writes no slash.
- *
- * @param name the name
  */
 public record Article(String name) {
 

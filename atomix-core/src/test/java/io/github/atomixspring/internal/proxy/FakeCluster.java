@@ -85,7 +85,6 @@ public final class FakeCluster {
 	/**
 	 * Returns a new node with an open session.
 	 * @param node the name of the node
-	 * @return the session
 	 */
 	public FakeSession connect(String node) {
 		FakeSession session = new FakeSession(this, node);
@@ -144,7 +143,8 @@ public final class FakeCluster {
 	long open(FakeSession session) {
 		synchronized (this) {
 			String token = "token-" + this.opened++;
-			ApplyResult applied = append(List.of(new LogEntry.Open(token, session.node(), session.timeout().toMillis())));
+			ApplyResult applied = append(
+					List.of(new LogEntry.Open(token, session.node(), session.timeout().toMillis())));
 			long id = applied.opened().get(token);
 			this.sessions.put(id, session);
 			return id;
@@ -153,7 +153,6 @@ public final class FakeCluster {
 
 	/**
 	 * Has a session acknowledge all its events, so that its outbox does not overflow.
-	 * @param id the id
 	 */
 	void acknowledgeEvents(long id) {
 		append(List.of(new LogEntry.KeepAlive(id, 0, Long.MAX_VALUE)));
@@ -161,15 +160,15 @@ public final class FakeCluster {
 
 	/**
 	 * Ends a session.
-	 * @param id the id
 	 */
 	public void end(long id) {
 		append(List.of(new LogEntry.Close(id)));
 	}
 
 	void submit(long session, long sequence, Command command, @Nullable Command renewed) {
-		append(List.of(new LogEntry.Batch(session, sequence - 1, 0, List.of(new Sequenced(sequence,
-				MessageCodec.COMMAND.encode(command), (renewed != null) ? MessageCodec.COMMAND.encode(renewed) : null)))));
+		append(List.of(new LogEntry.Batch(session, sequence - 1, 0,
+				List.of(new Sequenced(sequence, MessageCodec.COMMAND.encode(command),
+						(renewed != null) ? MessageCodec.COMMAND.encode(renewed) : null)))));
 	}
 
 	/**
@@ -192,7 +191,8 @@ public final class FakeCluster {
 
 	private synchronized ApplyResult append(List<LogEntry.Item> items) {
 		long stamp = this.nanos.get() / 1_000_000;
-		ApplyResult applied = this.state.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, stamp, items)));
+		ApplyResult applied = this.state
+			.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, stamp, items)));
 		this.index++;
 		applied.deliveries().forEach((id, delivery) -> {
 			FakeSession session = this.sessions.get(id);

@@ -39,6 +39,7 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.AtomixException;
@@ -109,8 +110,6 @@ public final class FakeSession implements PrimitiveSession {
 	/**
 	 * Delivers answers, events and states on another executor, which runs one task at a
 	 * time.
-	 * @param executor the executor
-	 * @return this
 	 */
 	public FakeSession withTransport(Executor executor) {
 		this.transport = executor;
@@ -119,8 +118,6 @@ public final class FakeSession implements PrimitiveSession {
 
 	/**
 	 * Runs callbacks on another executor.
-	 * @param executor the executor
-	 * @return this
 	 */
 	public FakeSession withCallbackExecutor(Executor executor) {
 		this.callbackExecutor = executor;
@@ -130,7 +127,6 @@ public final class FakeSession implements PrimitiveSession {
 	/**
 	 * Takes timers from elsewhere than the clock of the cluster.
 	 * @param newTimers schedules tasks
-	 * @return this
 	 */
 	public FakeSession withTimers(BiFunction<Duration, Runnable, Registration> newTimers) {
 		this.timers = newTimers;
@@ -246,7 +242,6 @@ public final class FakeSession implements PrimitiveSession {
 
 	/**
 	 * Applies the next command that fits but loses the answer.
-	 * @param type the type of the command
 	 */
 	public void loseAnswer(Class<? extends Command> type) {
 		this.faults.add(new Fault(type::isInstance, true,
@@ -255,7 +250,6 @@ public final class FakeSession implements PrimitiveSession {
 
 	/**
 	 * Fails the next command that fits without applying it.
-	 * @param type the type of the command
 	 */
 	public void refuse(Class<? extends Command> type) {
 		this.faults.add(new Fault(type::isInstance, false, (command) -> new UnavailableException("no link", null)));
@@ -263,7 +257,6 @@ public final class FakeSession implements PrimitiveSession {
 
 	/**
 	 * Returns the commands submitted so far.
-	 * @return the commands
 	 */
 	public List<Command> submitted() {
 		return this.submitted;
@@ -272,8 +265,6 @@ public final class FakeSession implements PrimitiveSession {
 	/**
 	 * Returns the commands of a type submitted so far.
 	 * @param <C> the type
-	 * @param type the type
-	 * @return the commands
 	 */
 	public <C extends Command> List<C> submitted(Class<C> type) {
 		return this.submitted.stream().filter(type::isInstance).map(type::cast).toList();
@@ -281,7 +272,6 @@ public final class FakeSession implements PrimitiveSession {
 
 	/**
 	 * Returns the queries asked so far.
-	 * @return the queries
 	 */
 	public List<Query> queried() {
 		return this.queried;
@@ -289,7 +279,6 @@ public final class FakeSession implements PrimitiveSession {
 
 	/**
 	 * Returns how fresh the queries asked so far were to be.
-	 * @return the consistencies
 	 */
 	public List<ReadConsistency> consistencies() {
 		return this.consistencies;
@@ -297,7 +286,6 @@ public final class FakeSession implements PrimitiveSession {
 
 	/**
 	 * Delivers an event.
-	 * @param event the event
 	 */
 	public void event(Event event) {
 		deliver(() -> {
@@ -503,6 +491,11 @@ public final class FakeSession implements PrimitiveSession {
 			tasks.add(task);
 			this.callbackExecutor.execute(() -> serial.execute(() -> tasks.remove().run()));
 		};
+	}
+
+	@Override
+	public Scheduler scheduler() {
+		return Scheduler.system("test");
 	}
 
 	@Override

@@ -24,7 +24,6 @@ import io.github.atomixspring.codec.EvolvedCodec;
  * A key that the release before this one wrote with other bytes: its code alone, without
  * the zone, and with an exclamation mark where there is none.
  *
- * @param code the code
  * @param zone the zone, or an empty text
  */
 public record Place(String code, String zone) {
@@ -58,8 +57,6 @@ public record Place(String code, String zone) {
 
 	/**
 	 * Returns a place without a zone.
-	 * @param code the code
-	 * @return the place
 	 */
 	public static Place of(String code) {
 		return new Place(code, "");

@@ -49,7 +49,6 @@ public final class Races implements AutoCloseable {
 	/**
 	 * Connects a node.
 	 * @param node the name of the node
-	 * @return its session
 	 */
 	public FakeSession connect(String node) {
 		ExecutorService transport = Executors.newSingleThreadExecutor();
@@ -84,7 +83,6 @@ public final class Races implements AutoCloseable {
 	 * Runs rounds in several threads.
 	 * @param threads the number of threads
 	 * @param rounds the number of rounds
-	 * @param round a round
 	 * @throws Exception if one fails
 	 */
 	public void run(int threads, int rounds, Round round) throws Exception {
@@ -142,7 +140,6 @@ public final class Races implements AutoCloseable {
 	/**
 	 * Cancels a wait after a while, or lets it time out.
 	 * @param <T> the type of its result
-	 * @param wait the wait
 	 * @param random decides how and when
 	 * @return the same wait
 	 */
@@ -157,7 +154,6 @@ public final class Races implements AutoCloseable {
 	/**
 	 * Does something after a while.
 	 * @param random decides when
-	 * @param action what to do
 	 */
 	public void later(Random random, Runnable action) {
 		this.timers.schedule(action, random.nextInt(this.longest), TimeUnit.NANOSECONDS);

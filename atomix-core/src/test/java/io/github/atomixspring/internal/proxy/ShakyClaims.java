@@ -45,7 +45,6 @@ public final class ShakyClaims<H> {
 
 	/**
 	 * Creates an empty instance.
-	 * @param node the node
 	 * @param type the type of the handles
 	 * @param held whether what was granted still lasts
 	 * @param release gives it back

@@ -41,16 +41,11 @@ public final class ShakyNode {
 
 	/**
 	 * Creates a node that is well until {@link #hold()}.
-	 * @param session its session
 	 */
 	public ShakyNode(FakeSession session) {
 		this.session = session;
 	}
 
-	/**
-	 * Returns the session.
-	 * @return the session
-	 */
 	public FakeSession session() {
 		return this.session;
 	}
@@ -154,8 +149,6 @@ public final class ShakyNode {
 
 	/**
 	 * Lets all be well until all is quiet.
-	 * @param cluster the cluster
-	 * @param nodes the nodes
 	 */
 	public static void settle(FakeCluster cluster, Collection<ShakyNode> nodes) {
 		nodes.forEach(ShakyNode::heal);

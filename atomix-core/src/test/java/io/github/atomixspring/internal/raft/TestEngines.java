@@ -38,7 +38,6 @@ public final class TestEngines {
 	 * Creates the engine of a cluster with one partition.
 	 * @param cluster the name of the cluster
 	 * @param node the id of the node
-	 * @return the engine
 	 */
 	public static ReplicaEngine create(String cluster, String node) {
 		return create(cluster, node, FeatureLevel.LATEST);
@@ -49,7 +48,6 @@ public final class TestEngines {
 	 * @param cluster the name of the cluster
 	 * @param node the id of the node
 	 * @param known the greatest feature level that the software knows
-	 * @return the engine
 	 */
 	public static ReplicaEngine create(String cluster, String node, int known) {
 		return new Engine(cluster, node, 1, known);
@@ -60,7 +58,6 @@ public final class TestEngines {
 	 * @param cluster the name of the cluster
 	 * @param node the id of the node
 	 * @param beforeStart called before the state machine of a server is made
-	 * @return the engine
 	 */
 	public static ReplicaEngine withStart(String cluster, String node, Runnable beforeStart) {
 		return new Engine(cluster, node, 1, FeatureLevel.LATEST) {
@@ -80,7 +77,6 @@ public final class TestEngines {
 	 * @param node the id of the node
 	 * @param beforeForce called in the thread that writes the log, before it forces the
 	 * file
-	 * @return the engine
 	 */
 	public static ReplicaEngine withForce(String cluster, String node, Runnable beforeForce) {
 		return new Engine(cluster, node, 1, FeatureLevel.LATEST) {
@@ -114,7 +110,6 @@ public final class TestEngines {
 	 * @param cluster the name of the cluster
 	 * @param node the id of the node
 	 * @param afterReading called in the thread that loads, before Ratis goes on
-	 * @return the engine
 	 */
 	public static ReplicaEngine withReload(String cluster, String node, Runnable afterReading) {
 		return new Engine(cluster, node, 1, FeatureLevel.LATEST) {
@@ -138,9 +133,7 @@ public final class TestEngines {
 
 	/**
 	 * Runs a task while the state of a division stands still.
-	 * @param division the division
 	 * @param index the log index that is to be applied before
-	 * @param task the task
 	 */
 	public static void whenApplied(RaftServer.Division division, long index, StateTask task) {
 		((RatisStateMachine) division.getStateMachine()).whenApplied(index, task);

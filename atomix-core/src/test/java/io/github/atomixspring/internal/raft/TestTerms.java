@@ -36,7 +36,6 @@ public final class TestTerms {
 	/**
 	 * Returns the greatest term in which a member has voted for others.
 	 * @param group the directory of the group
-	 * @return the term
 	 */
 	public static long voted(Path group) {
 		return read(TermWatermark.ofVotes(group));
@@ -45,7 +44,6 @@ public final class TestTerms {
 	/**
 	 * Returns the greatest term in which a member has led.
 	 * @param group the directory of the group
-	 * @return the term
 	 */
 	public static long led(Path group) {
 		return read(TermWatermark.ofLeaderships(group));

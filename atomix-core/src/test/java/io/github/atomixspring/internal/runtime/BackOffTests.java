@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class BackOffTests {
 
-	private final BackOff backOff = new BackOff();
+	private final BackOff backOff = new BackOff(System::nanoTime);
 
 	@Test
 	void isOverBeforeTheFirstFailure() {

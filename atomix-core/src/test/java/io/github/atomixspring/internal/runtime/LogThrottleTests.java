@@ -29,7 +29,7 @@ class LogThrottleTests {
 
 	@Test
 	void eachSourceIsNamedOnceInAnInterval() {
-		LogThrottle warnings = new LogThrottle(TimeUnit.HOURS.toNanos(1));
+		LogThrottle warnings = new LogThrottle(TimeUnit.HOURS.toNanos(1), System::nanoTime);
 		assertThat(warnings.isDue("a")).isTrue();
 		assertThat(warnings.isDue("b")).isTrue();
 		assertThat(warnings.isDue("a")).isFalse();
@@ -37,7 +37,7 @@ class LogThrottleTests {
 
 	@Test
 	void manySourcesNeitherFillTheMemoryNorTheLog() {
-		LogThrottle warnings = new LogThrottle(TimeUnit.HOURS.toNanos(1));
+		LogThrottle warnings = new LogThrottle(TimeUnit.HOURS.toNanos(1), System::nanoTime);
 		int said = 0;
 		for (int i = 0; i < 10_000; i++) {
 			said += (warnings.isDue("source " + i)) ? 1 : 0;
@@ -47,7 +47,7 @@ class LogThrottleTests {
 
 	@Test
 	void oldSourcesMakeRoom() {
-		LogThrottle warnings = new LogThrottle(0);
+		LogThrottle warnings = new LogThrottle(0, System::nanoTime);
 		for (int i = 0; i < 1000; i++) {
 			assertThat(warnings.isDue("source " + i)).isTrue();
 		}

@@ -155,7 +155,8 @@ class BackupsTests {
 		ReplicatedState state = empty();
 		long session = apply(state, new LogEntry.Open("token", "node", 10_000)).opened().get("token");
 		Command command = new LongMessages.Add(PrimitiveId.of(PrimitiveType.LONG, name), 1);
-		apply(state, new LogEntry.Batch(session, 0, 0, List.of(new Sequenced(1, MessageCodec.COMMAND.encode(command)))));
+		apply(state,
+				new LogEntry.Batch(session, 0, 0, List.of(new Sequenced(1, MessageCodec.COMMAND.encode(command)))));
 		assertThat(state.primitiveCount()).isEqualTo(1);
 		return state;
 	}

@@ -27,6 +27,7 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -87,7 +88,9 @@ class EngineIntegrationTests {
 	}
 
 	private static SessionConfig config(String node) {
-		return SessionConfig.of("test", node).withTimeout(TIMEOUT).withOperationTimeout(TIMEOUT);
+		return SessionConfig.of("test", node, Scheduler.system("test"))
+			.withTimeout(TIMEOUT)
+			.withOperationTimeout(TIMEOUT);
 	}
 
 	private static SessionClient session(TestCluster cluster, String id) {

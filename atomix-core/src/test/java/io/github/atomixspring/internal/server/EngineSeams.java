@@ -56,7 +56,6 @@ public final class EngineSeams {
 	/**
 	 * Makes members with another gateway.
 	 * @param links decorates the gateway of each member
-	 * @return the factory
 	 */
 	public static TestCluster.Factory withLinks(UnaryOperator<LinkAcceptor> links) {
 		return (config, filter) -> new RaftMember(config,
@@ -68,7 +67,6 @@ public final class EngineSeams {
 	 * Makes members that build their servers only with a permit. So what is said of a
 	 * server that has failed lasts as long as a test looks at it.
 	 * @param permits the permits, one for each server
-	 * @return the factory
 	 */
 	public static TestCluster.Factory withPermits(Semaphore permits) {
 		return (config, filter) -> new RaftMember(config,
@@ -80,7 +78,6 @@ public final class EngineSeams {
 	 * Makes members whose disks can be slow.
 	 * @param beforeForce called with the id of a member, in the thread that writes its
 	 * log, before it forces the file
-	 * @return the factory
 	 */
 	public static TestCluster.Factory withForce(Consumer<String> beforeForce) {
 		return (config, filter) -> new RaftMember(config, List.of(TestEngines.withForce(config.cluster(),
@@ -90,7 +87,6 @@ public final class EngineSeams {
 	/**
 	 * Makes members that can be slow to load the snapshot of a leader.
 	 * @param afterReading called with the id of a member, in the thread that loads
-	 * @return the factory
 	 */
 	public static TestCluster.Factory withReload(Consumer<String> afterReading) {
 		return (config, filter) -> new RaftMember(config, List.of(TestEngines.withReload(config.cluster(),
@@ -100,7 +96,6 @@ public final class EngineSeams {
 	/**
 	 * Makes members that confirm reads in another way.
 	 * @param check completes if the division is taken to lead
-	 * @return the factory
 	 */
 	public static TestCluster.Factory withLeadershipCheck(
 			Function<RaftServer.Division, CompletableFuture<Void>> check) {
@@ -121,8 +116,6 @@ public final class EngineSeams {
 
 	/**
 	 * Returns the gateway of a member.
-	 * @param member the member
-	 * @return the gateway
 	 */
 	public static LinkAcceptor gateway(RaftMember member) {
 		return member.engine().acceptor();
@@ -132,7 +125,6 @@ public final class EngineSeams {
 	 * Hands the leadership to another member.
 	 * @param leader the member that leads
 	 * @param successor the member that is to lead
-	 * @return the reply
 	 */
 	public static CompletableFuture<RaftClientReply> transfer(RaftMember leader, RaftMember successor) {
 		RaftServer.Division division = Objects.requireNonNull(leader.division());
@@ -150,7 +142,6 @@ public final class EngineSeams {
 	/**
 	 * Stops a member from applying, answering and delivering, as a pause of its process
 	 * would.
-	 * @param member the member
 	 * @return closes to let it go on
 	 */
 	public static Registration hold(RaftMember member) {
@@ -179,7 +170,6 @@ public final class EngineSeams {
 
 	/**
 	 * Has a member fail while it applies the next entry, after it has changed its state.
-	 * @param member the member
 	 * @param error what it fails with
 	 */
 	public static void failNext(RaftMember member, Error error) {
@@ -222,10 +212,6 @@ public final class EngineSeams {
 
 	/**
 	 * Submits a request straight to the division of a member, past its gateway.
-	 * @param division the division
-	 * @param type the type of the request
-	 * @param content the content
-	 * @return the reply
 	 */
 	public static CompletableFuture<RaftClientReply> submit(RaftServer.Division division, RaftClientRequest.Type type,
 			byte[] content) {

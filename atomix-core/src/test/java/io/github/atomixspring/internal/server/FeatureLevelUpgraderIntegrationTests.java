@@ -57,7 +57,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of {@link FeatureLevelUpgrader} in clusters whose members have software of different age.
+ * Tests of {@link FeatureLevelUpgrader} in clusters whose members have software of
+ * different age.
  */
 @Tag("slow")
 class FeatureLevelUpgraderIntegrationTests {

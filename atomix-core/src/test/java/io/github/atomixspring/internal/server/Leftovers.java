@@ -37,7 +37,6 @@ public final class Leftovers {
 	/**
 	 * Checks that a member that is the only one of this virtual machine, and is stopped,
 	 * left no thread, port or lock behind.
-	 * @param cluster the cluster
 	 * @param id the id of the member
 	 */
 	static void assertNone(TestCluster cluster, String id) {

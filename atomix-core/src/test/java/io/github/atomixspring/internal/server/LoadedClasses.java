@@ -32,7 +32,6 @@ final class LoadedClasses {
 	/**
 	 * Returns whether a class has been loaded by any loader.
 	 * @param name the name of the class
-	 * @return whether it has
 	 */
 	static boolean contains(String name) {
 		try {

@@ -48,7 +48,6 @@ public final class TestMembers {
 	 * Creates a member whose state is a list of texts.
 	 * @param config the configuration
 	 * @param filter decides which messages reach it
-	 * @return the member
 	 */
 	static RaftMember createCounting(ServerConfig config, NetworkFilter filter) {
 		return new RaftMember(config, List.of(new CountingEngine()), filter);
@@ -57,7 +56,6 @@ public final class TestMembers {
 	/**
 	 * Returns a builder of a cluster whose state is a list of texts.
 	 * @param size the number of members
-	 * @return the builder
 	 */
 	static TestCluster.Builder counting(int size) {
 		return TestCluster.builder(size).factory(TestMembers::createCounting);
@@ -67,7 +65,6 @@ public final class TestMembers {
 	 * Creates a member with the real state machine and gateway.
 	 * @param config the configuration
 	 * @param filter decides which messages reach it
-	 * @return the member
 	 */
 	public static RaftMember withEngine(ServerConfig config, NetworkFilter filter) {
 		return new RaftMember(config, Engine.of(config), filter);
@@ -77,7 +74,6 @@ public final class TestMembers {
 	 * Returns a factory of members with the real state machine and gateway, on disks
 	 * whose free space is said by the test.
 	 * @param free tells the free bytes of a member by its id
-	 * @return the factory
 	 */
 	public static TestCluster.Factory withSpace(ToLongFunction<String> free) {
 		return (config, filter) -> create(config, filter, (directory) -> free.applyAsLong(config.self().id()),
@@ -88,7 +84,6 @@ public final class TestMembers {
 	 * Returns a factory of members with the real state machine and gateway, with heaps
 	 * whose use is said by the test.
 	 * @param use tells the use of the heap of a member by its id, in percent
-	 * @return the factory
 	 */
 	public static TestCluster.Factory withHeap(ToLongFunction<String> use) {
 		return (config, filter) -> create(config, filter, SpaceProbe.FILE_STORE, new HeapProbe() {
@@ -113,7 +108,6 @@ public final class TestMembers {
 
 	/**
 	 * Returns the division of a member.
-	 * @param member the member
 	 * @return the division, or null if there is none
 	 */
 	public static RaftServer.@Nullable Division division(RaftMember member) {
@@ -122,7 +116,6 @@ public final class TestMembers {
 
 	/**
 	 * Starts a member, once what ran in its directory before has left that.
-	 * @param member the member
 	 */
 	public static void start(RaftMember member) {
 		Awaitility.await()
@@ -138,7 +131,6 @@ public final class TestMembers {
 
 	/**
 	 * Brings a cluster to the latest feature level, which its leader would do later.
-	 * @param cluster the cluster
 	 */
 	public static void raise(TestCluster cluster) {
 		Awaitility.await()
@@ -157,7 +149,6 @@ public final class TestMembers {
 
 	/**
 	 * Brings the partitions that a member leads to the latest feature level.
-	 * @param member the member
 	 * @param partitions the number of partitions
 	 */
 	public static void raise(RaftMember member, int partitions) {

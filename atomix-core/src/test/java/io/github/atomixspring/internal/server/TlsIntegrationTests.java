@@ -51,6 +51,7 @@ import io.github.atomixspring.internal.peer.NodeService;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.AtomixException;
@@ -167,7 +168,7 @@ class TlsIntegrationTests {
 
 	private SessionClient client(TestCluster cluster, @Nullable TlsConfig tls) {
 		SessionClient client = new SessionClient(
-				SessionConfig.of("test", "client")
+				SessionConfig.of("test", "client", Scheduler.system("test"))
 					.withTimeout(Duration.ofSeconds(10))
 					.withOperationTimeout(Duration.ofSeconds(30)),
 				new ClientConnector("client", cluster.members(), tls), null);
@@ -465,8 +466,6 @@ class TlsIntegrationTests {
 
 	/**
 	 * Calls a method with bytes that no method understands.
-	 * @param member the member
-	 * @param method the method
 	 * @param tls the protection
 	 * @return the answer
 	 */

@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -56,7 +57,8 @@ class ExactlyOnceTests {
 	private final FakeGateway gateway = new FakeGateway().start();
 
 	private final SessionClient session = new SessionClient(
-			SessionConfig.of("test", "n1").withOperationTimeout(Duration.ofSeconds(60)), this.gateway, null);
+			SessionConfig.of("test", "n1", Scheduler.system("test")).withOperationTimeout(Duration.ofSeconds(60)),
+			this.gateway, null);
 
 	@AfterEach
 	void stop() {

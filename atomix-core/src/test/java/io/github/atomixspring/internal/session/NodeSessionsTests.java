@@ -26,6 +26,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.metrics.OperationOutcome;
@@ -61,7 +62,7 @@ class NodeSessionsTests {
 	private final List<String> log = new CopyOnWriteArrayList<>();
 
 	private SessionClient client(FakeGateway gateway) {
-		SessionConfig config = SessionConfig.of("test", "n1")
+		SessionConfig config = SessionConfig.of("test", "n1", Scheduler.system("test"))
 			.withTimeout(TIMEOUT)
 			.withCloseTimeout(Duration.ZERO)
 			.withCallbackExecutor(this.callbacks::add);

@@ -41,6 +41,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -76,7 +77,7 @@ class SessionClientTests {
 	private SessionClient session = session(null);
 
 	private SessionClient session(@Nullable LocalReader reader) {
-		SessionConfig config = SessionConfig.of("test", "n1")
+		SessionConfig config = SessionConfig.of("test", "n1", Scheduler.system("test"))
 			.withTimeout(TIMEOUT)
 			.withOperationTimeout(Duration.ofSeconds(15))
 			.withCloseTimeout(Duration.ZERO)
@@ -567,8 +568,8 @@ class SessionClientTests {
 
 	@Test
 	void queriesBeyondTheWindowLeaveWhenOthersAreAnswered() {
-		this.session = new SessionClient(SessionConfig.of("test", "n1"), this.gateway, null, () -> this.timer,
-				new Random(1));
+		this.session = new SessionClient(SessionConfig.of("test", "n1", Scheduler.system("test")), this.gateway, null,
+				() -> this.timer, new Random(1));
 		connect();
 		List<CompletableFuture<Result>> answers = new ArrayList<>();
 		for (int i = 0; i < 5000; i++) {
@@ -966,7 +967,7 @@ class SessionClientTests {
 	}
 
 	private void connectPatiently() {
-		SessionConfig config = SessionConfig.of("test", "n1")
+		SessionConfig config = SessionConfig.of("test", "n1", Scheduler.system("test"))
 			.withTimeout(TIMEOUT)
 			.withCloseTimeout(Duration.ofSeconds(30));
 		this.session = new SessionClient(config, this.gateway, null, () -> this.timer, new Random(1));

@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -60,7 +61,7 @@ class SessionThreadsTests {
 	private SessionClient session = new SessionClient(config(), this.gateway, null);
 
 	private static SessionConfig config() {
-		return SessionConfig.of("test", "threads")
+		return SessionConfig.of("test", "threads", Scheduler.system("test"))
 			.withTimeout(Duration.ofSeconds(10))
 			.withOperationTimeout(Duration.ofSeconds(60))
 			.withCloseTimeout(Duration.ofMillis(300));

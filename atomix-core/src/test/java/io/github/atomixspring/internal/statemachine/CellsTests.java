@@ -153,7 +153,8 @@ class CellsTests {
 		assertThat(expired).hasSize(10)
 			.allSatisfy(
 					(event) -> assertThat(((Event.EntryChanged) event).kind()).isEqualTo(Event.EntryChanged.EXPIRED));
-		ApplyResult afterRestore = restored.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 50, List.of())));
+		ApplyResult afterRestore = restored
+			.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(LogEntry.VERSION, 50, List.of())));
 		assertThat(StateLog
 			.text(afterRestore.deliveries().get(this.session).events().stream().map(NumberedEvent::event).toList()))
 			.isEqualTo(StateLog.text(expired));

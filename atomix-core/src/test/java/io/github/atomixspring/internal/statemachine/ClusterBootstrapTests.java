@@ -81,7 +81,8 @@ class ClusterBootstrapTests {
 		StateLog log = new StateLog();
 		log.open("n", 60_000);
 		assertThat(ClusterBootstrap.next(log.state(), BIRTH, FeatureLevel.RESTORE)).isNull();
-		assertThat(ClusterBootstrap.next(StateLog.copy(begin(BIRTH).state()), BIRTH + 1, FeatureLevel.RESTORE)).isNull();
+		assertThat(ClusterBootstrap.next(StateLog.copy(begin(BIRTH).state()), BIRTH + 1, FeatureLevel.RESTORE))
+			.isNull();
 	}
 
 	@Test

@@ -149,7 +149,8 @@ class DamagedCollectionCommandsTests {
 
 	@Test
 	void damagedQueriesAreAnswered() {
-		targets().forEach((id) -> commands(id).subList(0, 7).forEach((command) -> apply(MessageCodec.COMMAND.encode(command))));
+		targets().forEach(
+				(id) -> commands(id).subList(0, 7).forEach((command) -> apply(MessageCodec.COMMAND.encode(command))));
 		List<byte[]> encoded = new ArrayList<>();
 		for (PrimitiveId id : targets()) {
 			for (Query query : queries(id)) {

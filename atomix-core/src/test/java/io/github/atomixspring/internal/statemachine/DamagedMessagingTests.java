@@ -103,7 +103,8 @@ class DamagedMessagingTests {
 	void damagedCommandsAreAnswered() {
 		Random random = new Random(9);
 		List<byte[]> encoded = new ArrayList<>();
-		targets().forEach((id) -> commands(id, 1).forEach((command) -> encoded.add(MessageCodec.COMMAND.encode(command))));
+		targets()
+			.forEach((id) -> commands(id, 1).forEach((command) -> encoded.add(MessageCodec.COMMAND.encode(command))));
 		for (int i = 0; i < Iterations.of(20_000); i++) {
 			byte[] command = encoded.get(random.nextInt(encoded.size())).clone();
 			if (random.nextInt(8) == 0) {

@@ -210,7 +210,8 @@ class MalformedEntriesTests {
 		for (Command command : commands()) {
 			entries.add(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, 50,
 					List.of(new LogEntry.Open("u" + number, "n", 5000),
-							new LogEntry.Batch(1, 0, 0, List.of(new Sequenced(++number, MessageCodec.COMMAND.encode(command)))),
+							new LogEntry.Batch(1, 0, 0,
+									List.of(new Sequenced(++number, MessageCodec.COMMAND.encode(command)))),
 							new LogEntry.KeepAlive(1, 0, 0), new LogEntry.Verify()))));
 		}
 		for (int i = 0; i < Iterations.of(20_000); i++) {

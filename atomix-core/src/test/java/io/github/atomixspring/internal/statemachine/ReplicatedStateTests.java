@@ -171,7 +171,8 @@ class ReplicatedStateTests {
 	@Test
 	void verificationIsAskedFor() {
 		ReplicatedState state = new ReplicatedState();
-		assertThat(state.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, 5, List.of(new LogEntry.Verify())))).verify())
+		assertThat(
+				state.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, 5, List.of(new LogEntry.Verify())))).verify())
 			.isTrue();
 		assertThat(state.apply(MessageCodec.LOG_ENTRY.encode(new LogEntry(1, 5, List.of()))).verify()).isFalse();
 	}

@@ -125,7 +125,8 @@ class SessionRecordTests {
 		assertThat(applied).isEqualTo(17);
 		assertThat(stopped).isEqualTo(23);
 		assertThat(part().results()).hasSize(17);
-		ApplyResult repeated = this.log.append(new LogEntry.Batch(this.session, 0, 0, List.of(new Sequenced(5, encoded))));
+		ApplyResult repeated = this.log
+			.append(new LogEntry.Batch(this.session, 0, 0, List.of(new Sequenced(5, encoded))));
 		assertThat(repeated.deliveries().get(this.session).results()).hasSize(1);
 		assertThat(repeated.stopped()).isEmpty();
 		ApplyResult resent = this.log.append(new LogEntry.Batch(this.session, 3, 0, List.of(new Sequenced(18, encoded),
@@ -158,7 +159,8 @@ class SessionRecordTests {
 	}
 
 	private SnapshotPart.Session part() {
-		return (SnapshotPart.Session) MessageCodec.of(SnapshotPart.class).decode(StateLog.encode(this.log.state()).get(1));
+		return (SnapshotPart.Session) MessageCodec.of(SnapshotPart.class)
+			.decode(StateLog.encode(this.log.state()).get(1));
 	}
 
 	@Test

@@ -72,7 +72,6 @@ final class StateLog {
 	/**
 	 * Returns a log whose cluster has the latest feature level.
 	 * @param recording whether to keep the entries
-	 * @return the log
 	 */
 	static StateLog atLatestLevel(boolean recording) {
 		StateLog log = new StateLog(recording);
@@ -147,8 +146,6 @@ final class StateLog {
 
 	/**
 	 * Returns the events of a session that came since the last call.
-	 * @param session the session
-	 * @return the events
 	 */
 	List<Event> events(long session) {
 		List<Event> collected = this.events.remove(session);
@@ -195,7 +192,6 @@ final class StateLog {
 	/**
 	 * Returns a text of a result or event in which arrays show their content.
 	 * @param message the record
-	 * @return the text
 	 */
 	static String text(Object message) {
 		if (message instanceof Event.EntryChanged changed) {

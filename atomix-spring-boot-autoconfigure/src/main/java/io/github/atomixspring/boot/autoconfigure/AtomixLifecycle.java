@@ -84,7 +84,6 @@ class AtomixLifecycle
 	/**
 	 * Returns whether the process ends, or is frozen, when all beans are made. It has
 	 * nothing to say in a cluster, and nothing to leave on the disk of an image.
-	 * @return whether it does
 	 */
 	private static boolean endsWithRefresh() {
 		return Stream

@@ -33,7 +33,6 @@ record AtomixThreads(@Nullable VirtualThreadTaskExecutor virtual) {
 
 	/**
 	 * Returns a factory of threads for short tasks that may wait.
-	 * @return the factory
 	 */
 	ThreadFactory factory() {
 		return (this.virtual != null) ? this.virtual.getVirtualThreadFactory() : (task) -> {

@@ -84,10 +84,8 @@ public final class ClientSettings {
 
 	/**
 	 * Returns a builder of a client.
-	 * @param properties the properties
 	 * @param settings the identity of the node
 	 * @param registry where it finds the members, or null if the settings have them
-	 * @return the builder
 	 */
 	static AtomixClient.Builder builder(AtomixProperties properties, NodeSettings settings,
 			@Nullable ClusterRegistry registry) {
@@ -104,7 +102,6 @@ public final class ClientSettings {
 	/**
 	 * Returns a name that no other instance of the application has.
 	 * @param application the name of the application, or null
-	 * @return the name
 	 */
 	static String uniqueName(@Nullable String application) {
 		String suffix = UUID.randomUUID().toString().substring(0, SUFFIX_LENGTH);

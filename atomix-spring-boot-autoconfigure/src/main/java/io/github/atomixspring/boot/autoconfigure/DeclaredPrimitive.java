@@ -48,8 +48,6 @@ public abstract class DeclaredPrimitive {
 	/**
 	 * Returns the name of the primitive in the cluster. White space around it is left
 	 * out: in a file of properties nobody sees it.
-	 * @param beanName the name of the bean
-	 * @return the name
 	 */
 	String nameOr(String beanName) {
 		return (this.name != null) ? this.name.strip() : beanName;

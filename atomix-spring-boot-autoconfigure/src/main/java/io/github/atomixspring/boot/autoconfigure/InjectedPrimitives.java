@@ -29,7 +29,6 @@ import io.github.atomixspring.spring.annotation.InjectablePrimitive;
  * declared primitive of that name, if there is one.
  *
  * @param <P> the type of the properties
- * @param kind the kind
  * @param properties what is declared
  * @param codecs write the elements
  */

@@ -47,7 +47,6 @@ final class MemberParser {
 
 	/**
 	 * Parses the members of a cluster.
-	 * @param cluster the properties of the cluster
 	 * @return its members, those with a vote first
 	 * @throws InvalidConfigurationException if an entry is malformed or repeated
 	 */

@@ -51,10 +51,8 @@ record NodeSettings(String id, List<Member> members) {
 
 	/**
 	 * Checks the configuration of a replica.
-	 * @param properties the properties
 	 * @param members the members of the cluster
 	 * @param tls whether its connections are protected
-	 * @return the settings
 	 * @throws InvalidConfigurationException if a rule is broken
 	 */
 	static NodeSettings forReplica(AtomixProperties properties, List<Member> members, boolean tls) {
@@ -75,10 +73,8 @@ record NodeSettings(String id, List<Member> members) {
 
 	/**
 	 * Checks the configuration of a client.
-	 * @param properties the properties
 	 * @param members the members of the cluster
 	 * @param defaultName the name of a client without an id
-	 * @return the settings
 	 * @throws InvalidConfigurationException if a rule is broken
 	 */
 	static NodeSettings forClient(AtomixProperties properties, List<Member> members, String defaultName) {
@@ -89,10 +85,8 @@ record NodeSettings(String id, List<Member> members) {
 	/**
 	 * Checks the configuration of a client beside the node of the application, which may
 	 * be a replica.
-	 * @param properties the properties
 	 * @param members the members of the cluster
 	 * @param defaultName the name of a client without an id
-	 * @return the settings
 	 * @throws InvalidConfigurationException if a rule is broken
 	 */
 	static NodeSettings forGuest(AtomixProperties properties, List<Member> members, String defaultName) {
@@ -109,7 +103,6 @@ record NodeSettings(String id, List<Member> members) {
 
 	/**
 	 * Checks the configuration of a replica that finds its cluster by a registry.
-	 * @param properties the properties
 	 * @param tls whether its connections are protected
 	 * @return the id of the node, or null if it is to choose one
 	 * @throws InvalidConfigurationException if a rule is broken
@@ -125,7 +118,6 @@ record NodeSettings(String id, List<Member> members) {
 
 	/**
 	 * Checks the configuration of a client that finds its cluster by a registry.
-	 * @param properties the properties
 	 * @param defaultName the name of a client without an id
 	 * @return the settings, without members
 	 * @throws InvalidConfigurationException if a rule is broken
@@ -137,7 +129,6 @@ record NodeSettings(String id, List<Member> members) {
 
 	/**
 	 * Checks the configuration of such a client beside the node of the application.
-	 * @param properties the properties
 	 * @param defaultName the name of a client without an id
 	 * @return the settings, without members
 	 * @throws InvalidConfigurationException if a rule is broken

@@ -57,7 +57,6 @@ final class NodeTls {
 	/**
 	 * Returns the TLS of the node. Connection details without a bundle leave the choice
 	 * to the properties, so that details that only tell the members turn nothing off.
-	 * @param details the details of the connection
 	 * @return the configuration, or null for plain text
 	 * @throws InvalidConfigurationException if there is no such bundle, or if it cannot
 	 * be used

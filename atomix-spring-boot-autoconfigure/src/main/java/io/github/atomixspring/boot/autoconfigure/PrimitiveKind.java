@@ -68,7 +68,6 @@ record PrimitiveKind<P extends DeclaredPrimitive, O>(Class<? extends Distributed
 	/**
 	 * Returns the names of the classes of elements.
 	 * @param path the prefix of the properties
-	 * @param properties the properties
 	 * @return the names by property, in the order of the type parameters
 	 */
 	Map<String, @Nullable String> elementClassNames(String path, P properties) {

@@ -31,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * @param <P> the type of its properties
  * @param path the prefix of its properties
  * @param name its name in the cluster
- * @param properties its properties
  * @param elementTypes the types of what it keeps
  * @param codecs write these types
  */
@@ -41,7 +40,6 @@ record PrimitiveSpec<P extends DeclaredPrimitive>(String path, String name, P pr
 	/**
 	 * Returns the codec of what the primitive keeps.
 	 * @param index the position of the type parameter
-	 * @return the codec
 	 */
 	Codec<Object> codec(int index) {
 		return this.codecs.forElements(this.elementTypes, index);
@@ -50,7 +48,6 @@ record PrimitiveSpec<P extends DeclaredPrimitive>(String path, String name, P pr
 	/**
 	 * Returns the codec of what the primitive keeps in order.
 	 * @param index the position of the type parameter
-	 * @return the codec
 	 */
 	Codec<Object> orderedCodec(int index) {
 		try {
@@ -64,11 +61,8 @@ record PrimitiveSpec<P extends DeclaredPrimitive>(String path, String name, P pr
 	/**
 	 * Returns a number that must be set.
 	 * @param <N> the type of the number
-	 * @param property the property
-	 * @param value its value
 	 * @param least the least value
 	 * @param meaning what the number is
-	 * @return the number
 	 */
 	<N extends Number> N required(String property, @Nullable N value, long least, String meaning) {
 		String key = key(property);
@@ -86,9 +80,6 @@ record PrimitiveSpec<P extends DeclaredPrimitive>(String path, String name, P pr
 	/**
 	 * Applies a duration if it is set.
 	 * @param <O> the type of the options
-	 * @param options the options
-	 * @param property the property
-	 * @param value its value
 	 * @param change puts the duration into the options
 	 * @return the options
 	 */
@@ -104,9 +95,6 @@ record PrimitiveSpec<P extends DeclaredPrimitive>(String path, String name, P pr
 	 * Applies a value if it is set.
 	 * @param <O> the type of the options
 	 * @param <V> the type of the value
-	 * @param options the options
-	 * @param property the property
-	 * @param value its value
 	 * @param change puts the value into the options, which know its limits
 	 * @return the options
 	 */

@@ -126,7 +126,6 @@ final class PropertyNames {
 
 	/**
 	 * Returns whether a name stands for a property, a group or an element of a list.
-	 * @param name the name
 	 * @return whether it is known
 	 */
 	boolean contains(ConfigurationPropertyName name) {
@@ -137,8 +136,6 @@ final class PropertyNames {
 
 	/**
 	 * Returns whether a name stands for a group of properties, which takes no value.
-	 * @param name the name
-	 * @return whether it is a group
 	 */
 	boolean isGroup(ConfigurationPropertyName name) {
 		Class<?> type = this.types.get(name);
@@ -149,7 +146,6 @@ final class PropertyNames {
 	/**
 	 * Returns whether an environment variable sets a property.
 	 * @param variable the name of the variable, in upper case
-	 * @return whether it does
 	 */
 	boolean isSetBy(String variable) {
 		return this.types.entrySet()
@@ -182,7 +178,6 @@ final class PropertyNames {
 
 	/**
 	 * Returns the environment variable that sets a property.
-	 * @param name the name of the property
 	 * @return the form that Spring Boot recommends
 	 */
 	static String variable(ConfigurationPropertyName name) {

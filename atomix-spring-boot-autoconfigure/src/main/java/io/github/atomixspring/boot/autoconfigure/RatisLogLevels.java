@@ -71,7 +71,6 @@ class RatisLogLevels implements ApplicationListener<ApplicationEnvironmentPrepar
 
 	/**
 	 * Sets the levels that nobody else has set.
-	 * @param logging the logging system
 	 */
 	void apply(LoggingSystem logging) {
 		LoggerConfiguration root = logging.getLoggerConfiguration(LoggingSystem.ROOT_LOGGER_NAME);

@@ -53,8 +53,6 @@ final class RegistrySettings {
 	/**
 	 * Returns the registry of a node. Connection details of the application win over its
 	 * bean, and that over the properties.
-	 * @param properties the properties
-	 * @param details the details of the connection
 	 * @param bean the registry among the beans, or null
 	 * @return the registry, or null if the members are fixed
 	 * @throws InvalidConfigurationException if a rule is broken
@@ -138,8 +136,6 @@ final class RegistrySettings {
 
 	/**
 	 * Returns how a replica takes part.
-	 * @param properties the properties
-	 * @return the options
 	 * @throws InvalidConfigurationException if a rule is broken
 	 */
 	static RegistryOptions options(RegistryProperties properties) {
@@ -171,7 +167,6 @@ final class RegistrySettings {
 
 	/**
 	 * Warns a replica without a registry if it looks as if it were meant to have one.
-	 * @param properties the properties
 	 * @param environment where they come from
 	 */
 	static void warnIfForgotten(AtomixProperties properties, Environment environment) {

@@ -360,7 +360,6 @@ class AtomixOperations {
 
 	/**
 	 * Runs a task that waits for other members on a thread of its own.
-	 * @param task the task
 	 */
 	static void run(Runnable task) {
 		Thread thread = new Thread(task, "atomix-endpoint");

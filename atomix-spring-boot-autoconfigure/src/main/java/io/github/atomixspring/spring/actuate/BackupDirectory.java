@@ -52,8 +52,6 @@ final class BackupDirectory {
 
 	/**
 	 * Returns a backup, which may not be there.
-	 * @param name its name
-	 * @return the file
 	 */
 	Path file(String name) {
 		return this.path.resolve(name);

@@ -40,7 +40,6 @@ record OperationArguments(@Nullable String name, @Nullable Long token, @Nullable
 	 * Names a lock.
 	 * @param name the name of the lock
 	 * @param token the fencing token of its holder
-	 * @return the arguments
 	 */
 	static OperationArguments ofLock(@Nullable String name, @Nullable Long token) {
 		return new OperationArguments(name, token, null, false, null);
@@ -49,7 +48,6 @@ record OperationArguments(@Nullable String name, @Nullable Long token, @Nullable
 	/**
 	 * Names a member.
 	 * @param member the node id of the member, or {@code id=host:port}
-	 * @return the arguments
 	 */
 	static OperationArguments ofMember(String member) {
 		return new OperationArguments(null, null, member, false, null);

@@ -96,7 +96,6 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 
 	/**
 	 * Prepares a method, when all singletons are there or it is called before.
-	 * @param method the method
 	 * @return what is known of it
 	 * @throws InvalidAnnotationException if it cannot work
 	 */
@@ -205,7 +204,6 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 
 	/**
 	 * Returns the advisor by which calls come here.
-	 * @return the advisor
 	 */
 	Advisor guard() {
 		return this.guard;

@@ -60,7 +60,6 @@ abstract class AbstractLimitBeanPostProcessor<A extends Annotation, P> extends A
 	/**
 	 * Checks that the methods that share a limit agree on its size. Both sizes are
 	 * resolved now, so a property that has changed is no disagreement.
-	 * @param method the method
 	 * @param identity resolves what tells which limit a method has
 	 * @param size resolves the size of the limit of a method
 	 * @throws InvalidAnnotationException if they do not agree

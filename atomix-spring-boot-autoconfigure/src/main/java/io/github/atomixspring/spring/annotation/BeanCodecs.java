@@ -182,7 +182,6 @@ public final class BeanCodecs {
 	 * any object.
 	 * @param name the name of the bean
 	 * @param wanted the type of the codec
-	 * @return whether it was
 	 */
 	private boolean isOfType(String name, ResolvableType wanted) {
 		BeanDefinition definition = definition(name);

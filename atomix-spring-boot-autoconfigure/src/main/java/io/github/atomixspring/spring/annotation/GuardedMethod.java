@@ -34,8 +34,6 @@ import org.springframework.util.ClassUtils;
  * A method whose calls are let through, skipped or rejected.
  *
  * @param <A> the type of the annotation that says so
- * @param method the method
- * @param annotation the annotation
  * @param otherwise what happens to a call that is not let through
  * @param claimType the type of the parameters that take what lets a call through
  * @param resultKind when the work of the method has ended
@@ -111,7 +109,6 @@ record GuardedMethod<A extends Annotation>(Method method, A annotation, Otherwis
 
 	/**
 	 * Returns the qualified name of the method.
-	 * @return the name
 	 */
 	String name() {
 		return ClassUtils.getQualifiedMethodName(this.method);

@@ -95,7 +95,6 @@ final class GuardedMethods<A extends Annotation> {
 
 	/**
 	 * Finds the guards of a method: its own, or else those of its type.
-	 * @param method the method
 	 * @param type the type of the bean
 	 * @return the guards, direct annotations before composed ones
 	 */
@@ -155,7 +154,6 @@ final class GuardedMethods<A extends Annotation> {
 	 * Returns whether a method with which the annotated type has come by accident is none
 	 * that its annotation means: one that cannot be overridden, or that Spring asks and
 	 * for which there is no answer if it is skipped.
-	 * @param method the method
 	 * @param type the type of the bean
 	 * @param otherwise what happens to a call that is not let through
 	 * @return whether it is called as if there was no annotation

@@ -40,8 +40,6 @@ final class InjectablePrimitives {
 
 	/**
 	 * Returns the type of primitive that an injection point asks for.
-	 * @param point the injection point
-	 * @return the type
 	 * @throws InvalidAnnotationException if there is none
 	 */
 	InjectablePrimitive get(PrimitiveInjectionPoint point) {

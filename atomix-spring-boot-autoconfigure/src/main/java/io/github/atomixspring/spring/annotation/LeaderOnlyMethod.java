@@ -34,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A method that only the leader runs.
  *
- * @param guarded the method
  * @param elections the elections of this application
  * @param election the name of the election
  * @param joinTransactions fences the transactions of the caller

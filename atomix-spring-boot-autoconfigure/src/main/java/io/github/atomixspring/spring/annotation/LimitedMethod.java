@@ -38,7 +38,6 @@ import reactor.core.publisher.Mono;
 /**
  * A method that runs only with a permit.
  *
- * @param guarded the method
  * @param limit describes the limit, for messages
  * @param acquire asks for a permit; to cancel the result ends the wait
  */

@@ -42,7 +42,6 @@ final class LockInstances {
 
 	/**
 	 * Gets a lock.
-	 * @param name the name
 	 * @param method the method that is called
 	 * @return the lock, to be closed
 	 */
@@ -59,7 +58,6 @@ final class LockInstances {
 
 	/**
 	 * Ends a use of a lock.
-	 * @param name the name
 	 * @param method the method that was called
 	 */
 	void close(String name, LockedMethod method) {
@@ -97,7 +95,6 @@ final class LockInstances {
 	/**
 	 * A lock with a name made from arguments.
 	 *
-	 * @param lock the lock
 	 * @param uses how many calls use it
 	 */
 	private record Opened(DistributedLock lock, int uses) {

@@ -77,11 +77,9 @@ final class LockName {
 
 	/**
 	 * Parses the name of the lock of a method.
-	 * @param method the method
 	 * @param noun what is named, for messages
 	 * @param name the name, without placeholders
 	 * @param beanFactory the bean factory to which expressions may refer
-	 * @return the name
 	 * @throws InvalidAnnotationException if it cannot work
 	 */
 	static LockName parse(GuardedMethod<?> method, String noun, String name, ConfigurableBeanFactory beanFactory) {
@@ -169,7 +167,6 @@ final class LockName {
 	/**
 	 * Returns the name for a call.
 	 * @param arguments the arguments of the call
-	 * @return the name
 	 * @throws IllegalArgumentException if they do not make a name
 	 */
 	String evaluate(@Nullable Object[] arguments) {

@@ -55,7 +55,6 @@ final class LockTurns {
 	 * Creates the turns of a lock that is not acquired yet.
 	 * @param method the first method that needs it
 	 * @param name the name of the lock
-	 * @param instances the locks
 	 */
 	LockTurns(LockedMethod method, String name, LockInstances instances) {
 		this.method = method;
@@ -131,7 +130,6 @@ final class LockTurns {
 
 	/**
 	 * Releases locks, each when its last turn has ended.
-	 * @param turns the locks
 	 * @param committed whether the transaction was committed, or may have been
 	 * @return completes when they are released
 	 */
@@ -146,7 +144,6 @@ final class LockTurns {
 
 	/**
 	 * Tells of a loss of which the caller learns nothing, as the transaction has ended.
-	 * @param loss the loss
 	 */
 	static void warnOfLoss(Throwable loss) {
 		logger.warn("A lock was lost while the transaction that needed it was committed; what that has written may "

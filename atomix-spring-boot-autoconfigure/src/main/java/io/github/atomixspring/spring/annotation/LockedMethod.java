@@ -44,8 +44,6 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
 /**
  * A method that runs only under a lock.
  *
- * @param guarded the method
- * @param name the name of the lock
  * @param maxWait the longest wait
  * @param lease the longest time it is held, or null
  * @param joinTransactions fences the transactions of the caller
@@ -60,7 +58,6 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	/**
 	 * Calls the method with the lock held by the calling thread.
 	 * @param invocation the call
-	 * @param lock the lock
 	 * @return what the caller gets
 	 * @throws Throwable what the caller gets
 	 */
@@ -87,7 +84,6 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	/**
 	 * Calls the method under a lock that is held.
 	 * @param invocation the call
-	 * @param held the lock
 	 * @return what the method returns
 	 * @throws Throwable what the method throws
 	 */
@@ -98,7 +94,6 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	/**
 	 * Calls the method under a lock that a transaction holds.
 	 * @param invocation the call
-	 * @param held the lock
 	 * @param inTransaction how it relates to the other locks of the transaction
 	 * @return what the method returns
 	 * @throws Throwable what the method throws
@@ -120,7 +115,6 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 
 	/**
 	 * Acquires the lock for the calling thread.
-	 * @param lock the lock
 	 * @param place the place of the call
 	 * @return whether it is held
 	 * @throws InterruptedException if the method declares it
@@ -150,8 +144,6 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	/**
 	 * Releases the lock of the calling thread after a failure, which takes up that of the
 	 * release.
-	 * @param failure the failure
-	 * @param lock the lock
 	 */
 	void releaseAfter(Throwable failure, DistributedLock lock) {
 		try {
@@ -166,7 +158,6 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 
 	/**
 	 * Releases the lock of the calling thread.
-	 * @param lock the lock
 	 * @throws LockLostException if it was lost before
 	 */
 	void release(DistributedLock lock) {
@@ -180,7 +171,6 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 
 	/**
 	 * Asks for the lock without waiting.
-	 * @param lock the lock
 	 * @return the handle, or empty if the time ran out
 	 */
 	CompletableFuture<Optional<LockHandle>> acquire(AsyncDistributedLock lock) {
@@ -192,7 +182,6 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	/**
 	 * Releases the lock without waiting.
 	 * @param lock the name of the lock
-	 * @param handle the handle
 	 * @return completes when it is released; fails if it was lost before
 	 */
 	CompletableFuture<Void> release(String lock, LockHandle handle) {

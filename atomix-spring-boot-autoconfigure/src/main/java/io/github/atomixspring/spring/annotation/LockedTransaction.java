@@ -80,7 +80,6 @@ final class LockedTransaction implements TransactionSynchronization {
 	 * Finds the transaction that a method takes part in and that was begun by its caller.
 	 * @param invocation the call
 	 * @param advisor the advisor that asks
-	 * @param instances the locks
 	 * @return the transaction, or null if there is none
 	 */
 	static @Nullable LockedTransaction find(MethodInvocation invocation, Advisor advisor, LockInstances instances) {
@@ -103,7 +102,6 @@ final class LockedTransaction implements TransactionSynchronization {
 	 * it has written is there for all when it returns.
 	 * @param invocation the call
 	 * @param advisor the advisor that asks
-	 * @return whether it is
 	 */
 	static boolean isSeparate(MethodInvocation invocation, Advisor advisor) {
 		if (!(invocation instanceof ProxyMethodInvocation proxied && proxied.getProxy() instanceof Advised advised)) {
@@ -129,7 +127,6 @@ final class LockedTransaction implements TransactionSynchronization {
 	/**
 	 * Calls a method under a lock, which this keeps.
 	 * @param invocation the call
-	 * @param method the method
 	 * @param name the name of the lock
 	 * @return what the caller gets
 	 * @throws Throwable what the caller gets
@@ -202,7 +199,6 @@ final class LockedTransaction implements TransactionSynchronization {
 	 * Acquires a lock for work that can end in another thread. This keeps it until both
 	 * have ended, the work and the transaction.
 	 * @param method the method that is called
-	 * @param lock the lock
 	 * @return the handle, or empty if the time ran out
 	 */
 	CompletableFuture<Optional<LockHandle>> acquire(LockedMethod method, DistributedLock lock) {
@@ -275,7 +271,6 @@ final class LockedTransaction implements TransactionSynchronization {
 	 * A lock that the thread of the transaction holds.
 	 *
 	 * @param method the method for which it was acquired
-	 * @param lock the lock
 	 * @param held the grant
 	 * @param place the place of the transaction among the calls for the lock
 	 */

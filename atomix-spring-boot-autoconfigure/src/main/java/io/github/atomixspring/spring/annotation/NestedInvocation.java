@@ -29,7 +29,6 @@ import org.springframework.aop.ProxyMethodInvocation;
  * A call that passes one more guard before it goes on to the next advisor.
  *
  * @param delegate the call
- * @param guard the guard
  */
 record NestedInvocation(ProxyMethodInvocation delegate, MethodInterceptor guard) implements ProxyMethodInvocation {
 

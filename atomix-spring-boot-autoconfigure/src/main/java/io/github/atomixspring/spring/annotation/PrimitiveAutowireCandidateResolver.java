@@ -80,9 +80,7 @@ class PrimitiveAutowireCandidateResolver extends ContextAnnotationAutowireCandid
 
 	/**
 	 * Returns whether a field, with which a test replaces a bean, names a primitive.
-	 * @param field the field
 	 * @param name the name of the primitive
-	 * @return whether it does
 	 */
 	private static boolean isNamed(Field field, String name) {
 		String value = MergedAnnotations.from(field)

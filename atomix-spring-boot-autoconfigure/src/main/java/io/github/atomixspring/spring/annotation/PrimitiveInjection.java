@@ -87,7 +87,6 @@ class PrimitiveInjection implements ObjectFactory<Object> {
 
 	/**
 	 * Returns the name of the primitive that an injection point asks for.
-	 * @param point the injection point
 	 * @return the name, without placeholders and expressions
 	 */
 	String name(PrimitiveInjectionPoint point) {
@@ -110,8 +109,6 @@ class PrimitiveInjection implements ObjectFactory<Object> {
 
 	/**
 	 * Is told the injection point at hand.
-	 *
-	 * @param point the injection point
 	 */
 	record CurrentInjectionPoint(InjectionPoint point) {
 

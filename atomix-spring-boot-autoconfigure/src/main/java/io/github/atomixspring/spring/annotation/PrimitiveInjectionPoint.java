@@ -47,7 +47,6 @@ final class PrimitiveInjectionPoint implements ElementTypes {
 
 	/**
 	 * Returns an injection point as one of a primitive.
-	 * @param point the injection point
 	 * @return the injection point, or null if it has no annotation
 	 */
 	static @Nullable PrimitiveInjectionPoint find(InjectionPoint point) {

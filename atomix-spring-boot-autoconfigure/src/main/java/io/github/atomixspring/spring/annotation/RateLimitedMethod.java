@@ -101,7 +101,6 @@ final class RateLimitedMethod {
 	 * @param guarded the method with that annotation
 	 * @param name the name, whose expressions are not evaluated
 	 * @param names makes the name for a call
-	 * @param rate the rate
 	 * @param maxWait the longest wait
 	 * @param limiter gives the permits
 	 * @param observer is told of each call

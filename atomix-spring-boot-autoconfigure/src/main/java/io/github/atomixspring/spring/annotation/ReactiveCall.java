@@ -78,7 +78,6 @@ final class ReactiveCall {
 
 	/**
 	 * Returns a publisher as the type that the method returns.
-	 * @param publisher the publisher
 	 * @return the result of the call
 	 */
 	Object adapt(Publisher<?> publisher) {

@@ -56,9 +56,7 @@ final class ReactiveLocked {
 	/**
 	 * Calls a method.
 	 * @param invocation the call
-	 * @param method the method
 	 * @param name the name of the lock
-	 * @param instances the locks
 	 * @param transactional whether the method takes part in the transaction of its
 	 * subscriber, if there is one
 	 * @return the result of the call

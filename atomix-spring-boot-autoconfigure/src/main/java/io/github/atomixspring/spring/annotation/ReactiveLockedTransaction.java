@@ -47,7 +47,6 @@ final class ReactiveLockedTransaction implements TransactionSynchronization {
 
 	/**
 	 * Finds the transaction of a subscriber.
-	 * @param instances the locks
 	 * @return the transaction, or nothing if there is none
 	 */
 	static Mono<ReactiveLockedTransaction> find(LockInstances instances) {

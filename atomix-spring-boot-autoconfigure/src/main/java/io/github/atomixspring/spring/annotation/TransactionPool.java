@@ -33,8 +33,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * A pool of HikariCP, of which a transaction has a connection.
- *
- * @param pool the pool
  */
 record TransactionPool(HikariDataSource pool) {
 

@@ -97,8 +97,6 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	 * Creates a cache.
 	 * @param name the name of the cache
 	 * @param atomix the node
-	 * @param mapName the name of the map
-	 * @param options the options
 	 * @param outageDetector notices that the cluster does not answer the caches of this
 	 * node, or null to fail at once while the node is not connected
 	 * @param budget the heap that all caches of the manager share
@@ -274,8 +272,6 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	/**
 	 * Stores what was loaded after a miss, unless the cache is full.
-	 * @param key the key
-	 * @param value the value
 	 */
 	void fill(Object key, @Nullable Object value) {
 		putIfRoom(encode(key), this.values.encode(toStoreValue(value)));
@@ -371,7 +367,6 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	/**
 	 * Returns whether the cluster does not answer the caches of this node.
-	 * @return whether it is silent
 	 */
 	boolean isSilent() {
 		return !this.failFast && this.outageDetector.isSilent();
@@ -438,7 +433,6 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	/**
 	 * Returns what this cache has done on this node.
-	 * @return the counters
 	 */
 	CacheCounters counters() {
 		return this.counters;

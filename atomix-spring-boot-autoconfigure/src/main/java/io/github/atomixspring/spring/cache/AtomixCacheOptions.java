@@ -181,7 +181,6 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	/**
 	 * Returns the options of the map. Times to live are given with each entry instead: as
 	 * configuration of the map they could never be changed.
-	 * @return the options
 	 */
 	MapOptions<byte[], byte[]> mapOptions() {
 		MapOptions<byte[], byte[]> options = MapOptions.of(Codecs.bytes(), Codecs.bytes());

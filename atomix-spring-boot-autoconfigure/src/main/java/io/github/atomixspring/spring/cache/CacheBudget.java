@@ -53,7 +53,6 @@ final class CacheBudget {
 	 * Adds a cache.
 	 * @param name the name of the cache
 	 * @param counter asks the cluster for the number of its entries
-	 * @return the usage of the cache
 	 */
 	CacheUsage add(String name, Supplier<CompletableFuture<Integer>> counter) {
 		CacheUsage usage = new CacheUsage(name, this, counter);

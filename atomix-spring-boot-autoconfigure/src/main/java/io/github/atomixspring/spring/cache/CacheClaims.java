@@ -79,8 +79,6 @@ final class CacheClaims {
 
 	/**
 	 * Waits for the right to load a value, or for the value.
-	 * @param key the key
-	 * @return the claim
 	 */
 	CompletableFuture<Claim> claim(byte[] key) {
 		DistributedLock lock = this.atomix.lock(this.lockPrefix + digest(key));
@@ -99,7 +97,6 @@ final class CacheClaims {
 
 	/**
 	 * Puts a claim unless there is a value.
-	 * @param key the key
 	 * @param mark the claim
 	 * @return the value, or null if the claim was put
 	 */
@@ -129,8 +126,6 @@ final class CacheClaims {
 
 	/**
 	 * Finds a name for a key that is short enough for a primitive.
-	 * @param key the key
-	 * @return the digest
 	 */
 	private static String digest(byte[] key) {
 		try {
@@ -173,7 +168,6 @@ final class CacheClaims {
 		/**
 		 * Stores the value that was loaded, unless the claim is gone or the cache is
 		 * full.
-		 * @param value the value
 		 * @return whether it is surely stored. That the cluster cannot be reached is no
 		 * failure: the caller has its value
 		 */

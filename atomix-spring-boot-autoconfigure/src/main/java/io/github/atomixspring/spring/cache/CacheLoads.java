@@ -56,7 +56,6 @@ final class CacheLoads {
 
 	/**
 	 * Loads a value on the calling thread, unless somebody else does.
-	 * @param key the key
 	 * @param loader the loader of values as they are stored
 	 * @return the value, or null to look again: somebody else has loaded and there is
 	 * nothing to share
@@ -97,7 +96,6 @@ final class CacheLoads {
 
 	/**
 	 * Calls a loader.
-	 * @param loader the loader
 	 * @return the value
 	 * @throws LoaderException if it fails
 	 */
@@ -113,7 +111,6 @@ final class CacheLoads {
 
 	/**
 	 * Loads a value without blocking, unless somebody else does.
-	 * @param key the key
 	 * @param loader the loader of values as they are stored
 	 * @return the value, or null to look again; fails with {@link LoaderException} if the
 	 * loader fails
@@ -178,7 +175,6 @@ final class CacheLoads {
 
 	/**
 	 * Calls a loader that does not block.
-	 * @param loader the loader
 	 * @return the value; fails with {@link LoaderException} if the loader does
 	 */
 	CompletableFuture<Object> callAsync(Supplier<CompletableFuture<Object>> loader) {
@@ -203,7 +199,6 @@ final class CacheLoads {
 
 	/**
 	 * Ends a load. The lock is closed before the next load of this node may open it.
-	 * @param load the load
 	 * @param claim its claim, or null if it got none
 	 * @param shared the value that is stored, or null if others look again
 	 * @param failure the failure, or null
@@ -228,7 +223,6 @@ final class CacheLoads {
 	 * Waits for the load of another, but not forever. Its value is good only for those
 	 * who asked before it was stored, and only if it was: else it may have been evicted
 	 * before they asked.
-	 * @param load the load
 	 * @return the value, or null to look again
 	 */
 	private CompletableFuture<@Nullable Object> share(Load load) {
@@ -253,7 +247,6 @@ final class CacheLoads {
 	 * Waits for a future. Interruption does not end the wait and is kept as the flag of
 	 * the thread, as everywhere in blocking APIs that cannot throw it.
 	 * @param <T> the type of the result
-	 * @param future the future
 	 * @return the result
 	 */
 	private static <T extends @Nullable Object> T await(CompletableFuture<T> future) {
@@ -301,7 +294,6 @@ final class CacheLoads {
 	/**
 	 * What was loaded or found.
 	 *
-	 * @param value the value
 	 * @param stored whether it was stored here
 	 */
 	private record Loaded(Object value, boolean stored) {

@@ -37,7 +37,6 @@ final class CacheOperations {
 	/**
 	 * Returns an operation without the attributes {@code cacheManager} and
 	 * {@code cacheResolver}.
-	 * @param operation the operation
 	 * @return a copy, or the operation itself if it has neither or is of an unknown kind
 	 */
 	static CacheOperation withDefaultResolver(CacheOperation operation) {

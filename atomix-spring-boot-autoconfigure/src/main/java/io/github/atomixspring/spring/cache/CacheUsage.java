@@ -112,8 +112,6 @@ final class CacheUsage {
 
 	/**
 	 * Takes room for an entry whose key may be new.
-	 * @param key the key
-	 * @param value the value
 	 * @return whether there was room
 	 */
 	boolean admit(byte[] key, byte[] value) {
@@ -128,8 +126,6 @@ final class CacheUsage {
 
 	/**
 	 * Takes room for a value that only replaces another.
-	 * @param key the key
-	 * @param value the value
 	 * @return whether there was room
 	 */
 	boolean admitReplacement(byte[] key, byte[] value) {
@@ -139,7 +135,6 @@ final class CacheUsage {
 	/**
 	 * Gives back the room of an entry that was removed, replaced or not written after
 	 * all.
-	 * @param key the key
 	 * @param value the value, or null if there was none
 	 */
 	void release(byte[] key, byte @Nullable [] value) {

@@ -67,7 +67,6 @@ final class CacheValues {
 	/**
 	 * Encodes a value.
 	 * @param value the value, or {@link NullValue}
-	 * @return its bytes
 	 */
 	byte[] encode(Object value) {
 		if (value instanceof NullValue) {
@@ -139,7 +138,6 @@ final class CacheValues {
 	/**
 	 * Makes the claim of a loader.
 	 * @param token the fencing token of its lock, so that no two are the same
-	 * @return the bytes
 	 */
 	static byte[] claim(long token) {
 		return ByteBuffer.allocate(1 + Long.BYTES).put(CLAIM).putLong(token).array();
@@ -148,7 +146,6 @@ final class CacheValues {
 	/**
 	 * Returns whether there is a value, and not only a claim.
 	 * @param bytes what the map has
-	 * @return whether it is a value
 	 */
 	static boolean isValue(byte[] bytes) {
 		return bytes[0] != CLAIM;

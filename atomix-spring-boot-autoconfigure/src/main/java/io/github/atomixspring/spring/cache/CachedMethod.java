@@ -57,7 +57,6 @@ record CachedMethod(String name, String cache, ResolvableType result, boolean na
 
 	/**
 	 * Returns whether the results can be made again by their declaration alone.
-	 * @return whether they can
 	 */
 	boolean isConcrete() {
 		return isConcrete(this.result);
@@ -76,7 +75,6 @@ record CachedMethod(String name, String cache, ResolvableType result, boolean na
 
 	/**
 	 * Returns why the results cannot be stored as JSON of their declared type.
-	 * @param codecs the codecs
 	 * @return the reason, or null if none is known before the first call
 	 */
 	@Nullable String findProblem(CacheCodecs codecs) {

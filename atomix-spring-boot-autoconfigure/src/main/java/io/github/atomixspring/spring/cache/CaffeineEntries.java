@@ -42,7 +42,6 @@ class CaffeineEntries extends LocalEntries {
 	 * Returns the entries of a cache.
 	 * @param target the cache, which need not be one of Caffeine
 	 * @param keys learns the classes of the keys that a loader adds
-	 * @return the entries
 	 */
 	static LocalEntries of(Cache target, EvictedKeys keys) {
 		if (!(target instanceof CaffeineCache cache)) {

@@ -177,7 +177,6 @@ final class CoherentCache implements Cache {
 	/**
 	 * Loads once for all callers. Not within the target, where an eviction would wait for
 	 * the load, and a clear would overlook it.
-	 * @param key the key
 	 * @param ended how many loads had ended before the miss
 	 * @param blocked the thread that waits for the value, or null
 	 * @param loader starts the load
@@ -220,8 +219,6 @@ final class CoherentCache implements Cache {
 
 	/**
 	 * Stores what was loaded, of which the other nodes need not hear.
-	 * @param key the key
-	 * @param value the value
 	 * @param since the stamp from before the load
 	 */
 	void fill(Object key, @Nullable Object value, long since) {

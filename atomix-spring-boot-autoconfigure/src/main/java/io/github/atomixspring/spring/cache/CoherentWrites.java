@@ -78,8 +78,6 @@ final class CoherentWrites {
 	/**
 	 * Stores a value that may have been loaded or changed. A miss before it does not tell
 	 * which, so the other nodes compare: they evict the key unless they have this value.
-	 * @param key the key
-	 * @param value the value
 	 */
 	void put(Object key, @Nullable Object value) {
 		Long missed = this.misses.remove(key);
@@ -101,8 +99,6 @@ final class CoherentWrites {
 
 	/**
 	 * Stores a new value here, and evicts the old one everywhere.
-	 * @param key the key
-	 * @param value the value
 	 * @param since the stamp from before the value was made
 	 */
 	void replace(Object key, @Nullable Object value, long since) {

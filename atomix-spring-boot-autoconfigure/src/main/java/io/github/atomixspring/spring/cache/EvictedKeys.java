@@ -68,7 +68,6 @@ final class EvictedKeys {
 
 	/**
 	 * Encodes a key, and learns its classes.
-	 * @param key the key
 	 * @return the bytes, or null if it has no form that is the same on all nodes
 	 */
 	byte @Nullable [] encode(Object key) {
@@ -87,7 +86,6 @@ final class EvictedKeys {
 
 	/**
 	 * Decodes a key.
-	 * @param bytes the bytes
 	 * @return the key, or null if this node cannot make the same one
 	 */
 	@Nullable Object decode(byte[] bytes) {

@@ -71,7 +71,6 @@ final class EvictionBatch {
 	/**
 	 * A value that was put after a miss.
 	 *
-	 * @param value the value
 	 * @param since the stamp of the miss
 	 */
 	record Loaded(@Nullable Object value, long since) {

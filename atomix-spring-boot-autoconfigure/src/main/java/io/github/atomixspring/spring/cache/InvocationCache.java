@@ -27,7 +27,6 @@ import org.springframework.cache.Cache;
 /**
  * A {@link CoherentCache} as one call of an annotated method sees it.
  *
- * @param cache the cache
  * @param stamp its stamp when the call began
  * @param loading whether the method only loads the value, and does not change it
  */

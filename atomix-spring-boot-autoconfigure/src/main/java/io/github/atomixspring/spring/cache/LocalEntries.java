@@ -56,7 +56,6 @@ class LocalEntries {
 
 	/**
 	 * Returns the value of a key, and never loads it.
-	 * @param key the key
 	 * @return the value, or null if there is none
 	 */
 	@Nullable ValueWrapper find(Object key) {
@@ -65,7 +64,6 @@ class LocalEntries {
 
 	/**
 	 * Returns the value of a key, which the target loads if it has a loader of its own.
-	 * @param key the key
 	 * @return the value, or null if there is none
 	 */
 	@Nullable ValueWrapper findOrLoad(Object key) {
@@ -74,7 +72,6 @@ class LocalEntries {
 
 	/**
 	 * Returns a value from the loader of the target, as its entries cannot be trusted.
-	 * @param key the key
 	 * @return the value, or null if there is no loader
 	 */
 	@Nullable ValueWrapper reload(Object key) {
@@ -87,7 +84,6 @@ class LocalEntries {
 
 	/**
 	 * Returns the value of a key, if possible without counting it as a use.
-	 * @param key the key
 	 * @return the value, or null if there is none
 	 */
 	@Nullable ValueWrapper peek(Object key) {
@@ -96,7 +92,6 @@ class LocalEntries {
 
 	/**
 	 * Removes a key from the target, while the write lock is held.
-	 * @param key the key
 	 * @return whether something was there
 	 */
 	boolean remove(Object key) {
@@ -105,7 +100,6 @@ class LocalEntries {
 
 	/**
 	 * Returns the lock that keeps evictions out.
-	 * @return the lock
 	 */
 	final Lock readLock() {
 		return this.lock.readLock();
@@ -127,8 +121,6 @@ class LocalEntries {
 
 	/**
 	 * Stores a value, unless its key was evicted or got another value meanwhile.
-	 * @param key the key
-	 * @param value the value
 	 * @param since the stamp from before the value was made
 	 * @param fingerprint the fingerprint of the value, or null if it is not known
 	 */
@@ -147,7 +139,6 @@ class LocalEntries {
 
 	/**
 	 * Evicts a key for a value that is going to replace it.
-	 * @param key the key
 	 * @param since the stamp of that value
 	 * @return its new stamp, for which this eviction does not count
 	 */
@@ -185,7 +176,6 @@ class LocalEntries {
 
 	/**
 	 * Evicts a key, unless it has the value that was just put here or on another node.
-	 * @param key the key
 	 * @param fingerprint the fingerprint of that value
 	 * @return whether another value was there
 	 */

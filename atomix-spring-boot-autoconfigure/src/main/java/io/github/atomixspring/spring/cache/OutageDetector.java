@@ -66,7 +66,6 @@ final class OutageDetector {
 	 * Creates an instance that also takes a new connection for an answer: whoever asked
 	 * before may have given up.
 	 * @param session the session of the node
-	 * @return the instance
 	 */
 	static OutageDetector of(Session session) {
 		OutageDetector outageDetector = new OutageDetector();
@@ -104,7 +103,6 @@ final class OutageDetector {
 
 	/**
 	 * Returns whether the cluster has left a question without an answer for a while.
-	 * @return whether it is silent
 	 */
 	boolean isSilent() {
 		long since = this.asked.get();

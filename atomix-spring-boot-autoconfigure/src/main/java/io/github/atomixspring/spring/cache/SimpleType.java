@@ -44,7 +44,6 @@ import org.springframework.util.ClassUtils;
  * classes.
  *
  * @param tag the tag, never to be used for another type
- * @param type the type
  * @param parser makes a value of its text
  */
 record SimpleType(char tag, Class<?> type, Function<String, Object> parser) {
@@ -77,8 +76,6 @@ record SimpleType(char tag, Class<?> type, Function<String, Object> parser) {
 
 	/**
 	 * Returns whether all values of a declared type are of a simple one.
-	 * @param type the type
-	 * @return whether they are
 	 */
 	static boolean isSimple(Class<?> type) {
 		return BY_TYPE.containsKey(ClassUtils.resolvePrimitiveIfNecessary(type));
@@ -86,8 +83,6 @@ record SimpleType(char tag, Class<?> type, Function<String, Object> parser) {
 
 	/**
 	 * Returns whether values of a simple type fit a declared one, such as {@code Number}.
-	 * @param type the type
-	 * @return whether they do
 	 */
 	static boolean isSupertype(Class<?> type) {
 		return BY_TYPE.keySet().stream().anyMatch(type::isAssignableFrom);

@@ -59,7 +59,6 @@ final class SpringDataTypes {
 
 	/**
 	 * Returns the parts of a key that is a {@link Pageable} or a {@link Sort}.
-	 * @param key the key
 	 * @return values of simple types, or null if the key cannot be made again from such
 	 */
 	static @Nullable List<Object> keyParts(Object key) {
@@ -79,7 +78,6 @@ final class SpringDataTypes {
 	/**
 	 * Makes a key again.
 	 * @param parts its {@linkplain #keyParts parts}
-	 * @return the key
 	 */
 	static Object key(Object[] parts) {
 		List<StoredOrder> orders = new ArrayList<>();
@@ -108,7 +106,6 @@ final class SpringDataTypes {
 	 *
 	 * @param page its number
 	 * @param size its size, or zero for all elements
-	 * @param sort the order
 	 */
 	record StoredPageable(int page, int size, List<StoredOrder> sort) {
 
@@ -135,8 +132,6 @@ final class SpringDataTypes {
 	/**
 	 * The order by one property.
 	 *
-	 * @param property the property
-	 * @param direction the direction
 	 * @param ignoreCase whether case is ignored
 	 * @param nullHandling where nulls go
 	 */

@@ -56,7 +56,6 @@ final class SpringSecurityTypes {
 	 * @param accountNonExpired whether the account has not expired
 	 * @param credentialsNonExpired whether the password has not expired
 	 * @param accountNonLocked whether the account is not locked
-	 * @param authorities the authorities
 	 */
 	record StoredUser(String username, @Nullable String password, boolean enabled, boolean accountNonExpired,
 			boolean credentialsNonExpired, boolean accountNonLocked, List<GrantedAuthority> authorities) {

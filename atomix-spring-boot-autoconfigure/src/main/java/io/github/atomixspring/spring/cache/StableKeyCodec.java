@@ -182,8 +182,6 @@ final class StableKeyCodec implements Codec<Object> {
 
 	/**
 	 * Returns what makes two locales equal. Their texts leave out parts of it.
-	 * @param locale the locale
-	 * @return its parts
 	 */
 	private static List<Object> parts(Locale locale) {
 		List<Object> parts = new ArrayList<>(

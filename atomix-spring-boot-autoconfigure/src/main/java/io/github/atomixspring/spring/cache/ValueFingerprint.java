@@ -86,7 +86,6 @@ final class ValueFingerprint {
 
 	/**
 	 * Returns the fingerprint of a value.
-	 * @param value the value
 	 * @return the fingerprint, or null if the state is too large or cannot be read
 	 */
 	static @Nullable UUID of(@Nullable Object value) {
@@ -150,7 +149,6 @@ final class ValueFingerprint {
 
 	/**
 	 * Returns what a value consists of.
-	 * @param value the value
 	 * @return the parts, or null if only Java serialization can tell its state
 	 */
 	private static @Nullable Collection<? extends @Nullable Object> parts(Object value) {
@@ -181,7 +179,6 @@ final class ValueFingerprint {
 
 	/**
 	 * Returns whether a value is a hash table, whose order can differ between processes.
-	 * @param value the value
 	 * @return whether the order of its parts has no meaning
 	 */
 	private static boolean isUnordered(Object value) {

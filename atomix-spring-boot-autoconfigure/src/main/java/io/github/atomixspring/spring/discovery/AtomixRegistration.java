@@ -136,7 +136,6 @@ public class AtomixRegistration implements Registration {
 
 	/**
 	 * Returns what others see of it.
-	 * @return the instance
 	 */
 	AtomixServiceInstance toInstance() {
 		return new AtomixServiceInstance(getInstanceId(), this.serviceId, this.host, this.port, this.secure,

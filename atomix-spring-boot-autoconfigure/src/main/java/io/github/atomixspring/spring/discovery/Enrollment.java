@@ -66,7 +66,6 @@ final class Enrollment {
 
 	/**
 	 * Changes the status.
-	 * @param status the status
 	 */
 	void status(InstanceStatus status) {
 		this.lock.lock();
@@ -82,7 +81,6 @@ final class Enrollment {
 
 	/**
 	 * Tells the others of the instance from now on.
-	 * @param instance the instance
 	 */
 	void tell(RegisteredInstance instance) {
 		Map<String, String> metadata = instance.toMetadata();

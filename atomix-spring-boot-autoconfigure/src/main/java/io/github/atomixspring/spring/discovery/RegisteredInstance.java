@@ -27,9 +27,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * An instance with its status, in the form of metadata of a member of a group. That of
  * the instance itself has a prefix, so that it cannot be mistaken for ours.
- *
- * @param instance the instance
- * @param status the status
  */
 record RegisteredInstance(AtomixServiceInstance instance, InstanceStatus status) {
 
@@ -51,7 +48,6 @@ record RegisteredInstance(AtomixServiceInstance instance, InstanceStatus status)
 
 	/**
 	 * Returns the metadata of the member.
-	 * @return the metadata
 	 */
 	Map<String, String> toMetadata() {
 		Map<String, String> metadata = new HashMap<>();
@@ -67,7 +63,6 @@ record RegisteredInstance(AtomixServiceInstance instance, InstanceStatus status)
 
 	/**
 	 * Reads the metadata of a member.
-	 * @param member the member
 	 * @return the instance, or null if it is none that this version understands
 	 */
 	static @Nullable RegisteredInstance of(GroupMember member) {

@@ -113,8 +113,6 @@ class Candidacy {
 	/**
 	 * Returns whether nobody else can lead, which lasts while the work of a term that was
 	 * given up comes to its end.
-	 * @param term the term
-	 * @return whether nobody can
 	 */
 	boolean excludesOthers(long term) {
 		try {
@@ -128,7 +126,6 @@ class Candidacy {
 
 	/**
 	 * Begins work under a term.
-	 * @param term the term
 	 * @return ends the work, or null if the term has ended
 	 */
 	@Nullable Registration beginWork(long term) {
@@ -151,8 +148,6 @@ class Candidacy {
 
 	/**
 	 * Calls an action when a term ends, or now if it has ended.
-	 * @param term the term
-	 * @param action the action
 	 * @return closes to forget the action; it may be running then
 	 */
 	Registration onRevocation(long term, Runnable action) {

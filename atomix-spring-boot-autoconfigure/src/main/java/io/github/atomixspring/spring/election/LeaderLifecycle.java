@@ -108,7 +108,6 @@ public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<Cont
 	/**
 	 * Has the context stop this before the beans that it runs. What the context stops
 	 * itself for a checkpoint, it starts after the restore, with or without leadership.
-	 * @param beanFactory the factory of the beans
 	 */
 	private void dependOnLifecycles(ConfigurableListableBeanFactory beanFactory) {
 		for (String own : namesOf(this, beanFactory)) {

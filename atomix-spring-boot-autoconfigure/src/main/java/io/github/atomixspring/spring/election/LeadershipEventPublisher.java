@@ -91,7 +91,6 @@ class LeadershipEventPublisher implements Candidacy.TermListener {
 
 	/**
 	 * Tells a new listener of a leadership of which the others were told before.
-	 * @param added the listener
 	 */
 	void catchUp(LeadershipListeners.Entry added) {
 		try {

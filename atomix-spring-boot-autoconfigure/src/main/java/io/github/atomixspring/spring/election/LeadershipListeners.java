@@ -93,7 +93,6 @@ class LeadershipListeners {
 
 		/**
 		 * Tells the listener of a leadership, once.
-		 * @param leadership the leadership
 		 */
 		void granted(Leadership leadership) {
 			Leadership before = this.told;

@@ -230,14 +230,12 @@ final class FencedTransaction {
 
 		/**
 		 * Locks the row of a fence until the transaction ends, and raises its token.
-		 * @param fence the fence
 		 * @return the token of the row
 		 */
 		long take(Fence fence);
 
 		/**
 		 * Tells why a fence is rejected.
-		 * @param fence the fence
 		 * @param token the greater token of its row
 		 * @return the reason
 		 */

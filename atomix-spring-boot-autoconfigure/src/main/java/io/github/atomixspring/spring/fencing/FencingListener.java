@@ -30,7 +30,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /**
  * Fences the transactions of one manager.
  *
- * @param manager the manager
  * @param table the table in its database
  * @param routing reports statements if the first one chooses the database, or null
  * @param foreignTokens recognizes the tokens of other clusters, or null

@@ -102,7 +102,6 @@ public final class ForeignTokens {
 
 	/**
 	 * Finds out whether the token that has rejected a transaction is of another cluster.
-	 * @param table the table
 	 * @param fence the fence of the transaction
 	 * @param token the token of its row
 	 * @return the reason and the remedy, or null if it may be that of a successor

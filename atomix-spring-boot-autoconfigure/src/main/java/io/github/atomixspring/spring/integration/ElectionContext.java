@@ -25,7 +25,6 @@ import org.springframework.integration.leader.Context;
  *
  * @param elections the elections of this application
  * @param election the name of the election
- * @param role the role
  */
 record ElectionContext(LeaderElections elections, String election, String role) implements Context {
 

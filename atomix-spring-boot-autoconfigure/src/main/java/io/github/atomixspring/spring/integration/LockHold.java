@@ -72,11 +72,8 @@ final class LockHold {
 
 	/**
 	 * Begins a hold of the calling thread.
-	 * @param lock the lock
-	 * @param handle the handle
 	 * @param timeToLive the time to live, or null
 	 * @param renewals renews the time to live, or null
-	 * @return the hold
 	 */
 	static LockHold begin(DistributedLock lock, LockHandle handle, @Nullable Duration timeToLive,
 			@Nullable TaskScheduler renewals) {
@@ -96,7 +93,6 @@ final class LockHold {
 
 	/**
 	 * Checks a time to live.
-	 * @param timeToLive the time to live
 	 * @return the time to live, within what clocks can count
 	 */
 	static Duration checked(Duration timeToLive) {
@@ -140,7 +136,6 @@ final class LockHold {
 
 	/**
 	 * Returns whether this node can vouch for the hold now.
-	 * @return whether it is held
 	 */
 	synchronized boolean isHeld() {
 		if (!this.ended && this.timeToLive != null && System.nanoTime() - this.deadline >= 0) {

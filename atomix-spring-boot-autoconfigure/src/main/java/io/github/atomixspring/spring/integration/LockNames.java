@@ -43,8 +43,6 @@ final class LockNames {
 	 * Returns the name of the lock of a key, the same on all nodes. Keys such as paths of
 	 * files may be longer than names can be: these end with their digest instead.
 	 * @param prefix the prefix of the name
-	 * @param key the key
-	 * @return the name
 	 */
 	static String of(String prefix, Object key) {
 		Assert.isTrue(key instanceof String, () -> "'lockKey' must be a string, not "

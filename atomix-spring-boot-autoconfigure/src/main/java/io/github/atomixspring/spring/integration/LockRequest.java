@@ -28,7 +28,6 @@ import io.github.atomixspring.lock.LockHandle;
  * A request for a lock.
  *
  * @param <T> the type of the answer
- * @param send sends it
  * @param handle returns what the answer holds
  */
 record LockRequest<T>(Function<AsyncDistributedLock, CompletableFuture<T>> send,
@@ -47,8 +46,6 @@ record LockRequest<T>(Function<AsyncDistributedLock, CompletableFuture<T>> send,
 
 	/**
 	 * Returns a request that waits for a limited time.
-	 * @param waitTime the time
-	 * @return the request
 	 */
 	static LockRequest<Optional<LockHandle>> within(Duration waitTime) {
 		return new LockRequest<>((lock) -> lock.tryLock(waitTime), Function.identity());
@@ -58,7 +55,6 @@ record LockRequest<T>(Function<AsyncDistributedLock, CompletableFuture<T>> send,
 	 * Sends the request and waits for the answer. If the wait is ended early the lock is
 	 * not acquired, nor later.
 	 * @param <E> what ends the wait early
-	 * @param lock the lock
 	 * @param wait how to wait
 	 * @return what is held now, or empty
 	 * @throws E if the wait ended early

@@ -248,7 +248,6 @@ final class RegistryLock implements AtomixLock {
 	 * Who holds a lock.
 	 *
 	 * @param lock the name of the lock
-	 * @param thread the thread
 	 */
 	record Owner(String lock, Thread thread) {
 

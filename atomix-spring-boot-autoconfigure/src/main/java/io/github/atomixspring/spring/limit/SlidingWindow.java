@@ -75,7 +75,6 @@ final class SlidingWindow {
 
 	/**
 	 * Returns the key of the entry of a name.
-	 * @param name the name
 	 * @return a negative number
 	 */
 	long key(String name) {

@@ -28,8 +28,6 @@ import org.jspecify.annotations.Nullable;
  * The permits that one name has taken, oldest first. A slot collects a twentieth of the
  * limit, and refers to the {@link WindowTimers timer} of its last permit. In most limits
  * it takes three bytes.
- *
- * @param list the slots
  */
 record Slots(List<Slot> list) {
 
@@ -116,7 +114,6 @@ record Slots(List<Slot> list) {
 	 * Removes the permits that are older than one period. A slot before an expired one
 	 * has expired too, even if the id of its timer is in use again.
 	 * @param running the timers that still run
-	 * @return the slots without them
 	 */
 	Slots withoutExpired(Set<Integer> running) {
 		int first = this.list.size();

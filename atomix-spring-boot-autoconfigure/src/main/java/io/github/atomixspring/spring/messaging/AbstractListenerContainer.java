@@ -48,7 +48,6 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 
 	/**
 	 * Creates a container that was not started.
-	 * @param id the id
 	 * @param source the topic or queue, for messages
 	 * @param shutdownTimeout how long a stop waits for running calls
 	 */
@@ -62,7 +61,6 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 	/**
 	 * Registers the listener with the cluster.
 	 * @param run keeps count of the calls
-	 * @return the registration
 	 */
 	abstract CompletableFuture<Registration> register(ListenerRun run);
 
@@ -102,7 +100,6 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 
 	/**
 	 * Says whether it is to run whenever the application does.
-	 * @param wanted whether it is
 	 */
 	void want(boolean wanted) {
 		this.lock.lock();

@@ -64,8 +64,6 @@ final class ClusteredTypes {
 
 	/**
 	 * Returns whether there may be events of just this type that go to all nodes.
-	 * @param type the type
-	 * @return whether there may be
 	 */
 	static boolean isConcrete(Class<?> type) {
 		return !Modifier.isAbstract(type.getModifiers()) && isClustered(type);
@@ -73,7 +71,6 @@ final class ClusteredTypes {
 
 	/**
 	 * Checks a type with the annotation.
-	 * @param type the type
 	 * @throws InvalidAnnotationException if its events cannot go to other nodes
 	 */
 	static void check(Class<?> type) {
@@ -93,7 +90,6 @@ final class ClusteredTypes {
 
 	/**
 	 * Writes an event.
-	 * @param event the event
 	 * @return the event as text, or null if its type does not go to other nodes
 	 */
 	@Nullable String write(Object event) {
@@ -163,7 +159,6 @@ final class ClusteredTypes {
 	/**
 	 * Returns whether a listener with this parameter may get events of other nodes.
 	 * @param type the type of events that the listener declares
-	 * @return whether it may
 	 */
 	static boolean mayReceive(Class<?> type) {
 		return !ApplicationEvent.class.isAssignableFrom(type)

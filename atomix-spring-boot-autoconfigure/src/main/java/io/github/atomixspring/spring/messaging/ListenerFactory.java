@@ -80,7 +80,6 @@ record ListenerFactory(Atomix atomix, ListenerPrimitives primitives, Configurabl
 
 	/**
 	 * Adds a container.
-	 * @param method the method
 	 * @param id the id as written
 	 * @param adder adds it under the id
 	 */
@@ -95,10 +94,8 @@ record ListenerFactory(Atomix atomix, ListenerPrimitives primitives, Configurabl
 
 	/**
 	 * Resolves a text that must not be blank.
-	 * @param method the method
 	 * @param attribute the attribute of the annotation
 	 * @param value its value as written
-	 * @return the text
 	 */
 	String text(ListenerMethod method, String attribute, String value) {
 		String resolved = resolve(value);

@@ -49,8 +49,6 @@ final class ListenerMethod {
 	/**
 	 * Creates a listener method.
 	 * @param annotation the annotation, for messages
-	 * @param bean the bean
-	 * @param beanName the name of the bean
 	 * @param type the type of the bean behind its proxy
 	 * @param method the method of that type
 	 */
@@ -98,7 +96,6 @@ final class ListenerMethod {
 	/**
 	 * Returns the type of a parameter, with what the type of the bean says of it.
 	 * @param index the position of the parameter
-	 * @return the type
 	 */
 	ResolvableType parameterType(int index) {
 		return ResolvableType
@@ -108,8 +105,6 @@ final class ListenerMethod {
 	/**
 	 * Returns a method of the same type without parameters.
 	 * @param attribute the attribute of the annotation that names it
-	 * @param name the name
-	 * @return the method
 	 */
 	ListenerMethod sibling(String attribute, String name) {
 		Method found = ReflectionUtils.findMethod(this.type, name);
@@ -126,7 +121,6 @@ final class ListenerMethod {
 
 	/**
 	 * Calls the method.
-	 * @param arguments the arguments
 	 * @return what it returns
 	 * @throws Throwable what it throws
 	 */

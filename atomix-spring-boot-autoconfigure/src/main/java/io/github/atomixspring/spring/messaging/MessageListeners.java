@@ -103,8 +103,6 @@ public class MessageListeners implements SmartLifecycle {
 	 * Adds a listener of events that other nodes publish.
 	 * @param <T> the type of the messages
 	 * @param id the id, unique in the application
-	 * @param topic the topic
-	 * @param listener the listener
 	 * @param needed whether the process stays alive for it
 	 */
 	<T> void addEventListener(String id, DistributedTopic<T> topic, TopicListener<T> listener, boolean needed) {

@@ -26,7 +26,6 @@ import org.springframework.core.ResolvableType;
 /**
  * The type of the messages or tasks that a method takes.
  *
- * @param type the type
  * @param place the annotation and the method, for messages
  */
 record PayloadType(ResolvableType type, String place) implements ElementTypes {
@@ -46,8 +45,6 @@ record PayloadType(ResolvableType type, String place) implements ElementTypes {
 
 	/**
 	 * Returns whether two parameters take the same.
-	 * @param other the other one
-	 * @return whether they do
 	 */
 	boolean isSame(PayloadType other) {
 		return ResolvableType.forType(get(0)).toString().equals(ResolvableType.forType(other.get(0)).toString());

@@ -33,7 +33,6 @@ final class ReturnTypes {
 	/**
 	 * Checks that the return type of a method is not one that says that its work goes on
 	 * later: the listener would not wait for it, or it would never begin.
-	 * @param method the method
 	 */
 	static void requireUnused(ListenerMethod method) {
 		if (Future.class.isAssignableFrom(method.returnType()) || isStage(method)) {
@@ -45,7 +44,6 @@ final class ReturnTypes {
 	/**
 	 * Checks that the return type of a method is one of the results that are waited for,
 	 * or none.
-	 * @param method the method
 	 */
 	static void requireStageOrUnused(ListenerMethod method) {
 		if (!isStage(method)) {

@@ -93,7 +93,6 @@ final class RunningCalls {
 
 		/**
 		 * Runs a part of the call on this thread.
-		 * @param part the part
 		 */
 		void run(Runnable part) {
 			Call previous = RunningCalls.this.current.get();

@@ -55,7 +55,6 @@ final class SettledTask<T> implements Task<T> {
 
 	/**
 	 * Submits the same to another queue.
-	 * @param queue the queue
 	 * @return completes when it is committed
 	 */
 	CompletableFuture<Void> copyTo(DistributedTaskQueue<T> queue) {

@@ -46,8 +46,6 @@ final class TaskListenerMethod implements AnnotatedListener {
 
 	/**
 	 * Creates a listener.
-	 * @param annotation the annotation
-	 * @param method the method
 	 * @throws io.github.atomixspring.spring.annotation.InvalidAnnotationException if it
 	 * cannot work
 	 */

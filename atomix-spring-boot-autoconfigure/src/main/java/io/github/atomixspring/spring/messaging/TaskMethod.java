@@ -31,7 +31,6 @@ interface TaskMethod<T> {
 
 	/**
 	 * Does a task.
-	 * @param task the task
 	 * @return completes when it is done, or null if it is
 	 * @throws Exception if it has failed
 	 */

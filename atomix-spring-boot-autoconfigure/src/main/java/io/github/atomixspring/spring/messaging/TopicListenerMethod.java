@@ -39,8 +39,6 @@ final class TopicListenerMethod implements AnnotatedListener {
 
 	/**
 	 * Creates a listener.
-	 * @param annotation the annotation
-	 * @param method the method
 	 * @throws io.github.atomixspring.spring.annotation.InvalidAnnotationException if it
 	 * cannot work
 	 */

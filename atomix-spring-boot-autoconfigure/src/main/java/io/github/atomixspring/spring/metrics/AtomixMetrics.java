@@ -95,7 +95,6 @@ public class AtomixMetrics implements MeterBinder, AutoCloseable {
 	/**
 	 * A registry with meters.
 	 *
-	 * @param registry the registry
 	 * @param registrations what feeds them
 	 * @param replica what the meters of a member look at, to which a registry has weak
 	 * references only; null for a client

@@ -146,7 +146,6 @@ class OperationMeters implements OperationObserver {
 	/**
 	 * Returns the value of a tag.
 	 * @param value what it stands for, null for none
-	 * @return the value
 	 */
 	static String tag(@Nullable Enum<?> value) {
 		return (value != null) ? value.name().toLowerCase(Locale.ROOT).replace('_', '-') : NO_TYPE;

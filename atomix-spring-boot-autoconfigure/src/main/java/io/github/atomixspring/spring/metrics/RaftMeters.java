@@ -98,8 +98,6 @@ class RaftMeters implements RaftMetricListener {
 
 	/**
 	 * Returns the name of the meter of a metric.
-	 * @param metric the metric
-	 * @return the name
 	 */
 	static String name(RaftMetric metric) {
 		String words = NO_LETTERS.matcher(metric.component() + "." + metric.name()).replaceAll(".");
@@ -108,9 +106,6 @@ class RaftMeters implements RaftMetricListener {
 
 	/**
 	 * The identity of a meter.
-	 *
-	 * @param name the name
-	 * @param tags the tags
 	 */
 	private record Key(String name, Tags tags) {
 

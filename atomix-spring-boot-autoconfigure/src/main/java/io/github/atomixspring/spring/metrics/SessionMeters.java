@@ -46,8 +46,6 @@ final class SessionMeters implements SessionListener {
 
 	/**
 	 * Registers the meters of a session.
-	 * @param session the session
-	 * @param registry the registry
 	 * @return closes to count nothing more
 	 */
 	static Registration bind(Session session, MeterRegistry registry) {

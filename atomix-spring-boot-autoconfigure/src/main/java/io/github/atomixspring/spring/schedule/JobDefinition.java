@@ -24,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A job as this node declares it with {@link ClusterScheduled}.
  *
- * @param name the name
- * @param schedule the schedule
  * @param initialDelay the time before the first tick ever
  * @param missed what becomes of late ticks
  * @param missedAfter when a tick is late

@@ -82,7 +82,6 @@ final class JobMethod {
 	 * @param instance the bean as it is now
 	 * @param bean gives the bean for each run, as a refresh may replace it
 	 * @param type the class of the bean, without a proxy
-	 * @param method the method
 	 */
 	JobMethod(Object instance, Supplier<Object> bean, Class<?> type, Method method) {
 		this.bean = bean;
@@ -167,7 +166,6 @@ final class JobMethod {
 	/**
 	 * Returns the texts that Spring's tasks for this method can have. A task only tells
 	 * its method by its text, which is also what the endpoint of scheduled tasks shows.
-	 * @return the texts
 	 */
 	List<String> taskNames() {
 		return List.of(ClassUtils.getQualifiedMethodName(this.method),
@@ -177,8 +175,6 @@ final class JobMethod {
 
 	/**
 	 * Calls the method, within the observation that Spring makes of a scheduled method.
-	 * @param run the run
-	 * @param observations the registry of the observation
 	 * @throws Throwable what the method throws, or what its result fails with
 	 */
 	void call(JobRun run, ObservationRegistry observations) throws Throwable {

@@ -81,7 +81,6 @@ final class JobState {
 
 	/**
 	 * Puts a schedule in force. The last tick that is due by the former one stays owed.
-	 * @param declared the schedule
 	 * @param process who declares it
 	 * @param step the circumstances
 	 */
@@ -221,7 +220,6 @@ final class JobState {
 	/**
 	 * Gives back a claim whose method was never called, whether or not the claim has
 	 * reached the cluster. May be repeated.
-	 * @param claim the claim
 	 * @param step the circumstances
 	 */
 	void withdraw(Claim claim, Step step) {
@@ -376,8 +374,6 @@ final class JobState {
 	/**
 	 * A run that is to begin before the next tick.
 	 *
-	 * @param number its number
-	 * @param attempt the attempt
 	 * @param manual whether it was asked for by hand
 	 * @param planned its tick
 	 */
@@ -390,7 +386,6 @@ final class JobState {
 	 *
 	 * @param node the node that makes it
 	 * @param now the time of the cluster
-	 * @param history the history of the job
 	 */
 	record Step(String node, Instant now, JobHistory history) {
 

@@ -151,7 +151,6 @@ final class LocalRun implements JobRun {
 	/**
 	 * How a run has ended.
 	 *
-	 * @param outcome the outcome
 	 * @param message why it did not succeed
 	 */
 	record End(JobOutcome outcome, @Nullable String message) {

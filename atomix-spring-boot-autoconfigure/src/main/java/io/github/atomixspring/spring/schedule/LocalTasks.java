@@ -51,7 +51,6 @@ final class LocalTasks {
 
 	/**
 	 * Suppresses the tasks of a method. Spring must not have scheduled them yet.
-	 * @param method the method
 	 * @param tasks how many tasks Spring makes of it
 	 */
 	void suppress(JobMethod method, int tasks) {

@@ -52,7 +52,6 @@ interface RunExecutor {
 
 	/**
 	 * Executes a task, and returns when it has ended or will never begin.
-	 * @param task the task
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	void execute(Runnable task) throws InterruptedException;

@@ -30,7 +30,6 @@ import org.springframework.util.Assert;
  * When the ticks of a job are. It is stored with the job, so that nodes that declare
  * different schedules follow the same one.
  *
- * @param kind the kind
  * @param crons the expressions, empty for other kinds
  * @param interval the rate or delay, zero for cron
  */
@@ -89,7 +88,6 @@ record Schedule(Kind kind, List<Cron> crons, Duration interval) {
 	 * Returns the ticks within a time.
 	 * @param first the first tick
 	 * @param until the end, inclusive, and not before the first tick
-	 * @return the ticks
 	 */
 	Ticks ticks(Instant first, Instant until) {
 		return switch (this.kind) {
@@ -154,7 +152,6 @@ record Schedule(Kind kind, List<Cron> crons, Duration interval) {
 	/**
 	 * A cron expression in its zone.
 	 *
-	 * @param expression the expression
 	 * @param zone the id of the zone
 	 */
 	record Cron(String expression, String zone) {
@@ -180,7 +177,6 @@ record Schedule(Kind kind, List<Cron> crons, Duration interval) {
 	 * Consecutive ticks.
 	 *
 	 * @param count how many
-	 * @param last the last of them
 	 * @param next the tick that follows if they are left out
 	 */
 	record Ticks(long count, Instant last, Instant next) {

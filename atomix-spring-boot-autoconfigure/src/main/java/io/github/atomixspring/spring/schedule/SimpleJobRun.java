@@ -23,9 +23,7 @@ import java.time.Instant;
  *
  * @param job the name of the job
  * @param number the number of the run
- * @param attempt the attempt
  * @param planned the tick
- * @param fencingToken the fencing token
  * @param isHeld whether the run has its claim
  */
 record SimpleJobRun(String job, long number, int attempt, Instant planned, long fencingToken,

@@ -50,7 +50,6 @@ final class ZonedCron {
 
 	/**
 	 * Returns the first tick after a time.
-	 * @param time the time
 	 * @return the tick, or null if the expression never matches
 	 */
 	@Nullable Instant after(Instant time) {
@@ -82,8 +81,6 @@ final class ZonedCron {
 	/**
 	 * Returns whether the clocks show a time for the second time, after they were set
 	 * back.
-	 * @param time the time
-	 * @return whether it is repeated
 	 */
 	boolean isRepeatedTime(Instant time) {
 		ZoneOffsetTransition change = this.rules

@@ -110,7 +110,6 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 	 * Takes a lock back of which nobody knows whether it was acquired. Commands of a
 	 * session take effect in their order, so the lock cannot be acquired after this.
 	 * @param name the name of the lock
-	 * @param owner the owner
 	 */
 	private void giveBack(String name, String owner) {
 		release(name, () -> this.locks.async().remove(name, owner));
@@ -120,7 +119,6 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 	 * Frees a lock, or keeps it for the rest of {@code lockAtLeastFor}. Never fails:
 	 * ShedLock would throw that in place of what the job has thrown or returned.
 	 * @param configuration the configuration with which it was locked or extended
-	 * @param owner the owner
 	 * @param acquired when that was, by {@link System#nanoTime()}
 	 */
 	void unlock(LockConfiguration configuration, String owner, long acquired) {
@@ -171,7 +169,6 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 	 * however often and late it comes.
 	 * @param name the name of the lock
 	 * @param failure why it is not confirmed
-	 * @param release releases it
 	 */
 	private void unreleased(String name, Throwable failure, Supplier<CompletableFuture<?>> release) {
 		boolean repeated = failure instanceof UnavailableException || failure instanceof UnknownOutcomeException;
@@ -188,7 +185,6 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 	 * Extends a lock if it is still held. The owner stays the same, so that the lock can
 	 * be freed also if the answer is lost.
 	 * @param configuration the new configuration
-	 * @param owner the owner
 	 * @return the extended lock, or empty if it is not held any more
 	 */
 	Optional<SimpleLock> extend(LockConfiguration configuration, String owner) {

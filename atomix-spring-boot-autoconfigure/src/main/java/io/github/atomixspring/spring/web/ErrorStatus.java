@@ -35,7 +35,6 @@ import org.springframework.web.bind.annotation.ResponseStatus;
 /**
  * The HTTP response for an exception of this library.
  *
- * @param status the status
  * @param retryAfter the value of the header {@code Retry-After}, or null for none
  */
 record ErrorStatus(HttpStatus status, @Nullable String retryAfter) {

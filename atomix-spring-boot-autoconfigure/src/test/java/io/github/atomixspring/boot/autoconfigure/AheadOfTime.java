@@ -64,7 +64,6 @@ final class AheadOfTime {
 
 	/**
 	 * Runs the application and closes it.
-	 * @param use uses it
 	 * @param properties its properties when it is started
 	 */
 	void run(Consumer<GenericApplicationContext> use, String... properties) {

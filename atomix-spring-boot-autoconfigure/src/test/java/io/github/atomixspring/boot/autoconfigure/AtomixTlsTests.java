@@ -257,9 +257,6 @@ class AtomixTlsTests {
 
 	/**
 	 * Details of a cluster of one.
-	 *
-	 * @param address its address
-	 * @param bundle its bundle
 	 */
 	private record Details(String address, @Nullable SslBundle bundle) implements AtomixConnectionDetails {
 

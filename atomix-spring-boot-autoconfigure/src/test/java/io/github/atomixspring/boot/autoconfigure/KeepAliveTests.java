@@ -130,7 +130,6 @@ class KeepAliveTests {
 	/**
 	 * Returns the threads of this library that keep the virtual machine alive.
 	 * @param context the only context with any
-	 * @return the threads
 	 */
 	private static Set<Thread> keepers(AssertableApplicationContext context) {
 		assertThat(context).hasNotFailed();

@@ -30,7 +30,6 @@ final class NodeThreads {
 
 	/**
 	 * Returns the threads of all nodes.
-	 * @return the threads
 	 */
 	static Set<Thread> all() {
 		return Thread.getAllStackTraces()

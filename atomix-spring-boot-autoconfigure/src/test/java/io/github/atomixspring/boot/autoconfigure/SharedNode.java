@@ -42,7 +42,6 @@ public final class SharedNode {
 
 	/**
 	 * Returns a runner of contexts with the auto-configuration and this node.
-	 * @return the runner
 	 */
 	public static ApplicationContextRunner contextRunner() {
 		Atomix running = mock(Atomix.class, AdditionalAnswers.delegatesTo(atomix()));

@@ -88,7 +88,6 @@ public final class TestAtomix {
 
 	/**
 	 * Returns a runner of contexts with the auto-configuration and this node.
-	 * @return the runner
 	 */
 	public ApplicationContextRunner contextRunner() {
 		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))

@@ -75,7 +75,6 @@ public final class TestKeyStores {
 
 	/**
 	 * Returns a store with the certificate of the authority.
-	 * @return the store
 	 */
 	public KeyStore trust() {
 		try {
@@ -92,7 +91,6 @@ public final class TestKeyStores {
 	 * Makes a bundle.
 	 * @param key the store with the key
 	 * @param trust the store with the authorities, or null for none
-	 * @return the bundle
 	 */
 	public static SslBundle bundle(@Nullable KeyStore key, @Nullable KeyStore trust) {
 		return SslBundle.of(SslStoreBundle.of(key, PASSWORD, trust));
@@ -100,8 +98,6 @@ public final class TestKeyStores {
 
 	/**
 	 * Writes a store to a file.
-	 * @param store the store
-	 * @param file the file
 	 * @return the file
 	 */
 	public static Path write(KeyStore store, Path file) {
@@ -126,7 +122,6 @@ public final class TestKeyStores {
 	/**
 	 * Runs a command that finds the password in its environment and the tools of the JDK
 	 * on its path.
-	 * @param command the command
 	 * @param directory where to run it
 	 */
 	public static void run(List<String> command, Path directory) {

@@ -139,8 +139,6 @@ class LeadershipListenerMethodsTests {
 
 	/**
 	 * What happened, in order.
-	 *
-	 * @param lines the lines
 	 */
 	record Log(List<String> lines) {
 

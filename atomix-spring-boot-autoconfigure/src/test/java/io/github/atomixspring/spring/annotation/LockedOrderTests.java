@@ -163,8 +163,6 @@ class LockedOrderTests {
 
 	/**
 	 * What happened, in order.
-	 *
-	 * @param lines the lines
 	 */
 	record Log(List<String> lines) {
 

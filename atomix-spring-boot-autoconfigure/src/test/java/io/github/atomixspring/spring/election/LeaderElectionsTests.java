@@ -458,8 +458,6 @@ class LeaderElectionsTests {
 	/**
 	 * Writes down what it is told.
 	 *
-	 * @param name its name
-	 * @param order its order
 	 * @param calls what it was told
 	 */
 	private record Listener(String name, int order, List<String> calls) implements LeadershipListener, Ordered {

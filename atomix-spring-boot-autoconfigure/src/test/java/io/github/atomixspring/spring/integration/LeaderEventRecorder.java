@@ -40,7 +40,6 @@ class LeaderEventRecorder implements LeaderEventPublisher {
 
 	/**
 	 * Returns the context of the last event.
-	 * @return the context
 	 */
 	Context context() {
 		return this.context;

@@ -90,7 +90,6 @@ final class LocalCluster implements AutoCloseable {
 	/**
 	 * Makes a client that is not started.
 	 * @param name the name of the node
-	 * @return the client
 	 */
 	Atomix newClient(String name) {
 		AtomixClient client = AtomixClient.builder()

@@ -62,7 +62,6 @@ final class ListenerCluster implements AutoCloseable {
 
 	/**
 	 * Returns a runner of applications that are clients of the cluster.
-	 * @return the runner
 	 */
 	ApplicationContextRunner contextRunner() {
 		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))

@@ -54,7 +54,6 @@ public final class Cable implements AutoCloseable {
 
 	/**
 	 * Returns the port to connect to.
-	 * @return the port
 	 */
 	public int port() {
 		return this.server.getLocalPort();

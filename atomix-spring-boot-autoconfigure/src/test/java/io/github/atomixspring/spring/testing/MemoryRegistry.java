@@ -68,9 +68,6 @@ public final class MemoryRegistry implements ClusterRegistry {
 
 	/**
 	 * Returns a builder of a replica on loopback that uses this registry.
-	 * @param lease its lease
-	 * @param onOutage its policy
-	 * @return the builder
 	 */
 	public AtomixReplica.Builder replica(Duration lease, OutagePolicy onOutage) {
 		return AtomixReplica.builder().registry(this, new RegistryOptions("127.0.0.1", 0, 3, lease, onOutage));
@@ -78,8 +75,6 @@ public final class MemoryRegistry implements ClusterRegistry {
 
 	/**
 	 * Leaves the entry of a cluster whose only node was killed.
-	 * @param lease its lease
-	 * @param onOutage its policy
 	 */
 	public void leaveKilledCluster(Duration lease, OutagePolicy onOutage) {
 		try (AtomixReplica killed = replica(lease, onOutage).build()) {

@@ -81,7 +81,6 @@ public final class OneMember implements AutoCloseable {
 
 	/**
 	 * Returns the member.
-	 * @return the node
 	 */
 	public AtomixReplica node() {
 		return this.replica;
@@ -89,7 +88,6 @@ public final class OneMember implements AutoCloseable {
 
 	/**
 	 * Returns the port of the member.
-	 * @return the port
 	 */
 	public int port() {
 		return this.member.port();
@@ -97,7 +95,6 @@ public final class OneMember implements AutoCloseable {
 
 	/**
 	 * Starts a client, stopped with the cluster.
-	 * @param name the name
 	 * @return the node
 	 */
 	public Atomix client(String name) {
@@ -106,10 +103,7 @@ public final class OneMember implements AutoCloseable {
 
 	/**
 	 * Starts a client, stopped with the cluster.
-	 * @param name the name
 	 * @param port the port by which it reaches the member
-	 * @param sessionTimeout the session timeout
-	 * @param operationTimeout the operation timeout
 	 * @return the node
 	 */
 	public Atomix client(String name, int port, Duration sessionTimeout, Duration operationTimeout) {

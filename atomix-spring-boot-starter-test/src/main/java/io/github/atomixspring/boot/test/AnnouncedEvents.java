@@ -65,9 +65,7 @@ final class AnnouncedEvents implements ApplicationEventPublisher {
 
 	/**
 	 * Waits until the listeners of an event have returned; not if one of them asks.
-	 * @param type the type of the event
 	 * @param election the name of the election
-	 * @param term the term
 	 */
 	void await(Class<? extends AbstractLeadershipEvent> type, String election, long term) {
 		if (Thread.currentThread() == this.thread) {
@@ -94,7 +92,6 @@ final class AnnouncedEvents implements ApplicationEventPublisher {
 	 *
 	 * @param type the type of the event
 	 * @param election the name of the election
-	 * @param term the term
 	 */
 	private record Key(Class<?> type, String election, long term) {
 

@@ -25,8 +25,6 @@ import io.github.atomixspring.primitive.Registration;
 
 /**
  * The asynchronous face of an election whose outcome a test decides: it waits for nobody.
- *
- * @param election the election
  */
 record AsyncTestElection(TestElection election) implements AsyncDistributedLeaderElection {
 

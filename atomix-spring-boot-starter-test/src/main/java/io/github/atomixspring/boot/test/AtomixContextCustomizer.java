@@ -62,7 +62,6 @@ record AtomixContextCustomizer(boolean node) implements ContextCustomizer {
 	/**
 	 * Returns whether a context has such a node.
 	 * @param environment the environment of the context
-	 * @return whether it has
 	 */
 	static boolean hasNode(Environment environment) {
 		return ((ConfigurableEnvironment) environment).getPropertySources().contains(NODE);

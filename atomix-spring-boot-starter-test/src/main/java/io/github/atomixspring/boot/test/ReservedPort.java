@@ -58,7 +58,6 @@ final class ReservedPort implements AutoCloseable {
 
 	/**
 	 * Reserves a port.
-	 * @return the port
 	 */
 	static ReservedPort reserve() {
 		try {
@@ -80,7 +79,6 @@ final class ReservedPort implements AutoCloseable {
 
 	/**
 	 * Reserves a port if it is free.
-	 * @param port the port
 	 * @param directory the directory of the files that are locked
 	 * @return the port, or null if it is in use or reserved by another test
 	 * @throws IOException if the file cannot be opened
@@ -122,7 +120,6 @@ final class ReservedPort implements AutoCloseable {
 
 	/**
 	 * Returns the number of the port.
-	 * @return the number
 	 */
 	int number() {
 		return this.port;

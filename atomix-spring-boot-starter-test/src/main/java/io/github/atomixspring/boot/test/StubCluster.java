@@ -47,17 +47,11 @@ final class StubCluster {
 
 	/**
 	 * Returns the node.
-	 * @return the node
 	 */
 	Atomix atomix() {
 		return this.atomix;
 	}
 
-	/**
-	 * Returns an election.
-	 * @param name its name
-	 * @return the election
-	 */
 	TestElection election(String name) {
 		return this.elections.computeIfAbsent(name,
 				(added) -> new TestElection(added, this.session.node(), this.terms::incrementAndGet));

@@ -66,7 +66,6 @@ final class TestElection implements DistributedLeaderElection {
 
 	/**
 	 * Creates an election without candidates.
-	 * @param name its name
 	 * @param node the name of the node of all candidates
 	 * @param terms makes the terms
 	 */

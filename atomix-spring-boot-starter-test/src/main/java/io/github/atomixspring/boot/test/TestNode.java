@@ -45,7 +45,6 @@ final class TestNode implements DisposableBean {
 	/**
 	 * Returns the properties that make the node of an application a cluster of its own,
 	 * whatever the application is configured to be.
-	 * @return the properties
 	 */
 	Map<String, Object> properties() {
 		String address = HOST + ":" + this.port.number();

@@ -97,8 +97,6 @@ final class TestNodes implements AutoCloseable {
 
 	/**
 	 * Returns a member, which may be stopped.
-	 * @param id its id
-	 * @return the member
 	 * @throws IllegalArgumentException if there is none; the message names those that are
 	 * there
 	 */
@@ -113,8 +111,6 @@ final class TestNodes implements AutoCloseable {
 
 	/**
 	 * Starts a client, which is closed with the cluster.
-	 * @param name its name
-	 * @return the client
 	 */
 	AtomixClient client(String name) {
 		AtomixClient.Builder builder = AtomixClient.builder()

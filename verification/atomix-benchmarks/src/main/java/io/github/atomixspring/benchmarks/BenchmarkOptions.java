@@ -97,7 +97,6 @@ final class BenchmarkOptions {
 	/**
 	 * Parses the arguments.
 	 * @param args the arguments
-	 * @return the options
 	 * @throws IllegalArgumentException if one is wrong
 	 */
 	static BenchmarkOptions parse(String... args) {
@@ -217,8 +216,6 @@ final class BenchmarkOptions {
 
 	/**
 	 * Returns the places from which a system is loaded.
-	 * @param system the system
-	 * @param load the step
 	 * @return the places; none if the system sits the step out
 	 */
 	List<Place> places(SystemSpec system, Step load) {

@@ -101,7 +101,6 @@ final class Cluster implements AutoCloseable {
 	/**
 	 * Runs a step.
 	 * @param place where
-	 * @param step the step
 	 * @param duration how long, unless it ends with what is done to the cluster
 	 * @return what was measured
 	 * @throws IOException if a process failed

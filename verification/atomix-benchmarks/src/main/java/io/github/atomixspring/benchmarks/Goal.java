@@ -24,9 +24,7 @@ import java.util.stream.Stream;
  *
  * @param figure what is compared
  * @param subject our system
- * @param step its step
  * @param base the system that it is compared with
- * @param baseStep the step of that
  * @param bound the least ratio of rates, or the greatest of times
  */
 record Goal(Figure figure, Subject subject, Step step, Subject base, Step baseStep, double bound) {

@@ -28,15 +28,12 @@ interface KeyValueSystem extends Node, AutoCloseable {
 
 	/**
 	 * Puts a value and waits until it is committed.
-	 * @param key the key
-	 * @param value the value
 	 * @throws Exception if that is not known to have happened
 	 */
 	void put(String key, byte[] value) throws Exception;
 
 	/**
 	 * Reads a value linearizably.
-	 * @param key the key
 	 * @return the value, or null
 	 * @throws Exception if it could not be read
 	 */
@@ -44,15 +41,12 @@ interface KeyValueSystem extends Node, AutoCloseable {
 
 	/**
 	 * Puts a value.
-	 * @param key the key
-	 * @param value the value
 	 * @return completes when it is committed
 	 */
 	CompletableFuture<?> putAsync(String key, byte[] value);
 
 	/**
 	 * Reads a value linearizably.
-	 * @param key the key
 	 * @return the value, or null
 	 */
 	CompletableFuture<?> getAsync(String key);
@@ -60,7 +54,6 @@ interface KeyValueSystem extends Node, AutoCloseable {
 	/**
 	 * Returns a lock for use by one thread at a time.
 	 * @param name the name, the same for all contenders
-	 * @return the lock
 	 */
 	default BenchmarkLock lock(String name) {
 		throw new UnsupportedOperationException("There are no locks");
@@ -68,9 +61,7 @@ interface KeyValueSystem extends Node, AutoCloseable {
 
 	/**
 	 * Returns a topic and makes subscribers, each with a session of its own.
-	 * @param name the name
 	 * @param subscribers the number of subscribers
-	 * @return the topic
 	 * @throws Exception if they cannot subscribe
 	 */
 	default BenchmarkTopic topic(String name, int subscribers) throws Exception {
@@ -80,7 +71,6 @@ interface KeyValueSystem extends Node, AutoCloseable {
 	/**
 	 * Returns queues from which another node takes.
 	 * @param prefix how their names begin
-	 * @return the queues
 	 */
 	default BenchmarkQueues queues(String prefix) {
 		throw new UnsupportedOperationException("There are no queues");
@@ -121,7 +111,6 @@ interface KeyValueSystem extends Node, AutoCloseable {
 
 		/**
 		 * Publishes a message.
-		 * @param message the message
 		 * @return completes when all subscribers have received it
 		 */
 		CompletableFuture<?> publish(byte[] message);
@@ -139,7 +128,6 @@ interface KeyValueSystem extends Node, AutoCloseable {
 		/**
 		 * Puts an element for a waiting taker.
 		 * @param queue the number of the queue
-		 * @param element the element
 		 * @throws Exception if the taker did not get it
 		 */
 		void handOff(int queue, byte[] element) throws Exception;

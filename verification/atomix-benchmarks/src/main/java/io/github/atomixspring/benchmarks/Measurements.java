@@ -50,8 +50,6 @@ final class Measurements {
 
 	/**
 	 * Returns samples in the order of the rounds.
-	 * @param subject the subject
-	 * @param step the step
 	 * @return the samples, empty if the step was not run
 	 */
 	List<Sample> of(Subject subject, Step step) {

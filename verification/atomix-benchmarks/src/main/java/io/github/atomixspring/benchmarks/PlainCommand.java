@@ -24,7 +24,6 @@ import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 /**
  * A command or query of the plain Ratis state machine: an operation, a name and a value.
  *
- * @param operation what to do
  * @param name the key or the name of the lock
  * @param value the value or the contender
  */

@@ -24,15 +24,12 @@ import java.util.List;
  * A way to start the sample.
  *
  * @param name the name in the report
- * @param jar its jar
  * @param jvmOptions options of the JVM, with absolute paths
  */
 record SampleBuild(String name, Path jar, List<String> jvmOptions) {
 
 	/**
 	 * Parses {@code name=jar} or {@code name=jar;option;option}.
-	 * @param text the text
-	 * @return the build
 	 */
 	static SampleBuild parse(String text) {
 		List<String> parts = List.of(text.split(";"));

@@ -23,7 +23,6 @@ import java.util.stream.IntStream;
 /**
  * The median and the ends of some figures.
  *
- * @param median the median
  * @param min the smallest
  * @param max the largest
  */
@@ -40,7 +39,6 @@ record Spread(double median, double min, double max) {
 	 * Compares figures round by round.
 	 * @param figures the figures in the order of the rounds
 	 * @param base what they are divided by
-	 * @return the spread of the ratios
 	 */
 	static Spread ofRatios(List<Double> figures, List<Double> base) {
 		return of(IntStream.range(0, Math.min(figures.size(), base.size()))

@@ -99,7 +99,6 @@ enum Step {
 	/**
 	 * Returns whether something is done to the cluster in this step. Such steps come
 	 * last, as they leave it with a larger heap or with cold members.
-	 * @return whether it is a trial
 	 */
 	boolean isTrial() {
 		return this.kind == Kind.LARGE_STATE || this.kind == Kind.FAILOVER;

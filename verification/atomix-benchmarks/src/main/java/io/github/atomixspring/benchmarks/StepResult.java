@@ -47,7 +47,6 @@ record StepResult(Histogram latencies, Duration elapsed, long errors, long viola
 
 	/**
 	 * Returns a text without line breaks for {@link #parse}.
-	 * @return the text
 	 */
 	String format() {
 		ByteBuffer buffer = ByteBuffer.allocate(this.latencies.getNeededByteBufferCapacity());

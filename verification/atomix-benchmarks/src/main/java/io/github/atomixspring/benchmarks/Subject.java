@@ -22,7 +22,6 @@ import java.util.Locale;
  * A system under load from a place.
  *
  * @param system the name of the system
- * @param place the place
  */
 record Subject(String system, Place place) {
 

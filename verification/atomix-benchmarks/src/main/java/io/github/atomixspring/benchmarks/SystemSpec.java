@@ -43,8 +43,6 @@ record SystemSpec(String name, SystemType type, List<String> jvmOptions, @Nullab
 	/**
 	 * Parses {@code type} or {@code type:name:option;option}, where an option is one of
 	 * the JVM or {@code core=JAR}.
-	 * @param text the text
-	 * @return the system
 	 */
 	static SystemSpec parse(String text) {
 		String[] parts = text.split(":", PARTS);

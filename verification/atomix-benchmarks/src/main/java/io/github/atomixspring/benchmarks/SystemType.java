@@ -37,8 +37,6 @@ enum SystemType {
 
 	/**
 	 * Returns whether the system can do what a step does.
-	 * @param step the step
-	 * @return whether it can
 	 */
 	boolean supports(Step step) {
 		return switch (step.kind()) {
@@ -51,7 +49,6 @@ enum SystemType {
 
 	/**
 	 * Returns where the load of this system runs unless it has a choice.
-	 * @return the place
 	 */
 	Place usualPlace() {
 		return (this != JGROUPS) ? Place.CLIENT : Place.LEADER;
@@ -60,8 +57,6 @@ enum SystemType {
 	/**
 	 * Starts a member in this process.
 	 * @param topology the members
-	 * @param self which of them
-	 * @param directory its directory
 	 * @return the member, which may still wait for others
 	 * @throws Exception if it cannot start
 	 */
@@ -77,7 +72,6 @@ enum SystemType {
 	/**
 	 * Starts a client in this process.
 	 * @param topology the members
-	 * @return the client
 	 * @throws Exception if it cannot start
 	 */
 	KeyValueSystem client(Topology topology) throws Exception {

@@ -56,8 +56,6 @@ record Topology(Map<String, List<Integer>> ports) {
 
 	/**
 	 * Returns members with ports that are free now.
-	 * @param members the members
-	 * @return the topology
 	 */
 	static Topology withFreePorts(List<String> members) {
 		List<ServerSocket> sockets = new ArrayList<>();

@@ -52,7 +52,6 @@ final class Worker implements AutoCloseable {
 
 	/**
 	 * Starts a process.
-	 * @param system the system
 	 * @param self the member or {@link WorkerProcess#CLIENT}
 	 * @param topology the members
 	 * @param directory where it keeps its data and log
@@ -122,7 +121,6 @@ final class Worker implements AutoCloseable {
 
 	/**
 	 * Returns the processor time used so far, without that of the JIT compiler.
-	 * @return the time
 	 * @throws IOException if it cannot be read
 	 */
 	Duration processorTime() throws IOException {

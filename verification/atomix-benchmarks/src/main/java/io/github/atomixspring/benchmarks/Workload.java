@@ -69,7 +69,6 @@ final class Workload {
 
 	/**
 	 * Runs a step.
-	 * @param step the step
 	 * @param duration how long operations are started
 	 * @return what was measured
 	 * @throws InterruptedException if interrupted

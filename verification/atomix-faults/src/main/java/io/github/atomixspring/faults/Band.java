@@ -21,7 +21,6 @@ import java.util.List;
 /**
  * A fault that was there for a while.
  *
- * @param fault which
  * @param begin when it began
  * @param effective since when it was there in full
  * @param end when it was over: processes run again, the network is whole
@@ -29,7 +28,6 @@ import java.util.List;
  * @param leaderLost whether it took the leader from its followers
  * @param majority whether most of the members were up and connected all the time
  * @param hit whether there is evidence that it was there
- * @param evidence the evidence
  * @param failures what was promised for it and not kept
  */
 record Band(String fault, long begin, long effective, long end, List<String> victims, boolean leaderLost,

@@ -35,7 +35,6 @@ record Calm(long time, long answered) {
 	 * Looks for a time in which a cluster answered no write, could have, and no member
 	 * said that anything was wrong. Without a majority, the time starts over when there
 	 * is one again.
-	 * @param moments the moments
 	 * @param bands the faults
 	 * @param begin since when writes were to be answered
 	 * @param slack how many times as long as promised it may take until a member says so

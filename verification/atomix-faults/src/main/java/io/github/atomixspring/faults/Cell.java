@@ -26,7 +26,6 @@ import io.github.atomixspring.faults.workload.Workload;
 /**
  * A workload under the faults of a round.
  *
- * @param workload the workload
  * @param judgment what its histories say
  * @param liveness how long it stood still
  * @param failures why the cell has not passed; none if it has
@@ -45,12 +44,10 @@ record Cell(Workload workload, Judgment judgment, Liveness liveness, List<String
 
 	/**
 	 * Decides.
-	 * @param workload the workload
 	 * @param judgment what its histories say
 	 * @param liveness how long it stood still
 	 * @param common what is wrong with all cells of the round
 	 * @param slack how many times as long as promised it may stand still
-	 * @return the cell
 	 */
 	static Cell of(Workload workload, Judgment judgment, Liveness liveness, List<String> common, int slack) {
 		List<String> failures = new ArrayList<>(common);

@@ -56,7 +56,6 @@ final class Clock {
 	/**
 	 * Waits for a condition.
 	 * @param timeout how long at most
-	 * @param condition the condition
 	 * @return whether it holds
 	 * @throws InterruptedIOException if the thread is interrupted
 	 */

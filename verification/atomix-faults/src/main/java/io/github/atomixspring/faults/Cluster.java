@@ -121,7 +121,6 @@ final class Cluster implements AutoCloseable {
 	/**
 	 * Returns the names of the nodes of a cluster.
 	 * @param size the number of members
-	 * @return the names
 	 */
 	static List<String> names(int size) {
 		List<String> names = new ArrayList<>(memberNames(size));
@@ -183,7 +182,6 @@ final class Cluster implements AutoCloseable {
 
 	/**
 	 * Lets a new process take up the workloads, if they have begun.
-	 * @param host its host
 	 * @throws IOException if it does not start
 	 */
 	void employ(Host host) throws IOException {
@@ -207,7 +205,6 @@ final class Cluster implements AutoCloseable {
 
 	/**
 	 * Starts a new process of a host, which goes on with the workloads.
-	 * @param host the host
 	 * @throws IOException if it does not start
 	 */
 	void restart(Host host) throws IOException {
@@ -294,7 +291,6 @@ final class Cluster implements AutoCloseable {
 
 	/**
 	 * Waits until a member leads.
-	 * @return its host
 	 * @throws IOException if none does
 	 */
 	Host awaitLeader() throws IOException {

@@ -80,7 +80,6 @@ final class ClusterWatch implements AutoCloseable {
 
 	/**
 	 * Returns the histories of the cluster, with what the members say now.
-	 * @return the histories
 	 */
 	Histories histories() {
 		noteHistory(this.cluster.present());

@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether all members have the same state in the end.
  *
- * @param equal whether they have
  * @param millis how long after the last heal that was known, or was given up
  * @param text what was seen
  */
@@ -43,7 +42,6 @@ record Digests(boolean equal, long millis, String text) {
 
 	/**
 	 * Lets all members compute digests until all have one of the same index.
-	 * @param cluster the cluster
 	 * @param healed when the last fault was over
 	 * @param slack how many times as long as promised it may take
 	 * @return what was seen

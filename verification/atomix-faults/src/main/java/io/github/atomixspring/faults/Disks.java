@@ -162,7 +162,6 @@ final class Disks {
 
 	/**
 	 * Returns whose disks are broken.
-	 * @return the hosts
 	 */
 	List<Host> broken() {
 		return List.copyOf(this.broken);
@@ -182,7 +181,6 @@ final class Disks {
 
 	/**
 	 * Returns whose disks were not as they should, until now.
-	 * @return the hosts
 	 */
 	List<Host> victims() {
 		return List.copyOf(this.victims);

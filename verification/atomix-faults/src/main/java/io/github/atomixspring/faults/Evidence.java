@@ -30,7 +30,6 @@ final class Evidence {
 
 	/**
 	 * Adds something without which the fault was not there.
-	 * @param truth whether it was so
 	 * @param text what was seen
 	 */
 	void prove(boolean truth, String text) {

@@ -578,7 +578,6 @@ enum Fault {
 
 	/**
 	 * Returns what the cluster must be for it.
-	 * @return the needs
 	 */
 	Set<Need> needs() {
 		return this.needs;
@@ -601,9 +600,6 @@ enum Fault {
 
 	/**
 	 * Returns all directions between two groups.
-	 * @param some some hosts
-	 * @param others the others
-	 * @return the directions
 	 */
 	static Set<Direction> between(List<Host> some, List<Host> others) {
 		Set<Direction> directions = new LinkedHashSet<>(ways(some, others));
@@ -619,7 +615,6 @@ enum Fault {
 
 	/**
 	 * Returns the name by which it is chosen.
-	 * @return the name
 	 */
 	String id() {
 		return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -628,7 +623,6 @@ enum Fault {
 	/**
 	 * Returns the fault of a name.
 	 * @param id the name
-	 * @return the fault
 	 */
 	static Fault of(String id) {
 		return Arrays.stream(values())

@@ -45,9 +45,7 @@ record FaultSchedule(List<Step> steps) {
 	/**
 	 * Makes a schedule in which each fault comes at least once, and all equally often.
 	 * @param seed decides
-	 * @param faults the faults
 	 * @param duration about how long it lasts
-	 * @return the schedule
 	 */
 	static FaultSchedule of(long seed, List<Fault> faults, Duration duration) {
 		Random random = new Random(seed);
@@ -69,7 +67,6 @@ record FaultSchedule(List<Step> steps) {
 	/**
 	 * A fault that is to come.
 	 *
-	 * @param fault the fault
 	 * @param quietMillis how long nothing happens before it
 	 * @param seed decides whom it hits
 	 */

@@ -256,10 +256,7 @@ public final class FaultSuite implements Callable<Integer> {
 
 	/**
 	 * Plays a round. If it breaks off the others are played all the same.
-	 * @param round the round
-	 * @param network its network
 	 * @param work its directory
-	 * @return the result
 	 */
 	private RoundResult result(Row round, Network network, Path work) {
 		try {
@@ -292,7 +289,6 @@ public final class FaultSuite implements Callable<Integer> {
 
 	/**
 	 * Takes down what is there when the suite is told to end in the middle of a round.
-	 * @param network the network
 	 * @param work the directory of the round
 	 */
 	private static void abandon(Network network, Path work) {

@@ -49,7 +49,6 @@ final class LastBackup {
 	 * Does what a person would: finds the file by the log of the voter, restores it into
 	 * a new cluster, and looks for the data.
 	 * @param strike gets the evidence and the failures
-	 * @param voter the voter
 	 * @param answered how many writes to the counter were answered
 	 * @param ballast what else was written
 	 * @throws IOException if the log cannot be read, or the backup cannot be restored

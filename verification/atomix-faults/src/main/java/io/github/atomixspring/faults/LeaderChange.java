@@ -21,7 +21,6 @@ package io.github.atomixspring.faults;
  *
  * @param time when that was seen
  * @param node the member
- * @param term its term
  */
 record LeaderChange(long time, String node, long term) {
 

@@ -162,7 +162,6 @@ final class Outages {
 	/**
 	 * Returns all directions between some nodes and the database.
 	 * @param hosts the nodes
-	 * @return the directions
 	 */
 	static List<Direction> silence(List<Host> hosts) {
 		return hosts.stream()

@@ -172,7 +172,6 @@ final class Pods {
 
 	/**
 	 * Waits until one holds the lock that nodes keep.
-	 * @return its host
 	 * @throws IOException if none does
 	 */
 	Host awaitHolder() throws IOException {

@@ -50,7 +50,6 @@ final class Promises {
 
 	/**
 	 * Creates promises, of which none is given yet.
-	 * @param cluster the cluster
 	 * @param slack how many times as long as promised it may take
 	 */
 	Promises(Cluster cluster, int slack) {
@@ -119,7 +118,6 @@ final class Promises {
 
 	/**
 	 * A member does not start, and says why.
-	 * @param host its host
 	 * @param reason what it has to say
 	 * @throws IOException if its log cannot be read
 	 */

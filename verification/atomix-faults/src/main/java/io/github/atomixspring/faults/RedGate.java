@@ -42,7 +42,6 @@ final class RedGate {
 	 * Returns a round for each bug, with a fault that lets it show.
 	 * @param members how many members clusters have
 	 * @param seed decides what chance would
-	 * @return the rounds
 	 */
 	static List<Round> rounds(int members, long seed) {
 		return List.of(

@@ -20,9 +20,7 @@ package io.github.atomixspring.faults;
  * How a report came about.
  *
  * @param date when, by the calendar
- * @param command the command
  * @param commit the commit of the sources, or what is known of it
- * @param machine the machine
  * @param network the network between the nodes
  */
 record ReportHead(String date, String command, String commit, String machine, String network) {

@@ -40,7 +40,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A new cluster of fixed members to which some faults happen while it does its work.
  *
- * @param name the name
  * @param workloads what it does, all at the same time
  * @param faults what happens to it
  * @param members how many members it has

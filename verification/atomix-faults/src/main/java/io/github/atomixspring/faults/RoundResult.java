@@ -49,7 +49,6 @@ record RoundResult(String name, int members, long begin, long end, List<Band> ba
 
 	/**
 	 * Returns the result of a round that could not be played to its end.
-	 * @param round the round
 	 * @param cause why
 	 * @return the result: all cells have failed
 	 */
@@ -66,7 +65,6 @@ record RoundResult(String name, int members, long begin, long end, List<Band> ba
 
 	/**
 	 * Returns the result of a round that cannot be played here.
-	 * @param round the round
 	 * @param obstacle why
 	 * @return the result, which is no pass
 	 */
@@ -77,7 +75,6 @@ record RoundResult(String name, int members, long begin, long end, List<Band> ba
 
 	/**
 	 * Adds what was measured.
-	 * @param measured the figures
 	 * @return the result, in which a figure beyond its limit fails all cells
 	 */
 	RoundResult with(Figures measured) {

@@ -53,7 +53,6 @@ interface Row {
 
 	/**
 	 * Plays it.
-	 * @param network the network
 	 * @param directory an empty directory
 	 * @param options further options for the Java of its nodes
 	 * @return what was seen

@@ -62,7 +62,6 @@ record Stage(Play play, Cluster cluster, Pods pods, Postgres database, Figures f
 	/**
 	 * Lets a fault happen, and waits until the voters are right and all nodes write.
 	 * @param fault its name
-	 * @param action what it does
 	 * @throws IOException if it cannot happen, or the cluster does not recover
 	 */
 	void strike(String fault, Strike.Action action) throws IOException {

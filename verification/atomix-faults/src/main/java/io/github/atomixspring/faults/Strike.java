@@ -94,7 +94,6 @@ final class Strike {
 
 	/**
 	 * Creates an occurrence.
-	 * @param fault of which fault
 	 * @param cluster what it happens to
 	 * @param random decides what chance would
 	 * @param slack how many times as long as promised the cluster may take
@@ -128,7 +127,6 @@ final class Strike {
 
 	/**
 	 * Lets the fault begin.
-	 * @param action what it does
 	 * @throws IOException if it cannot
 	 */
 	void begin(Action action) throws IOException {
@@ -150,7 +148,6 @@ final class Strike {
 
 	/**
 	 * Returns who leads.
-	 * @return the host
 	 * @throws IOException if nobody does
 	 */
 	Host leader() throws IOException {
@@ -250,7 +247,6 @@ final class Strike {
 	/**
 	 * Loses what is sent in some directions.
 	 * @param affected whom it hits
-	 * @param directions the directions
 	 * @throws IOException if it cannot be done
 	 */
 	void block(Collection<Host> affected, Collection<Direction> directions) throws IOException {
@@ -269,7 +265,6 @@ final class Strike {
 	/**
 	 * Loses the large packets that are sent in some directions.
 	 * @param affected whom it hits
-	 * @param directions the directions
 	 * @throws IOException if it cannot be done
 	 */
 	void blockLarge(Host affected, Collection<Direction> directions) throws IOException {
@@ -373,7 +368,6 @@ final class Strike {
 
 	/**
 	 * Starts a new process on an empty disk: it waits to be added.
-	 * @param host the host
 	 * @throws IOException if it does not start
 	 */
 	void startEmpty(Host host) throws IOException {
@@ -384,7 +378,6 @@ final class Strike {
 	/**
 	 * Lets a member change the members of the cluster, as often as it is needed.
 	 * @param host the member that is asked
-	 * @param command what it is to do
 	 * @param argument with whom
 	 * @throws IOException if it cannot be done
 	 */

@@ -91,7 +91,6 @@ public final class AtomixCacheAutoConfiguration {
 	 * Gives the annotations the resolver of this library, unless they have one of the
 	 * application.
 	 * @param aspects carry out the annotations
-	 * @param cacheManager has the caches
 	 * @param properties say whether to fail instead
 	 * @return called when all beans are there
 	 */

@@ -33,7 +33,6 @@ import org.springframework.util.unit.DataSize;
 /**
  * Makes options of caches from properties and checks their rules.
  *
- * @param properties the properties
  * @param classLoader finds the declared types
  * @param codecs write the types of keys
  * @param valueCodecs write the types of values

@@ -111,8 +111,6 @@ class AtomixConfigDataLocationResolver implements ConfigDataLocationResolver<Ato
 	/**
 	 * Makes ready what is needed to load, if anything is to be imported. Without it the
 	 * resources are empty.
-	 * @param context the context
-	 * @param location the location
 	 */
 	private void prepare(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
 		Binder binder = context.getBinder();

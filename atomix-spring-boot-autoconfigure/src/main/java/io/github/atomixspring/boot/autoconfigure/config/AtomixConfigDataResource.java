@@ -50,7 +50,6 @@ public class AtomixConfigDataResource extends ConfigDataResource {
 
 	/**
 	 * Returns the name of the map.
-	 * @return the name
 	 */
 	String map() {
 		return this.map;
@@ -58,7 +57,6 @@ public class AtomixConfigDataResource extends ConfigDataResource {
 
 	/**
 	 * Returns whether it is for one profile only.
-	 * @return whether it is
 	 */
 	boolean isProfileSpecific() {
 		return this.profile != null;

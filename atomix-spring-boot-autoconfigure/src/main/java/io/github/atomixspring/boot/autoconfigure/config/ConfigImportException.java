@@ -34,7 +34,6 @@ public class ConfigImportException extends AtomixException {
 	 * @param map the name of the map
 	 * @param cluster the cluster and its members
 	 * @param timeout how long was waited
-	 * @param cause the cause
 	 */
 	ConfigImportException(String map, String cluster, Duration timeout, AtomixException cause) {
 		super("Configuration could not be imported from the map '" + map + "' of " + cluster + " within "

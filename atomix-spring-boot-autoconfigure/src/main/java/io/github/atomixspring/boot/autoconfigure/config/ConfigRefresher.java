@@ -72,7 +72,6 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 
 	/**
 	 * Creates a refresher.
-	 * @param context the application
 	 * @param atomix its node
 	 * @param refresher refreshes it
 	 * @param bootstrap returns what was there at the import, or null

@@ -80,7 +80,6 @@ class ImportedMaps {
 	/**
 	 * Returns the instance of an application.
 	 * @param bootstrap what was there at the import
-	 * @return the maps
 	 */
 	static ImportedMaps of(BootstrapContext bootstrap) {
 		ImportedMaps maps = bootstrap.get(ImportedMaps.class);
@@ -104,7 +103,6 @@ class ImportedMaps {
 
 	/**
 	 * Returns the names of all maps that are imported, also of those that could not be.
-	 * @return the names
 	 */
 	Set<String> names() {
 		this.lock.lock();
@@ -206,8 +204,6 @@ class ImportedMaps {
 	/**
 	 * Returns the map of a name.
 	 * @param atomix the node
-	 * @param name the name
-	 * @return the map
 	 */
 	static DistributedMap<String, String> map(Atomix atomix, String name) {
 		return atomix.map(name, String.class, String.class);

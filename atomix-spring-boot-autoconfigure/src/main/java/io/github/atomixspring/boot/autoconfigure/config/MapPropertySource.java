@@ -56,7 +56,6 @@ class MapPropertySource extends EnumerablePropertySource<Map<String, String>> im
 	 * An entry of a map.
 	 *
 	 * @param map the name of the map
-	 * @param key the key
 	 */
 	private record EntryOrigin(String map, String key) implements Origin {
 

@@ -30,13 +30,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param time the time of this node
  * @param node the id of this node
- * @param client whether it is a client
  * @param operations whether operations are allowed
  * @param consensus how the cluster is
  * @param members what the members said
  * @param registry what is known of the registry, or null with fixed members
  * @param inventory the primitives and sessions
- * @param jobs the jobs
  * @param events the recent events, newest first
  */
 record ClusterView(Instant time, String node, boolean client, boolean operations, Consensus consensus,

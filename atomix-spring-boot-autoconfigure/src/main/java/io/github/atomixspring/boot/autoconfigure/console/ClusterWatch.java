@@ -152,7 +152,6 @@ final class ClusterWatch implements SmartLifecycle {
 	/**
 	 * Asks once for all pages: without a leader, the call blocks for the operation
 	 * timeout.
-	 * @param available the jobs
 	 * @return the answer
 	 */
 	private synchronized CompletableFuture<Part<List<JobInfo>>> askForJobs(ClusterJobs available) {

@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cluster its name, or null if no member answers
  * @param leader the leader of the first partition, or null
- * @param term its term
  * @param voters how many members have a vote
  * @param answering how many of them run and answer
  * @param connected whether this node follows a leader, so that its state is recent
@@ -52,7 +51,6 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 	 * @param report what the members said
 	 * @param session the state of the session of this node
 	 * @param registry what is known of the registry, or null
-	 * @return the consensus
 	 */
 	static Consensus of(@Nullable NodeStatus own, ClusterReport report, SessionState session,
 			@Nullable RegistryStatus registry) {

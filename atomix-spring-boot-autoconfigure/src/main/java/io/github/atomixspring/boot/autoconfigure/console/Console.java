@@ -63,7 +63,6 @@ final class Console {
 	/**
 	 * Returns the page. Its links are relative, and so are right behind any proxy.
 	 * @param slash whether its address ends with a slash
-	 * @return the page
 	 */
 	ConsoleResponse page(boolean slash) {
 		ConsoleResponse page = file("index.html");

@@ -26,7 +26,6 @@ import org.springframework.http.HttpStatus;
 /**
  * An answer of the console.
  *
- * @param status the status
  * @param type the media type
  * @param body the content
  */

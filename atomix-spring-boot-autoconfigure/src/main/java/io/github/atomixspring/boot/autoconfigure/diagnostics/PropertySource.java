@@ -77,7 +77,6 @@ final class PropertySource {
 	/**
 	 * Returns whether a property is set.
 	 * @param name the name of the property
-	 * @return whether it is
 	 */
 	boolean isSet(String name) {
 		return find(name) != null || find(name + "[0]") != null;

@@ -51,7 +51,6 @@ final class RegistrationSettings {
 
 	/**
 	 * Creates settings.
-	 * @param properties the properties
 	 * @param environment has those of the web server
 	 * @param network knows the addresses of this machine, asked only if need be
 	 */
@@ -63,7 +62,6 @@ final class RegistrationSettings {
 
 	/**
 	 * Returns the registration, without a port where that is still to come.
-	 * @return the registration
 	 * @throws InvalidConfigurationException if a rule is broken
 	 */
 	AtomixRegistration registration() {

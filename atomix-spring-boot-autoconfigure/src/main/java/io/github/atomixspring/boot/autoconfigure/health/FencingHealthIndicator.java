@@ -24,8 +24,6 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 /**
  * Shows the tokens of another cluster that reject fenced transactions. It stays up: all
  * nodes meet the same rows, and none would get requests any more.
- *
- * @param foreignTokens the tokens
  */
 record FencingHealthIndicator(ForeignTokens foreignTokens) implements HealthIndicator {
 

@@ -29,7 +29,6 @@ import org.springframework.boot.health.contributor.HealthContributor;
  * the contributor is created.
  *
  * @param node the other components
- * @param jobs the health of the jobs
  */
 record HealthWithJobs(CompositeHealthContributor node, JobsHealthIndicator jobs) implements CompositeHealthContributor {
 

@@ -59,7 +59,6 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	/**
 	 * Uses connections as they are.
 	 * @param dataSource the connections, which their owner closes
-	 * @return the database
 	 */
 	static RegistryDatabase of(DataSource dataSource) {
 		return new RegistryDatabase(dataSource, null);
@@ -70,7 +69,6 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	 * wait for a lock in a transaction may hold all connections of that, and would wait
 	 * for good if the cluster paused for lack of one.
 	 * @param dataSource the connections of the application
-	 * @return the database
 	 */
 	static RegistryDatabase derivedFrom(DataSource dataSource) {
 		if (dataSource instanceof LazyConnectionDataSourceProxy

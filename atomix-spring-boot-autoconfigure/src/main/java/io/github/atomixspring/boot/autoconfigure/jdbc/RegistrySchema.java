@@ -64,7 +64,6 @@ final class RegistrySchema {
 
 	/**
 	 * Creates an instance.
-	 * @param database the database
 	 * @param properties the properties, with a name of the table that the registry has
 	 * accepted
 	 * @param resources loads the script

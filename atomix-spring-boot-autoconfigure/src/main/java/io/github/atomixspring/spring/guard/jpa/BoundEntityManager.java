@@ -41,7 +41,6 @@ import org.springframework.util.ClassUtils;
  *
  * @param factory its persistence unit
  * @param holder its binding
- * @param manager the entity manager
  */
 record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder holder, EntityManager manager) {
 

@@ -42,7 +42,6 @@ final class EntityArguments {
 
 	/**
 	 * Finds an entity that has an ID, and that no entity manager of the thread manages.
-	 * @param arguments the arguments
 	 * @param beans has the persistence units
 	 * @return the name of its class
 	 */

@@ -47,8 +47,6 @@ import org.springframework.util.ReflectionUtils;
  * A collection that a Hibernate session has read from the database. Lazy ones that were
  * not read yet will be current when they are.
  *
- * @param session the session
- * @param collection the collection
  * @param entry what the session knows of it
  */
 record LoadedCollection(SessionImplementor session, PersistentCollection<?> collection, CollectionEntry entry) {
@@ -66,7 +64,6 @@ record LoadedCollection(SessionImplementor session, PersistentCollection<?> coll
 	/**
 	 * Takes over the elements that the database has, unless there are pending changes.
 	 * @param current a session that has just loaded the owner, if it still exists
-	 * @param warnings the warnings
 	 * @param warnOfAllChanges whether to warn of pending changes that others may not see
 	 */
 	void refresh(SessionImplementor current, Warnings warnings, boolean warnOfAllChanges) {

@@ -43,7 +43,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * An entity that a Hibernate session has read from the database.
  *
- * @param session the session
  * @param entity the entity, never a proxy
  * @param entry what the session knows of it
  */
@@ -74,7 +73,6 @@ record LoadedEntity(SessionImplementor session, Object entity, EntityEntry entry
 	 * Takes over the attributes that have changed in the database, except those that the
 	 * application has changed too.
 	 * @param current a session that has just loaded the same entity, if it still exists
-	 * @param warnings the warnings
 	 * @param warnOfAllChanges whether to warn of pending changes without a conflict
 	 */
 	void refresh(SessionImplementor current, Warnings warnings, boolean warnOfAllChanges) {

@@ -46,7 +46,6 @@ final class Samples {
 	/**
 	 * Returns a put of one of 10,000 keys.
 	 * @param number the number of the put
-	 * @return the command
 	 */
 	static Command put(long number) {
 		return new MapMessages.Update(MAP, ("key-" + number % KEYS).getBytes(StandardCharsets.UTF_8),
@@ -69,9 +68,6 @@ final class Samples {
 
 	/**
 	 * Returns an entry with a batch of one session.
-	 * @param session the session
-	 * @param commands its commands
-	 * @return the entry
 	 */
 	static LogEntry entry(long session, List<Sequenced> commands) {
 		long acknowledged = commands.get(0).sequence() - 1;

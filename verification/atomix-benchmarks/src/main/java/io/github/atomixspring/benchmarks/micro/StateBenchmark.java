@@ -69,7 +69,8 @@ public class StateBenchmark {
 	public void setUp() {
 		this.state = new ReplicatedState();
 		LogEntry open = new LogEntry(LogEntry.VERSION, 1, List.of(new LogEntry.Open("token", "node", 60_000)));
-		this.session = Objects.requireNonNull(this.state.apply(MessageCodec.LOG_ENTRY.encode(open)).opened().get("token"));
+		this.session = Objects
+			.requireNonNull(this.state.apply(MessageCodec.LOG_ENTRY.encode(open)).opened().get("token"));
 		byte[] create = MessageCodec.COMMAND.encode(new Command.Create(Samples.MAP, List.of()));
 		this.state.apply(MessageCodec.LOG_ENTRY.encode(Samples.entry(this.session, List.of(new Sequenced(1, create)))));
 		this.next = 2;

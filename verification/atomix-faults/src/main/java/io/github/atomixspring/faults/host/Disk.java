@@ -27,7 +27,6 @@ public interface Disk extends AutoCloseable {
 	/**
 	 * Returns the data directory of the member. It need not exist before the member
 	 * starts; its parent does.
-	 * @return the directory
 	 */
 	Path directory();
 

@@ -93,7 +93,6 @@ public final class Host implements AutoCloseable {
 
 	/**
 	 * Returns the name of the node.
-	 * @return the name
 	 */
 	public String id() {
 		return this.id;
@@ -101,7 +100,6 @@ public final class Host implements AutoCloseable {
 
 	/**
 	 * Returns whether a member runs here, no client.
-	 * @return whether it is a member
 	 */
 	public boolean isMember() {
 		return this.disk != null;
@@ -109,7 +107,6 @@ public final class Host implements AutoCloseable {
 
 	/**
 	 * Returns the disk.
-	 * @return the disk
 	 * @throws IllegalStateException if it is a client
 	 */
 	public Disk disk() {
@@ -169,7 +166,6 @@ public final class Host implements AutoCloseable {
 
 	/**
 	 * Asks the process.
-	 * @param command what it is to do
 	 * @param argument the argument, in a form that can be written as JSON, or null
 	 * @return its answer; fails with {@link IOException} if it refuses or ends
 	 */
@@ -183,7 +179,6 @@ public final class Host implements AutoCloseable {
 
 	/**
 	 * Asks the process and waits for the answer.
-	 * @param command what it is to do
 	 * @param argument the argument, or null
 	 * @param timeout how long to wait
 	 * @return its answer
@@ -220,7 +215,6 @@ public final class Host implements AutoCloseable {
 
 	/**
 	 * Returns whether there is a process, perhaps a stopped one.
-	 * @return whether there is
 	 */
 	public boolean isAlive() {
 		Running process = this.running;
@@ -229,7 +223,6 @@ public final class Host implements AutoCloseable {
 
 	/**
 	 * Returns whether the process is stopped by a signal.
-	 * @return whether it is
 	 */
 	public boolean isPaused() {
 		return this.paused;
@@ -302,7 +295,6 @@ public final class Host implements AutoCloseable {
 
 	/**
 	 * Returns how much memory of the machine the process takes.
-	 * @return its resident bytes
 	 * @throws IOException if the kernel cannot be asked
 	 */
 	public long residentBytes() throws IOException {
@@ -316,7 +308,6 @@ public final class Host implements AutoCloseable {
 
 	/**
 	 * Returns the id of the present or last process.
-	 * @return the id
 	 */
 	public long pid() {
 		return current().process.pid();

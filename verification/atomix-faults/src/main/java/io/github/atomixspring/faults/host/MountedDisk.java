@@ -97,7 +97,6 @@ public final class MountedDisk implements Disk {
 	/**
 	 * Cuts the power of disks at the same time. Each access fails from then on. A file
 	 * that is written before and not forced proves that what was not is lost.
-	 * @param disks the disks
 	 * @throws IOException if that fails
 	 */
 	public static void cut(List<MountedDisk> disks) throws IOException {

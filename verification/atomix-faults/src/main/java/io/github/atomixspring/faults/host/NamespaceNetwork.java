@@ -128,7 +128,6 @@ public final class NamespaceNetwork implements Network {
 	/**
 	 * Makes a network, after having taken down what killed suites left behind.
 	 * @param nodes the names of all nodes that will ever be on it
-	 * @return the network
 	 * @throws IOException if it cannot be made
 	 */
 	public static NamespaceNetwork create(Collection<String> nodes) throws IOException {

@@ -64,7 +64,6 @@ public interface Network extends AutoCloseable {
 
 	/**
 	 * Loses from now on what is sent in some directions, in addition to those before.
-	 * @param directions the directions
 	 * @throws IOException if it cannot be done
 	 */
 	void block(Collection<Direction> directions) throws IOException;
@@ -72,7 +71,6 @@ public interface Network extends AutoCloseable {
 	/**
 	 * Loses from now on the large packets that are sent in some directions, as where a
 	 * tunnel is narrower than the sender believes. Small ones arrive.
-	 * @param directions the directions
 	 * @throws IOException if it cannot be done
 	 */
 	void blockLarge(Collection<Direction> directions) throws IOException;
@@ -101,21 +99,17 @@ public interface Network extends AutoCloseable {
 
 	/**
 	 * Returns the directions that are blocked.
-	 * @return the directions
 	 */
 	Set<Direction> blocked();
 
 	/**
 	 * Tries whether a direction is blocked indeed.
-	 * @param direction the direction
-	 * @return whether it is
 	 * @throws IOException if that cannot be tried
 	 */
 	boolean probe(Direction direction) throws IOException;
 
 	/**
 	 * Returns how much was lost on the hosts so far.
-	 * @param hosts the hosts
 	 * @return the number of packets or messages
 	 * @throws IOException if they cannot be counted
 	 */

@@ -110,7 +110,6 @@ public final class Postgres implements AutoCloseable {
 
 	/**
 	 * Creates another database with a registry of its own.
-	 * @param name its name
 	 * @return its URL for JDBC
 	 * @throws IOException if that fails
 	 */
@@ -155,7 +154,6 @@ public final class Postgres implements AutoCloseable {
 
 	/**
 	 * Reads the version of the entry, which each write changes.
-	 * @return the version
 	 * @throws IOException if the server does not answer reads
 	 */
 	public String version() throws IOException {
@@ -192,7 +190,6 @@ public final class Postgres implements AutoCloseable {
 
 	/**
 	 * Tries whether the server takes connections.
-	 * @return whether it does
 	 * @throws IOException if that cannot be tried
 	 */
 	public boolean answers() throws IOException {

@@ -37,7 +37,6 @@ public final class SlowLink implements AutoCloseable {
 
 	/**
 	 * Returns how much has passed the limit.
-	 * @return the bytes
 	 * @throws IOException if the kernel cannot be asked
 	 */
 	public long bytes() throws IOException {

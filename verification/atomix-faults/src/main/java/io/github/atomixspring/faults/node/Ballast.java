@@ -45,7 +45,6 @@ public record Ballast(int writes, int keys, int bytes) {
 	/**
 	 * Returns data in which nothing is overwritten.
 	 * @param megabytes how much
-	 * @return the data
 	 */
 	public static Ballast ofMegabytes(int megabytes) {
 		return new Ballast(10 * megabytes, 10 * megabytes, MEGABYTE / 10);
@@ -53,7 +52,6 @@ public record Ballast(int writes, int keys, int bytes) {
 
 	/**
 	 * Returns the size of all writes.
-	 * @return the bytes
 	 */
 	public long totalBytes() {
 		return (long) this.writes * this.bytes;

@@ -148,14 +148,11 @@ public enum Bug {
 
 	/**
 	 * Returns what makes members that have the bug.
-	 * @return the factory
 	 */
 	abstract TestCluster.Factory members();
 
 	/**
 	 * Returns the timeout of the sessions of readers that helps it to show.
-	 * @param usual the usual one
-	 * @return the timeout
 	 */
 	Duration patience(Duration usual) {
 		return usual;
@@ -163,7 +160,6 @@ public enum Bug {
 
 	/**
 	 * Returns the settings of Ratis that help it to show.
-	 * @return the properties
 	 */
 	Map<String, String> raftProperties() {
 		return Map.of();
@@ -171,7 +167,6 @@ public enum Bug {
 
 	/**
 	 * Returns the name by which it is chosen.
-	 * @return the name
 	 */
 	public String id() {
 		return name().toLowerCase(Locale.ROOT).replace('_', '-');
@@ -180,7 +175,6 @@ public enum Bug {
 	/**
 	 * Returns the bug of a name.
 	 * @param id the name
-	 * @return the bug
 	 */
 	public static Bug of(String id) {
 		return Arrays.stream(values())

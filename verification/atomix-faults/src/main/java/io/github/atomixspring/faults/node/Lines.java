@@ -41,7 +41,6 @@ public final class Lines {
 
 	/**
 	 * Reads what a process said.
-	 * @param line the line
 	 * @return the record
 	 */
 	public Message readMessage(String line) {
@@ -50,7 +49,6 @@ public final class Lines {
 
 	/**
 	 * Reads what the suite asks.
-	 * @param line the line
 	 * @return the record
 	 */
 	Request readRequest(String line) {
@@ -59,7 +57,6 @@ public final class Lines {
 
 	/**
 	 * Reads what a process is to be.
-	 * @param line the line
 	 * @return the record
 	 */
 	NodeConfig readConfig(String line) {
@@ -70,8 +67,6 @@ public final class Lines {
 	 * Reads an argument or an answer.
 	 * @param <T> the type
 	 * @param node the argument or answer
-	 * @param type the type
-	 * @return the value
 	 */
 	public <T> T value(@Nullable JsonNode node, Class<T> type) {
 		if (node == null) {
@@ -83,7 +78,6 @@ public final class Lines {
 	/**
 	 * Reads an argument or an answer that is texts by name.
 	 * @param node the argument or answer
-	 * @return the texts
 	 */
 	public Map<String, String> texts(@Nullable JsonNode node) {
 		return this.mapper.convertValue(node, new TypeReference<Map<String, String>>() {
@@ -93,7 +87,6 @@ public final class Lines {
 	/**
 	 * Makes a tree of a value.
 	 * @param value the value, or null
-	 * @return the tree
 	 */
 	public JsonNode tree(@Nullable Object value) {
 		return this.mapper.valueToTree(value);

@@ -77,8 +77,6 @@ final class Node implements AutoCloseable {
 
 	/**
 	 * Starts the node.
-	 * @param config what it is to be
-	 * @return the node
 	 */
 	static Node start(NodeConfig config) {
 		Node node = new Node(config);
@@ -105,8 +103,6 @@ final class Node implements AutoCloseable {
 	/**
 	 * Builds a client of the same cluster, and does not start it.
 	 * @param id its name
-	 * @param sessionTimeout its session timeout
-	 * @return the client
 	 */
 	Atomix client(String id, Duration sessionTimeout) {
 		AtomixClient.Builder builder = AtomixClient.builder()
@@ -208,8 +204,6 @@ final class Node implements AutoCloseable {
 
 	/**
 	 * Returns how the node is.
-	 * @param loads what it does
-	 * @return the view
 	 */
 	NodeView view(Loads loads) {
 		long now = System.nanoTime();

@@ -42,7 +42,6 @@ public record NodeConfig(String id, int incarnation, @Nullable String data, List
 	 * Returns the configuration for a process of a host.
 	 * @param newIncarnation the number of the process
 	 * @param newData its data directory, or null for a client
-	 * @return the configuration
 	 */
 	public NodeConfig of(int newIncarnation, @Nullable String newData) {
 		return new NodeConfig(this.id, newIncarnation, newData, this.members, this.journals, this.sessionMillis,

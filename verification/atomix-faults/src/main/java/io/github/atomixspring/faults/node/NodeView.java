@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * @param problem what is wrong, or null
  * @param role its role in the consensus
  * @param leader who leads as far as it knows, or null
- * @param term the term
  * @param lastIndex the last entry of its log
  * @param appliedIndex the last entry it has applied
  * @param snapshotIndex the last snapshot it has
@@ -77,7 +76,6 @@ public record NodeView(long time, String state, @Nullable String problem, String
 
 	/**
 	 * Returns whether the process is a member that runs and leads.
-	 * @return whether it leads
 	 */
 	public boolean leads() {
 		return runs() && this.role.equals("LEADER");
@@ -93,7 +91,6 @@ public record NodeView(long time, String state, @Nullable String problem, String
 
 	/**
 	 * Returns whether the process is a member that runs.
-	 * @return whether it runs
 	 */
 	public boolean runs() {
 		return this.state.equals("RUNNING");

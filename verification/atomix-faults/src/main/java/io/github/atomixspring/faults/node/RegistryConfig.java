@@ -36,7 +36,6 @@ public record RegistryConfig(String url, RegistryOptions options, @Nullable Dura
 	/**
 	 * Opens the registry over the pool that Spring Boot uses, with its default timeouts.
 	 * The pool ends with the process.
-	 * @return the registry
 	 */
 	ClusterRegistry open() {
 		HikariDataSource pool = new HikariDataSource();

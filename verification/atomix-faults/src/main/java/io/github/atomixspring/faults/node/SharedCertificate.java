@@ -47,7 +47,6 @@ public final class SharedCertificate {
 	/**
 	 * Returns the command that makes the certificate.
 	 * @param store where to keep it
-	 * @return the command
 	 */
 	public static String[] command(Path store) {
 		return new String[] { Path.of(System.getProperty("java.home"), "bin", "keytool").toString(), "-genkeypair",
@@ -58,7 +57,6 @@ public final class SharedCertificate {
 	/**
 	 * Returns the option of Java with which a node uses the certificate.
 	 * @param store where it is kept
-	 * @return the option
 	 */
 	public static String option(Path store) {
 		return "-D" + PROPERTY + "=" + store;

@@ -323,9 +323,7 @@ final class ClaimLoad implements Load {
 	/**
 	 * Returns all that happened: the calls, and the ends of sessions, which may come at
 	 * any time after the last sign of life.
-	 * @param journals the journals
 	 * @param kind the kind of the claims
-	 * @return the operations
 	 */
 	static List<Operation<Input, Output>> operations(Journals journals, String kind) {
 		List<Operation<Input, Output>> operations = new ArrayList<>(journals.read(kind, FORMAT).operations());
@@ -354,9 +352,7 @@ final class ClaimLoad implements Load {
 	 * Says what must not be, whatever the order of the calls: something cannot be
 	 * acquired when all is over, or was taken from a session that lived on and was not
 	 * suspended. There are no leases, and nobody takes anything by force.
-	 * @param journals the journals
 	 * @param kind the kind of the claims
-	 * @return the mistakes
 	 */
 	static List<String> mistakes(Journals journals, String kind) {
 		List<String> mistakes = new ArrayList<>();
@@ -392,8 +388,6 @@ final class ClaimLoad implements Load {
 
 	/**
 	 * Returns the times of the calls, without the drafts that were struck out.
-	 * @param history the history
-	 * @return the times
 	 */
 	static List<Completion> completions(History<Input, Output> history) {
 		return Completions.of(history, (event) -> !event.process().endsWith(DRAFT));

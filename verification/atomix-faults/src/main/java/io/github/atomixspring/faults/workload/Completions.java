@@ -35,8 +35,6 @@ final class Completions {
 
 	/**
 	 * Returns the times of the calls of a history.
-	 * @param history the history
-	 * @return the times
 	 */
 	static List<Completion> of(History<?, ?> history) {
 		return of(history, (end) -> true);
@@ -44,9 +42,7 @@ final class Completions {
 
 	/**
 	 * Returns the times of some of the calls of a history.
-	 * @param history the history
 	 * @param wanted whether a call that has ended so is wanted
-	 * @return the times
 	 */
 	static List<Completion> of(History<?, ?> history, Predicate<HistoryEvent<?, ?>> wanted) {
 		Map<Long, Long> open = new HashMap<>();

@@ -111,7 +111,6 @@ public record Journals(Path directory, List<Loss> losses) {
 	 * Returns the file of a process.
 	 * @param kind what is in it
 	 * @param process the name and number of the process
-	 * @return the file
 	 */
 	Path file(String kind, String process) {
 		return this.directory.resolve(kind + "-" + process + ".jsonl");
@@ -120,7 +119,6 @@ public record Journals(Path directory, List<Loss> losses) {
 	/**
 	 * Returns the files of all processes.
 	 * @param kind what is in them
-	 * @return the files
 	 */
 	List<Path> files(String kind) {
 		try (Stream<Path> files = Files.list(this.directory)) {
@@ -139,7 +137,6 @@ public record Journals(Path directory, List<Loss> losses) {
 	 * @param format the form of the files
 	 * @param <I> the type of inputs
 	 * @param <O> the type of outputs
-	 * @return the history
 	 */
 	<I, O> History<I, O> read(String kind, HistoryFormat<I, O> format) {
 		return History.merge(files(kind).stream().map(format::read).toList());

@@ -23,7 +23,6 @@ import io.github.atomixspring.linearizability.Verdict;
 /**
  * What is said about what the nodes did in a round.
  *
- * @param verdict the verdict
  * @param completions the calls
  */
 public record Judgment(Verdict verdict, List<Completion> completions) {

@@ -37,7 +37,6 @@ interface Load extends AutoCloseable {
 	 * Waits for the end of a call, second by second: the time for which the process is
 	 * frozen does not count.
 	 * @param <T> the type of the answer
-	 * @param call the call
 	 * @return its answer
 	 * @throws Exception if it fails, or does not end in time
 	 */

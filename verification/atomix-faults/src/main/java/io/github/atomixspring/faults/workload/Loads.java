@@ -131,7 +131,6 @@ public final class Loads {
 
 	/**
 	 * Keeps a problem also beyond the end of the process.
-	 * @param problem the problem
 	 */
 	private synchronized void note(String problem) {
 		try {

@@ -55,7 +55,6 @@ abstract class RecordedLoad<I, O> implements Load {
 	 * Makes and records a call.
 	 * @param caller who calls
 	 * @param input what is asked for
-	 * @param call the call
 	 * @return the answer, or null if there is none
 	 * @throws Exception if it ends as it must not
 	 */

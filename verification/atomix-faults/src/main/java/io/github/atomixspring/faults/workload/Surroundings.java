@@ -37,7 +37,6 @@ record Surroundings(Atomix atomix, Atomix reader, String process, long epoch, Jo
 	 * histories are easier to judge.
 	 * @param prefix how it begins
 	 * @param millis how long it is used
-	 * @return the name
 	 */
 	String key(String prefix, long millis) {
 		return prefix + window(millis);

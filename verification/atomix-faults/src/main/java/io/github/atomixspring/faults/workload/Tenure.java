@@ -90,7 +90,6 @@ public final class Tenure implements Load {
 	/**
 	 * Looks for two holders at a time, and for a token that is not greater than the one
 	 * before, across all histories.
-	 * @param journals the journals
 	 * @return what was wrong, one text or none
 	 */
 	public static List<String> mistakes(Journals journals) {

@@ -207,14 +207,12 @@ public enum Workload {
 	/**
 	 * Opens the workload in this process.
 	 * @param surroundings what it needs to know
-	 * @return the load
 	 */
 	abstract Load open(Surroundings surroundings);
 
 	/**
 	 * Judges what all processes did.
 	 * @param journals what they wrote
-	 * @return the judgment
 	 */
 	public abstract Judgment judge(Journals journals);
 
@@ -241,7 +239,6 @@ public enum Workload {
 
 	/**
 	 * Returns the name by which it is chosen.
-	 * @return the name
 	 */
 	public String id() {
 		return name().toLowerCase(Locale.ROOT);
@@ -250,7 +247,6 @@ public enum Workload {
 	/**
 	 * Returns the workload of a name.
 	 * @param id the name
-	 * @return the workload
 	 */
 	public static Workload of(String id) {
 		return Arrays.stream(values())

@@ -37,7 +37,6 @@ public final class Writes {
 
 	/**
 	 * Reads what was answered so far.
-	 * @param journals the journals
 	 */
 	public Writes(Journals journals) {
 		this.journals = journals;
@@ -51,7 +50,6 @@ public final class Writes {
 	 * Returns the longest time that a process went without an answer, from its first call
 	 * to its last answer.
 	 * @param since the time before which answers are left out
-	 * @return the pause
 	 */
 	public Duration longestPause(long since) {
 		long longest = 0;
