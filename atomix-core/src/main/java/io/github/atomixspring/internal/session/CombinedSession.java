@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;
@@ -32,7 +34,7 @@ import io.github.atomixspring.session.SessionState;
  * What stands for the sessions of a node with several partitions: its state is the worst
  * of theirs, and its id that of the session with the first partition.
  */
-final class CombinedSession implements Session {
+final class CombinedSession implements Session, SchedulerProvider {
 
 	private final List<SessionClient> sessions;
 
@@ -74,6 +76,11 @@ final class CombinedSession implements Session {
 	@Override
 	public Duration timeout() {
 		return first().timeout();
+	}
+
+	@Override
+	public Scheduler scheduler() {
+		return first().scheduler();
 	}
 
 	@Override

@@ -36,6 +36,7 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -56,7 +57,7 @@ import org.slf4j.LoggerFactory;
  * {@link Liveness} knows how surely the session lives, {@link PendingOperations} keeps
  * the operations until they are answered, {@link LeaderConnection} finds the leader.
  */
-public final class SessionClient implements PrimitiveSession, AutoCloseable {
+public final class SessionClient implements PrimitiveSession, SchedulerProvider, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(SessionClient.class);
 
