@@ -579,6 +579,26 @@
 				<test.iterations.percent>100</test.iterations.percent>
 			</properties>
 		</profile>
+		<!-- With 'slow': only what 'mvn verify' leaves out. -->
+		<profile>
+			<id>only-slow</id>
+			<properties>
+				<groups>slow | fault | linearizability</groups>
+				<surefire.failIfNoTests>false</surefire.failIfNoTests>
+			</properties>
+		</profile>
+		<!-- Lets .ci/run take all steps of the seeded random tests in a plain 'mvn verify'. -->
+		<profile>
+			<id>full-length</id>
+			<activation>
+				<property>
+					<name>env.FULL_LENGTH_TESTS</name>
+				</property>
+			</activation>
+			<properties>
+				<test.iterations.percent>100</test.iterations.percent>
+			</properties>
+		</profile>
 		<!-- All tests, also those with the tag 'long'; only those with -Plong -Dgroups=long. -->
 		<profile>
 			<id>long</id>
@@ -640,6 +660,7 @@
 						<configuration>
 							<doclint>all,-missing</doclint>
 							<failOnWarnings>true</failOnWarnings>
+							<excludePackageNames>*.internal:*.internal.*:*.atomixspring.proxy</excludePackageNames>
 						</configuration>
 						<executions>
 							<execution>

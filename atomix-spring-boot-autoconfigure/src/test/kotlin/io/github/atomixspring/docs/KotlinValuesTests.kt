@@ -21,11 +21,13 @@ import io.github.atomixspring.codec.Codecs
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.seconds
 import org.assertj.core.api.Assertions.assertThat
+import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 
 /**
  * Tests for Kotlin classes as values and keys.
  */
+@Tag("slow")
 class KotlinValuesTests {
 
 	@Test

@@ -1,0 +1,19 @@
+#!/usr/bin/env bash
+# As root on Debian, installs a browser and a database for the tests, and iproute2 for the network
+# namespaces of the fault suite. Elsewhere it only says what is missing.
+# Usage: scripts/install-test-packages.sh
+set -euo pipefail
+
+missing=()
+command -v chromium > /dev/null || missing+=(chromium)
+command -v chromedriver > /dev/null || missing+=(chromium-driver)
+compgen -G '/usr/lib/postgresql/*/bin/postgres' > /dev/null || missing+=(postgresql)
+command -v ip > /dev/null || missing+=(iproute2)
+[ ${#missing[@]} -gt 0 ] || exit 0
+if [ "$(id -u)" -eq 0 ] && command -v apt-get > /dev/null; then
+	echo "Installing ${missing[*]}"
+	apt-get update -qq || echo "The lists of packages cannot be updated: trying those that are there"
+	DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" > /dev/null
+else
+	echo "Not installed: ${missing[*]}. Tests that need them are skipped."
+fi
