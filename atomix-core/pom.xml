@@ -104,6 +104,22 @@
 		<plugins>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-compiler-plugin</artifactId>
+				<executions>
+					<!-- Tests make primitives with the factories that are deprecated for applications. -->
+					<execution>
+						<id>default-testCompile</id>
+						<configuration>
+							<compilerArgs combine.self="override">
+								<arg>-Xlint:unchecked,rawtypes,varargs</arg>
+								<arg>-Werror</arg>
+							</compilerArgs>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-enforcer-plugin</artifactId>
 				<executions>
 					<execution>

@@ -25,6 +25,10 @@ while read -r pom; do
 		for file in META-INF/LICENSE META-INF/NOTICE; do
 			grep -qx "$file" <<< "$files" || missing "$jar" "$file"
 		done
+		if [ "$kind" = -javadoc ] && grep -q 'atomixspring/internal/' <<< "$files"; then
+			echo "$jar documents internal packages" >&2
+			status=1
+		fi
 	done
 done < <(find . -name '*.pom')
 exit "$status"

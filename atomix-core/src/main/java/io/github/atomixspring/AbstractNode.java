@@ -73,6 +73,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the two kinds of nodes have in common: a session, and primitives over it.
  */
+@SuppressWarnings("deprecation")
 abstract sealed class AbstractNode implements Atomix permits AtomixReplica, AtomixClient {
 
 	private final NodeSessions sessions;

@@ -78,6 +78,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The instances of one node: one for each name, until it is closed.
  */
+@SuppressWarnings("deprecation")
 final class PrimitiveRegistry {
 
 	private static final int MAX_NAME = 256;

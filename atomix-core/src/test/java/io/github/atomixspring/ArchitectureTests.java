@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -40,6 +40,8 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import io.github.atomixspring.election.LeadershipEvent;
 import io.github.atomixspring.group.GroupEvent;
@@ -59,20 +61,18 @@ class ArchitectureTests {
 
 	private static final String BASE = "io.github.atomixspring";
 
+	private static final String INTERNAL = BASE + ".internal";
+
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(new ImportOption.DoNotIncludeTests())
 		.importPackages(BASE);
 
-	private static final Set<String> API = Stream
-		.of("", ".primitive", ".cluster", ".codec", ".lock", ".election", ".map", ".value", ".sync", ".transaction",
-				".messaging", ".collection", ".group", ".registry")
-		.map(BASE::concat)
-		.collect(Collectors.toSet());
-
-	/**
-	 * What users see of a package that is internal but for this.
-	 */
-	private static final String SESSION = BASE + "\\.session\\.Session(State|Listener)?";
+	private static final Pattern TIME_OF_THE_JVM = Pattern.compile(String.join("|",
+			"java.lang.System.(nanoTime|currentTimeMillis)", "java.lang.Math.random", "java.time.\\w+.now\\(\\)",
+			"java.time.Clock.system", "java.util.(Random|SplittableRandom|Timer).<init>", "java.util.UUID.randomUUID",
+			"java.util.concurrent.(ThreadLocalRandom|ScheduledThreadPoolExecutor|Executors.new\\w*Scheduled)",
+			"java.util.concurrent.CompletableFuture.(orTimeout|completeOnTimeout|delayedExecutor)",
+			INTERNAL + ".runtime.LeaseClock.SYSTEM"));
 
 	private static final Set<String> CHANGES = Set.of("ADDED", "UPDATED", "REMOVED", "EXPIRED", "RESYNC");
 
@@ -85,21 +85,22 @@ class ArchitectureTests {
 		Architectures.layeredArchitecture()
 			.consideringOnlyDependenciesInAnyPackage(BASE + "..")
 			.layer("basics")
-			.definedBy(BASE + ".primitive", BASE + ".cluster", BASE + ".metrics", BASE + ".registry")
+			.definedBy(BASE + ".primitive", BASE + ".cluster", BASE + ".metrics", BASE + ".registry",
+					INTERNAL + ".runtime")
 			.layer("messages")
-			.definedBy(BASE + ".codec", BASE + ".protocol", BASE + ".wire", BASE + ".spelling")
+			.definedBy(BASE + ".codec", INTERNAL + ".protocol", INTERNAL + ".wire", INTERNAL + ".keyform")
 			.layer("engine")
-			.definedBy(BASE + ".statemachine", BASE + ".link")
+			.definedBy(INTERNAL + ".statemachine", INTERNAL + ".link")
 			.layer("peers")
-			.definedBy(BASE + ".peer")
+			.definedBy(INTERNAL + ".peer")
 			.layer("parts")
-			.definedBy(BASE + ".gateway", BASE + ".port", BASE + ".replication", BASE + ".storage")
+			.definedBy(INTERNAL + ".gateway", INTERNAL + ".port", INTERNAL + ".replication", INTERNAL + ".storage")
 			.layer("consensus")
-			.definedBy(BASE + ".raft")
+			.definedBy(INTERNAL + ".raft")
 			.layer("nodes")
-			.definedBy(BASE + ".server", BASE + ".session", BASE + ".elastic")
+			.definedBy(INTERNAL + ".server", BASE + ".session", INTERNAL + ".session", INTERNAL + ".elastic")
 			.layer("proxies")
-			.definedBy(BASE + ".proxy")
+			.definedBy(BASE + ".proxy", INTERNAL + ".proxy")
 			.layer("primitives")
 			.definedBy(BASE + ".lock", BASE + ".election", BASE + ".map", BASE + ".value", BASE + ".sync",
 					BASE + ".transaction", BASE + ".messaging", BASE + ".collection", BASE + ".group")
@@ -130,18 +131,32 @@ class ArchitectureTests {
 
 	@Test
 	void packagesHaveNoCycles() {
-		SlicesRuleDefinition.slices().matching(BASE + ".(*)..").should().beFreeOfCycles().check(CLASSES);
+		SlicesRuleDefinition.slices().assignedFrom(new SliceAssignment() {
+
+			@Override
+			public SliceIdentifier getIdentifierOf(JavaClass type) {
+				// The packages session and proxy each have an internal half.
+				String name = type.getPackageName().replace(INTERNAL, BASE);
+				return name.startsWith(BASE + ".") ? SliceIdentifier.of(name) : SliceIdentifier.ignore();
+			}
+
+			@Override
+			public String getDescription() {
+				return "packages";
+			}
+
+		}).should().beFreeOfCycles().check(CLASSES);
 	}
 
 	@Test
 	void onlyMembersUseWhatTheyAreMadeOf() {
 		String[] parts = Stream.of(".peer", ".gateway", ".port", ".replication", ".storage", ".raft")
-			.map(BASE::concat)
+			.map(INTERNAL::concat)
 			.toArray(String[]::new);
 		noClasses().that()
 			.resideOutsideOfPackages(parts)
 			.and()
-			.resideOutsideOfPackages(BASE + ".server", BASE + ".elastic")
+			.resideOutsideOfPackages(INTERNAL + ".server", INTERNAL + ".elastic")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage(parts)
@@ -149,9 +164,9 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void gatewayKnowsNothingOfRatis() {
+	void decisionsOfAMemberKnowNothingOfRatis() {
 		noClasses().that()
-			.resideInAPackage(BASE + ".gateway")
+			.resideInAnyPackage(INTERNAL + ".gateway", INTERNAL + ".server", INTERNAL + ".elastic")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("org.apache.ratis..")
@@ -161,7 +176,7 @@ class ArchitectureTests {
 	@Test
 	void stateMachineIsDeterministic() {
 		noClasses().that()
-			.resideInAPackage(BASE + ".statemachine")
+			.resideInAPackage(INTERNAL + ".statemachine")
 			.should()
 			.dependOnClassesThat(DescribedPredicate.describe("read a clock, a disk, chance or the order of hashes",
 					(type) -> type.getPackageName().startsWith("java.time")
@@ -176,7 +191,7 @@ class ArchitectureTests {
 							|| type.getName().equals("java.lang.Thread")))
 			.check(CLASSES);
 		noClasses().that()
-			.resideInAPackage(BASE + ".statemachine")
+			.resideInAPackage(INTERNAL + ".statemachine")
 			.should()
 			.callMethod(System.class, "nanoTime")
 			.orShould()
@@ -187,20 +202,15 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void onlyLeasesAndTheBirthOfAClusterReadTheWallClock() {
+	void timeAndRandomnessComeFromTheScheduler() {
 		noClasses().that()
-			.doNotHaveFullyQualifiedName("io.github.atomixspring.internal.runtime.LeaseClock")
+			.resideOutsideOfPackages(INTERNAL + ".raft", INTERNAL + ".replication", INTERNAL + ".port",
+					INTERNAL + ".wire")
 			.and()
-			.doNotHaveFullyQualifiedName(BASE + ".messaging.LeasedSubscriptions")
-			.and()
-			.doNotHaveFullyQualifiedName("io.github.atomixspring.internal.raft.Engine")
-			.and()
-			.doNotHaveFullyQualifiedName("io.github.atomixspring.internal.elastic.RegistryView")
-			.and()
-			// It sets the times of files, which decide nothing here.
-			.doNotHaveFullyQualifiedName(BASE + ".raft.FileWatch")
+			.haveNameNotMatching(".*\\.runtime\\.(SystemScheduler|ThreadEventLoop|LeaseClock)")
 			.should()
-			.callMethod(System.class, "currentTimeMillis")
+			.accessTargetWhere(DescribedPredicate.describe("it is a clock, a timer or a random generator of the JVM",
+					(access) -> TIME_OF_THE_JVM.matcher(access.getTarget().getFullName()).lookingAt()))
 			.check(CLASSES);
 	}
 
@@ -246,6 +256,8 @@ class ArchitectureTests {
 	@Test
 	void listenersListenAndHandlersHandle() {
 		List<Class<?>> listeners = api().filter((type) -> type.getSimpleName().matches(".+(Listener|Observer|Handler)"))
+			// Those of metrics have a method for each thing that is measured.
+			.filter((type) -> !type.getPackageName().endsWith(".metrics"))
 			.toList();
 		assertThat(listeners).hasSizeGreaterThan(15)
 			.allMatch((type) -> type.isAnnotationPresent(FunctionalInterface.class));
@@ -308,7 +320,7 @@ class ArchitectureTests {
 	 */
 	private static Stream<Class<?>> api() {
 		return CLASSES.stream()
-			.filter((type) -> API.contains(type.getPackageName()) || type.getName().matches(SESSION))
+			.filter((type) -> !type.getPackageName().startsWith(INTERNAL))
 			.filter((type) -> type.getModifiers().contains(JavaModifier.PUBLIC) && type.isTopLevelClass())
 			.map(JavaClass::reflect);
 	}

@@ -21,10 +21,14 @@ import io.github.atomixspring.proxy.TransactionalCells;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**
- * Makes sets, queues and multimaps. Internal: public only for the root package.
+ * Makes sets, queues and multimaps.
  *
  * @since 0.1.0
+ * @deprecated for this library only. Applications get their primitives from
+ * {@code Atomix}.
+ * @hidden
  */
+@Deprecated(since = "0.1.0")
 public final class Collections {
 
 	private Collections() {

@@ -20,10 +20,14 @@ import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**
- * Makes groups. Internal: public only for the root package.
+ * Makes groups.
  *
  * @since 0.1.0
+ * @deprecated for this library only. Applications get their primitives from
+ * {@code Atomix}.
+ * @hidden
  */
+@Deprecated(since = "0.1.0")
 public final class Groups {
 
 	private Groups() {

@@ -23,11 +23,14 @@ import io.github.atomixspring.internal.runtime.LeaseClock;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**
- * Makes locks and looks after them. Internal: public only for the root package and the
- * Spring abstractions.
+ * Makes locks and looks after them.
  *
  * @since 0.1.0
+ * @deprecated for this library only. Applications get their primitives from
+ * {@code Atomix}.
+ * @hidden
  */
+@Deprecated(since = "0.1.0")
 public final class Locks {
 
 	private Locks() {

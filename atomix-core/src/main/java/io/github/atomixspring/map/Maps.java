@@ -23,10 +23,14 @@ import io.github.atomixspring.proxy.TransactionalCells;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**
- * Makes maps, counter maps and trees. Internal: public only for the root package.
+ * Makes maps, counter maps and trees.
  *
  * @since 0.1.0
+ * @deprecated for this library only. Applications get their primitives from
+ * {@code Atomix}.
+ * @hidden
  */
+@Deprecated(since = "0.1.0")
 public final class Maps {
 
 	private Maps() {

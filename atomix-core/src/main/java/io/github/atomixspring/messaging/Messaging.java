@@ -21,11 +21,14 @@ import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**
- * Makes topics, task queues and message buses. Internal: public only for the root
- * package.
+ * Makes topics, task queues and message buses.
  *
  * @since 0.1.0
+ * @deprecated for this library only. Applications get their primitives from
+ * {@code Atomix}.
+ * @hidden
  */
+@Deprecated(since = "0.1.0")
 public final class Messaging {
 
 	private Messaging() {

@@ -38,6 +38,7 @@ import io.github.atomixspring.value.Values;
 /**
  * The {@link Transaction} that fills a {@link Buffer}. Each primitive has one view in it.
  */
+@SuppressWarnings("deprecation")
 final class BufferedTransaction implements Transaction {
 
 	private final Route route;

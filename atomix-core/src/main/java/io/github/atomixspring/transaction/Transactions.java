@@ -19,10 +19,14 @@ package io.github.atomixspring.transaction;
 import io.github.atomixspring.session.Sessions;
 
 /**
- * Makes the transactions of a node. Internal: public only for the root package.
+ * Makes the transactions of a node.
  *
  * @since 0.1.0
+ * @deprecated for this library only. Applications get their primitives from
+ * {@code Atomix}.
+ * @hidden
  */
+@Deprecated(since = "0.1.0")
 public final class Transactions {
 
 	private Transactions() {

@@ -22,10 +22,14 @@ import io.github.atomixspring.proxy.TransactionalCells;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**
- * Makes values and numbers. Internal: public only for the root package.
+ * Makes values and numbers.
  *
  * @since 0.1.0
+ * @deprecated for this library only. Applications get their primitives from
+ * {@code Atomix}.
+ * @hidden
  */
+@Deprecated(since = "0.1.0")
 public final class Values {
 
 	private Values() {

@@ -67,9 +67,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ArchitectureTests {
 
+	private static final String INTERNAL = "io.github.atomixspring.internal";
+
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-		.importPackages("io.github.atomixspring.spring", "io.github.atomixspring.boot");
+		.importPackages("io.github.atomixspring.spring", "io.github.atomixspring.boot", INTERNAL + ".spring");
 
 	@Test
 	void autoConfigurationsArePublicAndFinalWithoutPublicMembers() {
@@ -244,7 +246,7 @@ class ArchitectureTests {
 	@Test
 	void springPackagesKnowNothingOfAutoConfiguration() {
 		noClasses().that()
-			.resideInAPackage("io.github.atomixspring.spring..")
+			.resideInAnyPackage("io.github.atomixspring.spring..", INTERNAL + ".spring..")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("io.github.atomixspring.boot..", "org.springframework.boot.autoconfigure..")
@@ -252,16 +254,10 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void onlyPublicPackagesOfTheCoreAreUsed() {
+	void onlyTheApiAndTheSchedulerOfTheCoreAreUsed() {
 		noClasses().should()
-			.dependOnClassesThat()
-			.resideInAnyPackage("io.github.atomixspring.gateway..", "io.github.atomixspring.link..",
-					"io.github.atomixspring.wire..", "io.github.atomixspring.replication..",
-					"io.github.atomixspring.peer..", "io.github.atomixspring.port..",
-					"io.github.atomixspring.protocol..", "io.github.atomixspring.proxy..",
-					"io.github.atomixspring.raft..", "io.github.atomixspring.server..",
-					"io.github.atomixspring.statemachine..", "io.github.atomixspring.elastic..",
-					"io.github.atomixspring.storage..", "org.apache.ratis..")
+			.dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(INTERNAL + "..", "org.apache.ratis..")
+				.and(JavaClass.Predicates.resideOutsideOfPackages(INTERNAL + ".spring..", INTERNAL + ".runtime")))
 			.check(CLASSES);
 	}
 

@@ -19,14 +19,8 @@ package io.github.atomixspring.sample;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.github.atomixspring.session.Session;
-import io.github.atomixspring.session.SessionListener;
-import io.github.atomixspring.session.SessionState;
 import org.junit.jupiter.api.Test;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 /**
@@ -42,13 +36,7 @@ class SampleArchitectureTests {
 
 	@Test
 	void usesPublicPackagesOnly() {
-		noClasses().should()
-			.dependOnClassesThat(resideInAnyPackage(BASE + ".gateway..", BASE + ".link..", BASE + ".wire..",
-					BASE + ".replication..", BASE + ".peer..", BASE + ".port..", BASE + ".protocol..",
-					BASE + ".proxy..", BASE + ".raft..", BASE + ".server..", BASE + ".session..",
-					BASE + ".statemachine..", BASE + ".elastic..", BASE + ".storage..")
-				.and(not(belongToAnyOf(Session.class, SessionListener.class, SessionState.class))))
-			.check(this.classes);
+		noClasses().should().dependOnClassesThat().resideInAPackage(BASE + ".internal..").check(this.classes);
 	}
 
 	@Test

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * instance of such a lock is closed when the last call that uses it has ended; if the
  * application uses it in another way at that time, it stays.
  */
+@SuppressWarnings("deprecation")
 final class LockInstances {
 
 	private final Supplier<Atomix> atomix;

@@ -39,6 +39,7 @@ import org.springframework.util.Assert;
  * acquired by the async API because any thread may give a handle back, as when a time to
  * live has run out.
  */
+@SuppressWarnings("deprecation")
 final class RegistryLock implements AtomixLock {
 
 	private final AtomixLockRegistry registry;

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @since 0.1.0
  */
+@SuppressWarnings("deprecation")
 public final class HeldLock {
 
 	private static final ThreadLocal<@Nullable HeldLock> current = new ThreadLocal<>();

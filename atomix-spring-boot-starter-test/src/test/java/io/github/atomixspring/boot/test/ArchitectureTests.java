@@ -20,16 +20,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.github.atomixspring.session.Session;
-import io.github.atomixspring.session.SessionListener;
-import io.github.atomixspring.session.SessionState;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
@@ -50,11 +46,8 @@ class ArchitectureTests {
 	@Test
 	void usesPublicPackagesOnly() {
 		noClasses().should()
-			.dependOnClassesThat(resideInAnyPackage(BASE + ".gateway..", BASE + ".link..", BASE + ".wire..",
-					BASE + ".replication..", BASE + ".peer..", BASE + ".port..", BASE + ".protocol..",
-					BASE + ".proxy..", BASE + ".raft..", BASE + ".server..", BASE + ".session..",
-					BASE + ".statemachine..", BASE + ".elastic..", BASE + ".storage..", "org.apache.ratis..")
-				.and(not(belongToAnyOf(Session.class, SessionListener.class, SessionState.class))))
+			.dependOnClassesThat(resideInAnyPackage(BASE + ".internal..", "org.apache.ratis..")
+				.and(not(resideInAnyPackage(BASE + ".internal.runtime", BASE + ".internal.spring.."))))
 			.check(CLASSES);
 	}
 

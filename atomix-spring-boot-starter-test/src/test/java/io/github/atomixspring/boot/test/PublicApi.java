@@ -28,7 +28,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -58,12 +57,11 @@ final class PublicApi {
 	private static final String BASE = "io.github.atomixspring";
 
 	/**
-	 * The types that only the modules here use.
+	 * Named only by the deprecated factories with which a node makes its primitives.
+	 * Programs cannot get instances of these, so only their names are pinned.
 	 */
-	private static final Pattern INTERNAL = Pattern
-		.compile(Pattern.quote(BASE) + "\\.(?!primitive|cluster|codec|lock|election|map|value|sync|transaction"
-				+ "|messaging|collection|group|registry|metrics(?!\\.ObservedOperations$)|boot|spring(?!\\.guard)"
-				+ "|session\\.Session(State|Listener)?$)[a-z]\\w*\\..*");
+	static final List<String> PLUMBING = List.of(BASE + ".proxy.Participant", BASE + ".proxy.TransactionalCells",
+			BASE + ".session.PrimitiveSession", BASE + ".session.Sessions");
 
 	private final Map<String, Set<String>> lines = new TreeMap<>();
 
@@ -80,12 +78,17 @@ final class PublicApi {
 		PublicApi api = new PublicApi();
 		for (JavaClass type : new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
 			.importPackages(BASE)) {
-			if (isPublic(type) && !INTERNAL.matcher(type.getName()).matches()) {
+			if (isPublic(type) && !isInternal(type)) {
 				api.type(type, inherited);
 			}
 		}
 		api.properties();
 		return api.lines;
+	}
+
+	private static boolean isInternal(JavaClass type) {
+		return type.getPackageName().startsWith(BASE + ".internal.") || PLUMBING.contains(type.getName())
+				|| type.getEnclosingClass().filter(PublicApi::isInternal).isPresent();
 	}
 
 	private static boolean isPublic(JavaClass type) {

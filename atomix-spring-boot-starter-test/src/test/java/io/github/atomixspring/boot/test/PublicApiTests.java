@@ -43,14 +43,6 @@ class PublicApiTests {
 
 	private static final Pattern OWN_TYPE = Pattern.compile("io\\.github\\.atomixspring[\\w.$]+");
 
-	/**
-	 * Named only by the factories with which a node makes its primitives. Programs cannot
-	 * get instances of these, and so cannot call the factories.
-	 */
-	private static final List<String> PLUMBING = List.of("io.github.atomixspring.proxy.Participant",
-			"io.github.atomixspring.proxy.TransactionalCells", "io.github.atomixspring.session.PrimitiveSession",
-			"io.github.atomixspring.session.Sessions");
-
 	@Test
 	void nothingThatProgramsUseIsGone() throws IOException {
 		if (System.getProperty("api.update") != null) {
@@ -89,7 +81,8 @@ class PublicApiTests {
 			.map(MatchResult::group)
 			.collect(Collectors.toCollection(TreeSet::new));
 		named.removeAll(api.keySet());
-		assertThat(named).as("named by the public API, but not part of it").containsExactlyElementsOf(PLUMBING);
+		assertThat(named).as("named by the public API, but not part of it")
+			.containsExactlyElementsOf(PublicApi.PLUMBING);
 	}
 
 }
