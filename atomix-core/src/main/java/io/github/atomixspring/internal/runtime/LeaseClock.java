@@ -55,7 +55,7 @@ public final class LeaseClock {
 	 * @param monotonic the monotonic time in nanoseconds
 	 * @param wall the time of the wall clock in nanoseconds
 	 */
-	LeaseClock(LongSupplier monotonic, LongSupplier wall) {
+	public LeaseClock(LongSupplier monotonic, LongSupplier wall) {
 		this.monotonic = monotonic;
 		this.wall = wall;
 		this.lead = new AtomicReference<>(new Lead(wall.getAsLong() - monotonic.getAsLong(), 0));
