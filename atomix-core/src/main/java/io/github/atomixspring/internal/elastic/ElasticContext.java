@@ -44,7 +44,7 @@ record ElasticContext(MemberConfig member, ElasticConfig config, ReplicaEngine e
 		AutomaticBackups backups = new AutomaticBackups(config.backupDirectory(), storage.path(), member.cluster(),
 				member.self().id());
 		SupersededLog superseded = new SupersededLog(member, storage.path(), backups);
-		LocalLog log = new LocalLog(member.self().address(), storage, engine, client, superseded);
+		LocalLog log = new LocalLog(member.self().address(), storage, engine, superseded);
 		String registry = config.registry().toString();
 		RegistryProof proof = new RegistryProof(store::reading, registry, (record) -> record.names(log.peer().id()),
 				System::nanoTime);

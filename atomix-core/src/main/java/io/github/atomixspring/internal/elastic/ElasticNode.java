@@ -36,14 +36,14 @@ import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.Consensus;
+import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.registry.RegistryStatus;
-import org.apache.ratis.protocol.RaftGroup;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,7 +106,7 @@ public final class ElasticNode implements AutoCloseable {
 		this.store = this.parts.store();
 		this.neighbors = this.parts.neighbors();
 		this.log = this.parts.log();
-		this.changes = new VoterChanges(this.parts, client, exclusion);
+		this.changes = new VoterChanges(this.parts, exclusion);
 		this.takeover = new Takeover(this.parts);
 		this.standings = new ElasticStatusReporter(this.parts);
 		this.departure = new GracefulShutdown(this.parts);
@@ -213,7 +213,7 @@ public final class ElasticNode implements AutoCloseable {
 	 * Prepares the start of a server.
 	 * @return the group that it is to open, or none
 	 */
-	public List<RaftGroup> prepare() {
+	public @Nullable RaftGroups prepare() {
 		if (isOut(this.store.reading())) {
 			this.parts.mandate().setVoter(false);
 			this.log.supersede();
@@ -225,7 +225,7 @@ public final class ElasticNode implements AutoCloseable {
 		return this.log.prepare();
 	}
 
-	public void started(RaftNode node) {
+	public void started(Consensus node) {
 		this.log.serve(node);
 		this.takeover.led();
 	}
@@ -253,7 +253,7 @@ public final class ElasticNode implements AutoCloseable {
 	 * @return where this node stands
 	 * @throws IOException if the server can no longer take part
 	 */
-	public ElasticStatus advance(RaftNode node) throws IOException {
+	public ElasticStatus advance(Consensus node) throws IOException {
 		RegistryView reading = this.store.reading();
 		ClusterRecord record = (reading != null) ? reading.record() : null;
 		boolean named = record != null && record.names(this.log.peer().id());
@@ -282,7 +282,7 @@ public final class ElasticNode implements AutoCloseable {
 		return standing;
 	}
 
-	private TakeoverPolicy.@Nullable Decision step(RaftNode node, RegistryView reading, Gossip self,
+	private TakeoverPolicy.@Nullable Decision step(Consensus node, RegistryView reading, Gossip self,
 			@Nullable Gossip leader) throws IOException {
 		if (this.parts.mandate().isSurrendered()) {
 			this.departure.dissolve(reading);

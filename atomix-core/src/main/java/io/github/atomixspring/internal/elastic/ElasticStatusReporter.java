@@ -25,8 +25,8 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.runtime.LogThrottle;
-import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -72,9 +72,9 @@ final class ElasticStatusReporter {
 		Gossip.Lead lead = Objects.requireNonNull(leader.lead());
 		String peer = self.peer().id();
 		boolean voter = isVoter(record, self) && self.log().stage() == Gossip.Log.VOTING;
-		RaftServer.Division division = this.parts.log().division();
-		boolean applied = division != null && self.log().voters().contains(peer)
-				&& self.log().index() >= division.getRaftConf().getLogEntryIndex();
+		RaftStatus status = this.parts.log().status();
+		boolean applied = status != null && self.log().voters().contains(peer)
+				&& self.log().index() >= status.configurationIndex();
 		// A rolling update must not go on while no vote can be handed on.
 		boolean spare = lead.full() && lead.spares().contains(peer) && leader.connected();
 		if (!self.peer().equals(this.accepted) && ((voter && applied) || spare)) {
@@ -85,7 +85,7 @@ final class ElasticStatusReporter {
 		boolean running = self.peer().equals(this.accepted);
 		String problem = (running) ? this.parts.superseded().problem() : "Waits to take part: " + ((leader.connected())
 				? obstacle(record, self, lead) : "the leader '" + leader.peer().node() + "' cannot use the registry");
-		boolean loading = self.lead() != null && division != null && !division.getInfo().isLeaderReady();
+		boolean loading = self.lead() != null && status != null && !status.leaderReady();
 		if (loading) {
 			problem = "Leads, and serves once it has applied its log";
 		}

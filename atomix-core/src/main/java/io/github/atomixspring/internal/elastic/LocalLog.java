@@ -19,28 +19,23 @@ package io.github.atomixspring.internal.elastic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 
 import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.JoinRequest;
-import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.raft.AppliedState;
 import io.github.atomixspring.internal.raft.Carryover;
-import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.Consensus;
+import io.github.atomixspring.internal.raft.LogPosition;
+import io.github.atomixspring.internal.raft.RaftGroups;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
 import io.github.atomixspring.internal.storage.DurableFiles;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
-import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.server.RaftConfiguration;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.statemachine.StateMachine;
-import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,27 +54,23 @@ final class LocalLog {
 
 	private final ReplicaEngine engine;
 
-	private final NodeClient client;
-
 	private final Carryover carryover;
 
 	private final SupersededLog superseded;
 
 	private volatile State state = State.NONE;
 
-	private volatile RaftServer.@Nullable Division division;
+	private volatile @Nullable Consensus server;
 
 	/**
 	 * The state machine of the log, also after its division is closed.
 	 */
-	private volatile @Nullable StateMachine machine;
+	private volatile @Nullable AppliedState machine;
 
-	LocalLog(String address, StorageDirectory storage, ReplicaEngine engine, NodeClient client,
-			SupersededLog superseded) {
+	LocalLog(String address, StorageDirectory storage, ReplicaEngine engine, SupersededLog superseded) {
 		this.address = address;
 		this.storage = storage;
 		this.engine = engine;
-		this.client = client;
 		this.carryover = engine.carryover();
 		// The engine outlives a stop of the member, and the directory does not.
 		this.carryover.drop();
@@ -95,16 +86,17 @@ final class LocalLog {
 		return this.state.epoch();
 	}
 
-	RaftServer.@Nullable Division division() {
-		RaftServer.Division current = this.division;
-		return (current != null && current.getInfo().isAlive()) ? current : null;
+	@Nullable RaftStatus status() {
+		Consensus current = this.server;
+		RaftStatus status = (current != null) ? current.status(0) : null;
+		return (status != null && status.isAlive()) ? status : null;
 	}
 
 	/**
 	 * Prepares the directory for a server.
 	 * @return the group that it is to open, or none
 	 */
-	List<RaftGroup> prepare() {
+	@Nullable RaftGroups prepare() {
 		State current = this.state;
 		ClusterRecord.Epoch epoch = (current.sealed() == null) ? current.epoch() : null;
 		NodeMetadata known = this.storage.metadata();
@@ -114,21 +106,20 @@ final class LocalLog {
 					(epoch != null) ? empty.with(epoch.group(), NodeMetadata.Phase.FORMED, current.founders()) : empty);
 		}
 		this.carryover.prepare(this.storage);
-		return (epoch != null) ? RaftNode.groups(epoch.group(), 1, current.founders()) : List.of();
+		return (epoch != null) ? new RaftGroups(epoch.group(), 1, current.founders()) : null;
 	}
 
 	/**
 	 * Lets the engine serve the division of a server, if it has one.
 	 * @param node the server
 	 */
-	void serve(RaftNode node) {
-		RaftServer.Division opened = node.division();
-		this.division = opened;
-		if (opened != null) {
-			this.machine = opened.getStateMachine();
+	void serve(Consensus node) {
+		boolean open = node.status(0) != null;
+		this.server = (open) ? node : null;
+		if (open) {
+			this.machine = node.state(0);
 			this.storage.update(this.storage.metadata().withStarted());
-			this.engine.serve(opened, Objects.requireNonNull(epoch()).group(),
-					node.leadershipCheck(opened, this.client));
+			node.serve(0);
 		}
 	}
 
@@ -138,7 +129,7 @@ final class LocalLog {
 	 * @param epoch the epoch of the group
 	 * @throws IOException if it cannot be opened
 	 */
-	void offer(RaftNode node, ClusterRecord.Epoch epoch) throws IOException {
+	void offer(Consensus node, ClusterRecord.Epoch epoch) throws IOException {
 		open(node, new State(epoch, List.of(), null));
 	}
 
@@ -148,7 +139,7 @@ final class LocalLog {
 	 * @return whether it has inherited a log
 	 * @throws IOException if it cannot be opened
 	 */
-	boolean begin(RaftNode node, ClusterRecord.Epoch epoch) throws IOException {
+	boolean begin(Consensus node, ClusterRecord.Epoch epoch) throws IOException {
 		Gossip.Log sealed = this.state.sealed();
 		boolean inherits = sealed != null && sealed.index() >= 0;
 		if (epoch.lossy() && isSupersededLogNewer()) {
@@ -173,7 +164,7 @@ final class LocalLog {
 				Gossip.Position.of(Objects.requireNonNull(epoch()).history(), sealed.term(), sealed.index())) > 0);
 	}
 
-	private void beginWithSupersededLog(RaftNode node, ClusterRecord.Epoch epoch) throws IOException {
+	private void beginWithSupersededLog(Consensus node, ClusterRecord.Epoch epoch) throws IOException {
 		close(node);
 		delete();
 		Path directory = this.storage.groupDirectory(epoch.group());
@@ -182,11 +173,11 @@ final class LocalLog {
 		open(node, new State(epoch, List.of(peer()), null));
 	}
 
-	private void open(RaftNode node, State next) throws IOException {
+	private void open(Consensus node, State next) throws IOException {
 		this.state = next;
 		this.machine = null;
 		this.superseded.releaseState();
-		node.addGroups(prepare());
+		node.openGroups(Objects.requireNonNull(prepare()));
 		serve(node);
 	}
 
@@ -195,19 +186,18 @@ final class LocalLog {
 	 * @param node the server
 	 * @throws IOException if that fails; it is not sealed then
 	 */
-	void seal(RaftNode node) throws IOException {
+	void seal(Consensus node) throws IOException {
 		ClusterRecord.Epoch epoch = Objects.requireNonNull(epoch());
-		RaftServer.Division closed = Objects.requireNonNull(this.division);
 		this.carryover.request();
-		close(node);
-		TermIndex end = this.carryover.seal(this.storage.groupDirectory(epoch.group()), sealedDirectory());
+		RaftStatus closed = close(node).get(0);
+		LogPosition end = this.carryover.seal(this.storage.groupDirectory(epoch.group()), sealedDirectory());
 		this.state = new State(epoch, List.of(), describe(closed, Gossip.Log.SEALED, end));
 	}
 
-	private void close(RaftNode node) throws IOException {
-		this.division = null;
+	private List<RaftStatus> close(Consensus node) throws IOException {
+		this.server = null;
 		this.engine.stop();
-		node.removeGroups();
+		return node.closeGroups();
 	}
 
 	/**
@@ -252,26 +242,19 @@ final class LocalLog {
 		if (sealed != null) {
 			return sealed;
 		}
-		RaftServer.Division open = division();
+		RaftStatus open = status();
 		if (open == null) {
 			return new Gossip.Log(null, Gossip.Log.CLOSED, 0, -1, List.of(), List.of(), false);
 		}
-		boolean votes = open.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING;
+		boolean votes = open.lifecycle() == RaftStatus.Lifecycle.RUNNING;
 		// Only sealed logs are compared. The last entry would take the lock of this one.
 		return describe(open, (votes) ? Gossip.Log.VOTING : Gossip.Log.WAITING,
-				TermIndex.valueOf(0, open.getInfo().getLastAppliedIndex()));
+				new LogPosition(0, open.appliedIndex()));
 	}
 
-	private static Gossip.Log describe(RaftServer.Division division, int stage, TermIndex end) {
-		RaftConfiguration configuration = division.getRaftConf();
-		TermIndex applied = division.getStateMachine().getLastAppliedTermIndex();
-		return new Gossip.Log(division.getMemberId().getGroupId().getUuid().toString(), stage, end.getTerm(),
-				end.getIndex(), ids(configuration.getCurrentPeers()), ids(configuration.getPreviousPeers()),
-				applied != null && applied.getTerm() == division.getInfo().getCurrentTerm());
-	}
-
-	private static List<String> ids(Collection<RaftPeer> peers) {
-		return peers.stream().map((peer) -> peer.getId().toString()).toList();
+	private static Gossip.Log describe(RaftStatus status, int stage, LogPosition end) {
+		return new Gossip.Log(status.group(), stage, end.term(), end.index(), status.voters(), status.formerVoters(),
+				status.appliedTerm() == status.term());
 	}
 
 	private record State(ClusterRecord.@Nullable Epoch epoch, List<PeerInfo> founders, Gossip.@Nullable Log sealed) {

@@ -28,13 +28,13 @@ import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.raft.AppliedState;
 import io.github.atomixspring.internal.raft.GroupDirectory;
+import io.github.atomixspring.internal.raft.LogPosition;
 import io.github.atomixspring.internal.raft.LogReplay;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
-import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +63,7 @@ final class SupersededLog {
 
 	private boolean saved;
 
-	private @Nullable StateMachine machine;
+	private @Nullable AppliedState machine;
 
 	private Interval attempts = attempts();
 
@@ -83,7 +83,7 @@ final class SupersededLog {
 	 * @param closed its state machine, if that is still in memory
 	 * @throws StorageException if it cannot be moved
 	 */
-	void keep(Path log, long history, @Nullable StateMachine closed) {
+	void keep(Path log, long history, @Nullable AppliedState closed) {
 		Gossip.Position end = endOf(log, history);
 		Kept before = this.kept;
 		if (Gossip.Position.NONE.equals(end) || (before != null && before.end() != null && before.history() == history
@@ -106,8 +106,8 @@ final class SupersededLog {
 
 	private Gossip.@Nullable Position endOf(Path log, long history) {
 		try {
-			TermIndex end = new GroupDirectory(log).end();
-			return Gossip.Position.of(history, end.getTerm(), end.getIndex());
+			LogPosition end = new GroupDirectory(log).end();
+			return Gossip.Position.of(history, end.term(), end.index());
 		}
 		catch (IOException | StorageException ex) {
 			logger.warn("Node '{}' cannot go on from its former log: {}", this.member.self().id(), ex.toString());
@@ -168,7 +168,7 @@ final class SupersededLog {
 		if (this.saved) {
 			return;
 		}
-		StateMachine closed = this.machine;
+		AppliedState closed = this.machine;
 		releaseState();
 		String node = this.member.self().id();
 		try {

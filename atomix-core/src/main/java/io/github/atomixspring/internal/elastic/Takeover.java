@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
-import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.Consensus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -98,7 +98,7 @@ final class Takeover {
 	 * @return the decision, or null if it is too early for one
 	 * @throws IOException if the log cannot be sealed
 	 */
-	TakeoverPolicy.@Nullable Decision advance(RaftNode node, RegistryView reading, Gossip self) throws IOException {
+	TakeoverPolicy.@Nullable Decision advance(Consensus node, RegistryView reading, Gossip self) throws IOException {
 		ClusterRecord record = reading.record();
 		TakeoverPolicy.Decision decision = (record != null) ? decide(reading, record, self)
 				: TakeoverPolicy.Decision.START_OVER;
@@ -216,7 +216,7 @@ final class Takeover {
 	 * @param node the server
 	 * @throws IOException if the log cannot be opened
 	 */
-	void begin(RaftNode node, ClusterRecord.Epoch begun) throws IOException {
+	void begin(Consensus node, ClusterRecord.Epoch begun) throws IOException {
 		boolean inherits = this.parts.log().begin(node, begun);
 		String text = "Node '" + this.parts.node() + "' begins epoch " + begun.number() + " of cluster '"
 				+ this.parts.member().cluster() + "'";

@@ -30,13 +30,10 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.peer.TermClient;
-import io.github.atomixspring.internal.raft.QuorumCheck;
-import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.Consensus;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.primitive.AtomixException;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,8 +59,6 @@ final class VoterChanges {
 
 	private final ElasticContext parts;
 
-	private final TermClient client;
-
 	private final Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion;
 
 	private final LeaderHandover betterLeader;
@@ -79,10 +74,8 @@ final class VoterChanges {
 	 */
 	private volatile @Nullable String failed;
 
-	VoterChanges(ElasticContext parts, TermClient client,
-			Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
+	VoterChanges(ElasticContext parts, Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
 		this.parts = parts;
-		this.client = client;
 		this.exclusion = exclusion;
 		this.betterLeader = new LeaderHandover(parts);
 	}
@@ -94,8 +87,8 @@ final class VoterChanges {
 	 * @return that, or null if it does not lead, or no majority answers
 	 */
 	Gossip.@Nullable Lead lead(ClusterRecord record, Gossip.Log log, boolean leaving) {
-		RaftServer.Division division = this.parts.log().division();
-		if (division == null || !division.getInfo().isLeader() || !log.isOpenIn(record.group())) {
+		RaftStatus status = this.parts.log().status();
+		if (status == null || !status.isLeader() || !log.isOpenIn(record.group())) {
 			return null;
 		}
 		Map<String, VoterPlan.State> present = states(record, leaving);
@@ -105,7 +98,7 @@ final class VoterChanges {
 			return null;
 		}
 		long staying = record.before().stream().filter((peer) -> present.get(peer) == VoterPlan.State.STAYING).count();
-		return new Gossip.Lead(division.getInfo().getCurrentTerm(), this.parts.engine().level(),
+		return new Gossip.Lead(status.term(), this.parts.engine().level(),
 				staying >= this.parts.config().options().voters(), this.newcomer, List.copyOf(spares(record).keySet()));
 	}
 
@@ -147,18 +140,18 @@ final class VoterChanges {
 	 * @param reading what the registry says
 	 * @param self what this node says
 	 */
-	void advance(RaftNode node, RegistryView reading, Gossip self) {
-		RaftServer.Division division = this.parts.log().division();
+	void advance(Consensus node, RegistryView reading, Gossip self) {
+		RaftStatus status = this.parts.log().status();
 		giveWayToBetterLeader(node, Objects.requireNonNull(reading.record()), self);
-		if (!this.pending.isDone() || !this.parts.store().isReady() || division == null) {
+		if (!this.pending.isDone() || !this.parts.store().isReady() || status == null) {
 			return;
 		}
-		Attempt attempt = new Attempt(node, division, reading);
-		if (!division.getInfo().isLeaderReady() || !PeerInfo.isSettled(division)) {
+		Attempt attempt = new Attempt(node, status, reading);
+		if (!status.leaderReady() || !status.isSettled()) {
 			return;
 		}
 		ClusterRecord record = attempt.record;
-		List<PeerInfo> committed = PeerInfo.listOf(division.getRaftConf());
+		List<PeerInfo> committed = status.peers();
 		if (!record.agreesWith(committed)) {
 			follow(attempt.write(record.settled(committed)), "write the voters to the registry", this.failed);
 			return;
@@ -166,7 +159,7 @@ final class VoterChanges {
 		this.newcomer = null;
 		Map<String, VoterPlan.State> states = states(record, self.leaving());
 		if (self.leaving()) {
-			markLoading(states, division);
+			markLoading(states, status);
 		}
 		Map<String, Voter> spares = spares(record);
 		VoterPlan.Step step = VoterPlan.next(self.peer().id(), states, List.copyOf(spares.keySet()),
@@ -183,7 +176,7 @@ final class VoterChanges {
 		}
 	}
 
-	private void giveWayToBetterLeader(RaftNode node, ClusterRecord record, Gossip self) {
+	private void giveWayToBetterLeader(Consensus node, ClusterRecord record, Gossip self) {
 		LeaderHandover.Choice better = this.betterLeader.find(record, self);
 		if (better != null && this.pending.isDone()) {
 			logger.warn("Node '{}' hands the leadership over to '{}', {}", this.parts.node(),
@@ -194,8 +187,8 @@ final class VoterChanges {
 
 	// Ratis only waits until a voter has the log, and nobody would serve while it applies
 	// that.
-	private void markLoading(Map<String, VoterPlan.State> states, RaftServer.Division division) {
-		long joined = division.getRaftConf().getLogEntryIndex();
+	private void markLoading(Map<String, VoterPlan.State> states, RaftStatus status) {
+		long joined = status.configurationIndex();
 		for (Gossip node : this.parts.neighbors().answers()) {
 			if (node.log().index() < joined
 					&& states.replace(node.peer().id(), VoterPlan.State.STAYING, VoterPlan.State.LOADING)) {
@@ -216,7 +209,7 @@ final class VoterChanges {
 		BooleanSupplier fit = () -> spares(attempt.record).containsKey(spare.peer());
 		follow(attempt.change(attempt.record.adding(spare), fit, () -> {
 			logger.info("Node '{}' gives a vote to {}", this.parts.node(), spare.toMember());
-			return attempt.node.replace(0, spare.toPeer());
+			return attempt.node.addPeer(0, spare.toPeer());
 		}), "give a vote to '" + spare.node() + "'", spare.peer());
 	}
 
@@ -230,14 +223,14 @@ final class VoterChanges {
 			else {
 				logger.info("Node '{}' takes the vote of '{}' back", this.parts.node(), name);
 			}
-			return attempt.node.remove(0, name);
+			return attempt.node.removePeer(0, name);
 		}), "take the vote of '" + name + "'", peer);
 	}
 
-	private void handOver(RaftNode node, String peer) {
+	private void handOver(Consensus node, String peer) {
 		long millis = TimeUnit.NANOSECONDS.toMillis(this.parts.electionTimeouts(2));
-		follow((peer.equals(this.failed)) ? node.handOver(millis)
-				: node.handOverTo(0, RaftPeerId.valueOf(peer), millis), "hand the leadership over", peer);
+		follow(node.transferLeadership(0, (peer.equals(this.failed)) ? null : peer, millis), "hand the leadership over",
+				peer);
 	}
 
 	private void follow(CompletableFuture<?> step, String what, @Nullable String peer) {
@@ -257,20 +250,17 @@ final class VoterChanges {
 	 */
 	private final class Attempt {
 
-		private final RaftNode node;
+		private final Consensus node;
 
-		private final RaftServer.Division division;
-
-		private final long term;
+		private final RaftStatus begin;
 
 		private final RegistryView reading;
 
 		private final ClusterRecord record;
 
-		Attempt(RaftNode node, RaftServer.Division division, RegistryView reading) {
+		Attempt(Consensus node, RaftStatus status, RegistryView reading) {
 			this.node = node;
-			this.division = division;
-			this.term = division.getInfo().getCurrentTerm();
+			this.begin = status;
 			this.reading = reading;
 			this.record = Objects.requireNonNull(reading.record());
 		}
@@ -278,7 +268,7 @@ final class VoterChanges {
 		// A leadership that is confirmed after the reading shows that no later leader
 		// had written before it. One that writes afterward makes this write fail.
 		CompletableFuture<Boolean> write(ClusterRecord next) {
-			return new QuorumCheck(this.division, VoterChanges.this.client).confirm()
+			return this.node.confirmLeadership(0)
 				.thenCompose((confirmed) -> (isInTerm()) ? VoterChanges.this.parts.lease().write(this.reading, next)
 						: CompletableFuture.completedFuture(false));
 		}
@@ -296,7 +286,8 @@ final class VoterChanges {
 		}
 
 		private boolean isInTerm() {
-			return this.division.getInfo().getCurrentTerm() == this.term;
+			RaftStatus now = this.node.status(0);
+			return now != null && now.group().equals(this.begin.group()) && now.term() == this.begin.term();
 		}
 
 	}

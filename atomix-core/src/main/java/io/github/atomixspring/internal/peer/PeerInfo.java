@@ -133,14 +133,6 @@ public record PeerInfo(String id, String address, boolean listener) {
 		return nodeOf(this.id);
 	}
 
-	public RaftPeer toRaftPeer() {
-		return RaftPeer.newBuilder()
-			.setId(this.id)
-			.setAddress(this.address)
-			.setStartupRole((this.listener) ? RaftPeerRole.LISTENER : RaftPeerRole.FOLLOWER)
-			.build();
-	}
-
 	/**
 	 * Describes the peer for the log.
 	 */

@@ -26,7 +26,6 @@ import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.peer.StartFailures;
 import io.github.atomixspring.internal.storage.DurableFiles;
 import io.github.atomixspring.internal.storage.StorageDirectory;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -92,12 +91,12 @@ public final class Carryover {
 	 * @return the last entry, with the index -1 if there is none
 	 * @throws IOException if that fails; the directory is not moved then
 	 */
-	public TermIndex seal(Path from, Path to) throws IOException {
+	public LogPosition seal(Path from, Path to) throws IOException {
 		RetainedLog log = usable(from);
-		TermIndex end;
+		LogPosition end;
 		if (log != null) {
 			log.restoreFiles(from);
-			end = log.end();
+			end = new LogPosition(log.end().getTerm(), log.end().getIndex());
 		}
 		else {
 			end = new GroupDirectory(from).end();

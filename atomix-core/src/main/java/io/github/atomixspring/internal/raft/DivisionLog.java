@@ -25,6 +25,7 @@ import io.github.atomixspring.internal.gateway.RaftLogAccess;
 import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.replication.Replication;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -56,9 +57,13 @@ class DivisionLog implements RaftLogAccess {
 
 	private final LeadershipCheck check;
 
+	private final Scheduler scheduler;
+
 	private final ClientId clientId = ClientId.randomId();
 
-	DivisionLog(RaftServer.Division division, RatisStateMachine stateMachine, LeadershipCheck check) {
+	DivisionLog(RaftServer.Division division, RatisStateMachine stateMachine, LeadershipCheck check,
+			Scheduler scheduler) {
+		this.scheduler = scheduler;
 		this.division = division;
 		this.appender = (RaftClientAsynchronousProtocol) division;
 		this.stateMachine = stateMachine;
@@ -86,7 +91,7 @@ class DivisionLog implements RaftLogAccess {
 			.build();
 		try {
 			return this.appender.submitClientRequestAsync(request)
-				.thenCompose(DivisionLog::outlastHandOver)
+				.thenCompose(this::outlastHandOver)
 				.thenApply(DivisionLog::index);
 		}
 		catch (IOException | RuntimeException ex) {
@@ -96,9 +101,9 @@ class DivisionLog implements RaftLogAccess {
 
 	// A failure ends the reign, and the next one would begin at once while this member
 	// still leads: all sessions would connect again and again, and then back off.
-	private static CompletableFuture<RaftClientReply> outlastHandOver(RaftClientReply reply) {
-		return (reply.getException() instanceof LeaderSteppingDownException) ? new CompletableFuture<RaftClientReply>()
-			.completeOnTimeout(reply, HAND_OVER_MILLIS, TimeUnit.MILLISECONDS)
+	private CompletableFuture<RaftClientReply> outlastHandOver(RaftClientReply reply) {
+		return (reply.getException() instanceof LeaderSteppingDownException)
+				? this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(HAND_OVER_MILLIS)).thenApply((elapsed) -> reply)
 				: CompletableFuture.completedFuture(reply);
 	}
 

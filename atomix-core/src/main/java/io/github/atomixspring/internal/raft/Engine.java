@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.RestoreProgress;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.statemachine.ClusterBootstrap;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.Headroom;
@@ -62,6 +63,8 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	private final String cluster;
 
 	private final String node;
+
+	private final Scheduler scheduler;
 
 	private final Gateway gateway;
 
@@ -100,12 +103,13 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	 * @param partitions the number of partitions of the cluster
 	 * @param known the greatest feature level that the software knows
 	 */
-	Engine(String cluster, String node, int partitions, int known) {
+	Engine(String cluster, String node, int partitions, int known, Scheduler scheduler) {
+		this.scheduler = scheduler;
 		this.known = known;
 		this.cluster = cluster;
 		this.node = node;
 		this.partitions = partitions;
-		this.gateway = new Gateway(this, System::nanoTime, LEADER_WAIT);
+		this.gateway = new Gateway(this, scheduler::nanoTime, LEADER_WAIT);
 		this.backups = new PartitionBackups(this, this.gateway);
 	}
 
@@ -117,7 +121,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	public static List<ReplicaEngine> of(MemberConfig config) {
 		return IntStream.range(0, config.partitions())
 			.<ReplicaEngine>mapToObj((partition) -> new Engine(config.cluster(), config.self().id(),
-					config.partitions(), FeatureLevel.LATEST))
+					config.partitions(), FeatureLevel.LATEST, config.scheduler()))
 			.toList();
 	}
 
@@ -146,7 +150,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 		RatisStateMachine served = (RatisStateMachine) division.getStateMachine();
 		served.started();
 		this.clusterId = newClusterId;
-		this.log = new DivisionLog(division, served, check);
+		this.log = new DivisionLog(division, served, check, this.scheduler);
 		revive();
 	}
 
@@ -185,7 +189,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 
 	@Override
 	public CompletableFuture<Long> verify() {
-		return this.gateway.verify().orTimeout(5, TimeUnit.SECONDS);
+		return this.scheduler.orTimeout(this.gateway.verify(), TimeUnit.SECONDS.toNanos(5));
 	}
 
 	@Override
@@ -321,7 +325,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 		}
 		// Software that knows less than this began without.
 		return (this.known > FeatureLevel.RESTORE)
-				? ClusterBootstrap.next(state, System.currentTimeMillis(), this.founderLevel) : null;
+				? ClusterBootstrap.next(state, this.scheduler.wallMillis(), this.founderLevel) : null;
 	}
 
 	@Override

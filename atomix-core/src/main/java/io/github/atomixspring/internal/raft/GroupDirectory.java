@@ -40,7 +40,6 @@ import io.github.atomixspring.internal.storage.SpaceProbe;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.MD5FileUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -184,7 +183,7 @@ public final class GroupDirectory {
 	 * neither
 	 * @throws IOException if not all of it can be read
 	 */
-	public TermIndex end() throws IOException {
+	public LogPosition end() throws IOException {
 		prepare();
 		LogEnd end = LogEnd.read(this.log);
 		if (!end.whole()) {
@@ -192,10 +191,10 @@ public final class GroupDirectory {
 		}
 		long snapshot = lastSnapshot();
 		if (snapshot <= end.index()) {
-			return TermIndex.valueOf(end.term(), end.index());
+			return new LogPosition(end.term(), end.index());
 		}
 		Pattern term = Pattern.compile("snapshot\\.(\\d{1,18})_" + snapshot);
-		return TermIndex.valueOf(numbers(this.snapshots, term).max().orElseThrow(), snapshot);
+		return new LogPosition(numbers(this.snapshots, term).max().orElseThrow(), snapshot);
 	}
 
 	/**
@@ -211,7 +210,8 @@ public final class GroupDirectory {
 	static LogEntryProto onlyVoter(PeerInfo peer, long index) {
 		return LogEntryProto.newBuilder()
 			.setIndex(index)
-			.setConfigurationEntry(RaftConfigurationProto.newBuilder().addPeers(peer.toRaftPeer().getRaftPeerProto()))
+			.setConfigurationEntry(
+					RaftConfigurationProto.newBuilder().addPeers(RatisPeers.toRaftPeer(peer).getRaftPeerProto()))
 			.build();
 	}
 

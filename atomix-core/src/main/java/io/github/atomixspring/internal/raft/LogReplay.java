@@ -28,7 +28,6 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.SnapshotFile;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,10 +54,10 @@ public final class LogReplay {
 	 * over and changed, since the heap may have no room for a second one
 	 * @throws IOException if nothing can be read
 	 */
-	public static ReplicatedState stateAtEnd(Path directory, @Nullable StateMachine closed) throws IOException {
+	public static ReplicatedState stateAtEnd(Path directory, @Nullable AppliedState closed) throws IOException {
 		LogReplay replay = new LogReplay();
-		if (closed instanceof RatisStateMachine machine) {
-			replay.takeStateOf(machine);
+		if (closed != null) {
+			replay.takeStateOf(closed);
 		}
 		try {
 			replay.loadLaterSnapshot(directory.resolve(SnapshotLeftovers.DIRECTORY));
@@ -73,7 +72,7 @@ public final class LogReplay {
 		return replay.state;
 	}
 
-	private void takeStateOf(RatisStateMachine machine) {
+	private void takeStateOf(AppliedState machine) {
 		machine.whenApplied(-1, new StateTask() {
 
 			@Override

@@ -40,13 +40,13 @@ import org.apache.ratis.server.RaftServer;
  * It does not use the read index of Ratis 3.3.0, which takes one confirmation for good as
  * long as the commit index does not change, nor any clock. Needed up to Ratis 3.3.0.
  */
-public class QuorumCheck implements LeadershipCheck {
+class QuorumCheck implements LeadershipCheck {
 
 	private final RaftServer.Division division;
 
 	private final TermClient client;
 
-	public QuorumCheck(RaftServer.Division division, TermClient client) {
+	QuorumCheck(RaftServer.Division division, TermClient client) {
 		this.division = division;
 		this.client = client;
 	}

@@ -20,20 +20,15 @@ import java.io.File;
 import java.io.IOException;
 import java.lang.Thread.UncaughtExceptionHandler;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.peer.GroupIds;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.peer.TermClient;
@@ -41,6 +36,7 @@ import io.github.atomixspring.internal.port.Port;
 import io.github.atomixspring.internal.port.PortServices;
 import io.github.atomixspring.internal.replication.FollowerService;
 import io.github.atomixspring.internal.replication.Replication;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -71,7 +67,7 @@ import org.jspecify.annotations.Nullable;
  * One run of a Ratis server with a division for each partition, or none before it is in a
  * cluster. It cannot be started again.
  */
-public final class RaftNode {
+public final class RaftNode implements Consensus {
 
 	private static final long READY_PAUSE_MILLIS = 50;
 
@@ -85,6 +81,12 @@ public final class RaftNode {
 
 	private final Replication replication;
 
+	private final Divisions divisions;
+
+	private final TermClient terms;
+
+	private final Scheduler scheduler;
+
 	private final ClientId clientId = ClientId.randomId();
 
 	/**
@@ -92,7 +94,11 @@ public final class RaftNode {
 	 */
 	private volatile List<RaftGroupId> groups = List.of();
 
-	private RaftNode(RaftServer server, RaftThreads threads, Port port, Replication replication) {
+	private RaftNode(RaftServer server, RaftThreads threads, Port port, Replication replication, Divisions divisions,
+			TermClient terms, Scheduler scheduler) {
+		this.divisions = divisions;
+		this.terms = terms;
+		this.scheduler = scheduler;
 		this.port = port;
 		this.replication = replication;
 		this.server = server;
@@ -104,16 +110,17 @@ public final class RaftNode {
 	 * returns. A server that cannot start is closed.
 	 * @param config the configuration of the member
 	 * @param peer the id of the peer
-	 * @param groups the groups by partition; none if they are to be added later
+	 * @param initial the groups to open, or null if they are opened later
 	 * @param divisions makes the state machines of the divisions
 	 * @param services what the port offers beside Ratis
 	 * @param metrics takes the metrics of the server
 	 * @return the server
 	 * @throws IOException if the server cannot start
 	 */
-	public static RaftNode start(MemberConfig config, String peer, List<RaftGroup> groups, Divisions divisions,
-			PortServices services, RaftMetrics metrics) throws IOException {
+	static RaftNode start(MemberConfig config, String peer, @Nullable RaftGroups initial, Divisions divisions,
+			PortServices services, TermClient terms, RaftMetrics metrics) throws IOException {
 		disableExit();
+		List<RaftGroup> groups = (initial != null) ? RatisPeers.toRaftGroups(initial) : List.of();
 		Parameters parameters = new Parameters();
 		AtomicReference<@Nullable RaftNode> running = new AtomicReference<>();
 		CompletableFuture<RaftServer> built = new CompletableFuture<>();
@@ -140,7 +147,7 @@ public final class RaftNode {
 			RaftServer server = build(builder, properties, groups);
 			built.complete(server);
 			server.start();
-			RaftNode node = new RaftNode(server, threads, port, replication);
+			RaftNode node = new RaftNode(server, threads, port, replication, divisions, terms, config.scheduler());
 			if (groups.size() > 1) {
 				node.addGroups(groups);
 			}
@@ -218,19 +225,6 @@ public final class RaftNode {
 	}
 
 	/**
-	 * Returns the groups of the partitions of a cluster.
-	 * @param partitions their number
-	 * @param peers the peers; none if the leaders are to add this one
-	 * @return the groups by partition
-	 */
-	public static List<RaftGroup> groups(String clusterId, int partitions, Collection<PeerInfo> peers) {
-		List<RaftPeer> all = peers.stream().map(PeerInfo::toRaftPeer).toList();
-		return IntStream.range(0, partitions)
-			.mapToObj((partition) -> RaftGroup.valueOf(RaftGroupId.valueOf(GroupIds.of(clusterId, partition)), all))
-			.toList();
-	}
-
-	/**
 	 * Returns the peers with which a listener waits to be added. With none at all, Ratis
 	 * takes it for a voter until it starts again. Needed up to Ratis 3.3.0.
 	 * @param peer its id
@@ -239,12 +233,12 @@ public final class RaftNode {
 		return List.of(new PeerInfo(peer, address, true));
 	}
 
-	/**
-	 * Adds the divisions of all partitions.
-	 * @param added their groups by partition
-	 * @throws IOException if one cannot be added
-	 */
-	public void addGroups(List<RaftGroup> added) throws IOException {
+	@Override
+	public void openGroups(RaftGroups opened) throws IOException {
+		addGroups(RatisPeers.toRaftGroups(opened));
+	}
+
+	private void addGroups(List<RaftGroup> added) throws IOException {
 		for (RaftGroup group : added) {
 			this.replication.add(group);
 			RaftClientReply reply = this.server.groupManagement(GroupManagementRequest.newAdd(this.clientId,
@@ -256,12 +250,10 @@ public final class RaftNode {
 		this.groups = added.stream().map(RaftGroup::getGroupId).toList();
 	}
 
-	/**
-	 * Closes the divisions of all partitions, and keeps their directories.
-	 * @throws IOException if one cannot be closed
-	 */
-	public void removeGroups() throws IOException {
-		divisions().forEach(ApplyThread::stop);
+	@Override
+	public List<RaftStatus> closeGroups() throws IOException {
+		List<RaftServer.Division> closed = divisions();
+		closed.forEach(ApplyThread::stop);
 		List<RaftGroupId> removed = this.groups;
 		this.groups = List.of();
 		this.threads.endEvictions();
@@ -273,6 +265,38 @@ public final class RaftNode {
 			}
 		}
 		this.threads.endAll();
+		return closed.stream().map(DivisionStatus::of).toList();
+	}
+
+	@Override
+	public @Nullable RaftStatus status(int partition) {
+		RaftServer.Division division = division(partition);
+		return (division != null) ? DivisionStatus.of(division) : null;
+	}
+
+	@Override
+	public void serve(int partition) {
+		RaftServer.Division division = division(partition);
+		if (division != null) {
+			// Reads are confirmed over the connections of the replication where possible.
+			this.divisions.serve(partition, division, new QuorumCheck(division, this.replication.terms(this.terms)));
+		}
+	}
+
+	@Override
+	public @Nullable AppliedState state(int partition) {
+		RaftServer.Division division = division(partition);
+		return (division != null && division.getStateMachine() instanceof AppliedState state) ? state : null;
+	}
+
+	@Override
+	public CompletableFuture<Void> confirmLeadership(int partition) {
+		RaftServer.Division division = division(partition);
+		return (division != null) ? new QuorumCheck(division, this.terms).confirm() : noDivision();
+	}
+
+	private static CompletableFuture<Void> noDivision() {
+		return CompletableFuture.failedFuture(new UnavailableException("There is no division", null));
 	}
 
 	/**
@@ -328,18 +352,7 @@ public final class RaftNode {
 		}
 	}
 
-	/**
-	 * Returns what confirms the leadership of a division.
-	 * @param client asks members that the leader has no wire to
-	 */
-	public LeadershipCheck leadershipCheck(RaftServer.Division division, TermClient client) {
-		return new QuorumCheck(division, this.replication.terms(client));
-	}
-
-	/**
-	 * Returns why the server can no longer take part. Ratis never recovers from that.
-	 * @return the problem, or null
-	 */
+	@Override
 	public @Nullable String problem() {
 		LifeCycle.State state = this.server.getLifeCycleState();
 		if (state != LifeCycle.State.RUNNING) {
@@ -382,23 +395,20 @@ public final class RaftNode {
 	}
 
 	/**
-	 * Takes a new incarnation of a node into a partition, for those before if there are
-	 * any. This member must lead it. If it fails, it can be done again and goes on from
-	 * there.
+	 * {@inheritDoc}
 	 * <p>
-	 * No change takes one vote and gives another: if the leader of Ratis 3.3.0 is elected
-	 * again in the middle, two majorities could answer. The old vote goes first, since it
-	 * is that of one who is gone and would only be missing. Needed up to Ratis 3.3.0.
-	 * @param partition the number of the partition
-	 * @param added the new incarnation
-	 * @return completes when the change is committed, or fails
+	 * No single change removes one voter and adds another: if the leader of Ratis 3.3.0
+	 * is elected again during joint consensus, two majorities could commit. The old
+	 * incarnation is removed first, since it is gone and its vote would only be missing.
+	 * Needed up to Ratis 3.3.0.
 	 */
-	public CompletableFuture<Void> replace(int partition, PeerInfo added) {
+	@Override
+	public CompletableFuture<Void> addPeer(int partition, PeerInfo added) {
 		RaftServer.Division division = division(partition);
 		boolean former = division != null && PeerInfo.listOf(division.getRaftConf())
 			.stream()
 			.anyMatch((peer) -> peer.node().equals(added.node()) && (!peer.listener() || peer.id().equals(added.id())));
-		CompletableFuture<Void> ready = (former) ? remove(partition, added.node())
+		CompletableFuture<Void> ready = (former) ? removePeer(partition, added.node())
 				: CompletableFuture.completedFuture(null);
 		return ready.thenCompose((done) -> change(partition, (peers) -> {
 			peers.removeIf((peer) -> peer.node().equals(added.node()));
@@ -406,20 +416,15 @@ public final class RaftNode {
 		}));
 	}
 
-	/**
-	 * Removes a node from a partition. This member must lead it.
-	 * @param partition the number of the partition
-	 * @param node the id of the node, not of this one
-	 * @return completes when the change is committed, or fails
-	 */
-	public CompletableFuture<Void> remove(int partition, String node) {
+	@Override
+	public CompletableFuture<Void> removePeer(int partition, String node) {
 		return change(partition, (peers) -> peers.removeIf((peer) -> peer.node().equals(node)));
 	}
 
 	private CompletableFuture<Void> change(int partition, Consumer<List<PeerInfo>> change) {
 		RaftServer.Division division = division(partition);
 		if (division == null) {
-			return CompletableFuture.failedFuture(new UnavailableException("There is no division", null));
+			return noDivision();
 		}
 		List<PeerInfo> current = PeerInfo.listOf(division.getRaftConf());
 		List<PeerInfo> changed = new ArrayList<>(current);
@@ -445,29 +450,15 @@ public final class RaftNode {
 	}
 
 	private static List<RaftPeer> peers(List<PeerInfo> peers, boolean listener) {
-		return peers.stream().filter((peer) -> peer.listener() == listener).map(PeerInfo::toRaftPeer).toList();
+		return peers.stream().filter((peer) -> peer.listener() == listener).map(RatisPeers::toRaftPeer).toList();
 	}
 
-	/**
-	 * Hands all leaderships of this member to the followers with the longest logs.
-	 * @param timeoutMillis how long that may take
-	 * @return completes when others lead, or fails
-	 */
-	public CompletableFuture<Void> handOver(long timeoutMillis) {
-		return CompletableFuture.allOf(IntStream.range(0, this.groups.size())
-			.mapToObj((partition) -> handOver(partition, timeoutMillis))
-			.toArray(CompletableFuture<?>[]::new));
-	}
-
-	/**
-	 * Hands the leadership of a partition to the follower with the longest log, if this
-	 * member has it.
-	 * @param partition the number of the partition
-	 * @param timeoutMillis how long that may take
-	 * @return completes when another member leads, or fails
-	 */
-	public CompletableFuture<Void> handOver(int partition, long timeoutMillis) {
+	@Override
+	public CompletableFuture<Void> transferLeadership(int partition, @Nullable String peer, long timeoutMillis) {
 		RaftServer.Division division = division(partition);
+		if (peer != null) {
+			return (division != null) ? transfer(division, RaftPeerId.valueOf(peer), timeoutMillis) : noDivision();
+		}
 		if (division == null || !division.getInfo().isLeader() || division.getRaftConf().getCurrentPeers().size() < 2) {
 			return CompletableFuture.completedFuture(null);
 		}
@@ -485,30 +476,16 @@ public final class RaftNode {
 				: CompletableFuture.completedFuture(null);
 	}
 
-	/**
-	 * Hands the leadership of a partition to another member. This member must lead it.
-	 * @param partition the number of the partition
-	 * @param peer the peer of that member
-	 * @param timeoutMillis how long that may take
-	 * @return completes when that member leads, or fails
-	 */
-	public CompletableFuture<Void> handOverTo(int partition, RaftPeerId peer, long timeoutMillis) {
-		RaftServer.Division division = division(partition);
-		return (division != null) ? transfer(division, peer, timeoutMillis)
-				: CompletableFuture.failedFuture(new UnavailableException("There is no division", null));
-	}
-
 	private CompletableFuture<Void> transfer(RaftServer.Division division, RaftPeerId successor, long timeoutMillis) {
-		long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+		long deadline = this.scheduler.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
 		return requestTransfer(division, successor, timeoutMillis).exceptionallyCompose((failure) -> {
-			long left = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime()) - READY_PAUSE_MILLIS;
+			long left = TimeUnit.NANOSECONDS.toMillis(deadline - this.scheduler.nanoTime()) - READY_PAUSE_MILLIS;
 			if (left <= 0 || !(AtomixException.unwrap(failure) instanceof LeaderNotReadyException)) {
 				return CompletableFuture.failedFuture(failure);
 			}
 			// A leader of this moment, which will be ready with its first entry.
-			Executor later = CompletableFuture.delayedExecutor(READY_PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-			return CompletableFuture.supplyAsync(() -> transfer(division, successor, left), later)
-				.thenCompose(Function.identity());
+			return this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(READY_PAUSE_MILLIS))
+				.thenComposeAsync((elapsed) -> transfer(division, successor, left));
 		});
 	}
 
@@ -538,9 +515,7 @@ public final class RaftNode {
 		}
 	}
 
-	/**
-	 * Closes the server. Must not be called by one of its own threads.
-	 */
+	@Override
 	public void close() {
 		this.threads.expectEnd();
 		divisions().forEach(ApplyThread::stop);
@@ -562,7 +537,14 @@ public final class RaftNode {
 	/**
 	 * Makes the state machines of divisions, and names their partitions.
 	 */
-	public interface Divisions extends StateMachine.Registry {
+	interface Divisions extends StateMachine.Registry {
+
+		/**
+		 * Lets the engine of a partition serve its division.
+		 * @param check confirms for reads that the division leads
+		 */
+		default void serve(int partition, RaftServer.Division division, LeadershipCheck check) {
+		}
 
 		/**
 		 * Returns the partition of a group for metrics.

@@ -67,7 +67,7 @@ import org.slf4j.LoggerFactory;
  * again after each restart, which is what a member is for that the others have outgrown.
  * What is thrown for lack of memory closes that of this member, which is rebuilt.
  */
-class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica {
+class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalReader, Replica {
 
 	private static final Logger logger = LoggerFactory.getLogger(RatisStateMachine.class);
 
@@ -342,12 +342,8 @@ class RatisStateMachine extends BaseStateMachine implements LocalReader, Replica
 		}
 	}
 
-	/**
-	 * Runs a task while the state stands still, once the given index is applied.
-	 * @param index the log index
-	 * @param task the task, with the state and the index applied; must not block
-	 */
-	void whenApplied(long index, StateTask task) {
+	@Override
+	public void whenApplied(long index, StateTask task) {
 		this.lock.lock();
 		try {
 			if (this.broken) {

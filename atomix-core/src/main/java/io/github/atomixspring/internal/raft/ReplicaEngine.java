@@ -19,14 +19,10 @@ package io.github.atomixspring.internal.raft;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.gateway.ServingLease;
-import io.github.atomixspring.internal.link.LinkAcceptor;
-import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.peer.CapturedState;
 import io.github.atomixspring.internal.peer.RestoreProgress;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.storage.Headroom;
-import io.github.atomixspring.metrics.ReplicaStatistics;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes the state machine of a division and the gateway that serves it.
  */
-public interface ReplicaEngine {
+public interface ReplicaEngine extends ServingEngine {
 
 	/**
 	 * Makes the state machine of a division that is about to be built. The one before is
@@ -59,12 +55,6 @@ public interface ReplicaEngine {
 	void serve(RaftServer.Division division, String clusterId, LeadershipCheck check);
 
 	/**
-	 * Returns the id of the cluster that was served last.
-	 * @return the id, or an empty string if none was served yet
-	 */
-	String clusterId();
-
-	/**
 	 * Returns what takes the state from one division of this engine to the next.
 	 * @return the carryover; by default one that never has a state
 	 */
@@ -73,70 +63,15 @@ public interface ReplicaEngine {
 	}
 
 	/**
-	 * Stops serving: links are redirected and closed. Another division may be served
-	 * later. Does nothing if none is served.
-	 */
-	void stop();
-
-	/**
-	 * Returns the gateway, which redirects links while it does not lead.
-	 */
-	LinkAcceptor acceptor();
-
-	/**
-	 * Limits for how long the state is served.
-	 * @param mandate the limit
-	 */
-	void limitBy(ServingLease mandate);
-
-	/**
-	 * Returns the greatest number that the state has given, as far as it is applied here.
-	 */
-	long lastNumber();
-
-	/**
-	 * Returns whether this member leads.
-	 */
-	boolean isLeading();
-
-	/**
-	 * Returns the address of the leader if that is another member.
-	 * @return {@code host:port}, or null if this member leads or knows no leader
-	 */
-	@Nullable String remoteLeader();
-
-	/**
-	 * Returns the reader of the local state.
-	 */
-	LocalReader localReader();
-
-	/**
 	 * Returns what is known of the state machine.
 	 */
 	EngineStatus status();
-
-	/**
-	 * Returns what was counted.
-	 * @return the figures
-	 */
-	ReplicaStatistics statistics();
 
 	/**
 	 * Makes every member compute the digest of its state at one index.
 	 * @return the index; fails if this member does not lead
 	 */
 	CompletableFuture<Long> verify();
-
-	/**
-	 * Returns the greatest feature level that is known here.
-	 */
-	int knownLevel();
-
-	/**
-	 * Returns the feature level of the state.
-	 * @return the level as far as the log is applied, the first one if there is no state
-	 */
-	int level();
 
 	/**
 	 * Finds the clients that would get wrong answers at the next feature level. This

@@ -37,7 +37,7 @@ import org.apache.ratis.util.ProtoUtils;
 /**
  * Lets a vote out only when its term is marked: {@link TermRecovery} says what for.
  */
-public final class VoteGuard implements ServerInterceptor {
+final class VoteGuard implements ServerInterceptor {
 
 	private static final String REQUEST_VOTE = RaftServerProtocolServiceGrpc.getRequestVoteMethod().getFullMethodName();
 
@@ -49,7 +49,7 @@ public final class VoteGuard implements ServerInterceptor {
 	 * Creates a guard.
 	 * @param directories returns the directory of a group
 	 */
-	public VoteGuard(Function<String, Path> directories) {
+	VoteGuard(Function<String, Path> directories) {
 		this.directories = directories;
 	}
 

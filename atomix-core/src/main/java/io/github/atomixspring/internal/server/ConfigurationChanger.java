@@ -259,7 +259,7 @@ final class ConfigurationChanger {
 		return tell(peer, JoinRequest.LISTENER)
 			.thenCompose((told) -> (told.outcome() == ChangeReply.DONE)
 					? commit("takes the vote of node '" + request.node() + "' in partition " + request.partition(),
-							() -> leader.remove(request.partition(), request.node()))
+							() -> leader.removePeer(request.partition(), request.node()))
 					: reply(told))
 			.thenApply((taken) -> (taken.outcome() == ChangeReply.DONE && request.partition() == 0)
 					? ChangeReply.unknown(comesBack(request.node(), null)) : taken);
@@ -325,7 +325,7 @@ final class ConfigurationChanger {
 		// It may expect to come back, from a change of its vote that was given up.
 		Supplier<CompletableFuture<ChangeReply>> removal = () -> tell(peer, JoinRequest.AS_BEFORE)
 			.thenCompose((told) -> commit("removes node '" + request.node() + "' from partition " + request.partition(),
-					() -> leader.remove(request.partition(), request.node())));
+					() -> leader.removePeer(request.partition(), request.node())));
 		return (peer.listener()) ? removal.get()
 				: takeVote(leader, peers, request, "start the others first, or force the removal", removal);
 	}
@@ -388,7 +388,7 @@ final class ConfigurationChanger {
 	}
 
 	private static CompletableFuture<ChangeReply> handOver(RaftNode leader, int partition) {
-		return leader.handOver(partition, HAND_OVER_MILLIS)
+		return leader.transferLeadership(partition, null, HAND_OVER_MILLIS)
 			.thenApply((done) -> ChangeReply.again("the leadership is being handed over"))
 			.exceptionally((ex) -> ChangeReply.again("the leadership cannot be handed over: " + ex.getMessage()));
 	}

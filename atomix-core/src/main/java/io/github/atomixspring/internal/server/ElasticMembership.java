@@ -28,11 +28,11 @@ import io.github.atomixspring.internal.elastic.ElasticNode;
 import io.github.atomixspring.internal.elastic.ElasticStatus;
 import io.github.atomixspring.internal.raft.FormerPeers;
 import io.github.atomixspring.internal.raft.PeerReconnector;
+import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.RestartPolicy;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
-import org.apache.ratis.protocol.RaftGroup;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -88,7 +88,7 @@ final class ElasticMembership implements Membership {
 	}
 
 	@Override
-	public List<RaftGroup> prepare() {
+	public @Nullable RaftGroups prepare() {
 		return this.elasticNode.prepare();
 	}
 

@@ -42,12 +42,12 @@ import io.github.atomixspring.internal.raft.GroupDirectory;
 import io.github.atomixspring.internal.raft.KnownLeader;
 import io.github.atomixspring.internal.raft.PeerReconnector;
 import io.github.atomixspring.internal.raft.PendingRejoin;
+import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
 import io.github.atomixspring.internal.raft.RestartPolicy;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.storage.StorageDirectory;
-import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -160,7 +160,7 @@ final class FixedMembership implements Membership {
 	}
 
 	@Override
-	public List<RaftGroup> prepare() {
+	public @Nullable RaftGroups prepare() {
 		this.joining = null;
 		GroupDirectory.prepareAll(this.storage);
 		if (this.storage.metadata().phase() == NodeMetadata.Phase.FORMED && !this.comeback.isDue()) {
@@ -173,7 +173,7 @@ final class FixedMembership implements Membership {
 			this.comeback.end();
 		}
 		NodeMetadata metadata = this.storage.metadata();
-		return (metadata.clusterId() != null) ? groups(metadata) : List.of();
+		return (metadata.clusterId() != null) ? groups(metadata) : null;
 	}
 
 	@Override
@@ -203,9 +203,7 @@ final class FixedMembership implements Membership {
 				CommitWatermark mark = CommitWatermark.read(this.storage.groupDirectory(metadata, partition));
 				mark.check(lastIndex(division));
 				this.commitMarks.put(partition, mark);
-				this.engines.get(partition)
-					.serve(division, Objects.requireNonNull(metadata.clusterId()),
-							node.leadershipCheck(division, this.client));
+				node.serve(partition);
 			}
 		}
 	}
@@ -236,13 +234,13 @@ final class FixedMembership implements Membership {
 		}
 	}
 
-	private List<RaftGroup> groups(NodeMetadata metadata) {
+	private RaftGroups groups(NodeMetadata metadata) {
 		List<PeerInfo> peers = metadata.peers().stream().map(this.roster::current).toList();
 		if (metadata.phase() == NodeMetadata.Phase.JOINING && this.config.self().listener()
 				&& metadata.role() != JoinRequest.VOTER) {
 			peers = RaftNode.peersOfNewListener(metadata.peer(), this.config.self().address());
 		}
-		return RaftNode.groups(Objects.requireNonNull(metadata.clusterId()), metadata.partitions(), peers);
+		return new RaftGroups(Objects.requireNonNull(metadata.clusterId()), metadata.partitions(), peers);
 	}
 
 	@Override
@@ -317,7 +315,7 @@ final class FixedMembership implements Membership {
 	private void enter(RaftNode node, NodeMetadata metadata, NodeState state) throws IOException {
 		// First on disk: what was announced must not be forgotten.
 		this.storage.update(metadata);
-		node.addGroups(groups(metadata));
+		node.openGroups(groups(metadata));
 		serve(node);
 		this.view.set(state, null);
 	}

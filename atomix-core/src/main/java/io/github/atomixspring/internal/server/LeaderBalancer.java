@@ -37,7 +37,6 @@ import io.github.atomixspring.internal.raft.KnownLeader;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.runtime.BackOff;
 import io.github.atomixspring.internal.runtime.Interval;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
@@ -175,7 +174,7 @@ final class LeaderBalancer {
 		}
 		logger.info("Node '{}' hands the leadership of partition {} over to node '{}', which leads fewer", this.self,
 				move.partition(), move.receiver());
-		return node.handOverTo(move.partition(), RaftPeerId.valueOf(receiver.peer()), HAND_OVER_MILLIS)
+		return node.transferLeadership(move.partition(), receiver.peer(), HAND_OVER_MILLIS)
 			.thenApply((done) -> true)
 			.orTimeout(2 * HAND_OVER_MILLIS, TimeUnit.MILLISECONDS);
 	}

@@ -68,7 +68,7 @@ final class MemberAdmission {
 			.alone(() -> this.levels.mark(member, added.id(), level()).thenCompose((marked) -> {
 				logger.info("Node '{}' takes {} of node '{}' into partition {}{}", this.node, added.id(), added.node(),
 						partition, (added.listener()) ? " as a listener" : "");
-				return leader.replace(partition, added);
+				return leader.addPeer(partition, added);
 			})));
 	}
 

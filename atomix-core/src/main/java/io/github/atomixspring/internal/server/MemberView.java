@@ -311,7 +311,7 @@ final class MemberView {
 										.toList()));
 		}
 		return (target.equals(self)) ? CompletableFuture.completedFuture(null)
-				: current.handOverTo(partition, peer, timeout.toMillis());
+				: current.transferLeadership(partition, peer.toString(), timeout.toMillis());
 	}
 
 	private static Role role(DivisionInfo info) {

@@ -17,11 +17,10 @@
 package io.github.atomixspring.internal.server;
 
 import java.io.IOException;
-import java.util.List;
 
+import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.primitive.AtomixException;
-import org.apache.ratis.protocol.RaftGroup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +41,7 @@ interface Membership {
 	 * @return the groups of its partitions, or none if it is not in a cluster yet
 	 * @throws AtomixException if its directory must not be used
 	 */
-	List<RaftGroup> prepare();
+	@Nullable RaftGroups prepare();
 
 	/**
 	 * A server was started.

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 
 import io.github.atomixspring.internal.raft.RaftNode;
 import org.jspecify.annotations.Nullable;
@@ -53,13 +54,17 @@ final class ServerClosing {
 	 * Hands over the leadership of a server, if it has it.
 	 * @param timeout how long that may take; zero for not at all
 	 */
-	void handOver(RaftNode server, Duration timeout) {
+	void handOver(RaftNode server, int partitions, Duration timeout) {
 		long millis = timeout.toMillis();
 		if (millis == 0) {
 			return;
 		}
 		try {
-			server.handOver(millis).get(millis, TimeUnit.MILLISECONDS);
+			CompletableFuture
+				.allOf(IntStream.range(0, partitions)
+					.mapToObj((partition) -> server.transferLeadership(partition, null, millis))
+					.toArray(CompletableFuture<?>[]::new))
+				.get(millis, TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException | TimeoutException | RuntimeException ex) {
 			logger.info("Leadership of node '{}' was not handed over: {}", this.node, ex.toString());

@@ -31,7 +31,6 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.storage.Headroom;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -160,7 +159,7 @@ final class SpaceMonitor {
 			.max(Comparator.comparingLong((answer) -> answer.lastIndex(partition)))
 			.orElseThrow();
 		logger.warn("{}: it hands the leadership over to '{}'", this.headroom.shortage(), successor.node());
-		node.handOverTo(partition, RaftPeerId.valueOf(successor.peer()), HAND_OVER_MILLIS).exceptionally((ex) -> {
+		node.transferLeadership(partition, successor.peer(), HAND_OVER_MILLIS).exceptionally((ex) -> {
 			logger.warn("The leadership could not be handed over to '{}', which is tried again: {}", successor.node(),
 					String.valueOf(ex.getMessage()));
 			return null;

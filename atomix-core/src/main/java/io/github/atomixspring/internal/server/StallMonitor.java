@@ -30,7 +30,6 @@ import io.github.atomixspring.internal.raft.DivisionProgress;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.Stall;
 import io.github.atomixspring.internal.raft.StallDetector;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -155,7 +154,7 @@ final class StallMonitor implements AutoCloseable {
 				String successor = Objects.requireNonNull(stall.successor());
 				logger.warn("Node '{}' hands the leadership over to '{}': {}", this.self, PeerInfo.nodeOf(successor),
 						text);
-				node.handOverTo(partition, RaftPeerId.valueOf(successor), HAND_OVER_MILLIS).exceptionally((ex) -> {
+				node.transferLeadership(partition, successor, HAND_OVER_MILLIS).exceptionally((ex) -> {
 					logger.warn("The leadership could not be handed over to '{}', which is tried again: {}",
 							PeerInfo.nodeOf(successor), String.valueOf(ex.getMessage()));
 					return null;

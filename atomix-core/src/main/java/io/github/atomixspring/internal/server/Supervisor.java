@@ -29,25 +29,19 @@ import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.elastic.ElasticConfig;
 import io.github.atomixspring.internal.elastic.ElasticNode;
-import io.github.atomixspring.internal.peer.GroupIds;
 import io.github.atomixspring.internal.peer.NodeClient;
-import io.github.atomixspring.internal.peer.NodeMetadata;
-import io.github.atomixspring.internal.peer.NodeService;
 import io.github.atomixspring.internal.peer.StartFailures;
 import io.github.atomixspring.internal.port.OwnCertificate;
-import io.github.atomixspring.internal.port.PortServices;
 import io.github.atomixspring.internal.raft.FileMonitor;
+import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.RaftNodeFactory;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
-import io.github.atomixspring.internal.raft.VoteGuard;
 import io.github.atomixspring.internal.runtime.BackOff;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.primitive.AtomixException;
-import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.RaftGroupId;
-import org.apache.ratis.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -97,9 +91,7 @@ final class Supervisor {
 
 	private final ServerClosing closing;
 
-	private final PortServices services;
-
-	private final RaftMetrics metrics;
+	private final RaftNodeFactory servers;
 
 	private final ScheduledExecutorService executor;
 
@@ -117,7 +109,6 @@ final class Supervisor {
 		this.engines = List.copyOf(engines);
 
 		this.storage = storage;
-		this.metrics = metrics;
 		this.client = new NodeClient(config.self().id(), config.tls());
 		MemberList roster = new MemberList(config, storage);
 		this.headroom = headroom;
@@ -143,8 +134,7 @@ final class Supervisor {
 		this.closing = new ServerClosing(config.self().id());
 		PeerRequestHandler answers = new PeerRequestHandler(context, this.changes, this.levels, calls, claims,
 				this.elasticNode);
-		this.services = new PortServices(engines.stream().map(ReplicaEngine::acceptor).toList(),
-				List.of(NodeService.define(answers)), List.of(new VoteGuard(storage::groupDirectory)), filter);
+		this.servers = new RaftNodeFactory(config, engines, storage, headroom, this.client, answers, filter, metrics);
 		this.executor = Executors.newSingleThreadScheduledExecutor((task) -> {
 			Thread thread = new Thread(task, "atomix-" + config.self().id() + "-supervisor");
 			thread.setDaemon(true);
@@ -236,11 +226,10 @@ final class Supervisor {
 		int current = ++this.generation;
 		this.fileWatch.repairDirectory();
 		this.headroom.measure();
-		List<RaftGroup> groups = this.membership.prepare();
+		RaftGroups groups = this.membership.prepare();
 		RaftNode node;
 		try {
-			node = RaftNode.start(this.config, this.storage.metadata().peer(), groups, new PartitionDivisions(current),
-					this.services, this.metrics);
+			node = this.servers.start(groups, (reason, cause) -> failed(current, reason, cause));
 		}
 		catch (IOException | RuntimeException ex) {
 			Failure reported = this.failure.getAndSet(null);
@@ -255,20 +244,6 @@ final class Supervisor {
 			this.closing.close(node::close);
 			throw ex;
 		}
-	}
-
-	private StateMachine newStateMachine(RaftGroupId group, int current) {
-		NodeMetadata metadata = this.storage.metadata();
-		String clusterId = metadata.clusterId();
-		int partition = (clusterId != null) ? GroupIds.partitionOf(clusterId, this.engines.size(), group.getUuid())
-				: -1;
-		if (partition < 0) {
-			throw new IllegalStateException("The directory " + this.storage.path()
-					+ " has the log of a Raft group that is none of cluster '" + metadata.cluster() + "': " + group);
-		}
-		String prefix = (this.engines.size() > 1) ? "Partition " + partition + ": " : "";
-		return this.engines.get(partition)
-			.newStateMachine((reason, cause) -> failed(current, prefix + reason, cause), this.headroom);
 	}
 
 	private void failed(int source, String reason, @Nullable Throwable cause) {
@@ -396,7 +371,7 @@ final class Supervisor {
 		RaftNode node = this.view.node();
 		if (node != null) {
 			this.membership.mark(node);
-			this.closing.handOver(node, handOver);
+			this.closing.handOver(node, this.engines.size(), handOver);
 			this.engines.forEach(ReplicaEngine::stop);
 			this.view.serves(null);
 			this.closing.close(node::close);
@@ -426,36 +401,6 @@ final class Supervisor {
 			this.storage.close();
 			this.membership.closed();
 		});
-	}
-
-	/**
-	 * Makes the divisions of one server.
-	 */
-	private final class PartitionDivisions implements RaftNode.Divisions {
-
-		private final int source;
-
-		PartitionDivisions(int source) {
-			this.source = source;
-		}
-
-		@Override
-		public StateMachine apply(RaftGroupId group) {
-			return newStateMachine(group, this.source);
-		}
-
-		@Override
-		public @Nullable Integer partition(String group) {
-			String clusterId = Supervisor.this.storage.metadata().clusterId();
-			int count = Supervisor.this.engines.size();
-			for (int partition = 0; count > 1 && clusterId != null && partition < count; partition++) {
-				if (RaftGroupId.valueOf(GroupIds.of(clusterId, partition)).toString().equals(group)) {
-					return partition;
-				}
-			}
-			return null;
-		}
-
 	}
 
 	/**

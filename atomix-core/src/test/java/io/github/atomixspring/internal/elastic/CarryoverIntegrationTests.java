@@ -152,7 +152,7 @@ class CarryoverIntegrationTests {
 			assertThat(directory.resolve("atomix.json")).exists();
 			assertThat(directory.resolve("atomix.lock")).exists();
 			assertThat(files(directory, "raft-meta.conf")).hasSize(1);
-			assertThat(new GroupDirectory(copyOfGroup(directory)).end().getIndex()).isGreaterThanOrEqualTo(last);
+			assertThat(new GroupDirectory(copyOfGroup(directory)).end().index()).isGreaterThanOrEqualTo(last);
 			assertThat(files(directory, "snapshot\\.\\d+_\\d+")).isNotEmpty();
 		});
 		map(node).put(ENTRIES, "after");

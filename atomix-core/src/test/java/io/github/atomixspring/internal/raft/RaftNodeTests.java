@@ -30,6 +30,7 @@ import java.util.stream.LongStream;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.peer.TermClient;
 import io.github.atomixspring.internal.port.PortServices;
 import io.github.atomixspring.internal.server.EngineSeams;
 import io.github.atomixspring.internal.server.Leftovers;
@@ -45,7 +46,6 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.MetadataProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
-import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.statemachine.StateMachine;
@@ -64,6 +64,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RaftNodeTests {
 
 	private static final PortServices NO_SERVICES = new PortServices(List.of(), List.of(), List.of(), null);
+
+	private static final TermClient NO_PEERS = (address, group, peer) -> CompletableFuture
+		.failedFuture(new IOException("There is no other peer"));
 
 	@TempDir
 	private Path directory;
@@ -124,7 +127,7 @@ class RaftNodeTests {
 			.withRaftProperties(
 					Map.of("raft.server.log.queue.element-limit", "1", "raft.server.log.force.sync.num", "1"));
 		// Without peers it waits for a leader, whose part the test plays.
-		List<RaftGroup> groups = RaftNode.groups(UUID.randomUUID().toString(), 1, List.of());
+		RaftGroups groups = new RaftGroups(UUID.randomUUID().toString(), 1, List.of());
 		RaftNode node = RaftNode.start(config, "full@1", groups, (group) -> new BaseStateMachine() {
 
 			@Override
@@ -132,7 +135,7 @@ class RaftNodeTests {
 				return CompletableFuture.completedFuture(disk.join());
 			}
 
-		}, NO_SERVICES, new RaftMetrics());
+		}, NO_SERVICES, NO_PEERS, new RaftMetrics());
 		RaftLog log = node.division().getRaftLog();
 		Thread connection = new Thread(() -> log.append(LongStream.range(0, 10)
 			.mapToObj((index) -> LogEntryProto.newBuilder()
@@ -148,7 +151,7 @@ class RaftNodeTests {
 		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> node.problem() != null);
 		node.close();
 		RaftNode next = RaftNode.start(config, "full@1", groups, (group) -> new BaseStateMachine(), NO_SERVICES,
-				new RaftMetrics());
+				NO_PEERS, new RaftMetrics());
 		try {
 			assertThat(next.problem()).isNull();
 			Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> !connection.isAlive());
@@ -189,8 +192,8 @@ class RaftNodeTests {
 		Member self = new Member(id, "127.0.0.1", port);
 		ServerConfig config = ServerConfig.of("test", self.id(), List.of(self), this.directory);
 		PeerInfo peer = new PeerInfo(id + "@1", "127.0.0.1:" + port);
-		return RaftNode.start(config, peer.id(), RaftNode.groups(UUID.randomUUID().toString(), 1, List.of(peer)),
-				(group) -> stateMachine, NO_SERVICES, metrics);
+		return RaftNode.start(config, peer.id(), new RaftGroups(UUID.randomUUID().toString(), 1, List.of(peer)),
+				(group) -> stateMachine, NO_SERVICES, NO_PEERS, metrics);
 	}
 
 }

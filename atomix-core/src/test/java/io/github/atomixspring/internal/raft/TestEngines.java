@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.internal.gateway.DivisionListener;
 import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.Headroom;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
@@ -50,7 +51,7 @@ public final class TestEngines {
 	 * @param known the greatest feature level that the software knows
 	 */
 	public static ReplicaEngine create(String cluster, String node, int known) {
-		return new Engine(cluster, node, 1, known);
+		return new Engine(cluster, node, 1, known, Scheduler.system(node));
 	}
 
 	/**
@@ -60,7 +61,7 @@ public final class TestEngines {
 	 * @param beforeStart called before the state machine of a server is made
 	 */
 	public static ReplicaEngine withStart(String cluster, String node, Runnable beforeStart) {
-		return new Engine(cluster, node, 1, FeatureLevel.LATEST) {
+		return new Engine(cluster, node, 1, FeatureLevel.LATEST, Scheduler.system(node)) {
 
 			@Override
 			public StateMachine newStateMachine(FailureListener failures, Headroom headroom) {
@@ -79,7 +80,7 @@ public final class TestEngines {
 	 * file
 	 */
 	public static ReplicaEngine withForce(String cluster, String node, Runnable beforeForce) {
-		return new Engine(cluster, node, 1, FeatureLevel.LATEST) {
+		return new Engine(cluster, node, 1, FeatureLevel.LATEST, Scheduler.system(node)) {
 
 			@Override
 			RatisStateMachine create(SnapshotStore snapshots, DivisionListener listener, FailureListener failures,
@@ -112,7 +113,7 @@ public final class TestEngines {
 	 * @param afterReading called in the thread that loads, before Ratis goes on
 	 */
 	public static ReplicaEngine withReload(String cluster, String node, Runnable afterReading) {
-		return new Engine(cluster, node, 1, FeatureLevel.LATEST) {
+		return new Engine(cluster, node, 1, FeatureLevel.LATEST, Scheduler.system(node)) {
 
 			@Override
 			RatisStateMachine create(SnapshotStore snapshots, DivisionListener listener, FailureListener failures,

@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.util.List;
 
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.server.ServerConfig;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -46,7 +45,7 @@ class ReplicationTests {
 		Replication replication = new Replication(ServerConfig.of("test", "n1", List.of(self), Path.of("unused")));
 		try (ServerSocket slow = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			RaftGroupId group = RaftGroupId.randomId();
-			RaftPeer peer = new PeerInfo("n2@1", "127.0.0.1:" + slow.getLocalPort()).toRaftPeer();
+			RaftPeer peer = RaftPeer.newBuilder().setId("n2@1").setAddress("127.0.0.1:" + slow.getLocalPort()).build();
 			FollowerChannel.Listener first = mock(FollowerChannel.Listener.class);
 			FollowerChannel.Listener second = mock(FollowerChannel.Listener.class);
 			FollowerChannel channel = replication.openWire(group, peer, first);

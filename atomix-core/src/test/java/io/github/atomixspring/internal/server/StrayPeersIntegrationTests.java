@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.internal.peer.GroupIds;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.raft.RatisPeers;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -101,7 +102,7 @@ class StrayPeersIntegrationTests {
 		List<RaftPeer> others = PeerInfo.listOf(division.getRaftConf())
 			.stream()
 			.filter((peer) -> !peer.node().equals(node))
-			.map(PeerInfo::toRaftPeer)
+			.map(RatisPeers::toRaftPeer)
 			.toList();
 		assertThat(others).hasSize(2);
 		CompletableFuture<RaftClientReply> reply = division.getRaftServer()
