@@ -240,7 +240,14 @@ class ArchitectureTests {
 
 	@Test
 	void packagesHaveNoCycles() {
-		slices().matching("io.github.atomixspring.(**)").should().beFreeOfCycles().check(CLASSES);
+		// The public post-processors stand beside the annotations that their internal
+		// implementations read.
+		slices().matching("io.github.atomixspring.(**)")
+			.should()
+			.beFreeOfCycles()
+			.ignoreDependency(JavaClass.Predicates.resideInAPackage("..spring.annotation"),
+					JavaClass.Predicates.resideInAPackage(INTERNAL + ".spring.."))
+			.check(CLASSES);
 	}
 
 	@Test

@@ -19,11 +19,11 @@ package io.github.atomixspring.boot.autoconfigure;
 import java.util.List;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.jpa.ManualLockWarning;
+import io.github.atomixspring.internal.spring.jpa.SecondLevelCacheBypass;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimitBeanPostProcessor;
 import io.github.atomixspring.spring.annotation.LockedBeanPostProcessor;
 import io.github.atomixspring.spring.annotation.RateLimitedBeanPostProcessor;
-import io.github.atomixspring.spring.guard.jpa.ManualLockWarning;
-import io.github.atomixspring.spring.guard.jpa.SecondLevelCacheBypass;
 import io.github.atomixspring.spring.limit.LimitObserver;
 import jakarta.persistence.EntityManagerFactory;
 

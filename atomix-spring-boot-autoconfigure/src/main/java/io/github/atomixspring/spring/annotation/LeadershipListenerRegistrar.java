@@ -22,8 +22,10 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.spring.PresentAnnotations;
+import io.github.atomixspring.internal.spring.election.ElectionNames;
+import io.github.atomixspring.internal.spring.election.LeadershipListenerMethod;
 import io.github.atomixspring.spring.election.LeaderElections;
-import io.github.atomixspring.spring.guard.PresentAnnotations;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;

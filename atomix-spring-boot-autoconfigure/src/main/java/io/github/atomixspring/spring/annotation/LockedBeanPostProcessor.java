@@ -20,14 +20,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.lock.LockHandle;
-import io.github.atomixspring.spring.guard.ResultKind;
-import io.github.atomixspring.spring.guard.jpa.LockedEntities;
-import io.github.atomixspring.spring.lock.HeldLock;
-import org.aopalliance.intercept.MethodInvocation;
-import org.jspecify.annotations.Nullable;
-
-import org.springframework.core.Ordered;
+import io.github.atomixspring.internal.spring.guard.LockedPostProcessorSupport;
 
 /**
  * Applies {@link Locked @Locked}.
@@ -39,15 +32,7 @@ import org.springframework.core.Ordered;
  * @since 0.1.0
  */
 @SuppressWarnings("serial")
-public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Locked, LockedMethod> {
-
-	private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 2;
-
-	private final Supplier<Duration> defaultMaxWait;
-
-	private final LockInstances instances;
-
-	private final LockQueue queue = new LockQueue();
+public class LockedBeanPostProcessor extends LockedPostProcessorSupport {
 
 	/**
 	 * Creates a post-processor.
@@ -56,50 +41,7 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 	 * the first method is called or all singletons are there
 	 */
 	public LockedBeanPostProcessor(Supplier<Atomix> atomix, Supplier<Duration> defaultMaxWait) {
-		super(new GuardedMethods<>(Locked.class, Locked::otherwise, HeldLock.class), ORDER);
-		this.defaultMaxWait = defaultMaxWait;
-		this.instances = new LockInstances(atomix);
-	}
-
-	@Override
-	LockedMethod prepare(GuardedMethod<Locked> method) {
-		requireKnownEnd(method);
-		if (method.hasParameter(LockHandle.class)) {
-			throw new InvalidAnnotationException(method.describe() + " does not fill in its parameter of the type '"
-					+ LockHandle.class.getName() + "'", "Declare it as '" + HeldLock.class.getName() + "'");
-		}
-
-		LockName name = LockName.parse(method, "lock", resolve(method, "lock", method.annotation().lock()),
-				beanFactory());
-		Duration maxWait = duration(method, "maxWait", method.annotation().maxWait());
-		Duration lease = duration(method, "lease", method.annotation().lease());
-		if (lease != null && lease.isZero()) {
-			throw invalid(method, "lease", method.annotation().lease(), "it must be longer than zero");
-		}
-		MethodEntities entities = new MethodEntities(
-				new LockedEntities(method.describe(), method.annotation().refreshEntities()),
-				(invocation) -> TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()), beanFactory());
-		return new LockedMethod(method, name, (maxWait != null) ? maxWait : this.defaultMaxWait.get(), lease,
-				this::joinTransactions, entities, this.queue);
-	}
-
-	@Override
-	@Nullable Object invoke(MethodInvocation invocation, LockedMethod method) throws Throwable {
-		GuardedMethod<Locked> guarded = method.guarded();
-		String name = method.name().evaluate(invocation.getArguments());
-		if (guarded.resultKind() == ResultKind.REACTIVE) {
-			return ReactiveLocked.invoke(invocation, method, name, this.instances,
-					TRANSACTIONS && !LockedTransaction.isSeparate(invocation, guard()));
-		}
-		if (TRANSACTIONS) {
-			LockedTransaction transaction = LockedTransaction.find(invocation, guard(), this.instances);
-			if (transaction != null) {
-				return transaction.invoke(invocation, method, name);
-			}
-		}
-		return (guarded.resultKind() == ResultKind.FUTURE)
-				? new LockedFuture(invocation, method, name, this.instances).invoke()
-				: this.instances.use(name, method, (lock) -> method.invoke(invocation, lock));
+		super(atomix, defaultMaxWait);
 	}
 
 }

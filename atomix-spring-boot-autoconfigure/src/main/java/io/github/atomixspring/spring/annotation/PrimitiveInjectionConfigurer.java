@@ -17,8 +17,9 @@
 package io.github.atomixspring.spring.annotation;
 
 import java.util.Collection;
+import java.util.List;
 
-import io.github.atomixspring.primitive.DistributedPrimitive;
+import io.github.atomixspring.internal.spring.injection.PrimitiveInjection;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -35,14 +36,14 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
  */
 public class PrimitiveInjectionConfigurer implements BeanDefinitionRegistryPostProcessor {
 
-	private final InjectablePrimitives primitives;
+	private final List<InjectablePrimitive> primitives;
 
 	/**
 	 * Creates a configurer.
 	 * @param primitives the types that can be injected
 	 */
 	public PrimitiveInjectionConfigurer(Collection<? extends InjectablePrimitive> primitives) {
-		this.primitives = new InjectablePrimitives(primitives);
+		this.primitives = List.copyOf(primitives);
 	}
 
 	/**
@@ -56,10 +57,7 @@ public class PrimitiveInjectionConfigurer implements BeanDefinitionRegistryPostP
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
 		if (beanFactory instanceof DefaultListableBeanFactory listableBeanFactory) {
-			PrimitiveInjection injection = new PrimitiveInjection(this.primitives, beanFactory);
-			listableBeanFactory
-				.setAutowireCandidateResolver(new PrimitiveAutowireCandidateResolver(this.primitives, injection));
-			listableBeanFactory.registerResolvableDependency(DistributedPrimitive.class, injection);
+			PrimitiveInjection.register(listableBeanFactory, this.primitives);
 		}
 	}
 

@@ -22,6 +22,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
+import io.github.atomixspring.internal.spring.aot.ReflectiveProcessors;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 
 import org.springframework.aot.hint.annotation.Reflective;

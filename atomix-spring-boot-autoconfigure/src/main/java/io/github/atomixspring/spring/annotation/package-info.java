@@ -15,8 +15,8 @@
  */
 
 /**
- * Annotations for methods that only the leader runs, for the injection of primitives, and
- * for methods and events that go by messages.
+ * Annotations for locked, limited and leader-only methods, for listeners and for the
+ * injection of primitives, and the post-processors that apply them.
  */
 @NullMarked
 package io.github.atomixspring.spring.annotation;

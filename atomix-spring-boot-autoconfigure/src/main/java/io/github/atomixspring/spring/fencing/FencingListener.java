@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.spring.fencing;
 
-import io.github.atomixspring.spring.guard.jpa.LockedEntities;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.spring.guard.jpa.LockedEntities;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.integration.support.locks.DistributedLock;

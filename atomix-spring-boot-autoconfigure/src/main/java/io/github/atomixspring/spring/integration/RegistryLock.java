@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 
+import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
@@ -29,7 +30,6 @@ import io.github.atomixspring.lock.Locks;
 import io.github.atomixspring.lock.NotLockOwnerException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.spring.guard.jpa.LockedEntities.Grant;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;

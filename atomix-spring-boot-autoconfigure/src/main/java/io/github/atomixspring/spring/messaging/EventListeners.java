@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.PresentAnnotations;
 import io.github.atomixspring.spring.event.RemoteEvent;
-import io.github.atomixspring.spring.guard.PresentAnnotations;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

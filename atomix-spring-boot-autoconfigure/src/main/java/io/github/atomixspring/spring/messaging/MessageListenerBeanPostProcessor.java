@@ -27,10 +27,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.PresentAnnotations;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
-import io.github.atomixspring.spring.guard.PresentAnnotations;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopInfrastructureBean;

@@ -74,11 +74,10 @@ class RuntimeHintsTests {
 		assertBinding(FromField.class);
 		assertBinding(FromBeanMethod.class);
 		assertBinding(FromBase.class);
-		assertThat(
-				RuntimeHintsPredicates.reflection()
-					.onConstructorInvocation(Class
-						.forName("io.github.atomixspring.spring.annotation.PrimitiveInjection$CurrentInjectionPoint")
-						.getDeclaredConstructor(InjectionPoint.class)))
+		assertThat(RuntimeHintsPredicates.reflection()
+			.onConstructorInvocation(Class
+				.forName("io.github.atomixspring.internal.spring.injection.PrimitiveInjection$CurrentInjectionPoint")
+				.getDeclaredConstructor(InjectionPoint.class)))
 			.accepts(hints);
 	}
 
