@@ -41,9 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets each call pass that the certificate of its connection allows, and no other: those
- * of members may call everything, those of clients only open sessions and ask for a
- * description of the member.
+ * Authorizes gRPC calls by the certificate of their connection. Members may call
+ * everything; clients may only open sessions and request the description of the member.
  */
 final class AccessGuard extends ServerTransportFilter implements ServerInterceptor {
 
@@ -57,11 +56,6 @@ final class AccessGuard extends ServerTransportFilter implements ServerIntercept
 
 	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
-	/**
-	 * Creates a guard.
-	 * @param node the id of the node behind it
-	 * @param roles what certificates allow
-	 */
 	AccessGuard(String node, PeerRoles roles) {
 		this.node = node;
 		this.roles = roles;
@@ -81,7 +75,7 @@ final class AccessGuard extends ServerTransportFilter implements ServerIntercept
 			return (chain.length > 0 && chain[0] instanceof X509Certificate certificate) ? certificate : null;
 		}
 		catch (SSLPeerUnverifiedException ex) {
-			// As good as none: no call will pass.
+			// Treated as no certificate, so every call is denied.
 			return null;
 		}
 	}
@@ -106,7 +100,7 @@ final class AccessGuard extends ServerTransportFilter implements ServerIntercept
 	}
 
 	private static boolean isForClients(MethodDescriptor<?, ?> method) {
-		// A description is also what a new member needs before it is one.
+		// A new member also needs the description, before it has become a member.
 		return GrpcLinkService.NAME.equals(method.getServiceName())
 				|| NodeService.DESCRIBE.getFullMethodName().equals(method.getFullMethodName());
 	}

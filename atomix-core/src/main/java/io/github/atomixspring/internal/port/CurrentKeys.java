@@ -28,9 +28,9 @@ import io.github.atomixspring.cluster.TlsConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the key from the present credentials of a node, for Ratis, which makes its
- * contexts only once. A handshake during which they are replaced may fail; the connection
- * is tried again.
+ * A key manager that delegates to the node's current credentials, because Ratis creates
+ * its SSL contexts only once. A handshake that overlaps with a reload of the credentials
+ * may fail, and the connection is then retried.
  */
 final class CurrentKeys extends X509ExtendedKeyManager {
 

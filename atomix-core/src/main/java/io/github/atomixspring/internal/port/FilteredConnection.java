@@ -29,12 +29,13 @@ import io.github.atomixspring.internal.wire.FrameSink;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loses the frames of a connection, in both directions, as {@link NetworkGuard} loses the
- * messages of a call.
+ * For tests of network faults: drops the frames of a wire connection in both directions,
+ * as {@link MessageLoss} does for gRPC calls. A connection that has dropped a frame is
+ * aborted when the network heals.
  */
 final class FilteredConnection implements FrameSink {
 
-	private static final Executor LATER = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+	private static final Executor POLL_DELAY = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
 
 	private final AtomicBoolean lossy = new AtomicBoolean();
 
@@ -80,7 +81,7 @@ final class FilteredConnection implements FrameSink {
 			abort(new IOException("a frame was lost"));
 		}
 		else if (!this.closed) {
-			LATER.execute(this::abortWhenPassing);
+			POLL_DELAY.execute(this::abortWhenPassing);
 		}
 	}
 

@@ -22,15 +22,15 @@ import io.github.atomixspring.internal.wire.WireService;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The service of the wire by which leaders reach a follower.
+ * The wire service that receives the requests of leaders.
  */
 public interface LogService extends WireService {
 
 	/**
-	 * Reads a frame for a test network.
-	 * @param reply whether the service has sent it
-	 * @return the message of Ratis in it, or null if it has none
-	 * @throws IOException if the frame is damaged
+	 * Decodes a frame, so that a network filter in a test can tell its type.
+	 * @param reply whether the frame is a reply of this service
+	 * @return the Ratis message in the frame, or null if it has none
+	 * @throws IOException if the frame is malformed
 	 */
 	@Nullable Object decode(byte[] frame, boolean reply) throws IOException;
 

@@ -48,8 +48,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a {@link NetworkFilter} delay, reorder and repeat the messages of the consensus at
- * the port of a member, on both transports.
+ * For tests of network faults: lets a {@link NetworkFilter} delay, reorder and duplicate
+ * Raft messages at the port of a member, on both transports.
  */
 final class MessageDelays implements ServerInterceptor {
 
@@ -65,8 +65,7 @@ final class MessageDelays implements ServerInterceptor {
 	}
 
 	/**
-	 * Returns the service of the log behind the filter.
-	 * @return the service whose frames may be late
+	 * Wraps the log service so that the filter can delay its frames.
 	 */
 	WireService delay(LogService service) {
 		return (greeting, sink) -> new DelayedConnection(service, greeting, sink);
@@ -116,9 +115,9 @@ final class MessageDelays implements ServerInterceptor {
 	 */
 	private final class DelayedConnection implements FrameHandler, FrameSink {
 
-		private final MessageLane requests = new MessageLane(MessageDelays.this.filter);
+		private final DelayedDeliveries requests = new DelayedDeliveries(MessageDelays.this.filter);
 
-		private final MessageLane replies = new MessageLane(MessageDelays.this.filter);
+		private final DelayedDeliveries replies = new DelayedDeliveries(MessageDelays.this.filter);
 
 		private final LogService service;
 
@@ -177,16 +176,13 @@ final class MessageDelays implements ServerInterceptor {
 	}
 
 	/**
-	 * A call with entries, heartbeats or the pieces of a snapshot.
-	 *
-	 * @param <Q> the type of the requests
-	 * @param <A> the type of the replies
+	 * A streaming call with entries, heartbeats or the chunks of a snapshot.
 	 */
 	private final class DelayedStream<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
-		private final MessageLane requests = new MessageLane(MessageDelays.this.filter);
+		private final DelayedDeliveries requests = new DelayedDeliveries(MessageDelays.this.filter);
 
-		private final MessageLane replies = new MessageLane(MessageDelays.this.filter);
+		private final DelayedDeliveries replies = new DelayedDeliveries(MessageDelays.this.filter);
 
 		DelayedStream(ServerCall<Q, A> call) {
 			super(call);
@@ -198,7 +194,8 @@ final class MessageDelays implements ServerInterceptor {
 				@Override
 				public void onMessage(Q message) {
 					if (!DelayedStream.this.requests.send(describe(message), () -> listener.onMessage(message))) {
-						// The service only asks for the next one when it has this one.
+						// The service requests the next message only after it has
+						// received this one, which would prevent reordering.
 						request(1);
 					}
 				}
@@ -306,7 +303,7 @@ final class MessageDelays implements ServerInterceptor {
 
 			@Override
 			public void sendHeaders(Metadata ignored) {
-				// They leave with the reply.
+				// The headers are sent together with the reply.
 			}
 
 			@Override

@@ -29,8 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks whether others could accept the certificate of a member, so that a wrong one is
- * told where it can be corrected.
+ * Validates a member's own certificate at startup, so that a mistake is reported on the
+ * node where it can be corrected, and not only by the peers that reject it.
  */
 public final class OwnCertificate {
 
@@ -72,7 +72,7 @@ public final class OwnCertificate {
 			certificate.checkValidity();
 		}
 		catch (CertificateExpiredException | CertificateNotYetValidException ex) {
-			// It may be replaced while the node runs.
+			// Only a warning, as the certificate may be reloaded while the node runs.
 			logger.warn("{}will be refused by the others: {}", subject, ex.getMessage());
 		}
 	}

@@ -25,7 +25,7 @@ import io.github.atomixspring.internal.link.CertificateNames;
 import io.github.atomixspring.internal.link.NamePattern;
 
 /**
- * What the certificates of other nodes allow them.
+ * Decides from the names in a certificate whether a peer is a member or a client.
  */
 final class PeerRoles {
 
@@ -38,11 +38,10 @@ final class PeerRoles {
 	private final Supplier<List<String>> joined;
 
 	/**
-	 * Creates the roles.
-	 * @param tls the configured names
+	 * Creates an instance.
 	 * @param members the configured members
-	 * @param joined tells the hosts of the members that the cluster has now, which may be
-	 * others
+	 * @param joined returns the hosts of the current members, which may differ from the
+	 * configured ones
 	 */
 	PeerRoles(TlsConfig tls, List<Member> members, Supplier<List<String>> joined) {
 		this.members = tls.members().stream().map(NamePattern::parse).toList();

@@ -25,33 +25,23 @@ import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The accepted connections that have not shown yet that they come from a node. There are
- * so many of them and no more, and each has so much time: otherwise whoever reaches the
- * port could take all files from the process with connections that say nothing, and its
- * log could not be written any more.
+ * The accepted connections that have not completed their handshake. Their number and
+ * their lifetime are limited. Otherwise anyone who reaches the port could exhaust the
+ * file descriptors with idle connections, and the Raft log could no longer be written.
  * <p>
- * One too many ends the oldest. A node needs some milliseconds to be known, so that those
- * who have been here for long are not nodes.
+ * When the limit is exceeded, the oldest connection is closed. A node completes its
+ * handshake within milliseconds, so the oldest is the least likely to be one.
  */
 final class PendingConnections {
 
-	/**
-	 * How many there may be.
-	 */
 	static final int LIMIT = 1000;
 
-	/**
-	 * How much time each has.
-	 */
-	static final long PATIENCE_SECONDS = 10;
+	static final long HANDSHAKE_TIMEOUT_SECONDS = 10;
 
 	private final int limit;
 
-	private final Map<ChannelHandlerContext, Future<?>> all = new LinkedHashMap<>();
+	private final Map<ChannelHandlerContext, Future<?>> timeouts = new LinkedHashMap<>();
 
-	/**
-	 * Creates an instance for a port.
-	 */
 	PendingConnections() {
 		this(LIMIT);
 	}
@@ -61,46 +51,46 @@ final class PendingConnections {
 	}
 
 	/**
-	 * Takes note of a new connection.
-	 * @param context the first handler of its channel, by which it will be ended
+	 * Registers a new connection.
+	 * @param context the first handler of its channel, through which it is closed
 	 */
-	void arrived(ChannelHandlerContext context) {
-		Future<?> end = context.executor().schedule(() -> {
-			known(context);
+	void register(ChannelHandlerContext context) {
+		Future<?> timeout = context.executor().schedule(() -> {
+			unregister(context);
 			context.close();
-		}, PATIENCE_SECONDS, TimeUnit.SECONDS);
-		ChannelHandlerContext oldest = add(context, end);
-		context.channel().closeFuture().addListener((closed) -> known(context));
+		}, HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+		ChannelHandlerContext oldest = add(context, timeout);
+		context.channel().closeFuture().addListener((closed) -> unregister(context));
 		if (oldest != null) {
-			known(oldest);
+			unregister(oldest);
 			oldest.close();
 		}
 	}
 
-	private @Nullable ChannelHandlerContext add(ChannelHandlerContext context, Future<?> end) {
-		synchronized (this.all) {
-			this.all.put(context, end);
-			return (this.all.size() > this.limit) ? this.all.keySet().iterator().next() : null;
+	private @Nullable ChannelHandlerContext add(ChannelHandlerContext context, Future<?> timeout) {
+		synchronized (this.timeouts) {
+			this.timeouts.put(context, timeout);
+			return (this.timeouts.size() > this.limit) ? this.timeouts.keySet().iterator().next() : null;
 		}
 	}
 
 	/**
-	 * Takes note that a connection comes from a node, or has ended.
-	 * @param context what it arrived with
+	 * Unregisters a connection that has completed its handshake or was closed.
+	 * @param context the context with which it was registered
 	 */
-	void known(ChannelHandlerContext context) {
-		Future<?> end;
-		synchronized (this.all) {
-			end = this.all.remove(context);
+	void unregister(ChannelHandlerContext context) {
+		Future<?> timeout;
+		synchronized (this.timeouts) {
+			timeout = this.timeouts.remove(context);
 		}
-		if (end != null) {
-			end.cancel(false);
+		if (timeout != null) {
+			timeout.cancel(false);
 		}
 	}
 
 	int count() {
-		synchronized (this.all) {
-			return this.all.size();
+		synchronized (this.timeouts) {
+			return this.timeouts.size();
 		}
 	}
 

@@ -59,7 +59,7 @@ public final class Port {
 
 	private final PortSecurity security;
 
-	private final @Nullable NetworkGuard guard;
+	private final @Nullable MessageLoss guard;
 
 	private final @Nullable MessageDelays delays;
 
@@ -69,17 +69,15 @@ public final class Port {
 
 	/**
 	 * Creates a port.
-	 * @param config the configuration of the member
-	 * @param joined returns the hosts of the present members
-	 * @param services what it offers
-	 * @param log takes what leaders send over the wire
-	 * @throws ClusterConfigurationException if its TLS cannot be used
+	 * @param joined returns the hosts of the current members
+	 * @param log receives what leaders send over the wire
+	 * @throws ClusterConfigurationException if the TLS configuration cannot be used
 	 */
 	public Port(MemberConfig config, Supplier<List<String>> joined, PortServices services, LogService log) {
 		String node = config.self().id();
 		this.services = services;
 		this.security = new PortSecurity(config, joined);
-		this.guard = (services.filter() != null) ? new NetworkGuard(node, services.filter()) : null;
+		this.guard = (services.filter() != null) ? new MessageLoss(node, services.filter()) : null;
 		this.delays = (services.filter() != null) ? new MessageDelays(node, services.filter()) : null;
 		this.wire = this.security
 			.newWirePort(Map.of(Greeting.SESSION, guarded(new WireLinkService(services.gateways())), Greeting.LOG,
@@ -92,18 +90,17 @@ public final class Port {
 	}
 
 	/**
-	 * Makes this the port of a server that is about to be built.
-	 * @param parameters the parameters of the server
+	 * Registers this port in the parameters of a server that is about to be built.
 	 */
 	public void apply(Parameters parameters) {
 		this.security.apply(parameters);
 		GrpcConfigKeys.Server.setServicesCustomizer(parameters, this::customize);
 	}
 
-	// Also for the ports of their own that properties may give to clients and
-	// administrators.
+	// Ratis also calls this for the separate client and admin ports that its properties
+	// can configure.
 	private NettyServerBuilder customize(NettyServerBuilder builder, Set<GrpcServices.Type> types) {
-		builder.channelFactory(LendingServerChannel::new)
+		builder.channelFactory(DetachableServerChannel::new)
 			.bossEventLoopGroup(this.threads)
 			.workerEventLoopGroup(this.threads)
 			.keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
@@ -129,8 +126,8 @@ public final class Port {
 	}
 
 	/**
-	 * Closes the port together with its server, which would wait for the connections of
-	 * the wire and needs the threads until it is closed.
+	 * Closes the wire connections, the server and the event loops, in that order: the
+	 * server would wait for the connections, and needs the event loops to close.
 	 * @param server the server, or null if it could not be built
 	 * @throws IOException if the server cannot be closed
 	 */

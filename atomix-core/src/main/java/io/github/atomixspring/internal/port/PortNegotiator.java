@@ -39,10 +39,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks what comes first on accepted connections: a handshake of TLS, or in plain text
- * the preface of HTTP/2. Says who begins otherwise, now and then; the library would say
- * nothing of the one, and fill the log with each of the other. Those who take too long to
- * begin are ended.
+ * Checks that an accepted connection begins with a TLS handshake or, without TLS, with
+ * the HTTP/2 preface, and logs other connections at a limited rate. gRPC itself would log
+ * nothing about a failed handshake, and a stack trace for every wrong preface.
+ * Connections that do not complete this step in time are closed.
  */
 final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
 
@@ -62,13 +62,12 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 
 	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
-	private final PendingConnections newcomers = new PendingConnections();
+	private final PendingConnections pending = new PendingConnections();
 
 	/**
 	 * Creates a negotiator.
-	 * @param node the id of the node that accepts
-	 * @param context the context of the connections, or null for plain text
-	 * @param wire takes the connections of the wire
+	 * @param context the SSL context, or null for plain text
+	 * @param wire receives the connections that speak the wire protocol
 	 */
 	PortNegotiator(String node, @Nullable SslContext context, WirePort wire) {
 		this.wire = wire;
@@ -76,7 +75,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 		this.tls = context != null;
 		this.negotiator = (context != null) ? InternalProtocolNegotiators.serverTls(context)
 				: InternalProtocolNegotiators.serverPlaintext();
-		TransportLog.limit();
+		GrpcLogFilter.limit();
 	}
 
 	@Override
@@ -87,8 +86,8 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 	@Override
 	public ChannelHandler newHandler(GrpcHttp2ConnectionHandler handler) {
 		ChannelHandler next = this.negotiator.newHandler(handler);
-		return new ProtocolSwitch((this.tls) ? new FailureWatch(next) : new PrefaceCheck(next), this.wire,
-				this.newcomers);
+		return new ProtocolSwitch((this.tls) ? new HandshakeFailureLogger(next) : new PrefaceCheck(next), this.wire,
+				this.pending);
 	}
 
 	@Override
@@ -96,11 +95,11 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 		this.negotiator.close();
 	}
 
-	private void refused(Channel channel, @Nullable String problem, @Nullable Throwable failure) {
+	private void logRefusal(Channel channel, @Nullable String problem, @Nullable Throwable failure) {
 		SocketAddress peer = channel.remoteAddress();
 		String source = (peer instanceof InetSocketAddress address) ? address.getHostString() : String.valueOf(peer);
-		// Whoever only looks whether the port is open has no problem. What stands in
-		// parentheses may be different each time.
+		// A mere port probe has no problem to report. The text in parentheses may vary,
+		// so it is not part of the key for throttling.
 		if (problem != null && this.warnings.isDue(source + problem.replaceAll(" \\(.*", ""))) {
 			logger.warn("Node '{}' refused a connection from {}: {}", this.node, peer, problem);
 		}
@@ -110,29 +109,29 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 	}
 
 	/**
-	 * Stands behind the handlers of the handshake and hears how they fail.
+	 * Follows the TLS handlers in the pipeline, and logs why a handshake failed.
 	 */
-	private final class FailureWatch extends ChannelInboundHandlerAdapter {
+	private final class HandshakeFailureLogger extends ChannelInboundHandlerAdapter {
 
 		private final ChannelHandler handshake;
 
-		private boolean told;
+		private boolean logged;
 
-		FailureWatch(ChannelHandler handshake) {
+		HandshakeFailureLogger(ChannelHandler handshake) {
 			this.handshake = handshake;
 		}
 
 		@Override
 		public void handlerAdded(ChannelHandlerContext context) {
-			context.pipeline().addBefore(context.name(), null, new HandshakeWatch());
+			context.pipeline().addBefore(context.name(), null, new HandshakeTracker());
 			context.pipeline().addBefore(context.name(), null, this.handshake);
 		}
 
 		@Override
 		public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-			if (!this.told) {
-				this.told = true;
-				refused(context.channel(), PeerProblem.describe(cause, true), cause);
+			if (!this.logged) {
+				this.logged = true;
+				logRefusal(context.channel(), PeerProblem.describe(cause, true), cause);
 			}
 			context.fireExceptionCaught(cause);
 		}
@@ -140,26 +139,28 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 	}
 
 	/**
-	 * Stands before the handlers of the handshake until that has succeeded.
+	 * Precedes the TLS handlers, and keeps the connection registered as pending until the
+	 * handshake has succeeded.
 	 */
-	private final class HandshakeWatch extends ChannelInboundHandlerAdapter {
+	private final class HandshakeTracker extends ChannelInboundHandlerAdapter {
 
 		private boolean watching;
 
 		@Override
 		public void handlerAdded(ChannelHandlerContext context) {
-			PortNegotiator.this.newcomers.arrived(context);
+			PortNegotiator.this.pending.register(context);
 		}
 
 		@Override
 		public void channelRead(ChannelHandlerContext context, Object message) {
-			// The handler of TLS is not there before.
+			// gRPC adds the SslHandler later than this handler, so it is looked up on
+			// read.
 			SslHandler handler = context.pipeline().get(SslHandler.class);
 			if (handler != null && !this.watching) {
 				this.watching = true;
 				handler.handshakeFuture().addListener((handshake) -> {
 					if (handshake.isSuccess()) {
-						PortNegotiator.this.newcomers.known(context);
+						PortNegotiator.this.pending.unregister(context);
 						context.pipeline().remove(this);
 					}
 				});
@@ -170,7 +171,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 	}
 
 	/**
-	 * Stands before the handlers of HTTP/2 until the whole preface is there.
+	 * Precedes the HTTP/2 handlers until the whole preface has been checked.
 	 */
 	private final class PrefaceCheck extends ChannelInboundHandlerAdapter {
 
@@ -185,27 +186,27 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 		@Override
 		public void handlerAdded(ChannelHandlerContext context) {
 			context.pipeline().addAfter(context.name(), null, this.next);
-			PortNegotiator.this.newcomers.arrived(context);
+			PortNegotiator.this.pending.register(context);
 		}
 
 		@Override
 		public void channelRead(ChannelHandlerContext context, Object message) {
-			if (message instanceof ByteBuf bytes && !fits(bytes)) {
+			if (message instanceof ByteBuf bytes && !matchesPreface(bytes)) {
 				boolean handshake = this.seen == 0 && bytes.getByte(bytes.readerIndex()) == HANDSHAKE;
 				bytes.release();
-				refused(context.channel(), (handshake) ? "it speaks TLS, this node does not"
+				logRefusal(context.channel(), (handshake) ? "it speaks TLS, this node does not"
 						: "it does not speak the protocol of the nodes", null);
 				context.close();
 				return;
 			}
 			context.fireChannelRead(message);
 			if (this.seen == PREFACE.length) {
-				PortNegotiator.this.newcomers.known(context);
+				PortNegotiator.this.pending.unregister(context);
 				context.pipeline().remove(this);
 			}
 		}
 
-		private boolean fits(ByteBuf bytes) {
+		private boolean matchesPreface(ByteBuf bytes) {
 			for (int i = bytes.readerIndex(); i < bytes.writerIndex() && this.seen < PREFACE.length; i++) {
 				if (bytes.getByte(i) != PREFACE[this.seen]) {
 					return false;

@@ -43,13 +43,13 @@ import org.jspecify.annotations.Nullable;
 final class PortSecurity {
 
 	/**
-	 * A node has one call for its session and some short ones, a member two for each
-	 * group of the consensus, and those of the moment.
+	 * The limit of concurrent calls on one connection. A node needs one for its session
+	 * and a few short ones; a member also needs two for each Raft group.
 	 */
 	private static final int MAX_CALLS = 1000;
 
 	/**
-	 * How many calls may be taken back within how many seconds on one connection.
+	 * How many streams a connection may reset (RST_STREAM) within {@link #RESET_SECONDS}.
 	 */
 	static final int MAX_RESETS = 1000;
 
@@ -66,10 +66,9 @@ final class PortSecurity {
 	private final Supplier<List<String>> joined;
 
 	/**
-	 * Creates the protection of a member.
-	 * @param config the configuration of the member
-	 * @param joined tells the hosts of the members that the cluster has now
-	 * @throws ClusterConfigurationException if its TLS cannot be used
+	 * Creates an instance.
+	 * @param joined returns the hosts of the current members
+	 * @throws ClusterConfigurationException if the TLS configuration cannot be used
 	 */
 	PortSecurity(MemberConfig config, Supplier<List<String>> joined) {
 		this.joined = joined;
@@ -104,11 +103,12 @@ final class PortSecurity {
 	}
 
 	/**
-	 * Protects a server. What it installs sees calls before what was installed until now.
-	 * @param wire takes the connections of the wire
+	 * Installs TLS, limits and authorization on a gRPC server. Its interceptor runs
+	 * before all interceptors that were added earlier.
+	 * @param wire receives the connections that speak the wire protocol
 	 */
 	void apply(NettyServerBuilder builder, WirePort wire) {
-		builder.handshakeTimeout(PendingConnections.PATIENCE_SECONDS, TimeUnit.SECONDS)
+		builder.handshakeTimeout(PendingConnections.HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
 			.maxConcurrentCallsPerConnection(MAX_CALLS)
 			.maxRstFramesPerWindow(MAX_RESETS, RESET_SECONDS)
 			.protocolNegotiator(new PortNegotiator(this.node, this.context, wire));

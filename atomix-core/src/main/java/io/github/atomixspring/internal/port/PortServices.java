@@ -37,8 +37,7 @@ public record PortServices(List<LinkAcceptor> gateways, List<ServerServiceDefini
 		List<ServerInterceptor> interceptors, @Nullable NetworkFilter filter) {
 
 	/**
-	 * Returns the services behind another interceptor.
-	 * @param interceptor sees calls before the others
+	 * Returns a copy with a further interceptor, which runs before the others.
 	 */
 	public PortServices behind(ServerInterceptor interceptor) {
 		return new PortServices(this.gateways, this.services,

@@ -29,8 +29,9 @@ import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
 
 /**
- * Gives a new connection to the wire or to gRPC, by its first bytes. The handlers of gRPC
- * are only added then, as they write at once.
+ * Routes a new connection to the wire or to gRPC, depending on its first bytes. gRPC's
+ * handlers are added only after that decision, because they write as soon as they are
+ * added.
  */
 final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
 
@@ -46,17 +47,17 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
 
 	private final WirePort wire;
 
-	private final PendingConnections newcomers;
+	private final PendingConnections pending;
 
-	ProtocolSwitch(ChannelHandler grpc, WirePort wire, PendingConnections newcomers) {
+	ProtocolSwitch(ChannelHandler grpc, WirePort wire, PendingConnections pending) {
 		this.grpc = grpc;
 		this.wire = wire;
-		this.newcomers = newcomers;
+		this.pending = pending;
 	}
 
 	@Override
 	public void handlerAdded(ChannelHandlerContext context) {
-		this.newcomers.arrived(context);
+		this.pending.register(context);
 	}
 
 	@Override
@@ -87,7 +88,7 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
 	}
 
 	private void toGrpc(ChannelHandlerContext context, ByteBuf bytes) {
-		this.newcomers.known(context);
+		this.pending.unregister(context);
 		context.pipeline().addAfter(context.name(), null, this.grpc);
 		this.events.forEach(context::fireUserEventTriggered);
 		context.fireChannelRead(bytes);
@@ -95,8 +96,8 @@ final class ProtocolSwitch extends ChannelInboundHandlerAdapter {
 	}
 
 	private void toWire(ChannelHandlerContext context) {
-		this.newcomers.known(context);
-		// They would close the channel when gRPC misses its handshake.
+		this.pending.unregister(context);
+		// gRPC's remaining handlers would close the channel when its handshake times out.
 		while (context.pipeline().last() != this) {
 			context.pipeline().removeLast();
 		}

@@ -40,28 +40,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The connections of the wire at the port of a member: who may open them, and how many. A
- * node that is declined here goes on with gRPC, which tells both ends of a wrong
- * certificate.
+ * Authorizes and limits the wire connections at the port of a member. A node that is
+ * declined here falls back to gRPC, where a wrong certificate is reported on both ends.
  */
 final class WirePort {
 
 	/**
-	 * For each service: a connection takes a thread, which gRPC shares.
+	 * The limit for each service. A wire connection needs a thread of its own, whereas
+	 * gRPC connections share theirs.
 	 */
 	static final int MAX_CONNECTIONS = 256;
 
-	private static final int MAX_NEWCOMERS = 100;
+	private static final int MAX_PENDING = 100;
 
 	private static final Logger logger = LoggerFactory.getLogger(WirePort.class);
 
 	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
-	private final PendingConnections newcomers = new PendingConnections(MAX_NEWCOMERS);
+	private final PendingConnections pending = new PendingConnections(MAX_PENDING);
 
 	private final Map<ChannelHandlerContext, Connection> connections = new ConcurrentHashMap<>();
 
-	private final Map<Byte, Semaphore> room = new ConcurrentHashMap<>();
+	private final Map<Byte, Semaphore> permits = new ConcurrentHashMap<>();
 
 	private final String node;
 
@@ -81,19 +81,20 @@ final class WirePort {
 	}
 
 	/**
-	 * Takes over a connection whose preface was read.
-	 * @param tls whether the other end wants TLS; what this node has decides
+	 * Takes over a connection whose preface has been read.
+	 * @param tls whether the peer asks for TLS; the connection is closed if that differs
+	 * from this node's configuration
 	 */
 	void serve(ChannelHandlerContext context, boolean tls) {
 		if (tls != (this.ssl != null)) {
 			context.close();
 			return;
 		}
-		this.newcomers.arrived(context);
-		LendingServerChannel.Accepted channel = (LendingServerChannel.Accepted) context.channel();
+		this.pending.register(context);
+		DetachableServerChannel.Accepted channel = (DetachableServerChannel.Accepted) context.channel();
 		InetSocketAddress peer = channel.remoteAddress();
 		SSLEngine engine = (this.ssl != null) ? this.ssl.newEngine(context.alloc()) : null;
-		Connection connection = Connection.from("atomix-wire-" + this.node, channel.lend(), engine,
+		Connection connection = Connection.from("atomix-wire-" + this.node, channel.detach(), engine,
 				(greeting, sink) -> admit(context, engine, greeting).accept(greeting, sink),
 				(failure) -> ended(context, peer, failure));
 		this.connections.put(context, connection);
@@ -116,19 +117,19 @@ final class WirePort {
 			throw new IOException("there is no service " + greeting.service());
 		}
 		if (engine != null) {
-			PeerRoles known = Objects.requireNonNull(this.roles);
+			PeerRoles peerRoles = Objects.requireNonNull(this.roles);
 			CertificateNames names = CertificateNames
 				.of((X509Certificate) engine.getSession().getPeerCertificates()[0]);
-			if (!((greeting.service() == Greeting.SESSION) ? known.isClient(names) : known.isMember(names))) {
+			if (!((greeting.service() == Greeting.SESSION) ? peerRoles.isClient(names) : peerRoles.isMember(names))) {
 				throw new IOException("the certificate " + names + " does not allow service " + greeting.service());
 			}
 		}
-		Semaphore free = this.room.computeIfAbsent(greeting.service(), (key) -> new Semaphore(MAX_CONNECTIONS));
+		Semaphore free = this.permits.computeIfAbsent(greeting.service(), (key) -> new Semaphore(MAX_CONNECTIONS));
 		if (!free.tryAcquire()) {
 			throw new IOException("there are " + MAX_CONNECTIONS + " connections");
 		}
 		context.channel().closeFuture().addListener((done) -> free.release());
-		this.newcomers.known(context);
+		this.pending.unregister(context);
 		return service;
 	}
 
@@ -145,12 +146,12 @@ final class WirePort {
 	}
 
 	/**
-	 * Ends all connections, and takes no more.
+	 * Closes all connections, and declines new ones.
 	 */
 	void close() {
 		this.closed = true;
 		Connection.abortAll(this.connections.values());
-		// Also those whose threads wait for a disk.
+		// Also closes the sockets of connections whose threads are blocked on the disk.
 		this.connections.keySet().forEach(ChannelHandlerContext::close);
 	}
 

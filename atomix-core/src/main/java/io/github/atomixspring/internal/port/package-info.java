@@ -15,8 +15,8 @@
  */
 
 /**
- * Who may speak on the port of a member. Internal: public only for the other packages of
- * this library.
+ * The port of a member: protocol detection, TLS, authorization and connection limits.
+ * Internal: public only for the other packages of this library.
  */
 @NullMarked
 package io.github.atomixspring.internal.port;

@@ -32,7 +32,7 @@ import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.peer.StartFailures;
 import io.github.atomixspring.internal.protocol.Query;
-import io.github.atomixspring.internal.replication.Replica;
+import io.github.atomixspring.internal.replication.FeatureLevelSource;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
@@ -67,7 +67,7 @@ import org.slf4j.LoggerFactory;
  * again after each restart, which is what a member is for that the others have outgrown.
  * What is thrown for lack of memory closes that of this member, which is rebuilt.
  */
-class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalReader, Replica {
+class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalReader, FeatureLevelSource {
 
 	private static final Logger logger = LoggerFactory.getLogger(RatisStateMachine.class);
 

@@ -31,19 +31,20 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the requests of a leader to one follower.
+ * Builds the AppendEntries requests of a leader for one follower.
  */
 final class AppendRequests {
 
 	private static final int MAX_BYTES = 1 << 20;
 
 	/**
-	 * How often at most entries tell a follower what is committed.
+	 * The minimum interval between two requests with entries that advance the commit
+	 * index of a follower.
 	 */
 	static final long COMMIT_INTERVAL = TimeUnit.MILLISECONDS.toNanos(10);
 
 	/**
-	 * Unique over all terms, since a channel may outlive one.
+	 * Call ids are unique across terms, because a channel may be reused in the next term.
 	 */
 	private static final AtomicLong callIds = new AtomicLong();
 
@@ -51,7 +52,7 @@ final class AppendRequests {
 
 	private final LongSupplier nanoClock;
 
-	private long toldCommit = RaftLog.INVALID_LOG_INDEX;
+	private long lastSentCommit = RaftLog.INVALID_LOG_INDEX;
 
 	private long nextCommitNanos;
 
@@ -67,7 +68,8 @@ final class AppendRequests {
 
 	/**
 	 * Returns a heartbeat.
-	 * @param overtaking whether it may arrive before entries that were sent earlier
+	 * @param overtaking whether the heartbeat may arrive before entries that are in
+	 * flight; it then names no previous entry, which the follower might not have yet
 	 */
 	AppendEntriesRequestProto heartbeat(boolean overtaking) {
 		return request(List.of(),
@@ -75,8 +77,9 @@ final class AppendRequests {
 	}
 
 	/**
-	 * Returns the next entries of the follower, which may have to be read from disk.
-	 * @return the request, or null if the log does not have them, or not anymore
+	 * Returns the entries from the follower's next index on, which may have to be read
+	 * from disk.
+	 * @return the request, or null if those entries do not exist yet or have been purged
 	 * @throws IOException if the log cannot be read
 	 */
 	@Nullable AppendEntriesRequestProto entries() throws IOException {
@@ -97,34 +100,35 @@ final class AppendRequests {
 			entries.add(entry);
 			bytes += entry.getSerializedSize();
 		}
-		return entries.isEmpty() ? null : withFewerCommits(request(entries, previous));
+		return entries.isEmpty() ? null : throttleCommitIndex(request(entries, previous));
 	}
 
-	// A follower then applies several entries each time it wakes up, instead of one while
-	// the leader waits for its answer to the next.
-	private synchronized AppendEntriesRequestProto withFewerCommits(AppendEntriesRequestProto request) {
+	// Advancing the commit index less often lets a follower apply entries in batches.
+	// Otherwise it would apply each entry while the leader waits for it to acknowledge
+	// the next one.
+	private synchronized AppendEntriesRequestProto throttleCommitIndex(AppendEntriesRequestProto request) {
 		long now = this.nanoClock.getAsLong();
 		if (now - this.nextCommitNanos < 0) {
-			return request.toBuilder().setLeaderCommit(this.toldCommit).clearCommitInfos().build();
+			return request.toBuilder().setLeaderCommit(this.lastSentCommit).clearCommitInfos().build();
 		}
-		this.toldCommit = request.getLeaderCommit();
+		this.lastSentCommit = request.getLeaderCommit();
 		this.nextCommitNanos = now + COMMIT_INTERVAL;
 		return request;
 	}
 
 	private AppendEntriesRequestProto request(List<LogEntryProto> entries, @Nullable TermIndex previous) {
-		return withCommitOfMatchedEntries(this.appender.getLeaderState()
+		return capCommitIndex(this.appender.getLeaderState()
 			.newAppendEntriesRequestProto(this.appender.getFollower(), entries, previous, callIds.getAndIncrement()));
 	}
 
 	/**
-	 * Limits the commit index of a request to the entries that it shows to be the same in
-	 * both logs. Ratis takes a missing previous entry for index 0 instead of -1, and
-	 * would commit one entry more, whoever wrote it. Leader and follower both do this, as
-	 * either may be of an earlier release. Needed up to Ratis 3.3.0.
-	 * @return the request to send or to take
+	 * Caps the commit index of a request at the last entry that the request proves to be
+	 * identical in both logs. Ratis treats a missing previous entry as index 0 instead of
+	 * -1, and would commit one entry too many, even one from another leader. Both the
+	 * leader and the follower apply the cap, as the other side may run an earlier
+	 * release. Needed up to Ratis 3.3.0.
 	 */
-	static AppendEntriesRequestProto withCommitOfMatchedEntries(AppendEntriesRequestProto request) {
+	static AppendEntriesRequestProto capCommitIndex(AppendEntriesRequestProto request) {
 		if (request.hasPreviousLog()) {
 			return request;
 		}

@@ -43,25 +43,26 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one follower up to date during one term, by one {@link Pipeline} after another.
- * Each first tries the wire, so that a follower may be upgraded or taken back at any
- * time.
+ * Replicates the log to one follower during one term. After each connection failure it
+ * starts a new {@link Pipeline}, which tries the wire before gRPC, so that the follower
+ * can be upgraded or rolled back at any time.
  * <p>
- * Nothing is thrown out of its thread: Ratis would take the follower for a new one, and
- * send it a whole snapshot.
+ * No exception may escape from {@link #run()}: Ratis would restart the appender, treat
+ * the follower as a new peer, and send it a whole snapshot. Needed up to Ratis 3.3.0.
  */
 final class Appender extends LogAppenderBase {
 
 	/**
-	 * As many entries as a busy leader appends at a time.
+	 * A new peer counts as caught up if at most this many entries have not been sent to
+	 * it. A busy leader has that many in flight.
 	 */
 	private static final int MAX_UNSENT_ENTRIES = 2;
 
 	private static final Logger logger = LoggerFactory.getLogger(Appender.class);
 
-	private static final int MAX_PATIENCE_FACTOR = 8;
+	private static final int MAX_TIMEOUT_FACTOR = 8;
 
-	private static final long DETOUR_NANOS = TimeUnit.MINUTES.toNanos(1);
+	private static final long WIRE_RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
 	private final Interval warnings = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
@@ -73,40 +74,40 @@ final class Appender extends LogAppenderBase {
 
 	private final GrpcServerMetrics metrics;
 
-	private final RetryPolicy retries;
+	private final RetryPolicy retryPolicy;
 
-	private final long timeoutMillis;
+	private final long requestTimeoutMillis;
 
-	private final int depth;
+	private final int maxInflightAppends;
 
 	private final long firstIndex;
 
-	private final FollowerProgress progress;
+	private final SnapshotFailures snapshotFailures;
 
-	private volatile long patienceMillis;
+	private volatile long appendTimeoutMillis;
 
 	private volatile boolean snapshotOffered;
 
 	private volatile @Nullable Pipeline pipeline;
 
-	private boolean toldOfDetour;
+	private boolean grpcFallbackLogged;
 
 	Appender(RaftServer.Division division, LeaderState leader, FollowerInfo follower, Replication replication) {
 		super(division, leader, follower);
 		RaftProperties properties = division.getRaftServer().getProperties();
 		this.replication = replication;
 		this.firstIndex = follower.getNextIndex();
-		this.progress = new FollowerProgress(PeerInfo.nodeOf(division.getId().toString()),
+		this.snapshotFailures = new SnapshotFailures(PeerInfo.nodeOf(division.getId().toString()),
 				PeerInfo.nodeOf(follower.getId().toString()));
-		this.retries = RetryPolicy.parse(RaftServerConfigKeys.Log.Appender.retryPolicy(properties),
+		this.retryPolicy = RetryPolicy.parse(RaftServerConfigKeys.Log.Appender.retryPolicy(properties),
 				RaftServerConfigKeys.Log.Appender.RETRY_POLICY_KEY);
-		this.timeoutMillis = RaftServerConfigKeys.Rpc.requestTimeout(properties).toLong(TimeUnit.MILLISECONDS);
-		this.patienceMillis = this.timeoutMillis;
-		this.depth = Math.max(1, GrpcConfigKeys.Server.leaderOutstandingAppendsMax(properties));
+		this.requestTimeoutMillis = RaftServerConfigKeys.Rpc.requestTimeout(properties).toLong(TimeUnit.MILLISECONDS);
+		this.appendTimeoutMillis = this.requestTimeoutMillis;
+		this.maxInflightAppends = Math.max(1, GrpcConfigKeys.Server.leaderOutstandingAppendsMax(properties));
 		this.metrics = new GrpcServerMetrics(division.getMemberId().toString());
 		this.metrics.addPendingRequestsCount(follower.getId().toString(), () -> {
 			Pipeline current = this.pipeline;
-			return (current != null) ? current.unanswered() : 0;
+			return (current != null) ? current.inflightAppends() : 0;
 		});
 	}
 
@@ -119,7 +120,7 @@ final class Appender extends LogAppenderBase {
 					replicate(false);
 				}
 				this.metrics.onRequestRetry();
-				Thread.sleep(pauseMillis(this.failures.incrementAndGet()));
+				Thread.sleep(backOffMillis(this.failures.incrementAndGet()));
 			}
 		}
 		finally {
@@ -135,10 +136,11 @@ final class Appender extends LogAppenderBase {
 			current.open((wire) ? this.replication.openWire(getServer().getMemberId().getGroupId(), peer, current)
 					: this.replication.openGrpc(peer, current));
 			this.pipeline = current;
-			while (isRunning() && current.failure() == null && (wire || !isDetourOver(current, begin))) {
+			while (isRunning() && current.failure() == null && (wire || !shouldRetryWire(current, begin))) {
 				getLeaderState().checkHealth(getFollower());
 				current.advance();
-				requireAnswers(current, (wire) ? this.patienceMillis : MAX_PATIENCE_FACTOR * this.timeoutMillis);
+				checkTimeouts(current,
+						(wire) ? this.appendTimeoutMillis : MAX_TIMEOUT_FACTOR * this.requestTimeoutMillis);
 			}
 		}
 		catch (IOException ex) {
@@ -156,34 +158,36 @@ final class Appender extends LogAppenderBase {
 		return current.failure();
 	}
 
-	private void requireAnswers(Pipeline current, long patience) throws IOException {
-		if (current.isOverdue(true, this.timeoutMillis)) {
+	private void checkTimeouts(Pipeline current, long appendTimeout) throws IOException {
+		if (current.isOverdue(true, this.requestTimeoutMillis)) {
 			throw new IOException("a heartbeat was not answered");
 		}
-		if (current.isOverdue(false, patience)) {
-			// Perhaps only its disk is slow.
-			this.patienceMillis = Math.min(2 * patience, MAX_PATIENCE_FACTOR * this.timeoutMillis);
+		if (current.isOverdue(false, appendTimeout)) {
+			// The follower's disk may just be slow, so the next attempt waits longer.
+			this.appendTimeoutMillis = Math.min(2 * appendTimeout, MAX_TIMEOUT_FACTOR * this.requestTimeoutMillis);
 			throw new IOException("entries were not answered");
 		}
 	}
 
-	// From this level on all members speak the wire, so that something else is in the
-	// way.
-	private boolean isDetourOver(Pipeline current, long begin) {
-		boolean over = System.nanoTime() - begin > DETOUR_NANOS && current.unanswered() == 0
-				&& getServer().getStateMachine() instanceof Replica replica && replica.level() >= FeatureLevel.WIRE;
-		if (over && !this.toldOfDetour) {
-			this.toldOfDetour = true;
+	// From feature level WIRE on, every member supports the wire. A fallback to gRPC then
+	// has another cause, such as a proxy, so the wire is tried again periodically.
+	private boolean shouldRetryWire(Pipeline current, long begin) {
+		boolean retry = System.nanoTime() - begin > WIRE_RETRY_NANOS && current.inflightAppends() == 0
+				&& getServer().getStateMachine() instanceof FeatureLevelSource replica
+				&& replica.level() >= FeatureLevel.WIRE;
+		if (retry && !this.grpcFallbackLogged) {
+			this.grpcFallbackLogged = true;
 			logger.warn(
 					"Member '{}' sends the log to {} over gRPC, which is slower: if a proxy or service mesh is in"
 							+ " between, have it treat that port as plain TCP",
 					PeerInfo.nodeOf(getServer().getId().toString()), getFollower().getPeer().getAddress());
 		}
-		return over;
+		return retry;
 	}
 
 	/**
-	 * Tells of a failure of this member. That a follower is silent is told elsewhere.
+	 * Logs a failure on the leader's side, at most once a minute. An unreachable follower
+	 * is logged by {@code PeerReconnector} instead.
 	 */
 	void warn(Throwable failure) {
 		synchronized (this.warnings) {
@@ -196,49 +200,47 @@ final class Appender extends LogAppenderBase {
 	}
 
 	/**
-	 * Returns how long to wait after a failure.
-	 * @param count how many there were in a row
-	 * @return the milliseconds
+	 * Returns the back-off after the given number of consecutive failures.
 	 */
-	long pauseMillis(int count) {
-		return Math.max(1, this.retries.handleAttemptFailure(() -> count).getSleepTime().toLong(TimeUnit.MILLISECONDS));
+	long backOffMillis(int count) {
+		return Math.max(1,
+				this.retryPolicy.handleAttemptFailure(() -> count).getSleepTime().toLong(TimeUnit.MILLISECONDS));
 	}
 
 	/**
-	 * Takes note that the follower has accepted entries.
-	 * @param millis how long that took
+	 * Resets the back-off after the follower has acknowledged entries, and also the
+	 * append timeout if the acknowledgment was fast.
+	 * @param millis the latency of the acknowledgment
 	 */
 	void acknowledged(long millis) {
 		this.failures.set(0);
-		if (millis < this.timeoutMillis / 2) {
-			this.patienceMillis = this.timeoutMillis;
+		if (millis < this.requestTimeoutMillis / 2) {
+			this.appendTimeoutMillis = this.requestTimeoutMillis;
 		}
 	}
 
-	/**
-	 * Returns how many appends may be unanswered.
-	 * @return the number
-	 */
-	int depth() {
-		return this.depth;
+	int maxInflightAppends() {
+		return this.maxInflightAppends;
 	}
 
-	FollowerProgress progress() {
-		return this.progress;
+	SnapshotFailures snapshotFailures() {
+		return this.snapshotFailures;
 	}
 
 	/**
-	 * Has the last entry sent again if the follower has it and its acknowledgment was
-	 * lost. Not over gRPC, where followers of earlier releases would acknowledge it
-	 * before it is on their disks: there, the next entry acknowledges it.
+	 * Moves the next index back by one if the follower has the last entry but its
+	 * acknowledgment was lost, so that the entry is sent and acknowledged again. Must not
+	 * be used over gRPC, where a follower of an earlier release would acknowledge the
+	 * entry from memory; there, the acknowledgment of the next entry covers it.
 	 */
-	void repeatUnanswered() {
+	void resendUnacknowledged() {
 		long last = getFollower().getNextIndex() - 1;
 		if (last >= this.firstIndex && last > getFollower().getMatchIndex() && !hasAppendEntries()) {
 			getFollower().setNextIndex(last);
 		}
 	}
 
+	// The rules of Ratis, except that the attempt is reported by admitIfCaughtUp().
 	@Override
 	public boolean shouldInstallSnapshot(boolean hasSnapshot) {
 		if (awaitsFirstSnapshot()) {
@@ -260,10 +262,10 @@ final class Appender extends LogAppenderBase {
 	}
 
 	/**
-	 * Lets Ratis give a new peer its vote once the end of the log is on its way to it.
-	 * Ratis would do so when the peer lacks fewer than a number of entries, which may be
-	 * all of the data. It also waits for the attempt to install a snapshot, so that
-	 * attempt is only reported now. Needed up to Ratis 3.3.0.
+	 * Lets Ratis end the catch-up phase of a new peer only when nearly the whole log has
+	 * been sent to it. Ratis's own catch-up gap counts entries, not bytes, so the missing
+	 * entries may hold all of the data. Ratis also waits for an attempt to install a
+	 * snapshot, so this method delays reporting that attempt. Needed up to Ratis 3.3.0.
 	 */
 	void admitIfCaughtUp() {
 		FollowerInfo follower = getFollower();
@@ -273,15 +275,15 @@ final class Appender extends LogAppenderBase {
 		}
 	}
 
-	void rewind(long refused, long wanted) {
-		getFollower().setNextIndex(getNextIndexForInconsistency(refused, wanted));
+	void rewind(long rejectedIndex, long followerNextIndex) {
+		getFollower().setNextIndex(getNextIndexForInconsistency(rejectedIndex, followerNextIndex));
 	}
 
 	@Override
 	public void notifyLogAppender() {
 		Pipeline current = this.pipeline;
 		if (current != null) {
-			current.sendSoon();
+			current.requestSend();
 		}
 	}
 
@@ -289,7 +291,7 @@ final class Appender extends LogAppenderBase {
 	public void triggerHeartbeat() {
 		Pipeline current = this.pipeline;
 		if (current != null) {
-			current.beatSoon();
+			current.requestHeartbeat();
 		}
 	}
 
@@ -307,8 +309,10 @@ final class Appender extends LogAppenderBase {
 	public CompletableFuture<LifeCycle.State> stopAsync() {
 		this.metrics.unregister();
 		CompletableFuture<LifeCycle.State> stopped = super.stopAsync();
-		// A leader that steps down would wait for the threads of this appender under its
-		// monitor, which they may be waiting for. They send nothing from now on.
+		// A leader that steps down waits for this future while it holds the division's
+		// monitor, which the threads of this appender may be waiting for. They send
+		// nothing after this call, so only a division that closes has to wait for them.
+		// Needed up to Ratis 3.3.0.
 		return (getServer().getInfo().isAlive()) ? CompletableFuture.completedFuture(LifeCycle.State.CLOSING) : stopped;
 	}
 

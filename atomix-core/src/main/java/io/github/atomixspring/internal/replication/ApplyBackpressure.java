@@ -26,26 +26,26 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.Timestamp;
 
 /**
- * Keeps a follower from taking entries faster than it applies them. A leader takes a
- * follower that has written the log for one that has caught up, and may hand the
- * leadership to it.
+ * Keeps a follower from accepting entries faster than it applies them. Ratis regards a
+ * follower as caught up once it has written the log, and may transfer the leadership to
+ * it while it is still far from serving. Needed up to Ratis 3.3.0.
  */
 final class ApplyBackpressure {
 
 	/**
-	 * How much of the log may be committed and not applied before more is taken.
+	 * How many bytes may be appended but not applied before further entries have to wait.
 	 */
 	static final long MAX_BYTES = 16 << 20;
 
 	/**
-	 * Well below the three seconds after which a leader opens another connection.
+	 * Well below the request timeout of three seconds, after which the leader reconnects.
 	 */
 	private static final long WAIT_MILLIS = 1000;
 
 	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
 	/**
-	 * Smaller requests are counted together, so that their number does not matter.
+	 * Smaller requests are merged into one batch, which bounds the length of the queue.
 	 */
 	private static final long BATCH_BYTES = 64 << 10;
 
@@ -55,13 +55,13 @@ final class ApplyBackpressure {
 
 	/**
 	 * Waits for a bounded time until the follower has applied enough.
-	 * @param division the division of the follower
 	 * @param request a request with entries
-	 * @return whether it may be given to Ratis
+	 * @return whether the request may be passed to Ratis
 	 */
 	boolean awaitRoom(RaftServer.Division division, AppendEntriesRequestProto request) {
 		Timestamp begin = Timestamp.currentTime();
-		// Ratis refuses entries after a gap, such as those behind a refused request.
+		// A request that leaves a gap need not wait, as Ratis rejects it. That is the
+		// case for the requests pipelined behind a rejected one.
 		while (isFull(division) && request.getEntries(0).getIndex() <= division.getRaftLog().getNextIndex()) {
 			if (begin.elapsedTimeMs() >= WAIT_MILLIS) {
 				return false;
@@ -76,18 +76,17 @@ final class ApplyBackpressure {
 			return false;
 		}
 		long applied = division.getInfo().getLastAppliedIndex();
-		forgetUpTo(applied);
-		// What is not committed may need the next entries for that.
+		removeApplied(applied);
+		// Uncommitted entries never block: the leader may have to append further entries
+		// before it can commit them.
 		return this.bytes > MAX_BYTES && applied < division.getRaftLog().getLastCommittedIndex();
 	}
 
 	/**
-	 * Counts entries that the log has taken.
-	 * @param division the division of the follower
-	 * @param request the request with the entries
+	 * Counts the entries of a request that the log has appended.
 	 */
 	synchronized void appended(RaftServer.Division division, AppendEntriesRequestProto request) {
-		forgetUpTo(division.getInfo().getLastAppliedIndex());
+		removeApplied(division.getInfo().getLastAppliedIndex());
 		long size = request.getSerializedSize();
 		this.bytes += size;
 		Batch newest = this.unapplied.peekLast();
@@ -97,7 +96,7 @@ final class ApplyBackpressure {
 		this.unapplied.add(new Batch(request.getEntries(request.getEntriesCount() - 1).getIndex(), size));
 	}
 
-	private void forgetUpTo(long applied) {
+	private void removeApplied(long applied) {
 		while (!this.unapplied.isEmpty() && this.unapplied.getFirst().last() <= applied) {
 			this.bytes -= this.unapplied.removeFirst().bytes();
 		}

@@ -44,11 +44,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The gRPC services of Ratis, with calls of elections that reach a member as soon as it
- * is back. A channel whose peer was down fails all calls until its back-off is over, for
- * up to two minutes, and only the appenders of Ratis would cut that short.
+ * Wraps the gRPC services of Ratis so that election RPCs reach a restarted peer at once.
+ * After a peer was down, its gRPC channel fails all calls until its reconnect back-off
+ * ends, up to two minutes later. Only Ratis's own log appender resets that back-off, so
+ * this class retries an unavailable call once on a new channel. Needed up to Ratis 3.3.0.
  * <p>
- * As Ratis hands this out for a server, it also leads to the rest of its replication.
+ * This is the object that {@link RaftServer#getServerRpc()} returns, so it is also how
+ * other classes find the {@link GuardedServer} and the {@link Replication} of a server.
  */
 final class ElectionRpc implements GrpcServices {
 
@@ -80,12 +82,13 @@ final class ElectionRpc implements GrpcServices {
 
 	@Override
 	public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
-		this.server.requireElectable(request);
+		this.server.checkMayRequestVote(request);
 		return call(request.getServerRequest(), () -> this.delegate.requestVote(request));
 	}
 
-	// Never fails: after a quick failure, Ratis neither ends the hand-over nor times it
-	// out, and refuses all writes for as long as it leads. Needed up to Ratis 3.3.0.
+	// Never throws. If this call fails quickly, Ratis neither ends the leadership
+	// transfer nor starts its timeout, and rejects all writes for the rest of the term.
+	// Needed up to Ratis 3.3.0.
 	@Override
 	public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request) {
 		RaftRpcRequestProto header = request.getServerRequest();

@@ -24,8 +24,9 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 
 /**
- * The way from a leader to one follower, until its first failure. It has two connections,
- * so that heartbeats never stand behind entries. Requests do not block.
+ * The transport from a leader to one follower; it is discarded after its first failure.
+ * It has two connections, so that heartbeats never queue behind entries. Sending does not
+ * block.
  */
 interface FollowerChannel {
 
@@ -35,13 +36,13 @@ interface FollowerChannel {
 	void append(AppendEntriesRequestProto request);
 
 	/**
-	 * Sends a piece of a snapshot, after the one before was answered.
-	 * @return the answer; fails with the channel
+	 * Sends a chunk of a snapshot. The previous chunk must have been answered.
+	 * @return the reply; fails if the channel fails
 	 */
 	CompletableFuture<InstallSnapshotReplyProto> install(InstallSnapshotRequestProto request);
 
 	/**
-	 * Gives up a channel that has not failed, as its term has ended.
+	 * Releases a healthy channel at the end of the leader's term.
 	 */
 	default void release() {
 		close();
@@ -53,7 +54,7 @@ interface FollowerChannel {
 	void close();
 
 	/**
-	 * Takes what a follower answers, on the threads of the channel.
+	 * Receives the replies of the follower, on the threads of the channel.
 	 */
 	interface Listener {
 

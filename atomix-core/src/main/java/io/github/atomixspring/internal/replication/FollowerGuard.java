@@ -40,28 +40,28 @@ import org.apache.ratis.util.function.CheckedSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands between all leaders and one division, on both transports, and lets an
- * acknowledgment leave only while it is true: the entries are on disk, and the term of
- * the leader is still that of this member. Needed up to Ratis 3.3.0.
+ * Intercepts all AppendEntries and InstallSnapshot requests to one division, on both
+ * transports. It lets a successful reply out only if the entries are on disk and the
+ * follower is still in the leader's term. Needed up to Ratis 3.3.0.
  * <p>
- * Ratis checks the term of a request under its monitor, but appends after it has left the
- * monitor, in the worst case two election timeouts later. A vote may come in between, so
- * the term is checked again before the reply. Nothing else may come in between, as the
- * late append would overwrite it: not the entries, snapshots or commit index of a later
- * leader, and not an election that this member wins.
+ * Ratis checks the term of a request under the division's monitor, but appends after
+ * releasing the monitor, in the worst case two election timeouts later. The follower can
+ * vote in between, so the guard checks the term again before it replies. It also keeps
+ * out everything that such a late append could corrupt: the entries, snapshots and commit
+ * index of a later leader, and an election that this member would win.
  * <p>
- * Ratis also acknowledges entries that it has in memory at once, as when a leader repeats
- * them on a new connection. So each reply waits for all before it, over whatever
- * connection those came.
+ * Ratis also acknowledges a repeated entry as soon as it is in memory, for example when a
+ * leader resends it on a new connection. Each reply therefore waits for all earlier
+ * writes, whichever connection they came from.
  */
 final class FollowerGuard {
 
 	/**
-	 * How long a request waits for those before it. Leaders have given up by then.
+	 * How long a request waits for earlier requests. The leader has timed out by then.
 	 */
-	private static final long WAIT_SECONDS = 20;
+	private static final long WAIT_TIMEOUT_SECONDS = 20;
 
-	private static final long CANDIDATE_MILLIS = 500;
+	private static final long CANDIDATE_WAIT_MILLIS = 500;
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -70,9 +70,9 @@ final class FollowerGuard {
 	private final SnapshotReceiver snapshots = new SnapshotReceiver();
 
 	/**
-	 * Completes when all entries that Ratis has taken are written, or have failed.
+	 * Completes when all entries passed to Ratis so far are written or have failed.
 	 */
-	private volatile CompletableFuture<?> writes = CompletableFuture.completedFuture(null);
+	private volatile CompletableFuture<?> pendingWrites = CompletableFuture.completedFuture(null);
 
 	/**
 	 * The request that holds the lock, and may change the log at any moment.
@@ -80,24 +80,24 @@ final class FollowerGuard {
 	private volatile @Nullable Writer writer;
 
 	/**
-	 * Takes entries or a heartbeat. Only entries wait for other requests.
+	 * Handles entries or a heartbeat. Heartbeats never wait for other requests.
 	 * @return the reply; fails if the entries cannot be written
-	 * @throws IOException if the division cannot take the request
+	 * @throws IOException if the division cannot accept the request
 	 */
 	CompletableFuture<AppendEntriesReplyProto> append(RaftServer.Division division, AppendEntriesRequestProto request)
 			throws IOException {
-		AppendEntriesRequestProto limited = AppendRequests.withCommitOfMatchedEntries(request);
+		AppendEntriesRequestProto capped = AppendRequests.capCommitIndex(request);
 		if (request.getEntriesCount() == 0) {
-			return heartbeat(division, limited);
+			return heartbeat(division, capped);
 		}
 		if (!this.backpressure.awaitRoom(division, request)) {
 			return CompletableFuture.completedFuture(Replies.tryAgain(division, request));
 		}
 		long term = request.getLeaderTerm();
 		return exclusively(term, () -> {
-			CompletableFuture<AppendEntriesReplyProto> written = write(division, limited).thenCombine(this.writes,
+			CompletableFuture<AppendEntriesReplyProto> written = write(division, capped).thenCombine(this.pendingWrites,
 					(reply, earlier) -> reply);
-			this.writes = written.handle((reply, failure) -> null);
+			this.pendingWrites = written.handle((reply, failure) -> null);
 			return written;
 		}).thenApply((reply) -> verify(division, term, reply));
 	}
@@ -105,10 +105,11 @@ final class FollowerGuard {
 	private CompletableFuture<AppendEntriesReplyProto> heartbeat(RaftServer.Division division,
 			AppendEntriesRequestProto request) throws IOException {
 		long term = request.getLeaderTerm();
-		// In this order: once the term is known, no request of an earlier one gets in.
-		boolean known = division.getInfo().getCurrentTerm() == term;
+		// Read the term before the writer: once the follower is in this term, no request
+		// of an earlier term can pass Ratis's check anymore.
+		boolean inLeaderTerm = division.getInfo().getCurrentTerm() == term;
 		Writer current = this.writer;
-		boolean mayCommit = known && (current == null || current.term() >= term);
+		boolean mayCommit = inLeaderTerm && (current == null || current.term() >= term);
 		return division.getRaftServer()
 			.appendEntriesAsync(
 					(mayCommit) ? request : request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build())
@@ -119,8 +120,9 @@ final class FollowerGuard {
 			AppendEntriesRequestProto request) throws IOException {
 		TermIndex last = TermIndex.valueOf(request.getEntries(request.getEntriesCount() - 1));
 		if (last.equals(division.getRaftLog().getTermIndex(last.getIndex()))) {
-			// Given these entries again, Ratis would forget the configurations after
-			// them.
+			// The log already has these entries, so a heartbeat checks them instead.
+			// Given them again, Ratis would drop all configurations at later indexes.
+			// Needed up to Ratis 3.3.0.
 			return division.getRaftServer()
 				.appendEntriesAsync(request.toBuilder().clearEntries().setPreviousLog(last.toProto()).build())
 				.thenApply((reply) -> Replies.forEntriesUpTo(last.getIndex(), reply));
@@ -139,8 +141,8 @@ final class FollowerGuard {
 		if (reply.getResult() != AppendResult.SUCCESS) {
 			return reply;
 		}
-		// A vote reads the log and raises the term under this monitor. So it has either
-		// raised the term by now, or will see the entries.
+		// A vote reads the log and raises the term under this monitor. So any vote has
+		// either raised the term by now, or will see these entries.
 		synchronized (division) {
 			long term = division.getInfo().getCurrentTerm();
 			if (term != leaderTerm) {
@@ -151,18 +153,18 @@ final class FollowerGuard {
 				throw new CompletionException(new IOException("entry " + reply.getMatchIndex() + " is not written"));
 			}
 			persistTerm(log, term);
-			// Ratis reports the commit index of the leader even if its own has stopped at
-			// the
-			// flush index. Others would take this member's log for an old copy after a
-			// crash.
+			// Ratis replies with the leader's commit index even if the follower's own is
+			// capped at its flush index. After a crash, the other members would then
+			// mistake this member's log for an outdated copy. Needed up to Ratis 3.3.0.
 			long committed = log.getLastCommittedIndex();
 			return (reply.getFollowerCommit() > committed) ? reply.toBuilder().setFollowerCommit(committed).build()
 					: reply;
 		}
 	}
 
-	// Ratis tries once. After a restart with an earlier term, the member would let the
-	// leader of that term overwrite what it has acknowledged.
+	// Ratis does not retry after it has failed to persist a new term. Restarted in an
+	// earlier term, this member would let the leader of that term overwrite acknowledged
+	// entries. Needed up to Ratis 3.3.0.
 	private static void persistTerm(RaftLog log, long term) {
 		try {
 			if (log.loadMetadata().getTerm() < term) {
@@ -175,41 +177,45 @@ final class FollowerGuard {
 	}
 
 	/**
-	 * Takes a piece of a snapshot.
-	 * @throws IOException if the piece cannot be stored
+	 * Handles a chunk of a snapshot.
+	 * @throws IOException if the chunk cannot be stored
 	 */
 	InstallSnapshotReplyProto install(RaftServer.Division division, InstallSnapshotRequestProto request)
 			throws IOException {
 		return exclusively(request.getLeaderTerm(), () -> {
-			// A snapshot drops what is still to be written: those entries would never be
-			// answered, and the log fails if they were the start of a segment.
-			await(this.writes, "the entries before a snapshot are not written");
+			// Installing a snapshot clears the queue of Ratis's log worker. Queued
+			// entries would never be answered, and the log would fail if one of the
+			// dropped tasks was to open a segment. Needed up to Ratis 3.3.0.
+			await(this.pendingWrites, "the entries before a snapshot are not written");
 			return this.snapshots.receive(division, request);
 		});
 	}
 
 	/**
-	 * Checks that the log of a candidate is at rest, after it has raised its term. As the
-	 * leader, it would have its entries overwritten by a late append, or count the flush
-	 * index from before a truncation as its own acknowledgment.
-	 * @throws IOException if it must not ask for votes now
+	 * Checks that a candidate, which has already raised its term, has no write of an
+	 * earlier leader pending. Once elected, it would have its entries overwritten by the
+	 * late append, or count a flush index from before a truncation as its own
+	 * acknowledgment.
+	 * @throws IOException if the candidate must not request votes now
 	 */
-	void requireLogAtRest(RaftServer.Division division) throws IOException {
+	void checkNoPendingWrites(RaftServer.Division division) throws IOException {
 		long candidateMillis = division.getInfo().getRoleInfoProto().getRoleElapsedTimeMs();
 		Writer current = this.writer;
-		// A request that has come during this candidacy and was accepted has ended it.
+		// Only a request from before the candidacy matters: Ratis either rejects a later
+		// one or turns the candidate into a follower.
 		boolean late = current != null && current.since().elapsedTimeMs() >= candidateMillis;
 		String problem = "this member still writes entries of an earlier leader";
 		if (late) {
 			throw new IOException(problem);
 		}
-		// When the leadership is handed over, the last entry may just be finishing.
-		await(this.writes, CANDIDATE_MILLIS, problem);
+		// During a leadership transfer, the write of the last entry may be just
+		// finishing.
+		await(this.pendingWrites, CANDIDATE_WAIT_MILLIS, problem);
 	}
 
 	private <T> T exclusively(long term, CheckedSupplier<T, IOException> task) throws IOException {
 		try {
-			if (!this.lock.tryLock(WAIT_SECONDS, TimeUnit.SECONDS)) {
+			if (!this.lock.tryLock(WAIT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
 				throw new IOException("an earlier request still waits for the log");
 			}
 		}
@@ -231,7 +237,7 @@ final class FollowerGuard {
 	}
 
 	static <T> T await(Future<T> future, String problem) throws IOException {
-		return await(future, TimeUnit.SECONDS.toMillis(WAIT_SECONDS), problem);
+		return await(future, TimeUnit.SECONDS.toMillis(WAIT_TIMEOUT_SECONDS), problem);
 	}
 
 	private static <T> T await(Future<T> future, long millis, String problem) throws IOException {

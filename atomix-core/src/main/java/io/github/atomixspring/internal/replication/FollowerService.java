@@ -34,8 +34,9 @@ import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands what leaders send over the wire to Ratis, on the threads of the connections. A
- * request that fails ends its connection, and the leader opens another.
+ * The follower's end of the wire: passes the requests of leaders to Ratis, on the threads
+ * of their connections. A request that fails closes its connection, and the leader
+ * reconnects.
  */
 public final class FollowerService implements LogService {
 
@@ -43,7 +44,8 @@ public final class FollowerService implements LogService {
 
 	/**
 	 * Creates the service.
-	 * @param servers returns the server, once its port is open
+	 * @param servers returns the server, which is built after this service and before its
+	 * port opens
 	 */
 	public FollowerService(Supplier<RaftServer> servers) {
 		this.servers = servers;
@@ -51,7 +53,7 @@ public final class FollowerService implements LogService {
 
 	@Override
 	public FrameHandler accept(Greeting greeting, FrameSink sink) {
-		return new Requests(ElectionRpc.of(this.servers.get()).guardedServer(), sink);
+		return new RequestHandler(ElectionRpc.of(this.servers.get()).guardedServer(), sink);
 	}
 
 	@Override
@@ -66,9 +68,9 @@ public final class FollowerService implements LogService {
 	}
 
 	/**
-	 * The requests of one connection.
+	 * Handles the requests of one connection.
 	 */
-	private static final class Requests implements FrameHandler {
+	private static final class RequestHandler implements FrameHandler {
 
 		private final GuardedServer server;
 
@@ -76,7 +78,7 @@ public final class FollowerService implements LogService {
 
 		private @Nullable Thread installer;
 
-		Requests(GuardedServer server, FrameSink sink) {
+		RequestHandler(GuardedServer server, FrameSink sink) {
 			this.server = server;
 			this.sink = sink;
 		}
@@ -86,7 +88,7 @@ public final class FollowerService implements LogService {
 			switch (frame[0]) {
 				case LogFrames.APPEND -> append(LogFrames.decode(frame, AppendEntriesRequestProto.parser()));
 				case LogFrames.SNAPSHOT -> install(LogFrames.decode(frame, InstallSnapshotRequestProto.parser()));
-				case LogFrames.TERM -> tellTerm(LogFrames.decode(frame, RaftRpcRequestProto.parser()));
+				case LogFrames.TERM -> replyWithTerm(LogFrames.decode(frame, RaftRpcRequestProto.parser()));
 				default -> throw LogFrames.unknown(frame);
 			}
 		}
@@ -100,10 +102,10 @@ public final class FollowerService implements LogService {
 				});
 		}
 
-		// On a thread of its own: that of the connection has to send pings while the
-		// last piece waits for the fsync of the whole snapshot.
+		// Runs on a separate thread, because the connection's thread must keep sending
+		// pings while the last chunk waits for the fsync of the whole snapshot.
 		private void install(InstallSnapshotRequestProto request) throws IOException {
-			this.server.addressee(request.getServerRequest());
+			this.server.targetDivision(request.getServerRequest());
 			awaitInstaller();
 			Thread thread = new Thread(() -> {
 				try {
@@ -133,14 +135,16 @@ public final class FollowerService implements LogService {
 			this.sink.abort((failure instanceof Error) ? failure : new IOException("the request has failed", failure));
 		}
 
-		private void tellTerm(RaftRpcRequestProto request) throws IOException {
-			DivisionInfo info = this.server.addressee(request).getInfo();
-			// Before it runs it has not read its term, and afterward its successor votes.
+		private void replyWithTerm(RaftRpcRequestProto request) throws IOException {
+			DivisionInfo info = this.server.targetDivision(request).getInfo();
+			// A division that is starting has not loaded its term yet. One that is closed
+			// may have been replaced by a division that has voted in a later term.
 			boolean running = info.getLifeCycleState() == LifeCycle.State.RUNNING;
-			this.sink.send(LogFrames.termAnswer((running) ? info.getCurrentTerm() : LogFrames.NO_TERM));
+			this.sink.send(LogFrames.termReply((running) ? info.getCurrentTerm() : LogFrames.NO_TERM));
 		}
 
-		// A member that stops waits for the thread of the connection.
+		// A stopping member joins only the connection's thread, so that thread has to
+		// outlive the installer.
 		@Override
 		public void closed(@Nullable Throwable cause) {
 			awaitInstaller();

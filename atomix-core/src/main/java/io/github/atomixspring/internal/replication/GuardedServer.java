@@ -36,8 +36,8 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Raft server as leaders reach it: each division is behind its {@link FollowerGuard},
- * whichever transport a request comes over.
+ * Routes the requests of leaders, from either transport, through the
+ * {@link FollowerGuard} of their division.
  */
 final class GuardedServer {
 
@@ -50,12 +50,12 @@ final class GuardedServer {
 	}
 
 	CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
-		RaftServer.Division division = addressee(request.getServerRequest());
+		RaftServer.Division division = targetDivision(request.getServerRequest());
 		return guardOf(division).append(division, request);
 	}
 
 	InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
-		RaftServer.Division division = addressee(request.getServerRequest());
+		RaftServer.Division division = targetDivision(request.getServerRequest());
 		return guardOf(division).install(division, request);
 	}
 
@@ -63,15 +63,17 @@ final class GuardedServer {
 	 * Checks that this member may send a request for a vote.
 	 * @throws IOException if it may not
 	 */
-	void requireElectable(RequestVoteRequestProto request) throws IOException {
+	void checkMayRequestVote(RequestVoteRequestProto request) throws IOException {
 		if (!request.getPreVote()) {
 			RaftServer.Division division = division(request.getServerRequest());
-			guardOf(division).requireLogAtRest(division);
+			guardOf(division).checkNoPendingWrites(division);
 		}
 	}
 
-	RaftServer.Division addressee(RaftRpcRequestProto request) throws IOException {
-		// What this one stores must not count for one that had its address before.
+	RaftServer.Division targetDivision(RaftRpcRequestProto request) throws IOException {
+		// Ratis ignores the target id of a request. An acknowledgment of this peer must
+		// not count for an earlier incarnation at the same address. Needed up to Ratis
+		// 3.3.0.
 		if (!this.server.getId().toByteString().equals(request.getReplyId())) {
 			throw new IOException("another incarnation lives here");
 		}
@@ -87,9 +89,9 @@ final class GuardedServer {
 	}
 
 	/**
-	 * Returns the server for the gRPC services of Ratis. An interceptor would only see
-	 * their replies, and could not tell which requests those wait for.
-	 * @return a server whose other methods are those of the real one
+	 * Returns a proxy of the server for the gRPC services of Ratis, which sends
+	 * AppendEntries and InstallSnapshot through the guards. A gRPC interceptor would not
+	 * do: it sees the replies, but cannot tell which writes they depend on.
 	 */
 	RaftServer forGrpc() {
 		return (RaftServer) Proxy.newProxyInstance(RaftServer.class.getClassLoader(),

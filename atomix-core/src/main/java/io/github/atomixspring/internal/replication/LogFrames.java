@@ -30,8 +30,8 @@ import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * The frames between a leader and a follower: a byte for the type, which an answer shares
- * with its request, and a message of Ratis.
+ * The frames between a leader and a follower: a type byte, which is the same for a
+ * request and its reply, followed by a protobuf message of Ratis.
  */
 final class LogFrames {
 
@@ -40,12 +40,13 @@ final class LogFrames {
 	static final byte SNAPSHOT = 2;
 
 	/**
-	 * Asked with the header of a request, and answered in order with eight bytes.
+	 * Asks for the follower's current term. The request is an RPC header; the reply is
+	 * the term in eight bytes. Replies keep the order of the requests.
 	 */
 	static final byte TERM = 3;
 
 	/**
-	 * The term of a division that does not run.
+	 * The term in the reply of a division that is not running.
 	 */
 	static final long NO_TERM = -1;
 
@@ -68,7 +69,7 @@ final class LogFrames {
 		return parser.parseFrom(frame, 1, frame.length - 1);
 	}
 
-	static byte[] termQuestion(RaftGroupId group, RaftPeerId peer) {
+	static byte[] termRequest(RaftGroupId group, RaftPeerId peer) {
 		return encode(TERM,
 				RaftRpcRequestProto.newBuilder()
 					.setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group))
@@ -76,12 +77,12 @@ final class LogFrames {
 					.build());
 	}
 
-	static byte[] termAnswer(long term) {
+	static byte[] termReply(long term) {
 		return ByteBuffer.allocate(1 + Long.BYTES).put(TERM).putLong(term).array();
 	}
 
-	static long term(byte[] answer) {
-		return ByteBuffer.wrap(answer).getLong(1);
+	static long term(byte[] reply) {
+		return ByteBuffer.wrap(reply).getLong(1);
 	}
 
 	static ViolationException unknown(byte[] frame) {

@@ -37,37 +37,38 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replicates over one channel. While the follower keeps up, the thread that has appended
- * an entry also sends it. All that takes time is left to the thread of the appender:
- * entries from disk, snapshots, heartbeats.
+ * Pipelines AppendEntries requests over one channel. While the follower keeps up, the
+ * thread that has appended an entry also sends it. Slow work is left to the appender's
+ * thread: reading entries from disk, snapshots and heartbeats.
  * <p>
- * Ratis calls with its own lock held, so that those calls never wait for the lock here,
- * and nothing that needs the lock of Ratis is done under this one.
+ * Ratis calls in while it holds the division's monitor. To avoid a deadlock, those calls
+ * never wait for the lock of this class, and nothing that needs the monitor runs under
+ * that lock.
  */
 final class Pipeline implements FollowerChannel.Listener {
 
 	/**
-	 * By how many entries a follower that keeps up may be behind.
+	 * A follower counts as keeping up while it lags by at most this many entries.
 	 */
 	private static final int MAX_LAG = 8;
 
 	/**
-	 * How much longer the first answer may take, which includes opening the channel.
+	 * Multiplies the timeout of the first reply, which includes the time to connect.
 	 */
-	private static final int OPENING_FACTOR = 3;
+	private static final int FIRST_REPLY_TIMEOUT_FACTOR = 3;
 
 	/**
-	 * How many bytes of entries may be unanswered before more are sent.
+	 * No more entries are sent while this many bytes are in flight.
 	 */
-	private static final int MAX_UNANSWERED_BYTES = 4 << 20;
+	private static final int MAX_INFLIGHT_BYTES = 4 << 20;
 
 	private final ReentrantLock lock = new ReentrantLock();
 
-	private final Semaphore work = new Semaphore(0);
+	private final Semaphore wakeUps = new Semaphore(0);
 
 	private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
 
-	private final AtomicBoolean beat = new AtomicBoolean(true);
+	private final AtomicBoolean heartbeatRequested = new AtomicBoolean(true);
 
 	private final Appender appender;
 
@@ -77,7 +78,7 @@ final class Pipeline implements FollowerChannel.Listener {
 
 	private final GrpcServerMetrics metrics;
 
-	private final AppendWindow window;
+	private final InflightRequests inflight;
 
 	private final long heartbeatNanos;
 
@@ -86,24 +87,26 @@ final class Pipeline implements FollowerChannel.Listener {
 	private @Nullable FollowerChannel channel;
 
 	/**
-	 * Whether the follower has answered on this channel. Nothing is read from the log for
-	 * one that is down.
+	 * Whether the follower has replied on this channel. No entries are read from the log
+	 * for a follower that is down.
 	 */
-	private boolean heard;
+	private boolean hasReplied;
 
 	/**
-	 * Whether it has accepted the last entries. Until then it gets one append at a time.
+	 * Whether the follower has accepted the last entries. Otherwise its log is probed
+	 * with one request at a time.
 	 */
-	private boolean matching;
+	private boolean replicating;
 
-	private int refusals;
+	private int rejections;
 
 	/**
-	 * The index up to which the follower has entries, of whatever terms.
+	 * The follower's last index according to its first reply. Its entries may conflict
+	 * with the leader's.
 	 */
-	private long followerEnd = RaftLog.INVALID_LOG_INDEX;
+	private long followerLastIndex = RaftLog.INVALID_LOG_INDEX;
 
-	private long pausedUntil = System.nanoTime();
+	private long backOffUntil = System.nanoTime();
 
 	private long nextHeartbeat = System.nanoTime();
 
@@ -113,7 +116,7 @@ final class Pipeline implements FollowerChannel.Listener {
 		this.follower = appender.getFollower();
 		this.requests = requests;
 		this.metrics = metrics;
-		this.window = new AppendWindow(metrics, this.follower.getId().toString());
+		this.inflight = new InflightRequests(metrics, this.follower.getId().toString());
 		this.heartbeatNanos = TimeUnit.MILLISECONDS.toNanos(appender.getServer().properties().minRpcTimeoutMs()) / 2;
 	}
 
@@ -122,35 +125,40 @@ final class Pipeline implements FollowerChannel.Listener {
 	}
 
 	/**
-	 * Does what is due, or waits for it. For the thread of the appender.
+	 * Sends the heartbeat, snapshot or entries that are due, or waits until something is.
+	 * Called by the appender's thread.
 	 * @throws IOException if a snapshot cannot be sent
 	 * @throws InterruptedException if the appender is stopped
 	 */
 	void advance() throws IOException, InterruptedException {
-		this.work.drainPermits();
-		// Also while entries flow: they do not show that the other connection works.
-		if (this.beat.getAndSet(false) || System.nanoTime() - this.nextHeartbeat >= 0) {
+		this.wakeUps.drainPermits();
+		// Heartbeats are also sent while entries flow, since they use the other
+		// connection and only they detect its failure.
+		if (this.heartbeatRequested.getAndSet(false) || System.nanoTime() - this.nextHeartbeat >= 0) {
 			this.nextHeartbeat = System.nanoTime() + this.heartbeatNanos;
-			locked(() -> send(this.requests.heartbeat(this.window.appends() > 0)));
+			locked(() -> send(this.requests.heartbeat(this.inflight.appends() > 0)));
 		}
 		SnapshotInfo snapshot = locked(this::dueSnapshot);
 		if (snapshot != null) {
 			install(snapshot);
 			return;
 		}
-		long pause = locked(() -> this.pausedUntil - System.nanoTime());
+		long backOff = locked(() -> this.backOffUntil - System.nanoTime());
 		if (!locked(this::sendEntries) && failure() == null) {
-			long idle = this.nextHeartbeat - System.nanoTime();
-			this.work.tryAcquire((pause > 0) ? Math.min(pause, idle) : idle, TimeUnit.NANOSECONDS);
+			long untilHeartbeat = this.nextHeartbeat - System.nanoTime();
+			this.wakeUps.tryAcquire((backOff > 0) ? Math.min(backOff, untilHeartbeat) : untilHeartbeat,
+					TimeUnit.NANOSECONDS);
 		}
 	}
 
 	private @Nullable SnapshotInfo dueSnapshot() {
-		// Over gRPC, the follower does not wait for its entries to be written.
-		boolean written = this.heard && this.window.appends() == 0;
-		SnapshotInfo snapshot = (written && !isPaused()) ? this.appender.shouldInstallSnapshot() : null;
+		// Wait for the entries in flight: a follower of an earlier release, reached over
+		// gRPC, would install the snapshot before it has written them.
+		boolean idle = this.hasReplied && this.inflight.appends() == 0;
+		SnapshotInfo snapshot = (idle && !isBackingOff()) ? this.appender.shouldInstallSnapshot() : null;
 		if (snapshot != null && isNewPeerWithLog(snapshot)) {
-			// If that is another log, the follower refuses what comes next.
+			// If the follower's log conflicts with the leader's, it rejects the next
+			// entries, and the usual probing follows.
 			this.appender.snapshotOffered();
 			this.follower.setNextIndex(snapshot.getIndex() + 1);
 			return null;
@@ -159,52 +167,53 @@ final class Pipeline implements FollowerChannel.Listener {
 		if (snapshot == null || !Files.exists(snapshot.getFiles().get(0).getPath())) {
 			return null;
 		}
-		this.matching = false;
-		this.window.clear();
+		this.replicating = false;
+		this.inflight.clear();
 		return snapshot;
 	}
 
-	// Ratis wants a snapshot for each new peer, also for a member that comes back with
-	// its log after a promotion or demotion.
+	// Ratis sends a snapshot to every new peer, even to a member that rejoins with its
+	// log after a promotion or demotion. Needed up to Ratis 3.3.0.
 	private boolean isNewPeerWithLog(SnapshotInfo snapshot) {
-		return this.followerEnd >= snapshot.getIndex()
+		return this.followerLastIndex >= snapshot.getIndex()
 				&& this.appender.getRaftLog().getNextIndex() > snapshot.getIndex() + 1
 				&& this.appender.awaitsFirstSnapshot();
 	}
 
 	private void install(SnapshotInfo snapshot) throws IOException, InterruptedException {
-		FollowerProgress progress = this.appender.progress();
+		SnapshotFailures snapshotFailures = this.appender.snapshotFailures();
 		try {
 			SnapshotTransfer.send(this.appender, Objects.requireNonNull(this.channel), snapshot);
 		}
 		catch (IOException ex) {
 			if (this.appender.isRunning()) {
-				progress.transferFailed(ex);
+				snapshotFailures.transferFailed(ex);
 			}
 			throw ex;
 		}
-		progress.recovered();
+		snapshotFailures.recovered();
 		this.metrics.onInstallSnapshot();
 		this.follower.setSnapshotIndex(snapshot.getIndex());
 		this.appender.snapshotOffered();
 	}
 
 	/**
-	 * Has new entries sent, without blocking.
+	 * Sends new entries on the calling thread, or wakes the appender's thread to do it.
+	 * Does not block.
 	 */
-	void sendSoon() {
-		long behind = this.appender.getRaftLog().getNextIndex() - this.follower.getNextIndex();
-		if (behind <= 0) {
+	void requestSend() {
+		long lag = this.appender.getRaftLog().getNextIndex() - this.follower.getNextIndex();
+		if (lag <= 0) {
 			return;
 		}
 		if (!this.lock.tryLock()) {
-			this.work.release();
+			this.wakeUps.release();
 			return;
 		}
 		try {
-			boolean keepsUp = this.matching && behind <= MAX_LAG;
+			boolean keepsUp = this.replicating && lag <= MAX_LAG;
 			if (hasRoom() && (!keepsUp || !sendEntries() || this.appender.hasAppendEntries())) {
-				this.work.release();
+				this.wakeUps.release();
 			}
 		}
 		finally {
@@ -212,18 +221,19 @@ final class Pipeline implements FollowerChannel.Listener {
 		}
 	}
 
-	void beatSoon() {
-		this.beat.set(true);
-		this.work.release();
+	void requestHeartbeat() {
+		this.heartbeatRequested.set(true);
+		this.wakeUps.release();
 	}
 
 	private boolean hasRoom() {
-		return this.heard && this.window.appends() < ((this.matching) ? this.appender.depth() : 1)
-				&& this.window.bytes() < MAX_UNANSWERED_BYTES && !isPaused();
+		return this.hasReplied
+				&& this.inflight.appends() < ((this.replicating) ? this.appender.maxInflightAppends() : 1)
+				&& this.inflight.bytes() < MAX_INFLIGHT_BYTES && !isBackingOff();
 	}
 
-	private boolean isPaused() {
-		return System.nanoTime() - this.pausedUntil < 0;
+	private boolean isBackingOff() {
+		return System.nanoTime() - this.backOffUntil < 0;
 	}
 
 	private boolean sendEntries() {
@@ -232,20 +242,22 @@ final class Pipeline implements FollowerChannel.Listener {
 			return request != null && send(request);
 		}
 		catch (IOException | RuntimeException ex) {
-			// Heartbeats go on, and the supervision sees that nothing is acknowledged.
+			// Heartbeats continue, and the stall detector notices that the match index
+			// stands still.
 			this.appender.warn(ex);
-			pause();
+			backOff();
 			return false;
 		}
 	}
 
 	private boolean send(AppendEntriesRequestProto request) {
-		// After the request was made: the log of a former leader has entries of others.
+		// Check the leadership after building the request: the log of a deposed leader
+		// may already contain the entries of its successor.
 		if (this.channel == null || !this.appender.isRunning()) {
 			return false;
 		}
 		int count = request.getEntriesCount();
-		this.window.add(request);
+		this.inflight.add(request);
 		if (count > 0) {
 			this.follower.updateNextIndex(request.getEntries(count - 1).getIndex() + 1);
 		}
@@ -254,18 +266,18 @@ final class Pipeline implements FollowerChannel.Listener {
 		return true;
 	}
 
-	private void pause() {
-		this.matching = false;
-		this.pausedUntil = System.nanoTime()
-				+ TimeUnit.MILLISECONDS.toNanos(this.appender.pauseMillis(++this.refusals));
-		this.work.release();
+	private void backOff() {
+		this.replicating = false;
+		this.backOffUntil = System.nanoTime()
+				+ TimeUnit.MILLISECONDS.toNanos(this.appender.backOffMillis(++this.rejections));
+		this.wakeUps.release();
 	}
 
 	@Override
 	public void replied(AppendEntriesReplyProto reply) {
 		LeaderState leader = this.appender.getLeaderState();
 		this.follower.updateLastRpcResponseTime();
-		if (locked(() -> take(reply))) {
+		if (locked(() -> handleReply(reply))) {
 			leader.onFollowerSuccessAppendEntries(this.follower);
 		}
 		if (reply.getResult() == AppendResult.SUCCESS) {
@@ -275,74 +287,75 @@ final class Pipeline implements FollowerChannel.Listener {
 			this.appender.onFollowerTerm(reply.getTerm());
 		}
 		leader.onAppendEntriesReply(this.appender, reply);
-		sendSoon();
+		requestSend();
 	}
 
-	// Returns whether the follower is known to have more than before.
-	private boolean take(AppendEntriesReplyProto reply) {
-		AppendWindow.Sent sent = this.window.remove(reply);
+	// Returns whether the follower's match index has advanced.
+	private boolean handleReply(AppendEntriesReplyProto reply) {
+		InflightRequests.Request sent = this.inflight.remove(reply);
 		if (sent == null) {
 			return false;
 		}
-		this.follower.updateLastRespondedAppendEntriesSendTime(sent.time());
-		if (!this.heard) {
-			this.heard = true;
-			this.followerEnd = reply.getNextIndex() - 1;
+		this.follower.updateLastRespondedAppendEntriesSendTime(sent.sentAt());
+		if (!this.hasReplied) {
+			this.hasReplied = true;
+			this.followerLastIndex = reply.getNextIndex() - 1;
 			if (this.wire && reply.getResult() == AppendResult.SUCCESS) {
-				this.appender.repeatUnanswered();
+				this.appender.resendUnacknowledged();
 			}
-			this.work.release();
+			this.wakeUps.release();
 		}
 		if (reply.getResult() != AppendResult.SUCCESS) {
-			this.window.clear();
+			this.inflight.clear();
 			if (reply.getResult() == AppendResult.INCONSISTENCY) {
-				this.appender.rewind(sent.first(), reply.getNextIndex());
+				this.appender.rewind(sent.firstIndex(), reply.getNextIndex());
 			}
-			pause();
+			backOff();
 			return false;
 		}
 		this.appender.admitIfCaughtUp();
 		if (reply.getIsHearbeat()) {
 			return false;
 		}
-		this.matching = true;
-		this.refusals = 0;
-		this.appender.acknowledged(sent.time().elapsedTimeMs());
-		boolean further = this.follower.updateMatchIndex(reply.getMatchIndex());
-		if (further) {
-			this.appender.progress().recovered();
+		this.replicating = true;
+		this.rejections = 0;
+		this.appender.acknowledged(sent.sentAt().elapsedTimeMs());
+		boolean advanced = this.follower.updateMatchIndex(reply.getMatchIndex());
+		if (advanced) {
+			this.appender.snapshotFailures().recovered();
 		}
-		return further;
+		return advanced;
 	}
 
 	@Override
 	public void failed(Throwable cause) {
 		this.failure.compareAndSet(null, cause);
-		this.work.release();
+		this.wakeUps.release();
 	}
 
 	@Nullable Throwable failure() {
 		return this.failure.get();
 	}
 
-	int unanswered() {
-		return locked(this.window::appends);
+	int inflightAppends() {
+		return locked(this.inflight::appends);
 	}
 
 	boolean isOverdue(boolean heartbeat, long millis) {
-		return locked(() -> this.window.isOverdue(heartbeat, (this.heard) ? millis : OPENING_FACTOR * millis));
+		return locked(() -> this.inflight.isOverdue(heartbeat,
+				(this.hasReplied) ? millis : FIRST_REPLY_TIMEOUT_FACTOR * millis));
 	}
 
 	/**
-	 * Closes the channel. The next one goes on behind the entries that were not answered,
-	 * and the follower says which of them it lacks.
+	 * Closes the channel. The next pipeline continues after the entries that were in
+	 * flight, and the follower's first reply shows which of them it lacks.
 	 */
 	void close() {
 		FollowerChannel open = this.channel;
 		this.lock.lock();
 		try {
 			this.channel = null;
-			this.window.clear();
+			this.inflight.clear();
 		}
 		finally {
 			this.lock.unlock();

@@ -54,42 +54,38 @@ public final class Replication {
 
 	private final @Nullable SslContext ssl;
 
-	/**
-	 * Creates the replication of a server.
-	 * @param config the configuration of its member
-	 */
 	public Replication(MemberConfig config) {
 		this.node = config.self().id();
 		this.ssl = GrpcTls.client(config.tls());
 	}
 
 	/**
-	 * Returns the replication of the server that has a division.
+	 * Returns the instance that belongs to the server of a division.
 	 */
 	public static Replication of(RaftServer.Division division) {
 		return ElectionRpc.of(division.getRaftServer()).replication();
 	}
 
 	/**
-	 * Lets {@link ReplicationRpcType} find this.
-	 * @param parameters the parameters of the server
+	 * Registers this instance in the parameters of a server, where
+	 * {@link ReplicationRpcType} looks it up.
 	 */
 	public void apply(Parameters parameters) {
 		parameters.put(KEY, this, Replication.class);
 	}
 
 	/**
-	 * Takes note of the present addresses of peers, which count instead of those in the
-	 * log.
-	 * @param group a group that the server is given
+	 * Records the current addresses of the peers of a group. They take precedence over
+	 * the addresses in the log's configuration entries.
 	 */
 	public void add(RaftGroup group) {
 		group.getPeers().forEach((peer) -> this.addresses.put(peer.getId(), peer.getAddress()));
 	}
 
 	/**
-	 * Returns a client that asks followers for their terms on their channels.
-	 * @param fallback asks those without a channel on the wire
+	 * Returns a client that requests the terms of followers over their replication
+	 * channels.
+	 * @param fallback used for followers that have no wire channel
 	 */
 	public TermClient terms(TermClient fallback) {
 		return (address, group, peer) -> {
@@ -105,30 +101,30 @@ public final class Replication {
 	public @Nullable String problem(RaftServer.Division division) {
 		return this.appenders.stream()
 			.filter((appender) -> appender.getServer() == division)
-			.map((appender) -> appender.progress().problem())
+			.map((appender) -> appender.snapshotFailures().problem())
 			.filter(Objects::nonNull)
 			.findFirst()
 			.orElse(null);
 	}
 
 	/**
-	 * Returns the appenders that run, which add and remove themselves.
+	 * Returns the running appenders. Each adds and removes itself.
 	 */
 	Set<Appender> appenders() {
 		return this.appenders;
 	}
 
 	FollowerChannel openWire(RaftGroupId group, RaftPeer peer, FollowerChannel.Listener listener) {
-		Member member = locate(peer);
+		Member member = addressOf(peer);
 		Greeting greeting = new Greeting(Greeting.LOG, 0, this.node);
 		Follower follower = new Follower(group.getUuid().toString(), peer.getId().toString());
 		WireChannel former = this.channels.get(follower);
-		if (former != null && former.adopt(listener)) {
+		if (former != null && former.reuse(listener)) {
 			return former;
 		}
 		WireChannel channel = new WireChannel(name(peer),
 				(handler) -> Connection.to(name(peer), member, GrpcTls.engines(this.ssl, member), greeting, handler),
-				LogFrames.termQuestion(group, peer.getId()), listener,
+				LogFrames.termRequest(group, peer.getId()), listener,
 				(closed) -> this.channels.remove(follower, closed));
 		this.channels.put(follower, channel);
 		channel.start();
@@ -136,17 +132,18 @@ public final class Replication {
 	}
 
 	FollowerChannel openGrpc(RaftPeer peer, FollowerChannel.Listener listener) {
-		return new GrpcChannel(name(peer), locate(peer), this.ssl, listener);
+		return new GrpcChannel(name(peer), addressOf(peer), this.ssl, listener);
 	}
 
 	/**
-	 * Closes the channels that wait for another term, after the server is closed.
+	 * Closes the channels that were kept for the next term. Called after the server is
+	 * closed.
 	 */
 	public void close() {
 		this.channels.values().forEach(WireChannel::close);
 	}
 
-	private Member locate(RaftPeer peer) {
+	private Member addressOf(RaftPeer peer) {
 		return Member.parse(this.addresses.getOrDefault(peer.getId(), peer.getAddress()));
 	}
 

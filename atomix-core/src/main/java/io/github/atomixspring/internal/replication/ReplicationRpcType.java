@@ -27,8 +27,8 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Gives Ratis our appenders. Its gRPC server keeps the port and the elections. Ratis
- * creates this class by its name.
+ * Plugs {@link Appender} and {@link GuardedServer} into Ratis. Ratis's gRPC server still
+ * owns the port and serves the elections. Ratis instantiates this class by name.
  */
 public final class ReplicationRpcType implements RpcType {
 

@@ -28,7 +28,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * The replies that a follower gives in place of those of Ratis.
+ * The replies that a follower sends in place of those of Ratis.
  */
 final class Replies {
 
@@ -36,10 +36,7 @@ final class Replies {
 	}
 
 	/**
-	 * Turns an acknowledgment into the news of a later term.
-	 * @param term the term of the follower
-	 * @param reply the reply of Ratis
-	 * @return the refusal
+	 * Turns a successful reply into a rejection that carries the follower's later term.
 	 */
 	static AppendEntriesReplyProto notLeader(long term, AppendEntriesReplyProto reply) {
 		return reply.toBuilder()
@@ -52,7 +49,7 @@ final class Replies {
 
 	static InstallSnapshotReplyProto notLeader(long term, InstallSnapshotRequestProto request) {
 		return InstallSnapshotReplyProto.newBuilder()
-			.setServerReply(refusalOf(request.getServerRequest()))
+			.setServerReply(rejectionOf(request.getServerRequest()))
 			.setResult(InstallSnapshotResult.NOT_LEADER)
 			.setTerm(term)
 			.setRequestIndex(request.getSnapshotChunk().getRequestIndex())
@@ -61,8 +58,8 @@ final class Replies {
 
 	/**
 	 * Turns the reply to a heartbeat into the reply to entries that the log already has.
-	 * @param last the index of the last of them, which the heartbeat had as its previous
-	 * @param reply the reply to the heartbeat
+	 * @param last the index of the last of those entries, which the heartbeat named as
+	 * its previous entry
 	 */
 	static AppendEntriesReplyProto forEntriesUpTo(long last, AppendEntriesReplyProto reply) {
 		AppendEntriesReplyProto.Builder builder = reply.toBuilder().setIsHearbeat(false);
@@ -73,15 +70,12 @@ final class Replies {
 	}
 
 	/**
-	 * Refuses entries in a way that leaders of all releases answer by sending them again
-	 * after a pause.
-	 * @param division the division of the follower
-	 * @param request the request with the entries
-	 * @return the refusal
+	 * Rejects entries in a way that makes leaders of all releases resend them after a
+	 * back-off.
 	 */
 	static AppendEntriesReplyProto tryAgain(RaftServer.Division division, AppendEntriesRequestProto request) {
 		return AppendEntriesReplyProto.newBuilder()
-			.setServerReply(refusalOf(request.getServerRequest()))
+			.setServerReply(rejectionOf(request.getServerRequest()))
 			.setResult(AppendResult.INCONSISTENCY)
 			.setTerm(division.getInfo().getCurrentTerm())
 			.setNextIndex(request.getEntries(0).getIndex())
@@ -90,7 +84,7 @@ final class Replies {
 			.build();
 	}
 
-	private static RaftRpcReplyProto refusalOf(RaftRpcRequestProto request) {
+	private static RaftRpcReplyProto rejectionOf(RaftRpcRequestProto request) {
 		return RaftRpcReplyProto.newBuilder()
 			.setRequestorId(request.getRequestorId())
 			.setReplyId(request.getReplyId())

@@ -28,16 +28,16 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.FileUtils;
 
 /**
- * Gives the pieces of snapshots to Ratis, and prepares the log and the directory of a
- * follower for them. Guarded by the lock of the {@link FollowerGuard}. Needed up to Ratis
- * 3.3.0.
+ * Passes the chunks of snapshots to Ratis. It first reconciles the follower's log with
+ * the snapshot, and it deletes the temporary files of aborted transfers. Guarded by the
+ * lock of the {@link FollowerGuard}. Needed up to Ratis 3.3.0.
  */
 final class SnapshotReceiver {
 
 	private static final long NO_TRANSFER = Long.MAX_VALUE;
 
 	/**
-	 * The term of the leader that has begun a transfer and not finished it.
+	 * The term of the leader whose transfer is unfinished, or {@link #NO_TRANSFER}.
 	 */
 	private long transferTerm = NO_TRANSFER;
 
@@ -47,8 +47,8 @@ final class SnapshotReceiver {
 		if (division.getInfo().getCurrentTerm() <= request.getLeaderTerm()) {
 			reconcile(division, request, snapshot);
 		}
-		// Ratis takes the configuration in a piece even if it refuses the piece, and
-		// forgets later configurations for it.
+		// Ratis adopts the configuration in a chunk even if it rejects the chunk, and
+		// drops later configurations for it.
 		long term = division.getInfo().getCurrentTerm();
 		if (term > request.getLeaderTerm()) {
 			return Replies.notLeader(term, request);
@@ -69,10 +69,11 @@ final class SnapshotReceiver {
 		return reply;
 	}
 
-	// Ratis would install a snapshot into the middle of the log, and keep the segments
-	// that reach beyond it. If the log has the last entry of the snapshot, it has all of
-	// them and only needs to commit them. If it has another entry there, that one and all
-	// after it can never be committed.
+	// Ratis would install a snapshot that ends in the middle of the log, keep the later
+	// entries, and then fail on the next append. If the log contains the snapshot's last
+	// entry, it contains all earlier ones too, and only has to commit them. If it has a
+	// conflicting entry at that index, that entry and all later ones can never be
+	// committed, and are truncated.
 	private static void reconcile(RaftServer.Division division, InstallSnapshotRequestProto request, TermIndex snapshot)
 			throws IOException {
 		RaftLog log = division.getRaftLog();
@@ -105,10 +106,9 @@ final class SnapshotReceiver {
 	}
 
 	/**
-	 * Deletes what an earlier leader has sent of a snapshot.
-	 * @param division the division of the follower
-	 * @param term the term of a leader that sends entries
-	 * @throws IOException if that fails
+	 * Deletes the chunks of a transfer that a leader of an earlier term has left
+	 * unfinished.
+	 * @param term the term of the leader that is sending entries now
 	 */
 	void discardBefore(RaftServer.Division division, long term) throws IOException {
 		if (this.transferTerm < term) {

@@ -37,47 +37,49 @@ import org.apache.ratis.server.storage.RaftStorageDirectory;
 import org.apache.ratis.statemachine.SnapshotInfo;
 
 /**
- * Sends a snapshot piece by piece. Each piece counts as a heartbeat.
+ * Sends a snapshot to a follower in chunks. Each chunk also counts as a heartbeat.
  */
 final class SnapshotTransfer {
 
 	/**
-	 * The last piece waits until the whole snapshot is forced to disk.
+	 * Generous, because the reply to the last chunk waits for the fsync of the whole
+	 * snapshot.
 	 */
-	private static final long PIECE_SECONDS = 30;
+	private static final long CHUNK_TIMEOUT_SECONDS = 30;
 
 	private SnapshotTransfer() {
 	}
 
 	/**
-	 * Returns when the follower has what is in a snapshot.
-	 * @param appender the appender of the follower
-	 * @param snapshot the snapshot, which is one file
+	 * Sends a snapshot, and returns when the follower has installed it or turns out not
+	 * to need it.
+	 * @param snapshot the snapshot, which must be a single file
 	 * @throws IOException if the transfer fails
 	 * @throws InterruptedException if the appender is stopped
 	 */
 	static void send(LogAppender appender, FollowerChannel channel, SnapshotInfo snapshot)
 			throws IOException, InterruptedException {
 		FileInfo file = snapshot.getFiles().get(0);
-		int pieceBytes = RaftServerConfigKeys.Log.Appender
+		int chunkBytes = RaftServerConfigKeys.Log.Appender
 			.snapshotChunkSizeMax(appender.getServer().getRaftServer().getProperties())
 			.getSizeInt();
-		// The same for each attempt: followers of earlier releases keep a directory for
-		// each id.
-		SnapshotChunkProto.Builder piece = SnapshotChunkProto.newBuilder()
+		// All attempts use the same request id, because followers of earlier releases
+		// keep a temporary directory for each id. Needed up to Ratis 3.3.0.
+		SnapshotChunkProto.Builder chunk = SnapshotChunkProto.newBuilder()
 			.setRequestId(snapshot.getTerm() + "_" + snapshot.getIndex())
 			.setTermIndex(snapshot.getTermIndex().toProto())
 			.setTotalSize(file.getFileSize());
-		// The iterator of Ratis would leave the file open if the transfer ends early.
+		// Ratis's own iterator over the chunks would leave the file open if the transfer
+		// ends early. Needed up to Ratis 3.3.0.
 		try (FileChunkReader reader = FileChunkReader.newInstance(file,
 				Path.of(RaftStorageDirectory.STATE_MACHINE_DIR_NAME).resolve(file.getPath().getFileName()))) {
-			while (!piece.getDone()) {
-				FileChunkProto chunk = reader.readFileChunk(pieceBytes);
-				piece.setRequestIndex(chunk.getChunkIndex())
+			while (!chunk.getDone()) {
+				FileChunkProto fileChunk = reader.readFileChunk(chunkBytes);
+				chunk.setRequestIndex(fileChunk.getChunkIndex())
 					.clearFileChunks()
-					.addFileChunks(chunk)
-					.setDone(chunk.getDone());
-				if (!send(appender, channel, piece.build())) {
+					.addFileChunks(fileChunk)
+					.setDone(fileChunk.getDone());
+				if (!send(appender, channel, chunk.build())) {
 					return;
 				}
 			}
@@ -85,15 +87,17 @@ final class SnapshotTransfer {
 	}
 
 	// Returns whether the follower needs the snapshot.
-	private static boolean send(LogAppender appender, FollowerChannel channel, SnapshotChunkProto piece)
+	private static boolean send(LogAppender appender, FollowerChannel channel, SnapshotChunkProto chunk)
 			throws IOException, InterruptedException {
-		// For its header: the addresses, the term and the configuration.
+		// The notification is only built for its header: the peer ids, the term and the
+		// configuration.
 		InstallSnapshotRequestProto request = appender
-			.newInstallSnapshotNotificationRequest(TermIndex.valueOf(piece.getTermIndex()))
+			.newInstallSnapshotNotificationRequest(TermIndex.valueOf(chunk.getTermIndex()))
 			.toBuilder()
-			.setSnapshotChunk(piece)
+			.setSnapshotChunk(chunk)
 			.build();
-		// It has the present term, which may be that of another leader by now.
+		// Ratis puts the division's current term into the request, which may be the term
+		// of another leader by now. Needed up to Ratis 3.3.0.
 		if (!appender.isRunning()) {
 			throw new IOException("this member no longer leads");
 		}
@@ -107,7 +111,7 @@ final class SnapshotTransfer {
 			appender.onFollowerTerm(reply.getTerm());
 			throw new IOException("the follower answers a snapshot with " + reply.getResult());
 		}
-		if (reply.getRequestIndex() != piece.getRequestIndex()) {
+		if (reply.getRequestIndex() != chunk.getRequestIndex()) {
 			throw new IOException("the follower answers another piece of the snapshot");
 		}
 		return true;
@@ -116,13 +120,14 @@ final class SnapshotTransfer {
 	private static InstallSnapshotReplyProto await(Future<InstallSnapshotReplyProto> reply)
 			throws IOException, InterruptedException {
 		try {
-			return reply.get(PIECE_SECONDS, TimeUnit.SECONDS);
+			return reply.get(CHUNK_TIMEOUT_SECONDS, TimeUnit.SECONDS);
 		}
 		catch (ExecutionException ex) {
 			throw new IOException("a piece of the snapshot was not answered: " + ex.getCause(), ex);
 		}
 		catch (TimeoutException ex) {
-			throw new IOException("a piece of the snapshot was not answered within " + PIECE_SECONDS + " s", ex);
+			throw new IOException("a piece of the snapshot was not answered within " + CHUNK_TIMEOUT_SECONDS + " s",
+					ex);
 		}
 	}
 

@@ -27,12 +27,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Frees the entries that a follower has appended. Ratis keeps each in a transaction
- * context until it is applied, whatever the size of its log cache, and forever if a
- * snapshot replaces it. Backpressure cannot limit that while a leader needs this follower
- * to commit anything, as after a restart of all members. Ratis creates a missing context
- * again when it applies the entry. No public method removes one, hence the reflection.
- * Needed up to Ratis 3.3.0.
+ * Removes the transaction contexts of the entries that a follower has appended. Ratis
+ * keeps each entry in such a context until it is applied, regardless of the size of the
+ * log cache, and forever if a snapshot replaces the entry. Backpressure cannot bound that
+ * memory while the leader needs this follower to commit anything, as after a restart of
+ * all members. Ratis recreates a missing context when it applies the entry. No public
+ * method removes a context, hence the reflection. Needed up to Ratis 3.3.0.
  */
 final class TransactionContexts {
 

@@ -41,25 +41,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * A channel over the wire, whose other end is a {@link FollowerService}.
  * <p>
- * If its term ends before anything was answered, it waits for the next one. On a slow
- * processor, TLS takes longer to open than a new leader has to be heard, and with a new
- * channel for each term none would ever be.
+ * If the leader's term ends before the first reply, the channel is kept for the next
+ * term. On a slow processor, the TLS handshake takes longer than a new leader has to
+ * reach a majority. With a new channel in each term, no leader would ever succeed.
  */
 final class WireChannel implements FollowerChannel, FrameHandler {
 
-	private static final Executor LATER = CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS);
+	private static final Executor IDLE_TIMEOUT = CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS);
 
-	private final Answers<Long> terms = new Answers<>();
+	private final PendingReplies<Long> termReplies = new PendingReplies<>();
 
-	private final Answers<InstallSnapshotReplyProto> pieces = new Answers<>();
+	private final PendingReplies<InstallSnapshotReplyProto> chunkReplies = new PendingReplies<>();
 
-	private final byte[] termQuestion;
+	private final byte[] termRequest;
 
 	private final Consumer<WireChannel> whenClosed;
 
 	/**
-	 * Runs the queries that wait for a term. They take the lock of the state, and the
-	 * follower would look silent if they held up the thread that reads its heartbeats.
+	 * Completes the term requests, and thereby runs the reads that wait for them. Reads
+	 * take the lock of the state machine; on the connection's thread they would delay
+	 * heartbeat replies, and the follower would appear unreachable.
 	 */
 	private final ThreadPoolExecutor reads;
 
@@ -68,19 +69,19 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 	private final Connection control;
 
 	/**
-	 * Empty between two terms.
+	 * Null while the channel is kept for the next term.
 	 */
 	private final AtomicReference<@Nullable Listener> listener;
 
-	private final AtomicBoolean unused = new AtomicBoolean(true);
+	private final AtomicBoolean reusable = new AtomicBoolean(true);
 
 	private final AtomicBoolean dataStarted = new AtomicBoolean();
 
 	private volatile boolean ended;
 
-	WireChannel(String name, Function<FrameHandler, Connection> connections, byte[] termQuestion, Listener listener,
+	WireChannel(String name, Function<FrameHandler, Connection> connections, byte[] termRequest, Listener listener,
 			Consumer<WireChannel> whenClosed) {
-		this.termQuestion = termQuestion;
+		this.termRequest = termRequest;
 		this.listener = new AtomicReference<>(listener);
 		this.whenClosed = whenClosed;
 		this.reads = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
@@ -99,7 +100,8 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 		this.control.start();
 	}
 
-	// Second, so that it does not delay the first heartbeat.
+	// The data connection opens after the control connection, so that its handshake does
+	// not delay the first heartbeat.
 	@Override
 	public void opened() {
 		if (this.dataStarted.compareAndSet(false, true)) {
@@ -108,22 +110,22 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 	}
 
 	/**
-	 * Takes the channel over from an earlier term.
-	 * @param next takes its answers from now on
-	 * @return whether it was free and has not ended
+	 * Reuses a channel that was kept from an earlier term.
+	 * @param next receives the replies from now on
+	 * @return whether the channel was free and is still open
 	 */
-	boolean adopt(Listener next) {
+	boolean reuse(Listener next) {
 		return !this.ended && this.listener.compareAndSet(null, next) && !this.ended;
 	}
 
 	@Override
 	public void release() {
-		if (!this.unused.getAndSet(false)) {
+		if (!this.reusable.getAndSet(false)) {
 			close();
 			return;
 		}
 		this.listener.set(null);
-		LATER.execute(() -> {
+		IDLE_TIMEOUT.execute(() -> {
 			if (this.listener.get() == null) {
 				close();
 			}
@@ -137,27 +139,27 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 
 	@Override
 	public CompletableFuture<InstallSnapshotReplyProto> install(InstallSnapshotRequestProto request) {
-		return this.pieces.ask(this.data, LogFrames.encode(LogFrames.SNAPSHOT, request));
+		return this.chunkReplies.send(this.data, LogFrames.encode(LogFrames.SNAPSHOT, request));
 	}
 
 	/**
-	 * Asks the follower for the term that it has after this call.
-	 * @return the term; fails with the channel, which ends when heartbeats go unanswered
+	 * Requests the follower's term, which the follower reads after this call has begun.
+	 * @return the term; fails if the channel fails, as it does when a heartbeat times out
 	 */
 	CompletableFuture<Long> term() {
 		CompletableFuture<Long> term = new CompletableFuture<>();
-		this.terms.ask(this.control, this.termQuestion)
-			.whenComplete((answer, failure) -> this.reads.execute(() -> complete(term, answer, failure)));
+		this.termReplies.send(this.control, this.termRequest)
+			.whenComplete((reply, failure) -> this.reads.execute(() -> complete(term, reply, failure)));
 		return term;
 	}
 
-	private static void complete(CompletableFuture<Long> term, Long answer, @Nullable Throwable failure) {
+	private static void complete(CompletableFuture<Long> term, Long reply, @Nullable Throwable failure) {
 		try (DeferredTasks deliveries = DeferredTasks.open()) {
 			if (failure != null) {
 				term.completeExceptionally(failure);
 			}
 			else {
-				term.complete(answer);
+				term.complete(reply);
 			}
 		}
 	}
@@ -167,26 +169,26 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 		switch (frame[0]) {
 			case LogFrames.APPEND -> replied(LogFrames.decode(frame, AppendEntriesReplyProto.parser()));
 			case LogFrames.SNAPSHOT -> installed(LogFrames.decode(frame, InstallSnapshotReplyProto.parser()));
-			case LogFrames.TERM -> told(LogFrames.term(frame));
+			case LogFrames.TERM -> termReceived(LogFrames.term(frame));
 			default -> throw LogFrames.unknown(frame);
 		}
 	}
 
 	private void replied(AppendEntriesReplyProto reply) {
-		this.unused.set(false);
-		Optional.ofNullable(this.listener.get()).ifPresent((told) -> told.replied(reply));
+		this.reusable.set(false);
+		Optional.ofNullable(this.listener.get()).ifPresent((current) -> current.replied(reply));
 	}
 
 	private void installed(InstallSnapshotReplyProto reply) throws IOException {
-		this.pieces.next().complete(reply);
+		this.chunkReplies.next().complete(reply);
 	}
 
-	private void told(long term) throws IOException {
+	private void termReceived(long term) throws IOException {
 		if (term == LogFrames.NO_TERM) {
-			this.terms.next().completeExceptionally(new IOException("the division of the follower does not run"));
+			this.termReplies.next().completeExceptionally(new IOException("the division of the follower does not run"));
 		}
 		else {
-			this.terms.next().complete(term);
+			this.termReplies.next().complete(term);
 		}
 	}
 
@@ -194,12 +196,12 @@ final class WireChannel implements FollowerChannel, FrameHandler {
 	public void closed(@Nullable Throwable cause) {
 		Throwable failure = (cause != null) ? cause : new IOException("the follower has closed the connection");
 		this.ended = true;
-		Optional.ofNullable(this.listener.get()).ifPresent((told) -> told.failed(failure));
+		Optional.ofNullable(this.listener.get()).ifPresent((current) -> current.failed(failure));
 		this.data.abort(failure);
 		this.control.abort(failure);
 		this.whenClosed.accept(this);
-		this.terms.fail(failure);
-		this.pieces.fail(failure);
+		this.termReplies.fail(failure);
+		this.chunkReplies.fail(failure);
 		this.reads.shutdown();
 	}
 

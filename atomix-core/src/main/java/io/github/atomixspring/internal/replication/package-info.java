@@ -15,7 +15,7 @@
  */
 
 /**
- * How the log gets from a leader to its followers. Internal.
+ * Log replication from a leader to its followers. Internal.
  */
 @NullMarked
 package io.github.atomixspring.internal.replication;

@@ -17,8 +17,8 @@
 package io.github.atomixspring.internal.wire;
 
 /**
- * What a connection was given to send and the network has not taken yet. A sender that
- * waits until it is empty keeps it as small as one frame.
+ * The bytes that were passed to a connection but not yet accepted by its socket. A sender
+ * that waits until the backlog is empty keeps it at one frame at most.
  */
 public interface Backlog {
 
@@ -45,7 +45,8 @@ public interface Backlog {
 	boolean isEmpty();
 
 	/**
-	 * Sets who is told, without any lock, when some of the backlog has left.
+	 * Sets the listener that is called, with no lock held, when part of the backlog has
+	 * been written.
 	 */
 	void onProgress(Runnable listener);
 

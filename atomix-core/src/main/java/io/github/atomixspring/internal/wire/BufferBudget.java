@@ -29,19 +29,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The memory that connections share. Each has a few small buffers of its own, and an
- * {@link Account} for all that it needs beyond them.
+ * A memory limit that connections share. Each connection has a few small buffers of its
+ * own, and an {@link Account} for everything beyond them.
  * <p>
- * A <em>buffer</em> holds one large frame while it is sent or received. Connections wait
- * in turn for room, and while they do, those whose buffers make no progress are cut off.
- * Neither direction may take more than two thirds, so that clients that do not read never
- * hold up the commands and keep-alives of others.
+ * A <em>buffer</em> holds one large frame while it is sent or received. Connections queue
+ * for buffer space, and while any is waiting, connections whose buffers make no progress
+ * are closed. Neither direction may use more than two thirds of the budget, so that
+ * clients that do not read never block the commands and keep-alives of others.
  * <p>
- * <em>Queues</em> cannot wait. If they take more than half of the budget, the connection
- * with the largest one is cut off.
+ * The memory of send <em>queues</em> is already in use when it is counted, so it cannot
+ * wait. If the queues exceed half of the budget, the connection with the largest queue is
+ * closed.
  * <p>
- * Callbacks run on a thread of the budget, without its lock. That thread only exists
- * while room is short.
+ * Callbacks run on the budget's own thread, without its lock. That thread exists only
+ * while memory is short.
  */
 public final class BufferBudget {
 
@@ -52,25 +53,24 @@ public final class BufferBudget {
 
 	private static final long HEAP_SHARE = Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8);
 
-	private static final Duration STALL = Duration.ofSeconds(1);
+	private static final Duration STALL_TIMEOUT = Duration.ofSeconds(1);
 
 	/**
 	 * The budget of all links that the members in this process serve.
 	 */
-	public static final BufferBudget SESSIONS = new BufferBudget(HEAP_SHARE, STALL);
+	public static final BufferBudget SESSIONS = new BufferBudget(HEAP_SHARE, STALL_TIMEOUT);
 
 	/**
 	 * The budget of the frames that followers receive, which must not wait for clients.
 	 */
-	static final BufferBudget LOG = new BufferBudget(HEAP_SHARE, STALL);
+	static final BufferBudget LOG = new BufferBudget(HEAP_SHARE, STALL_TIMEOUT);
 
 	/**
-	 * A buffer that makes progress may be kept this many times as long as one that makes
-	 * none.
+	 * A buffer that makes slow progress may be held for this many stall timeouts.
 	 */
 	private static final int SLOW_FACTOR = 10;
 
-	private static final int REVIEWS_PER_STALL = 8;
+	private static final int CHECKS_PER_STALL_TIMEOUT = 8;
 
 	private final Set<Account> holders = new LinkedHashSet<>();
 
@@ -86,7 +86,7 @@ public final class BufferBudget {
 
 	private long queueBytes;
 
-	private boolean reviewScheduled;
+	private boolean stallCheckScheduled;
 
 	/**
 	 * Creates a budget.
@@ -136,22 +136,22 @@ public final class BufferBudget {
 		return !this.sending.waiting.isEmpty() || !this.receiving.waiting.isEmpty() || used() > this.limit;
 	}
 
-	private void reviewIfShort() {
-		if (isShort() && !this.reviewScheduled) {
-			this.thread.schedule(this::review, this.stallNanos / REVIEWS_PER_STALL, TimeUnit.NANOSECONDS);
-			this.reviewScheduled = true;
+	private void scheduleStallCheck() {
+		if (isShort() && !this.stallCheckScheduled) {
+			this.thread.schedule(this::closeStalled, this.stallNanos / CHECKS_PER_STALL_TIMEOUT, TimeUnit.NANOSECONDS);
+			this.stallCheckScheduled = true;
 		}
 	}
 
-	private synchronized void review() {
-		this.reviewScheduled = false;
+	private synchronized void closeStalled() {
+		this.stallCheckScheduled = false;
 		long now = System.nanoTime();
 		for (Account account : List.copyOf(this.holders)) {
 			if (isShort() && account.isStalled(now)) {
 				cutOff(account);
 			}
 		}
-		reviewIfShort();
+		scheduleStallCheck();
 	}
 
 	private void limitQueues() {
@@ -161,7 +161,8 @@ public final class BufferBudget {
 	}
 
 	private void cutOff(Account account) {
-		// Before the grants that its room allows, so that the memory is free by then.
+		// Close the connection before granting its space to others, so that the memory is
+		// really free by then.
 		this.thread.execute(account.cutOff);
 		account.close();
 	}
@@ -201,8 +202,8 @@ public final class BufferBudget {
 	}
 
 	/**
-	 * What one direction of a connection has of the budget: at most one buffer, and a
-	 * queue. No method blocks.
+	 * The share of the budget that one direction of a connection uses: at most one
+	 * buffer, and a queue. No method blocks.
 	 */
 	public final class Account {
 
@@ -241,9 +242,9 @@ public final class BufferBudget {
 		}
 
 		/**
-		 * Reserves the buffer, or waits for it.
-		 * @param bytes its size
-		 * @return whether it is reserved; if not, ask again when it was granted
+		 * Reserves the buffer, or joins the queue for it.
+		 * @return whether the buffer is reserved; if not, call again after the {@code
+		 * granted} callback
 		 */
 		public boolean reserve(long bytes) {
 			synchronized (BufferBudget.this) {
@@ -256,7 +257,7 @@ public final class BufferBudget {
 					else {
 						this.direction.waiting.add(this);
 						this.direction.grant();
-						reviewIfShort();
+						scheduleStallCheck();
 					}
 				}
 				return this.buffer > 0;
@@ -264,14 +265,14 @@ public final class BufferBudget {
 		}
 
 		/**
-		 * Adds bytes to the buffer that have arrived and could not be made to wait.
+		 * Charges bytes that have already been received, even if that exceeds the budget.
 		 */
 		public void arrived(long bytes) {
 			synchronized (BufferBudget.this) {
 				if (!this.closed) {
 					this.active = true;
 					enlarge(bytes);
-					reviewIfShort();
+					scheduleStallCheck();
 				}
 			}
 		}
@@ -287,7 +288,7 @@ public final class BufferBudget {
 		}
 
 		/**
-		 * Takes note that a part of the buffer was sent or received.
+		 * Records that part of the buffer was sent or received.
 		 */
 		public void progressed() {
 			this.progressAt = System.nanoTime();
@@ -315,8 +316,8 @@ public final class BufferBudget {
 		}
 
 		/**
-		 * Takes note that the queue has grown or shrunk. The budget counts it in whole
-		 * blocks, so that a short queue never takes its lock.
+		 * Records that the queue has grown or shrunk. The budget counts it in whole
+		 * blocks, so that a short queue never needs the budget's lock.
 		 * @param bytes the difference
 		 */
 		public void queued(long bytes) {
@@ -347,7 +348,7 @@ public final class BufferBudget {
 		}
 
 		/**
-		 * Gives everything back, for good.
+		 * Releases the buffer and the queue, and refuses further reservations.
 		 */
 		public void close() {
 			synchronized (BufferBudget.this) {

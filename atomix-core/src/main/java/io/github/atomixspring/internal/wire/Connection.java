@@ -37,9 +37,9 @@ import io.github.atomixspring.internal.runtime.DeferredTasks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection with a thread of its own, which opens it, reads, and calls the handler.
- * Whoever sends a frame writes it to the socket, together with its other ones if it has
- * an {@link DeferredTasks}.
+ * A connection with a dedicated thread, which connects, reads and calls the handler.
+ * Frames are written to the socket by the thread that sends them; within
+ * {@link DeferredTasks}, that thread's frames are written together at the end.
  */
 public final class Connection implements FrameSink, Backlog {
 
@@ -52,7 +52,7 @@ public final class Connection implements FrameSink, Backlog {
 
 	private static final long PING_INTERVAL = TimeUnit.SECONDS.toNanos(3);
 
-	private static final long MAX_SILENCE = TimeUnit.SECONDS.toNanos(15);
+	private static final long IDLE_TIMEOUT = TimeUnit.SECONDS.toNanos(15);
 
 	private static final long JOIN_MILLIS = 2000;
 
@@ -69,7 +69,8 @@ public final class Connection implements FrameSink, Backlog {
 	private volatile @Nullable Runnable progressListener;
 
 	/**
-	 * Guarded by this, as is {@link #output}, which is set when frames may leave.
+	 * The frames not written yet. Guarded by this, as is {@link #output}, which is set
+	 * once the handshake is complete.
 	 */
 	private ByteBuffer batch = ByteBuffer.allocate(BATCH_BYTES);
 
@@ -81,10 +82,10 @@ public final class Connection implements FrameSink, Backlog {
 
 	private boolean first = true;
 
-	private long heardAt = System.nanoTime();
+	private long lastReadAt = System.nanoTime();
 
-	private Connection(String name, Consumer<Connection> life) {
-		this.thread = new Thread(null, () -> life.accept(this), name, 0, false);
+	private Connection(String name, Consumer<Connection> body) {
+		this.thread = new Thread(null, () -> body.accept(this), name, 0, false);
 		this.thread.setDaemon(true);
 	}
 
@@ -137,7 +138,7 @@ public final class Connection implements FrameSink, Backlog {
 			InetSocketAddress address = new InetSocketAddress(member.host(), member.port());
 			requireAlive();
 			stream.connect(address);
-			serve(stream, greet(stream, tls, greeting));
+			serve(stream, handshake(stream, tls, greeting));
 		}
 		catch (IOException | RuntimeException | Error ex) {
 			abort(ex);
@@ -145,7 +146,7 @@ public final class Connection implements FrameSink, Backlog {
 		end();
 	}
 
-	private FrameReader greet(SocketStream plain, @Nullable Supplier<SSLEngine> tls, Greeting greeting)
+	private FrameReader handshake(SocketStream plain, @Nullable Supplier<SSLEngine> tls, Greeting greeting)
 			throws IOException {
 		try {
 			byte[] preface = Greeting.preface(tls != null);
@@ -238,11 +239,11 @@ public final class Connection implements FrameSink, Backlog {
 		FrameHandler target = Objects.requireNonNull(this.handler);
 		target.opened();
 		long pingedAt = System.nanoTime();
-		for (hand(reader, target); !reader.hasEnded(); hand(reader, target)) {
-			boolean heard = receive(plain, reader);
+		for (dispatch(reader, target); !reader.hasEnded(); dispatch(reader, target)) {
+			boolean alive = receive(plain, reader);
 			long now = System.nanoTime();
-			if (heard && !this.finished) {
-				this.heardAt = now;
+			if (alive && !this.finished) {
+				this.lastReadAt = now;
 			}
 			requireAlive();
 			if (now - pingedAt > PING_INTERVAL) {
@@ -252,14 +253,15 @@ public final class Connection implements FrameSink, Backlog {
 		}
 	}
 
-	// Returns whether the other end counts as heard, which it does while it has to wait.
+	// Returns whether the peer counts as alive. It does while this end is not reading
+	// because it waits for buffer space.
 	private boolean receive(SocketStream plain, FrameReader reader) throws IOException {
-		boolean heard = true;
+		boolean alive = true;
 		if (reader.isWaiting()) {
 			plain.pause();
 		}
 		else {
-			heard = reader.fill();
+			alive = reader.fill();
 		}
 		Runnable listener = this.progressListener;
 		if (plain.takeProgress() && listener != null) {
@@ -267,11 +269,11 @@ public final class Connection implements FrameSink, Backlog {
 				listener.run();
 			}
 		}
-		return heard;
+		return alive;
 	}
 
-	private void hand(FrameReader reader, FrameHandler target) throws IOException {
-		try (DeferredTasks epilogue = DeferredTasks.openBlocking()) {
+	private void dispatch(FrameReader reader, FrameHandler target) throws IOException {
+		try (DeferredTasks deferred = DeferredTasks.openBlocking()) {
 			byte[] frame;
 			while (this.failure.get() == null
 					&& (frame = reader.next((this.first) ? this.limits.first() : this.limits.later())) != null) {
@@ -285,9 +287,9 @@ public final class Connection implements FrameSink, Backlog {
 		if (this.failure.get() != null) {
 			throw new IOException("the connection was aborted");
 		}
-		if (System.nanoTime() - this.heardAt > MAX_SILENCE) {
+		if (System.nanoTime() - this.lastReadAt > IDLE_TIMEOUT) {
 			throw new SocketTimeoutException(
-					"nothing was heard for " + TimeUnit.NANOSECONDS.toSeconds(MAX_SILENCE) + " s");
+					"nothing was heard for " + TimeUnit.NANOSECONDS.toSeconds(IDLE_TIMEOUT) + " s");
 		}
 	}
 
@@ -319,8 +321,8 @@ public final class Connection implements FrameSink, Backlog {
 		this.progressListener = listener;
 	}
 
-	// The other end closes the socket: closed here with unread input, it would be reset,
-	// and the last frames could be lost.
+	// The peer closes the socket. Closing it here with unread input would send a TCP
+	// reset, and the last frames could be lost.
 	@Override
 	public synchronized void finish() {
 		add(FrameReader.END, new byte[0]);
@@ -345,7 +347,8 @@ public final class Connection implements FrameSink, Backlog {
 		}
 	}
 
-	// Only its beginning is copied, so that its length does not travel alone.
+	// Only the head of the frame is copied into the batch, so that its length prefix is
+	// not sent in a packet of its own.
 	private void writeLarge(ByteStream stream, byte[] frame) {
 		if (this.batch.remaining() < Integer.BYTES) {
 			flush();

@@ -19,9 +19,10 @@ package io.github.atomixspring.internal.wire;
 import java.io.IOException;
 
 /**
- * Something listens at an address, but has not accepted a connection: a member of an
- * earlier release, one that has enough of them or does not trust this node, or a proxy
- * for HTTP. gRPC may get through, or else tells why not.
+ * Thrown when the TCP connection succeeded but the wire handshake did not. The peer may
+ * be a member of an earlier release, a member that has reached its connection limit or
+ * does not trust this node, or an HTTP proxy. The caller falls back to gRPC, which either
+ * works or reports the reason.
  */
 public final class DeclinedException extends IOException {
 

@@ -22,17 +22,17 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Cuts a stream into frames, each of which follows its length in four bytes.
+ * Splits a stream into frames, each with a length prefix of four bytes.
  */
 final class FrameReader {
 
 	/**
-	 * The length that only shows that the other end is there.
+	 * The length prefix of a ping, which has no payload.
 	 */
 	static final int PING = 0;
 
 	/**
-	 * The length after which nothing follows.
+	 * The length prefix that marks the orderly end of the stream.
 	 */
 	static final int END = -1;
 
@@ -56,8 +56,7 @@ final class FrameReader {
 	}
 
 	/**
-	 * Has large frames wait for room in a budget from now on.
-	 * @param charged the account of the connection
+	 * From now on, large frames must reserve their buffer in the given account.
 	 */
 	void charge(BufferBudget.Account charged) {
 		this.account = charged;
@@ -120,7 +119,8 @@ final class FrameReader {
 		return null;
 	}
 
-	// Only once the buffer is full: a length that nothing follows must cost nothing.
+	// Allocates only once the small buffer is full, so that a peer cannot claim memory by
+	// sending just a length prefix.
 	private void beginLarge(int length) {
 		if (isWaiting() && (this.account == null || this.account.reserve(length))) {
 			this.large = ByteBuffer.allocate(length).put(this.buffer.position(this.buffer.position() + Integer.BYTES));

@@ -17,7 +17,8 @@
 package io.github.atomixspring.internal.wire;
 
 /**
- * Where frames go. No method blocks or calls a handler, and any thread may call them.
+ * The sending side of a connection. No method blocks or calls a handler, and any thread
+ * may call them.
  */
 public interface FrameSink {
 
@@ -39,8 +40,8 @@ public interface FrameSink {
 	void abort(Throwable cause);
 
 	/**
-	 * Returns what was sent and has not left yet. A sink in front of another one returns
-	 * the backlog of that.
+	 * Returns the backlog of unwritten bytes. A sink that wraps another one returns the
+	 * backlog of its delegate.
 	 */
 	default Backlog backlog() {
 		return Backlog.NONE;

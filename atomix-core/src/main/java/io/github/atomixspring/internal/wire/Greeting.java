@@ -44,9 +44,9 @@ public record Greeting(byte service, int partition, String node) {
 	private static final int HEADER = 1 + Integer.BYTES;
 
 	/**
-	 * Returns what both ends send in plain text before anything else. It is as long as
-	 * the preface of HTTP/2 and ends like a request, so that whatever expects HTTP hangs
-	 * up.
+	 * Returns the bytes that both ends send in plain text before anything else. They are
+	 * as long as the HTTP/2 preface and end like an HTTP request, so that an HTTP server
+	 * or proxy closes the connection instead of waiting for more.
 	 * @param tls whether TLS follows
 	 */
 	public static byte[] preface(boolean tls) {

@@ -37,20 +37,22 @@ import java.util.Queue;
 final class SocketStream implements ByteStream, AutoCloseable {
 
 	/**
-	 * How much may wait for a peer that does not read.
+	 * The limit of the backlog for a peer that does not read.
 	 */
 	static final int MAX_BACKLOG = 32 << 20;
 
 	/**
-	 * The JDK keeps a direct buffer of the largest transfer for each thread.
+	 * Limits each read and write, because the JDK caches a direct buffer of the largest
+	 * transfer for each thread.
 	 */
 	private static final int MAX_TRANSFER = 64 << 10;
 
 	private static final long WAIT_MILLIS = 2000;
 
 	/**
-	 * The kernel only reports a socket as writable when much of its buffer is free. A
-	 * slow peer would look like one that does not read at all.
+	 * How often a write of the backlog is tried anyway. The kernel reports a socket as
+	 * writable only when much of its buffer is free, so a slow peer would look like one
+	 * that does not read at all.
 	 */
 	private static final long BACKLOG_WAIT_MILLIS = 250;
 
@@ -186,7 +188,7 @@ final class SocketStream implements ByteStream, AutoCloseable {
 	}
 
 	/**
-	 * Lets go of the channel, which its owner closes.
+	 * Closes the selector. The channel is closed by its owner.
 	 */
 	@Override
 	public synchronized void close() throws IOException {

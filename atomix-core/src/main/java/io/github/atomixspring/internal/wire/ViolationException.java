@@ -19,7 +19,7 @@ package io.github.atomixspring.internal.wire;
 import java.io.IOException;
 
 /**
- * The other end of a connection does not keep to the protocol.
+ * Thrown when the peer of a connection violates the wire protocol.
  */
 public final class ViolationException extends IOException {
 

@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class PendingConnectionsTests {
 
-	private final PendingConnections newcomers = new PendingConnections(2);
+	private final PendingConnections pending = new PendingConnections(2);
 
 	@Test
 	void oneTooManyEndsTheOldest() {
@@ -41,41 +41,41 @@ class PendingConnectionsTests {
 		assertThat(first.isOpen()).isFalse();
 		assertThat(second.isOpen()).isTrue();
 		assertThat(third.isOpen()).isTrue();
-		assertThat(this.newcomers.count()).isEqualTo(2);
+		assertThat(this.pending.count()).isEqualTo(2);
 	}
 
 	@Test
 	void thoseWhoAreKnownDoNotCount() {
 		EmbeddedChannel first = arrive();
-		this.newcomers.known(context(first));
+		this.pending.unregister(context(first));
 		arrive();
 		arrive();
 		assertThat(first.isOpen()).isTrue();
-		pass(first, PendingConnections.PATIENCE_SECONDS + 1);
+		pass(first, PendingConnections.HANDSHAKE_TIMEOUT_SECONDS + 1);
 		assertThat(first.isOpen()).as("its time does not end any more").isTrue();
 	}
 
 	@Test
 	void thoseWhoSayNothingAreEnded() {
 		EmbeddedChannel channel = arrive();
-		pass(channel, PendingConnections.PATIENCE_SECONDS - 1);
+		pass(channel, PendingConnections.HANDSHAKE_TIMEOUT_SECONDS - 1);
 		assertThat(channel.isOpen()).isTrue();
 		pass(channel, 2);
 		assertThat(channel.isOpen()).isFalse();
-		assertThat(this.newcomers.count()).isZero();
+		assertThat(this.pending.count()).isZero();
 	}
 
 	@Test
 	void thoseWhoLeaveAreForgotten() {
 		arrive().close();
-		assertThat(this.newcomers.count()).isZero();
+		assertThat(this.pending.count()).isZero();
 	}
 
 	private EmbeddedChannel arrive() {
 		EmbeddedChannel channel = new EmbeddedChannel();
 		channel.freezeTime();
 		channel.pipeline().addLast(new ChannelInboundHandlerAdapter());
-		this.newcomers.arrived(context(channel));
+		this.pending.register(context(channel));
 		return channel;
 	}
 

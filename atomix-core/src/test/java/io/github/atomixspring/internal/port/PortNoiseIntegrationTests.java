@@ -282,7 +282,7 @@ class PortNoiseIntegrationTests {
 			add(client);
 			// Long before their time is up.
 			Awaitility.await()
-				.atMost(Duration.ofSeconds(PendingConnections.PATIENCE_SECONDS - 2))
+				.atMost(Duration.ofSeconds(PendingConnections.HANDSHAKE_TIMEOUT_SECONDS - 2))
 				.pollInterval(Duration.ofMillis(100))
 				.until(() -> silent.stream()
 					.filter(PortNoiseIntegrationTests::isOpen)

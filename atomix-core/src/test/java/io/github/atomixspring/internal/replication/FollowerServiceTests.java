@@ -110,7 +110,7 @@ class FollowerServiceTests {
 	}
 
 	private static RaftRpcRequestProto header(RaftPeerId peer) throws IOException {
-		return LogFrames.decode(LogFrames.termQuestion(GROUP, peer), RaftRpcRequestProto.parser());
+		return LogFrames.decode(LogFrames.termRequest(GROUP, peer), RaftRpcRequestProto.parser());
 	}
 
 	@Test
@@ -194,7 +194,7 @@ class FollowerServiceTests {
 	void termIsOnlyToldWhileTheDivisionRuns() throws IOException {
 		for (LifeCycle.State state : LifeCycle.State.values()) {
 			given(this.info.getLifeCycleState()).willReturn(state);
-			assertThat(send(LogFrames.termQuestion(GROUP, SELF)).join()).asHexString()
+			assertThat(send(LogFrames.termRequest(GROUP, SELF)).join()).asHexString()
 				.isEqualTo((state == LifeCycle.State.RUNNING) ? "030000000000000007" : "03FFFFFFFFFFFFFFFF");
 		}
 	}

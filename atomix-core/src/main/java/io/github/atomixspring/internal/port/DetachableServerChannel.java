@@ -25,9 +25,9 @@ import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioServerSocketCh
 import org.apache.ratis.thirdparty.io.netty.channel.socket.nio.NioSocketChannel;
 
 /**
- * Accepts connections whose sockets can be used without Netty.
+ * A server channel whose accepted sockets can be detached from Netty, for the wire.
  */
-final class LendingServerChannel extends NioServerSocketChannel {
+final class DetachableServerChannel extends NioServerSocketChannel {
 
 	@Override
 	protected int doReadMessages(List<Object> accepted) throws IOException {
@@ -40,7 +40,7 @@ final class LendingServerChannel extends NioServerSocketChannel {
 	}
 
 	/**
-	 * A connection that lends its socket.
+	 * An accepted connection whose socket can be detached.
 	 */
 	static final class Accepted extends NioSocketChannel {
 
@@ -49,9 +49,10 @@ final class LendingServerChannel extends NioServerSocketChannel {
 		}
 
 		/**
-		 * Stops reading. The socket is still closed through this channel.
+		 * Stops Netty from reading, and returns the socket. It must still be closed
+		 * through this channel.
 		 */
-		SocketChannel lend() {
+		SocketChannel detach() {
 			config().setAutoRead(false);
 			return javaChannel();
 		}

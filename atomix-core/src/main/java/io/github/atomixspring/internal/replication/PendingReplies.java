@@ -28,49 +28,48 @@ import io.github.atomixspring.internal.wire.ViolationException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answers to requests of one type, which come in the order of the requests.
- *
- * @param <T> the type of the answers
+ * The outstanding replies to requests of one type on one connection. Replies carry no
+ * call id: they arrive in the order of the requests.
  */
-final class Answers<T> {
+final class PendingReplies<T> {
 
 	private static final int LIMIT = 1024;
 
-	private final Queue<CompletableFuture<T>> expected = new ArrayDeque<>();
+	private final Queue<CompletableFuture<T>> pending = new ArrayDeque<>();
 
-	private final CompletableFuture<T> behind = CompletableFuture
+	private final CompletableFuture<T> overflow = CompletableFuture
 		.failedFuture(new CompletionException(new IOException(LIMIT + " requests are not answered")));
 
 	private @Nullable Throwable failure;
 
-	synchronized CompletableFuture<T> ask(FrameSink sink, byte[] request) {
+	synchronized CompletableFuture<T> send(FrameSink sink, byte[] request) {
 		if (this.failure != null) {
 			return CompletableFuture.failedFuture(this.failure);
 		}
-		if (this.expected.size() >= LIMIT) {
-			return this.behind;
+		if (this.pending.size() >= LIMIT) {
+			return this.overflow;
 		}
-		CompletableFuture<T> answer = new CompletableFuture<>();
-		this.expected.add(answer);
+		CompletableFuture<T> reply = new CompletableFuture<>();
+		this.pending.add(reply);
 		sink.send(request);
-		return answer;
+		return reply;
 	}
 
 	synchronized CompletableFuture<T> next() throws IOException {
-		if (this.expected.isEmpty()) {
+		if (this.pending.isEmpty()) {
 			throw new ViolationException("it answers what was not asked");
 		}
-		return this.expected.remove();
+		return this.pending.remove();
 	}
 
 	void fail(Throwable cause) {
-		List<CompletableFuture<T>> lost;
+		List<CompletableFuture<T>> failed;
 		synchronized (this) {
 			this.failure = cause;
-			lost = List.copyOf(this.expected);
-			this.expected.clear();
+			failed = List.copyOf(this.pending);
+			this.pending.clear();
 		}
-		lost.forEach((answer) -> answer.completeExceptionally(cause));
+		failed.forEach((reply) -> reply.completeExceptionally(cause));
 	}
 
 }

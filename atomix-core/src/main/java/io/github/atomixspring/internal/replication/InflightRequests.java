@@ -29,20 +29,20 @@ import org.apache.ratis.util.Timestamp;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The requests that a follower has not answered. It also keeps the metrics that Ratis has
- * for them. Guarded by the lock of the appender.
+ * The AppendEntries requests that a follower has not replied to yet, and the metrics that
+ * Ratis defines for them. Guarded by the lock of the {@link Pipeline}.
  */
-final class AppendWindow {
+final class InflightRequests {
 
-	private final NavigableMap<Long, Sent> appends = new TreeMap<>();
+	private final NavigableMap<Long, Request> appends = new TreeMap<>();
 
-	private final NavigableMap<Long, Sent> heartbeats = new TreeMap<>();
+	private final NavigableMap<Long, Request> heartbeats = new TreeMap<>();
 
 	private final GrpcServerMetrics metrics;
 
 	private final String follower;
 
-	AppendWindow(GrpcServerMetrics metrics, String follower) {
+	InflightRequests(GrpcServerMetrics metrics, String follower) {
 		this.metrics = metrics;
 		this.follower = follower;
 
@@ -52,25 +52,26 @@ final class AppendWindow {
 		boolean heartbeat = request.getEntriesCount() == 0;
 		this.metrics.onRequestCreate(heartbeat);
 		requests(heartbeat).put(request.getServerRequest().getCallId(),
-				new Sent((heartbeat) ? RaftLog.INVALID_LOG_INDEX : request.getEntries(0).getIndex(),
+				new Request((heartbeat) ? RaftLog.INVALID_LOG_INDEX : request.getEntries(0).getIndex(),
 						request.getSerializedSize(), Timestamp.currentTime(),
 						this.metrics.getGrpcLogAppenderLatencyTimer(this.follower, heartbeat).time()));
 	}
 
 	/**
-	 * Takes an answer, which also stands for the requests of its kind before.
-	 * @param reply the answer
-	 * @return its request, or null if that was given up or a later one was answered
+	 * Removes the request of a reply, and all earlier requests of the same kind (entries
+	 * or heartbeats).
+	 * @return the request, or null if it was abandoned or a later request has been
+	 * answered
 	 */
-	@Nullable Sent remove(AppendEntriesReplyProto reply) {
+	@Nullable Request remove(AppendEntriesReplyProto reply) {
 		switch (reply.getResult()) {
 			case SUCCESS -> this.metrics.onRequestSuccess(this.follower, reply.getIsHearbeat());
 			case NOT_LEADER -> this.metrics.onRequestNotLeader(this.follower);
 			default -> this.metrics.onRequestInconsistency(this.follower);
 		}
 		long callId = reply.getServerReply().getCallId();
-		NavigableMap<Long, Sent> requests = requests(reply.getIsHearbeat());
-		Sent sent = requests.remove(callId);
+		NavigableMap<Long, Request> requests = requests(reply.getIsHearbeat());
+		Request sent = requests.remove(callId);
 		if (sent != null) {
 			sent.timer().stop();
 			requests.headMap(callId).clear();
@@ -83,12 +84,12 @@ final class AppendWindow {
 	}
 
 	long bytes() {
-		return this.appends.values().stream().mapToLong(Sent::bytes).sum();
+		return this.appends.values().stream().mapToLong(Request::bytes).sum();
 	}
 
 	boolean isOverdue(boolean heartbeat, long millis) {
-		Map.Entry<Long, Sent> oldest = requests(heartbeat).firstEntry();
-		boolean overdue = oldest != null && oldest.getValue().time().elapsedTimeMs() > millis;
+		Map.Entry<Long, Request> oldest = requests(heartbeat).firstEntry();
+		boolean overdue = oldest != null && oldest.getValue().sentAt().elapsedTimeMs() > millis;
 		if (overdue) {
 			this.metrics.onRequestTimeout(this.follower, heartbeat);
 		}
@@ -96,26 +97,25 @@ final class AppendWindow {
 	}
 
 	/**
-	 * Gives up all requests.
+	 * Abandons all requests, so that their replies are ignored.
 	 */
 	void clear() {
 		this.appends.clear();
 		this.heartbeats.clear();
 	}
 
-	private NavigableMap<Long, Sent> requests(boolean heartbeat) {
+	private NavigableMap<Long, Request> requests(boolean heartbeat) {
 		return (heartbeat) ? this.heartbeats : this.appends;
 	}
 
 	/**
-	 * A request.
+	 * A request in flight.
 	 *
-	 * @param first the index of its first entry
-	 * @param bytes its size
-	 * @param time when it was sent
-	 * @param timer measures until its answer
+	 * @param firstIndex the index of its first entry, or -1 for a heartbeat
+	 * @param sentAt when it was sent
+	 * @param timer measures the latency until the reply
 	 */
-	record Sent(long first, int bytes, Timestamp time, Timekeeper.Context timer) {
+	record Request(long firstIndex, int bytes, Timestamp sentAt, Timekeeper.Context timer) {
 	}
 
 }

@@ -17,9 +17,9 @@
 package io.github.atomixspring.internal.replication;
 
 /**
- * What replication has to know of the state machine of a division.
+ * Implemented by the state machine of a division, to tell replication the feature level.
  */
-public interface Replica {
+public interface FeatureLevelSource {
 
 	/**
 	 * Returns the feature level of the cluster as far as this member has applied the log.

@@ -28,29 +28,32 @@ import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits what gRPC logs of connections and streams that broke a rule: a stack trace of
- * each, with which whoever reaches the port could fill a disk. It uses the logging of the
- * JDK, and the names of its loggers are those of the copy inside Ratis.
+ * Throttles gRPC's logging of protocol violations. gRPC logs a stack trace for each, so
+ * anyone who reaches the port could fill the disk. It logs through {@code
+ * java.util.logging}, under the package names of the copy that Ratis shades.
  */
-final class TransportLog implements Filter {
+final class GrpcLogFilter implements Filter {
 
-	/** Kept here: the JDK forgets loggers, and their filters, that nobody else keeps. */
+	/**
+	 * Strong references: the JDK garbage-collects unreferenced loggers together with
+	 * their filters.
+	 */
 	private static final List<Logger> LOGGERS = List.of(logger("NettyServerTransport.connections"),
 			logger("NettyServerHandler"));
 
-	private static final TransportLog INSTANCE = new TransportLog();
+	private static final GrpcLogFilter INSTANCE = new GrpcLogFilter();
 
 	private final Interval every = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
-	private TransportLog() {
+	private GrpcLogFilter() {
 	}
 
 	/**
-	 * Begins to limit, if it was not begun.
+	 * Installs the filter. May be called more than once.
 	 */
 	static void limit() {
 		for (Logger logger : LOGGERS) {
-			// One of the application knows what it wants.
+			// A filter that the application has installed takes precedence.
 			if (logger.getFilter() == null) {
 				logger.setFilter(INSTANCE);
 			}

@@ -21,16 +21,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether a leader keeps failing to bring one follower up to date.
+ * Counts the consecutive failed snapshot transfers to one follower, and reports a problem
+ * when there are too many.
  */
-final class FollowerProgress {
+final class SnapshotFailures {
 
 	/**
-	 * How many transfers of a snapshot fail in a row before that is a problem.
+	 * How many consecutive transfers may fail before a problem is reported.
 	 */
 	static final int TOLERATED_FAILURES = 2;
 
-	private static final Logger logger = LoggerFactory.getLogger(FollowerProgress.class);
+	private static final Logger logger = LoggerFactory.getLogger(SnapshotFailures.class);
 
 	private final String leader;
 
@@ -40,12 +41,7 @@ final class FollowerProgress {
 
 	private volatile @Nullable String problem;
 
-	/**
-	 * Creates the progress.
-	 * @param leader the node that leads
-	 * @param follower the node that follows
-	 */
-	FollowerProgress(String leader, String follower) {
+	SnapshotFailures(String leader, String follower) {
 		this.leader = leader;
 		this.follower = follower;
 	}

@@ -22,26 +22,26 @@ import io.github.atomixspring.cluster.NetworkFilter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of a connection or call, on which a {@link NetworkFilter} decides when
- * and how often each message arrives. Its receiver gets one message at a time.
+ * One direction of a connection or call, in which a {@link NetworkFilter} decides when
+ * and how often each message is delivered. Deliveries are serialized.
  */
-final class MessageLane {
+final class DelayedDeliveries {
 
 	private final NetworkFilter filter;
 
-	private int held;
+	private int undelivered;
 
 	private @Nullable Runnable end;
 
-	MessageLane(NetworkFilter filter) {
+	DelayedDeliveries(NetworkFilter filter) {
 		this.filter = filter;
 	}
 
 	/**
-	 * Sends a message.
-	 * @param message what it is, or null if it is not for the filter to delay
-	 * @param receiver gives it to the receiver
-	 * @return whether it has arrived already
+	 * Passes a message to the filter.
+	 * @param message describes the message, or null to bypass the filter
+	 * @param receiver delivers the message
+	 * @return whether the message has been delivered already
 	 */
 	boolean send(NetworkFilter.@Nullable Message message, Runnable receiver) {
 		if (message == null) {
@@ -49,11 +49,11 @@ final class MessageLane {
 			return true;
 		}
 		AtomicBoolean arrived = new AtomicBoolean();
-		run(() -> this.held++);
+		run(() -> this.undelivered++);
 		this.filter.deliver(message, () -> run(() -> {
 			boolean first = !arrived.getAndSet(true);
 			receiver.run();
-			if (first && --this.held == 0 && this.end != null) {
+			if (first && --this.undelivered == 0 && this.end != null) {
 				this.end.run();
 			}
 		}));
@@ -61,11 +61,10 @@ final class MessageLane {
 	}
 
 	/**
-	 * Ends the lane in order, once each of its messages has arrived.
-	 * @param task tells the receiver
+	 * Runs a task that ends the stream, once every message has been delivered.
 	 */
 	synchronized void finish(Runnable task) {
-		if (this.held == 0) {
+		if (this.undelivered == 0) {
 			task.run();
 		}
 		else {

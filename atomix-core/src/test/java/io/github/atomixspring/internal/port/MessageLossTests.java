@@ -35,13 +35,13 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link NetworkGuard}.
+ * Tests for {@link MessageLoss}.
  */
-class NetworkGuardTests {
+class MessageLossTests {
 
 	private final Firewall firewall = new Firewall();
 
-	private final NetworkGuard guard = new NetworkGuard("n1", this.firewall);
+	private final MessageLoss guard = new MessageLoss("n1", this.firewall);
 
 	@Test
 	void losesTheMessagesOfANodeThatIsCutOff() {
@@ -106,7 +106,7 @@ class NetworkGuardTests {
 		Call() {
 			Metadata headers = new Metadata();
 			headers.put(NodeClient.NODE, "n2");
-			this.listener = NetworkGuardTests.this.guard.interceptCall(this, headers, (call, ignored) -> {
+			this.listener = MessageLossTests.this.guard.interceptCall(this, headers, (call, ignored) -> {
 				this.service = call;
 				return new Service();
 			});

@@ -46,13 +46,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Loses the messages at the port of a member that a {@link NetworkFilter} does not let
- * pass. Calls tell who sends them by a header, by their first frame, or by each request
- * of the consensus.
+ * For tests of network faults: drops the messages at the port of a member that a
+ * {@link NetworkFilter} blocks. The sender of a call is taken from its header, from its
+ * first frame, or from its Raft requests.
  */
-final class NetworkGuard implements ServerInterceptor {
+final class MessageLoss implements ServerInterceptor {
 
-	private static final Logger logger = LoggerFactory.getLogger(NetworkGuard.class);
+	private static final Logger logger = LoggerFactory.getLogger(MessageLoss.class);
 
 	private static final long CHECK_MILLIS = 50;
 
@@ -65,12 +65,7 @@ final class NetworkGuard implements ServerInterceptor {
 
 	private final AtomicBoolean checking = new AtomicBoolean();
 
-	/**
-	 * Creates a guard.
-	 * @param member the id of the member behind it
-	 * @param filter decides what passes
-	 */
-	NetworkGuard(String member, NetworkFilter filter) {
+	MessageLoss(String member, NetworkFilter filter) {
 		this.member = member;
 		this.filter = filter;
 	}
@@ -85,8 +80,7 @@ final class NetworkGuard implements ServerInterceptor {
 	}
 
 	/**
-	 * Returns a service of the wire behind the same filter.
-	 * @return the service whose frames may vanish
+	 * Wraps a wire service so that the same filter drops its frames.
 	 */
 	WireService guard(WireService service) {
 		return (greeting, sink) -> {
@@ -112,15 +106,15 @@ final class NetworkGuard implements ServerInterceptor {
 
 	private void check() {
 		this.checking.set(false);
-		this.lossy.forEach(this::breakOffIfPassing);
+		this.lossy.forEach(this::abortIfHealed);
 		if (!this.lossy.isEmpty()) {
 			checkSoon();
 		}
 	}
 
-	private void breakOffIfPassing(GuardedCall<?, ?> call) {
+	private void abortIfHealed(GuardedCall<?, ?> call) {
 		try {
-			call.breakOffIfPassing();
+			call.abortIfHealed();
 		}
 		catch (RuntimeException ex) {
 			// One call that cannot be ended must not keep the others cut off forever.
@@ -147,7 +141,7 @@ final class NetworkGuard implements ServerInterceptor {
 		return null;
 	}
 
-	private static @Nullable String greeter(byte[] frame) {
+	private static @Nullable String helloSender(byte[] frame) {
 		try {
 			return (MessageCodec.CLIENT_FRAME.decode(frame) instanceof ClientFrame.Hello hello) ? hello.node() : null;
 		}
@@ -163,10 +157,7 @@ final class NetworkGuard implements ServerInterceptor {
 	}
 
 	/**
-	 * A call whose answers may vanish.
-	 *
-	 * @param <Q> the type of the requests
-	 * @param <A> the type of the answers
+	 * A call whose replies may be dropped.
 	 */
 	private final class GuardedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
@@ -202,27 +193,27 @@ final class NetworkGuard implements ServerInterceptor {
 		}
 
 		/**
-		 * Ends a call that has lost a message, when the network is there again.
+		 * Aborts a call that has lost a message, once the network has healed.
 		 */
-		void breakOffIfPassing() {
+		void abortIfHealed() {
 			if (isBlocked(this.sender) || !end()) {
 				return;
 			}
 			if (this.closed.compareAndSet(false, true)) {
 				super.close(Status.UNAVAILABLE.withDescription("a message was lost"), new Metadata());
 			}
-			ServerCall.Listener<Q> told = this.listener;
-			if (told != null) {
-				told.onCancel();
+			ServerCall.Listener<Q> current = this.listener;
+			if (current != null) {
+				current.onCancel();
 			}
 		}
 
 		private @Nullable String identify(Object message) {
 			String method = getMethodDescriptor().getFullMethodName();
 			if (message instanceof byte[] bytes && method.startsWith("atomix.Session/")) {
-				return greeter(bytes);
+				return helloSender(bytes);
 			}
-			return NetworkGuard.sender(message);
+			return MessageLoss.sender(message);
 		}
 
 		@Override
@@ -240,22 +231,20 @@ final class NetworkGuard implements ServerInterceptor {
 		}
 
 		/**
-		 * Takes note that the call has ended.
-		 * @return whether that is new
+		 * Marks the call as ended.
+		 * @return whether it had not ended before
 		 */
 		synchronized boolean end() {
 			boolean first = !this.ended;
 			this.ended = true;
-			NetworkGuard.this.lossy.remove(this);
+			MessageLoss.this.lossy.remove(this);
 			return first;
 		}
 
 	}
 
 	/**
-	 * A listener to whom requests may not get through.
-	 *
-	 * @param <Q> the type of the requests
+	 * A listener whose requests may be dropped.
 	 */
 	private static final class GuardedListener<Q> extends SimpleForwardingServerCallListener<Q> {
 
