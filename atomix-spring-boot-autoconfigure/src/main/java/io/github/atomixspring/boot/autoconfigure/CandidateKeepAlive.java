@@ -19,8 +19,8 @@ package io.github.atomixspring.boot.autoconfigure;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.internal.spring.KeepAliveThread;
 import io.github.atomixspring.spring.election.LeaderElections;
-import io.github.atomixspring.spring.lifecycle.KeepAlive;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -44,7 +44,7 @@ class CandidateKeepAlive implements SmartLifecycle, ApplicationListener<Applicat
 
 	private boolean running;
 
-	private @Nullable KeepAlive keepAlive;
+	private @Nullable KeepAliveThread keepAlive;
 
 	/**
 	 * Creates an instance.
@@ -84,7 +84,7 @@ class CandidateKeepAlive implements SmartLifecycle, ApplicationListener<Applicat
 		try {
 			this.running = running;
 			if (this.keepAlive == null && running && this.candidate.getAsBoolean()) {
-				this.keepAlive = KeepAlive.start("atomix-candidate");
+				this.keepAlive = KeepAliveThread.start("atomix-candidate");
 			}
 			else if (this.keepAlive != null && !running) {
 				this.keepAlive.close();

@@ -17,9 +17,9 @@
 package io.github.atomixspring.boot.autoconfigure;
 
 import java.time.Duration;
-import java.util.UUID;
 
 import io.github.atomixspring.AtomixClient;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.registry.ClusterRegistry;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +104,7 @@ public final class ClientSettings {
 	 * @param application the name of the application, or null
 	 */
 	static String uniqueName(@Nullable String application) {
-		String suffix = UUID.randomUUID().toString().substring(0, SUFFIX_LENGTH);
+		String suffix = Schedulers.fallback().randomUuid().toString().substring(0, SUFFIX_LENGTH);
 		return ((StringUtils.hasText(application)) ? application : DEFAULT_NAME) + "-" + suffix;
 	}
 

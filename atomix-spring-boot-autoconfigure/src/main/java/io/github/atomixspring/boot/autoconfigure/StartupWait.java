@@ -22,6 +22,8 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
@@ -57,9 +59,10 @@ final class StartupWait {
 	static void await(AtomixReplica replica, RegistryProperties properties) {
 		Duration timeout = Objects.requireNonNullElse(properties.getStartupTimeout(),
 				properties.getLease().plus(BEYOND_LEASE));
-		long start = System.nanoTime();
+		Scheduler scheduler = Schedulers.of(replica);
+		long start = scheduler.nanoTime();
 		while (!timeout.isZero() && replica.session().state() != SessionState.CONNECTED) {
-			if (timeout.minusNanos(System.nanoTime() - start).isNegative()
+			if (timeout.minusNanos(scheduler.nanoTime() - start).isNegative()
 					|| replica.registryStatus().filter(RegistryStatus::reachable).isEmpty()
 					|| Thread.currentThread().isInterrupted()) {
 				NodeStatus status = replica.status();

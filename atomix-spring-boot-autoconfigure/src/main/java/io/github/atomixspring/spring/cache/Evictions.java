@@ -27,12 +27,13 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.RetryingRegistration;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.messaging.LeasedSubscription;
 import io.github.atomixspring.messaging.TopicListener;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import io.github.atomixspring.spring.registration.StandingRegistration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +62,7 @@ final class Evictions {
 	 */
 	private final Set<String> owed = ConcurrentHashMap.newKeySet();
 
-	private volatile @Nullable StandingRegistration<Registration> registration;
+	private volatile @Nullable RetryingRegistration<Registration> registration;
 
 	private volatile @Nullable LeasedSubscription subscription;
 
@@ -72,7 +73,7 @@ final class Evictions {
 	}
 
 	void start() {
-		StandingRegistration<Registration> standing = StandingRegistration.ofListener(
+		RetryingRegistration<Registration> standing = RetryingRegistration.ofListener(Schedulers.fallback(),
 				"Listener of the evictions in '" + this.topic.name() + "'",
 				() -> this.topic.async().subscribeLeased(new Receiver()).thenApply(Registration.class::cast));
 		this.registration = standing;
@@ -91,7 +92,7 @@ final class Evictions {
 	}
 
 	void stop() {
-		StandingRegistration<Registration> standing = this.registration;
+		RetryingRegistration<Registration> standing = this.registration;
 		this.registration = null;
 		if (standing != null) {
 			standing.close();

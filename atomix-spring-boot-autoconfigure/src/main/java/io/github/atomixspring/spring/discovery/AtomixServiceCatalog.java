@@ -25,9 +25,10 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.group.GroupEvent;
 import io.github.atomixspring.group.GroupMember;
 import io.github.atomixspring.group.GroupView;
+import io.github.atomixspring.internal.spring.RetryingRegistration;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.SessionState;
-import io.github.atomixspring.spring.registration.StandingRegistration;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -66,7 +67,7 @@ public class AtomixServiceCatalog implements SmartLifecycle {
 
 	private volatile boolean read;
 
-	private volatile @Nullable StandingRegistration<Registration> subscription;
+	private volatile @Nullable RetryingRegistration<Registration> subscription;
 
 	/**
 	 * Creates a catalog that is empty until it is started.
@@ -125,7 +126,7 @@ public class AtomixServiceCatalog implements SmartLifecycle {
 
 	@Override
 	public void start() {
-		StandingRegistration<Registration> opened = StandingRegistration.ofListener(
+		RetryingRegistration<Registration> opened = RetryingRegistration.ofListener(Schedulers.of(this.atomix),
 				"Listener of the instances in group '" + this.group + "'",
 				() -> this.atomix.group(this.group).async().addListener(this::onEvent));
 		this.subscription = opened;
@@ -134,7 +135,7 @@ public class AtomixServiceCatalog implements SmartLifecycle {
 
 	@Override
 	public void stop() {
-		StandingRegistration<Registration> closed = this.subscription;
+		RetryingRegistration<Registration> closed = this.subscription;
 		this.subscription = null;
 		this.read = false;
 		if (closed != null) {

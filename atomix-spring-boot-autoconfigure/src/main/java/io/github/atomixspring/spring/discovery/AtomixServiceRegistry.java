@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -93,7 +94,7 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 				registration.getInitialStatus());
 		this.enrollments.compute(registration.getInstanceId(), (id, present) -> {
 			if (present == null) {
-				return new Enrollment(this.atomix.group(this.group), instance);
+				return new Enrollment(Schedulers.of(this.atomix), this.atomix.group(this.group), instance);
 			}
 			present.tell(instance);
 			return present;

@@ -24,7 +24,8 @@ import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.atomixspring.group.DistributedGroup;
 import io.github.atomixspring.group.LocalGroupMember;
-import io.github.atomixspring.spring.registration.StandingRegistration;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.RetryingRegistration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -37,6 +38,8 @@ final class Enrollment {
 
 	private static final Log logger = LogFactory.getLog(Enrollment.class);
 
+	private final Scheduler scheduler;
+
 	private final DistributedGroup group;
 
 	private final ReentrantLock lock = new ReentrantLock();
@@ -44,11 +47,12 @@ final class Enrollment {
 	/**
 	 * What was registered and not taken back, the latest at the end.
 	 */
-	private final Deque<StandingRegistration<LocalGroupMember>> members = new ArrayDeque<>();
+	private final Deque<RetryingRegistration<LocalGroupMember>> members = new ArrayDeque<>();
 
 	private RegisteredInstance told;
 
-	Enrollment(DistributedGroup group, RegisteredInstance instance) {
+	Enrollment(Scheduler scheduler, DistributedGroup group, RegisteredInstance instance) {
+		this.scheduler = scheduler;
 		this.group = group;
 		this.told = instance;
 		tell(instance);
@@ -84,15 +88,16 @@ final class Enrollment {
 	 */
 	void tell(RegisteredInstance instance) {
 		Map<String, String> metadata = instance.toMetadata();
-		StandingRegistration<LocalGroupMember> member = new StandingRegistration<>(instance.instance().toString(),
-				() -> this.group.async().join(metadata), (joined) -> joined.async().leave());
+		RetryingRegistration<LocalGroupMember> member = new RetryingRegistration<>(this.scheduler,
+				instance.instance().toString(), () -> this.group.async().join(metadata),
+				(joined) -> joined.async().leave());
 		this.lock.lock();
 		try {
 			this.told = instance;
 			// Of two members the later one counts: what is under way must not come after.
 			CompletableFuture<?>[] underWay = this.members.stream()
 				.filter((earlier) -> !earlier.isRegistered())
-				.map(StandingRegistration::close)
+				.map(RetryingRegistration::close)
 				.toArray(CompletableFuture<?>[]::new);
 			this.members.add(member);
 			CompletableFuture.allOf(underWay).whenComplete((nothing, failure) -> member.open());
@@ -106,7 +111,7 @@ final class Enrollment {
 		});
 	}
 
-	private void retireBefore(StandingRegistration<LocalGroupMember> latest) {
+	private void retireBefore(RetryingRegistration<LocalGroupMember> latest) {
 		this.lock.lock();
 		try {
 			while (this.members.contains(latest) && this.members.getFirst() != latest) {
@@ -126,7 +131,7 @@ final class Enrollment {
 		this.lock.lock();
 		try {
 			CompletableFuture<?>[] closed = this.members.stream()
-				.map(StandingRegistration::close)
+				.map(RetryingRegistration::close)
 				.toArray(CompletableFuture<?>[]::new);
 			this.members.clear();
 			return CompletableFuture.allOf(closed);

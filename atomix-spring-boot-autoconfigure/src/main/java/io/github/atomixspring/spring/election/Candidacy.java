@@ -21,13 +21,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.election.LeadershipEvent;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
 import org.apache.commons.logging.Log;
@@ -41,7 +42,9 @@ class Candidacy {
 
 	private static final Log logger = LogFactory.getLog(Candidacy.class);
 
-	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+	private static final Duration REENTRY_DELAY = Duration.ofSeconds(1);
+
+	private final Scheduler scheduler;
 
 	private final DistributedLeaderElection election;
 
@@ -54,8 +57,6 @@ class Candidacy {
 	 */
 	private final ReentrantLock lock = new ReentrantLock();
 
-	private final CountDownLatch closed = new CountDownLatch(1);
-
 	private final RunningWork work = new RunningWork();
 
 	private volatile State state = State.FOLLOWING;
@@ -63,6 +64,9 @@ class Candidacy {
 	private volatile boolean released;
 
 	private @Nullable Registration registration;
+
+	/** Cancels the next attempt to enter the election. */
+	private @Nullable Registration entering;
 
 	/** What is called when the present term ends. */
 	private final List<RevocationAction> actions = new ArrayList<>();
@@ -72,7 +76,8 @@ class Candidacy {
 	 */
 	private long cededTerm;
 
-	Candidacy(DistributedLeaderElection election, String candidate, TermListener listener) {
+	Candidacy(Scheduler scheduler, DistributedLeaderElection election, String candidate, TermListener listener) {
+		this.scheduler = scheduler;
 		this.election = election;
 		this.candidate = candidate;
 		this.listener = listener;
@@ -92,7 +97,24 @@ class Candidacy {
 	 * @param threadFactory makes the thread
 	 */
 	void start(ThreadFactory threadFactory) {
-		threadFactory.newThread(this::enter).start();
+		// Closing it must not resign: that has to wait until the work of the leader has
+		// ended.
+		RetryingRegistration<Void> entry = new RetryingRegistration<Void>(this.scheduler,
+				"Candidacy for '" + election() + "'",
+				() -> CompletableFuture.runAsync(this::enter, (task) -> threadFactory.newThread(task).start()),
+				CompletableFuture::completedFuture)
+			.retryWhenPrimitiveClosed();
+		this.lock.lock();
+		try {
+			if (isClosed()) {
+				return;
+			}
+			this.entering = entry::close;
+		}
+		finally {
+			this.lock.unlock();
+		}
+		entry.open();
 	}
 
 	Optional<Leadership> leadership() {
@@ -186,13 +208,15 @@ class Candidacy {
 		this.lock.lock();
 		try {
 			ended = changeTo(State.CLOSED);
+			if (this.entering != null) {
+				this.entering.close();
+			}
 			registration = this.registration;
 			this.registration = null;
 		}
 		finally {
 			this.lock.unlock();
 		}
-		this.closed.countDown();
 		ended.forEach(RevocationAction::run);
 		if (registration != null) {
 			registration.close();
@@ -232,10 +256,7 @@ class Candidacy {
 			if (ex != null) {
 				logger.warn("Leadership of '" + election() + "' was perhaps not given up: " + ex.getMessage());
 			}
-			threadFactory.newThread(() -> {
-				pause();
-				enter();
-			}).start();
+			DelayedTasks.schedule(this.scheduler, REENTRY_DELAY, () -> start(threadFactory));
 		});
 	}
 
@@ -252,23 +273,13 @@ class Candidacy {
 	}
 
 	private void enter() {
-		boolean waiting = false;
-		while (!isClosed()) {
-			try {
-				observe();
-				this.election.campaign(this.candidate);
-				if (this.released) {
-					resign();
-				}
-				return;
-			}
-			catch (RuntimeException ex) {
-				if (!waiting && !isClosed()) {
-					logger.warn("Candidacy for '" + election() + "' is not registered yet: " + ex.getMessage());
-					waiting = true;
-				}
-			}
-			pause();
+		if (isClosed()) {
+			return;
+		}
+		observe();
+		this.election.campaign(this.candidate);
+		if (this.released) {
+			resign();
 		}
 	}
 
@@ -332,16 +343,6 @@ class Candidacy {
 
 	private boolean isClosed() {
 		return this.state.closed();
-	}
-
-	private void pause() {
-		try {
-			this.closed.await(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS);
-		}
-		catch (InterruptedException ex) {
-			// Nobody but revoke() ends this thread.
-			Thread.currentThread().interrupt();
-		}
 	}
 
 	/**

@@ -23,15 +23,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
@@ -276,12 +277,18 @@ public class LeaderElections implements SmartLifecycle {
 	 * @param timeout the longest wait
 	 * @return completes when it has ended or the time is over
 	 */
-	private static CompletableFuture<Void> limited(CompletableFuture<Void> work, Duration timeout) {
-		return work.orTimeout(TimeUnit.MILLISECONDS.convert(timeout), TimeUnit.MILLISECONDS).exceptionally((ex) -> {
-			logger.warn("Work of the leader has not ended after " + timeout.toSeconds()
-					+ " seconds and goes on, while another can be elected");
-			return null;
-		});
+	private CompletableFuture<Void> limited(CompletableFuture<Void> work, Duration timeout) {
+		return DelayedTasks.completeOnTimeout(scheduler(), work.thenApply((ended) -> true), false, timeout)
+			.thenAccept((inTime) -> {
+				if (!inTime) {
+					logger.warn("Work of the leader has not ended after " + timeout.toSeconds()
+							+ " seconds and goes on, while another can be elected");
+				}
+			});
+	}
+
+	private Scheduler scheduler() {
+		return Schedulers.of(this.atomix);
 	}
 
 	private static void await(CompletableFuture<Void> work) {
@@ -311,8 +318,8 @@ public class LeaderElections implements SmartLifecycle {
 			return null;
 		}
 		// A name used once: a restarted node is told of its election again.
-		String candidate = this.atomix.session().node() + "-" + UUID.randomUUID().toString().substring(0, 8);
-		Candidacy candidacy = new Candidacy(this.atomix.election(election), candidate, events);
+		String candidate = this.atomix.session().node() + "-" + scheduler().randomUuid().toString().substring(0, 8);
+		Candidacy candidacy = new Candidacy(scheduler(), this.atomix.election(election), candidate, events);
 		candidacy.start(this.threadFactory);
 		return candidacy;
 	}
@@ -323,9 +330,9 @@ public class LeaderElections implements SmartLifecycle {
 			return;
 		}
 		try {
-			CompletableFuture.allOf(ended.stream().map(Candidacy::resign).toArray(CompletableFuture[]::new))
-				.orTimeout(RESIGN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-				.join();
+			CompletableFuture<Void> resigned = CompletableFuture
+				.allOf(ended.stream().map(Candidacy::resign).toArray(CompletableFuture[]::new));
+			scheduler().orTimeout(resigned, RESIGN_TIMEOUT.toNanos()).join();
 		}
 		catch (CompletionException ex) {
 			logger.info("Candidacies end with the session, resigning failed: " + ex.getCause());

@@ -119,11 +119,11 @@ public class AtomixMetadataStore implements ListenableMetadataStore {
 	@Override
 	public void addListener(MetadataStoreListener listener) {
 		Assert.notNull(listener, "'listener' must not be null");
-		MetadataSubscription subscription = new MetadataSubscription(this.map, listener);
+		MetadataSubscription subscription = new MetadataSubscription(this.atomix.session(), this.map, listener);
 		if (this.subscriptions.putIfAbsent(listener, subscription) == null) {
 			boolean started = false;
 			try {
-				subscription.start(this.atomix.session());
+				subscription.start();
 				started = true;
 			}
 			finally {

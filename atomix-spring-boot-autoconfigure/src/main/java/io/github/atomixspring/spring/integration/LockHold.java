@@ -19,11 +19,13 @@ package io.github.atomixspring.spring.integration;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
+import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.TaskScheduler;
@@ -41,6 +43,8 @@ final class LockHold {
 	private static final Duration MAX_TIME_TO_LIVE = Duration.ofDays(36_500);
 
 	private static final int RENEWALS_PER_TIME_TO_LIVE = 3;
+
+	private final Scheduler scheduler;
 
 	private final DistributedLock lock;
 
@@ -60,11 +64,12 @@ final class LockHold {
 
 	private boolean expired;
 
-	private @Nullable Future<?> timer;
+	private @Nullable Registration timer;
 
 	private @Nullable Future<?> renewal;
 
-	private LockHold(DistributedLock lock, LockHandle handle, @Nullable TaskScheduler renewals) {
+	private LockHold(Scheduler scheduler, DistributedLock lock, LockHandle handle, @Nullable TaskScheduler renewals) {
+		this.scheduler = scheduler;
 		this.lock = lock;
 		this.handle = handle;
 		this.renewals = renewals;
@@ -75,9 +80,9 @@ final class LockHold {
 	 * @param timeToLive the time to live, or null
 	 * @param renewals renews the time to live, or null
 	 */
-	static LockHold begin(DistributedLock lock, LockHandle handle, @Nullable Duration timeToLive,
+	static LockHold begin(Scheduler scheduler, DistributedLock lock, LockHandle handle, @Nullable Duration timeToLive,
 			@Nullable TaskScheduler renewals) {
-		LockHold hold = new LockHold(lock, handle, renewals);
+		LockHold hold = new LockHold(scheduler, lock, handle, renewals);
 		boolean begun = false;
 		try {
 			hold.renew(timeToLive);
@@ -120,7 +125,8 @@ final class LockHold {
 			return false;
 		}
 		this.entries++;
-		if (atLeast != null && this.timeToLive != null && System.nanoTime() + atLeast.toNanos() - this.deadline > 0) {
+		if (atLeast != null && this.timeToLive != null
+				&& this.scheduler.nanoTime() + atLeast.toNanos() - this.deadline > 0) {
 			count(atLeast);
 		}
 		return true;
@@ -138,7 +144,7 @@ final class LockHold {
 	 * Returns whether this node can vouch for the hold now.
 	 */
 	synchronized boolean isHeld() {
-		if (!this.ended && this.timeToLive != null && System.nanoTime() - this.deadline >= 0) {
+		if (!this.ended && this.timeToLive != null && this.scheduler.nanoTime() - this.deadline >= 0) {
 			expire();
 		}
 		return !this.ended && this.handle.isHeld();
@@ -181,12 +187,9 @@ final class LockHold {
 	private void count(Duration chosen) {
 		boolean changed = !chosen.equals(this.timeToLive);
 		this.timeToLive = chosen;
-		this.deadline = System.nanoTime() + chosen.toNanos();
-		cancel(this.timer);
-		CompletableFuture<Void> alarm = new CompletableFuture<Void>().completeOnTimeout(null, chosen.toNanos(),
-				TimeUnit.NANOSECONDS);
-		alarm.thenRunAsync(this::isHeld);
-		this.timer = alarm;
+		this.deadline = this.scheduler.nanoTime() + chosen.toNanos();
+		cancelTimer();
+		this.timer = DelayedTasks.schedule(this.scheduler, chosen, this::isHeld);
 		if (changed && this.renewals != null) {
 			cancel(this.renewal);
 			Duration delay = chosen.dividedBy(RENEWALS_PER_TIME_TO_LIVE).plusNanos(1);
@@ -209,8 +212,14 @@ final class LockHold {
 
 	private void end() {
 		this.ended = true;
-		cancel(this.timer);
+		cancelTimer();
 		cancel(this.renewal);
+	}
+
+	private void cancelTimer() {
+		if (this.timer != null) {
+			this.timer.close();
+		}
 	}
 
 	private static void cancel(@Nullable Future<?> task) {

@@ -16,13 +16,10 @@
 
 package io.github.atomixspring.spring.integration;
 
-import java.time.Duration;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
-
+import io.github.atomixspring.internal.spring.RetryingRegistration;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapEvent;
-import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
@@ -40,87 +37,38 @@ final class MetadataSubscription {
 
 	private static final Log logger = LogFactory.getLog(MetadataSubscription.class);
 
-	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+	private final Session session;
 
 	private final DistributedMap<String, String> map;
 
 	private final MetadataStoreListener listener;
 
-	private final CountDownLatch closed = new CountDownLatch(1);
+	private final RetryingRegistration<Registration> registration;
 
-	private @Nullable Registration registration;
-
-	MetadataSubscription(DistributedMap<String, String> map, MetadataStoreListener listener) {
+	MetadataSubscription(Session session, DistributedMap<String, String> map, MetadataStoreListener listener) {
+		this.session = session;
 		this.map = map;
 		this.listener = listener;
+		this.registration = RetryingRegistration
+			.ofListener(Schedulers.of(session), "Listener of metadata", () -> map.async().addListener(this::onEvent))
+			.quiet();
 	}
 
 	/**
-	 * Registers the listener: now, or on a thread of its own as soon as the node is
-	 * connected. Listeners are added before the node is started, too.
-	 * @param session the session of the node
+	 * Registers the listener now, or in the background as soon as the node is connected.
+	 * Listeners are added before the node is started, too.
 	 */
-	void start(Session session) {
-		if (session.state() == SessionState.CONNECTED) {
-			register();
-			return;
+	void start() {
+		if (this.session.state() == SessionState.CONNECTED) {
+			this.registration.complete(this.map.addListener(this::onEvent));
 		}
-		Thread thread = new Thread(this::registerLater, "atomix-metadata-listener");
-		thread.setDaemon(true);
-		thread.start();
-	}
-
-	private void registerLater() {
-		while (!isClosed()) {
-			try {
-				register();
-				return;
-			}
-			catch (PrimitiveClosedException ex) {
-				logger.debug("Listener of metadata is not registered: " + ex.getMessage());
-				return;
-			}
-			catch (RuntimeException ex) {
-				logger.debug("Listener of metadata is not registered yet: " + ex.getMessage());
-			}
-			pause();
+		else {
+			this.registration.open();
 		}
-	}
-
-	private void register() {
-		Registration registered = this.map.addListener(this::onEvent);
-		synchronized (this) {
-			if (!isClosed()) {
-				this.registration = registered;
-				return;
-			}
-		}
-		registered.close();
 	}
 
 	void close() {
-		Registration registered;
-		synchronized (this) {
-			this.closed.countDown();
-			registered = this.registration;
-		}
-		if (registered != null) {
-			registered.close();
-		}
-	}
-
-	private boolean isClosed() {
-		return this.closed.getCount() == 0;
-	}
-
-	private void pause() {
-		try {
-			this.closed.await(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS);
-		}
-		catch (InterruptedException ex) {
-			// Nobody but close() ends this thread.
-			Thread.currentThread().interrupt();
-		}
+		this.registration.close();
 	}
 
 	private void onEvent(MapEvent<String, String> event) {

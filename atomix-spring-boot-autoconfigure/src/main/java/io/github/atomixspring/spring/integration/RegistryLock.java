@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
@@ -151,7 +152,8 @@ final class RegistryLock implements AtomixLock {
 
 	private void begin(DistributedLock lock, LockHandle handle, @Nullable Duration timeToLive) {
 		this.registry.holds()
-			.put(owner(), LockHold.begin(lock, handle, timeToLive, this.registry.renewalTaskScheduler()));
+			.put(owner(), LockHold.begin(Schedulers.of(this.registry.atomix()), lock, handle, timeToLive,
+					this.registry.renewalTaskScheduler()));
 	}
 
 	@Override

@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.spring.lifecycle;
 
-import java.util.concurrent.CountDownLatch;
+import io.github.atomixspring.internal.spring.KeepAliveThread;
 
 /**
  * Keeps the process alive until it is closed. All threads of a node are daemons, so that
@@ -24,12 +24,15 @@ import java.util.concurrent.CountDownLatch;
  * from the cluster has not, even if nothing else of it runs.
  *
  * @since 0.1.0
+ * @deprecated since 0.1.0: set {@code spring.main.keep-alive} instead
  */
+@Deprecated(since = "0.1.0")
 public final class KeepAlive implements AutoCloseable {
 
-	private final CountDownLatch end = new CountDownLatch(1);
+	private final KeepAliveThread thread;
 
-	private KeepAlive() {
+	private KeepAlive(KeepAliveThread thread) {
+		this.thread = thread;
 	}
 
 	/**
@@ -38,29 +41,12 @@ public final class KeepAlive implements AutoCloseable {
 	 * @return what ends it
 	 */
 	public static KeepAlive start(String name) {
-		KeepAlive keepAlive = new KeepAlive();
-		// Virtual threads, and those that daemons start, are daemons unless told
-		// otherwise.
-		Thread thread = new Thread(keepAlive::await, name);
-		thread.setDaemon(false);
-		thread.start();
-		return keepAlive;
-	}
-
-	private void await() {
-		while (this.end.getCount() > 0) {
-			try {
-				this.end.await();
-			}
-			catch (InterruptedException ex) {
-				// Only its owner ends it.
-			}
-		}
+		return new KeepAlive(KeepAliveThread.start(name));
 	}
 
 	@Override
 	public void close() {
-		this.end.countDown();
+		this.thread.close();
 	}
 
 }

@@ -15,8 +15,7 @@
  */
 
 /**
- * What the Spring abstractions need to live and end with their application. Not part of
- * the API.
+ * Deprecated support classes that applications do not need.
  */
 @NullMarked
 package io.github.atomixspring.spring.lifecycle;

@@ -17,12 +17,12 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.util.List;
-import java.util.UUID;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.messaging.TopicListener;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -79,7 +79,7 @@ public class ClusterEvents implements ApplicationListener<ApplicationEvent>, Ord
 
 	private final boolean transactions;
 
-	private final String origin = UUID.randomUUID().toString();
+	private final String origin = Schedulers.fallback().randomUuid().toString();
 
 	/**
 	 * Creates an instance.

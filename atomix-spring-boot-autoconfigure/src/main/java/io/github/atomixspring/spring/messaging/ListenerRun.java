@@ -18,11 +18,12 @@ package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 
-import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.RetryingRegistration;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.messaging.RunningCalls.Call;
 import org.apache.commons.logging.Log;
@@ -37,21 +38,12 @@ final class ListenerRun {
 
 	private static final Log logger = LogFactory.getLog(ListenerRun.class);
 
-	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-
-	private final String listener;
-
-	private final Function<ListenerRun, CompletableFuture<Registration>> registrar;
+	// The public constructor of MessageListeners takes no node.
+	private final Scheduler scheduler = Schedulers.fallback();
 
 	private final RunningCalls calls = new RunningCalls();
 
-	private final ReentrantLock lock = new ReentrantLock();
-
-	private @Nullable Registration registration;
-
-	private boolean ended;
-
-	private volatile @Nullable String problem;
+	private final RetryingRegistration<Registration> registration;
 
 	/**
 	 * Creates a run.
@@ -59,8 +51,9 @@ final class ListenerRun {
 	 * @param registrar registers it
 	 */
 	ListenerRun(String listener, Function<ListenerRun, CompletableFuture<Registration>> registrar) {
-		this.listener = listener;
-		this.registrar = registrar;
+		this.registration = RetryingRegistration
+			.ofListener(this.scheduler, "Listener " + listener, () -> registrar.apply(this))
+			.retryWhenPrimitiveClosed();
 	}
 
 	/**
@@ -68,63 +61,11 @@ final class ListenerRun {
 	 * in the order of what this node does on its session.
 	 */
 	void open() {
-		if (this.calls.isClosed()) {
-			return;
-		}
-		register().whenComplete((registered, failure) -> {
-			if (registered != null) {
-				opened(registered);
-			}
-			else {
-				failed(failure);
-			}
-		});
-	}
-
-	private CompletableFuture<Registration> register() {
-		try {
-			return this.registrar.apply(this);
-		}
-		catch (RuntimeException ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
-	}
-
-	private void opened(Registration registered) {
-		this.lock.lock();
-		try {
-			if (!this.ended) {
-				this.registration = registered;
-				return;
-			}
-		}
-		finally {
-			this.lock.unlock();
-		}
-		registered.close();
-	}
-
-	private void failed(Throwable failure) {
-		if (this.calls.isClosed()) {
-			return;
-		}
-		Throwable cause = AtomixException.unwrap(failure);
-		String text = String.valueOf(cause.getMessage());
-		if (!text.equals(this.problem)) {
-			this.problem = text;
-			logger.warn("Listener " + this.listener + " is not registered yet and goes on trying: " + text);
-		}
-		CompletableFuture.delayedExecutor(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS).execute(this::open);
+		this.registration.open();
 	}
 
 	boolean isRegistered() {
-		this.lock.lock();
-		try {
-			return this.registration != null;
-		}
-		finally {
-			this.lock.unlock();
-		}
+		return this.registration.isRegistered();
 	}
 
 	/**
@@ -141,29 +82,13 @@ final class ListenerRun {
 	 * @return completes when it has ended
 	 */
 	CompletableFuture<Void> stop(Duration timeout) {
-		return this.calls.close()
-			.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-			.whenComplete((idle, late) -> close(late != null))
-			.exceptionally((late) -> null);
-	}
-
-	private void close(boolean late) {
-		if (late) {
-			logger.warn("Listener " + this.listener + " still runs; stopping without waiting for it any longer");
-		}
-		Registration registered;
-		this.lock.lock();
-		try {
-			this.ended = true;
-			registered = this.registration;
-			this.registration = null;
-		}
-		finally {
-			this.lock.unlock();
-		}
-		if (registered != null) {
-			registered.close();
-		}
+		CompletableFuture<Boolean> idle = this.calls.close().thenApply((ended) -> true);
+		return DelayedTasks.completeOnTimeout(this.scheduler, idle, false, timeout).thenAccept((inTime) -> {
+			if (!inTime) {
+				logger.warn(this.registration + " still runs; stopping without waiting for it any longer");
+			}
+			this.registration.close();
+		});
 	}
 
 }

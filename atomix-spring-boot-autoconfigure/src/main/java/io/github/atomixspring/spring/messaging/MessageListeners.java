@@ -25,11 +25,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.github.atomixspring.internal.spring.KeepAliveThread;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.messaging.TaskHandler;
 import io.github.atomixspring.messaging.TopicListener;
-import io.github.atomixspring.spring.lifecycle.KeepAlive;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.SmartLifecycle;
@@ -70,7 +70,7 @@ public class MessageListeners implements SmartLifecycle {
 	 */
 	private boolean needed;
 
-	private @Nullable KeepAlive keepAlive;
+	private @Nullable KeepAliveThread keepAlive;
 
 	/**
 	 * Creates an empty instance.
@@ -201,7 +201,7 @@ public class MessageListeners implements SmartLifecycle {
 	}
 
 	private CompletableFuture<Void> suspend() {
-		KeepAlive ended;
+		KeepAliveThread ended;
 		CompletableFuture<Void> stopped;
 		this.lock.lock();
 		try {
@@ -221,7 +221,7 @@ public class MessageListeners implements SmartLifecycle {
 
 	private void keepAlive() {
 		if (this.needed && this.keepAlive == null) {
-			this.keepAlive = KeepAlive.start("atomix-listeners");
+			this.keepAlive = KeepAliveThread.start("atomix-listeners");
 		}
 	}
 

@@ -35,7 +35,7 @@ final class RunningCalls {
 
 	private int running;
 
-	private volatile boolean closed;
+	private boolean closed;
 
 	/**
 	 * Begins a call.
@@ -53,10 +53,6 @@ final class RunningCalls {
 		finally {
 			this.lock.unlock();
 		}
-	}
-
-	boolean isClosed() {
-		return this.closed;
 	}
 
 	/**

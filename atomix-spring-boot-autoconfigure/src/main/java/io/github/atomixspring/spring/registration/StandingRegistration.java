@@ -16,19 +16,13 @@
 
 package io.github.atomixspring.spring.registration;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.PrimitiveClosedException;
+import io.github.atomixspring.internal.spring.RetryingRegistration;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.Registration;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
@@ -39,32 +33,12 @@ import org.springframework.util.Assert;
  *
  * @param <T> the type of what is registered
  * @since 0.1.0
+ * @deprecated since 0.1.0 without a replacement: it was never meant for applications
  */
+@Deprecated(since = "0.1.0")
 public final class StandingRegistration<T> {
 
-	private static final Log logger = LogFactory.getLog(StandingRegistration.class);
-
-	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
-
-	private final String description;
-
-	private final Supplier<CompletableFuture<T>> registrar;
-
-	private final Function<T, CompletableFuture<Void>> release;
-
-	private final CompletableFuture<T> registered = new CompletableFuture<>();
-
-	private final CompletableFuture<Void> released = new CompletableFuture<>();
-
-	private final ReentrantLock lock = new ReentrantLock();
-
-	private boolean underWay;
-
-	private boolean closed;
-
-	private @Nullable T present;
-
-	private @Nullable String problem;
+	private final RetryingRegistration<T> delegate;
 
 	/**
 	 * Creates a registration that is not made yet.
@@ -77,9 +51,7 @@ public final class StandingRegistration<T> {
 		Assert.notNull(description, "'description' must not be null");
 		Assert.notNull(registrar, "'registrar' must not be null");
 		Assert.notNull(release, "'release' must not be null");
-		this.description = description;
-		this.registrar = registrar;
-		this.release = release;
+		this.delegate = new RetryingRegistration<>(Schedulers.fallback(), description, registrar, release);
 	}
 
 	/**
@@ -100,77 +72,7 @@ public final class StandingRegistration<T> {
 	 * Begins to register. To be called once.
 	 */
 	public void open() {
-		this.lock.lock();
-		try {
-			if (this.closed) {
-				return;
-			}
-			this.underWay = true;
-		}
-		finally {
-			this.lock.unlock();
-		}
-		register().whenComplete((result, failure) -> {
-			if (failure == null) {
-				succeeded(result);
-			}
-			else {
-				failed(AtomixException.unwrap(failure));
-			}
-		});
-	}
-
-	private CompletableFuture<T> register() {
-		try {
-			return this.registrar.get();
-		}
-		catch (RuntimeException ex) {
-			return CompletableFuture.failedFuture(ex);
-		}
-	}
-
-	private void succeeded(T result) {
-		boolean late;
-		this.lock.lock();
-		try {
-			this.underWay = false;
-			late = this.closed;
-			if (!late) {
-				this.present = result;
-			}
-		}
-		finally {
-			this.lock.unlock();
-		}
-		if (late) {
-			release(result);
-		}
-		else {
-			this.registered.complete(result);
-		}
-	}
-
-	private void failed(Throwable failure) {
-		boolean again;
-		this.lock.lock();
-		try {
-			this.underWay = false;
-			again = !this.closed && !(failure instanceof PrimitiveClosedException);
-			String text = String.valueOf(failure.getMessage());
-			if (again && !text.equals(this.problem)) {
-				this.problem = text;
-				logger.warn(this.description + " is not registered yet and goes on trying: " + text);
-			}
-		}
-		finally {
-			this.lock.unlock();
-		}
-		if (again) {
-			CompletableFuture.delayedExecutor(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS).execute(this::open);
-		}
-		else {
-			this.released.complete(null);
-		}
+		this.delegate.open();
 	}
 
 	/**
@@ -178,7 +80,7 @@ public final class StandingRegistration<T> {
 	 * @return completes when it is registered; never, if it is closed before
 	 */
 	public CompletableFuture<T> registered() {
-		return this.registered.copy();
+		return this.delegate.registered();
 	}
 
 	/**
@@ -186,7 +88,7 @@ public final class StandingRegistration<T> {
 	 * @return whether it was, also if it is closed by now
 	 */
 	public boolean isRegistered() {
-		return this.registered.isDone();
+		return this.delegate.isRegistered();
 	}
 
 	/**
@@ -196,42 +98,12 @@ public final class StandingRegistration<T> {
 	 * could not be told
 	 */
 	public CompletableFuture<Void> close() {
-		T registration;
-		this.lock.lock();
-		try {
-			if (this.closed) {
-				return this.released.copy();
-			}
-			this.closed = true;
-			registration = this.present;
-			this.present = null;
-			if (registration == null && !this.underWay) {
-				this.released.complete(null);
-			}
-		}
-		finally {
-			this.lock.unlock();
-		}
-		if (registration != null) {
-			release(registration);
-		}
-		return this.released.copy();
-	}
-
-	private void release(T registration) {
-		this.release.apply(registration).whenComplete((nothing, failure) -> {
-			if (failure == null) {
-				this.released.complete(null);
-			}
-			else {
-				this.released.completeExceptionally(failure);
-			}
-		});
+		return this.delegate.close();
 	}
 
 	@Override
 	public String toString() {
-		return this.description;
+		return this.delegate.toString();
 	}
 
 }

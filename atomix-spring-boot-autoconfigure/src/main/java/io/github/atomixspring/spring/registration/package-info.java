@@ -15,7 +15,7 @@
  */
 
 /**
- * What the Spring abstractions register with the cluster. Not part of the API.
+ * Deprecated support classes that applications do not need.
  */
 @NullMarked
 package io.github.atomixspring.spring.registration;

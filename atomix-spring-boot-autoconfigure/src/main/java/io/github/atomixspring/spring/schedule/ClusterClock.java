@@ -26,11 +26,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapEvent;
 import io.github.atomixspring.primitive.Registration;
@@ -72,6 +74,8 @@ final class ClusterClock extends AbstractLoop {
 
 	private final AtomicBoolean mustAsk = new AtomicBoolean(true);
 
+	private final Scheduler scheduler;
+
 	private final String process;
 
 	private final Session session;
@@ -88,7 +92,8 @@ final class ClusterClock extends AbstractLoop {
 
 	ClusterClock(Atomix atomix, String application, Clock own, Runnable changed) {
 		super("This node cannot compare its clock with the others, which its jobs need");
-		this.process = Declarers.newProcess(application);
+		this.scheduler = Schedulers.of(atomix);
+		this.process = Declarers.newProcess(this.scheduler.randomUuid(), application);
 		this.session = atomix.session();
 		this.readings = atomix.map(JobStore.PREFIX + "clocks", String.class, Reading.class);
 		this.own = own;
@@ -123,7 +128,7 @@ final class ClusterClock extends AbstractLoop {
 		}
 		boolean asks = this.mustAsk.getAndSet(false) || failure() != null;
 		Question asked = this.question;
-		if (asks || asked == null || !asked.isOpen()) {
+		if (asks || asked == null || !asked.isOpen(this.scheduler.nanoTime())) {
 			this.departed.clear();
 		}
 		this.readings.put(this.session.node(), new Reading(this.process, this.own.instant(), asks), TIME_TO_LIVE);
@@ -132,7 +137,7 @@ final class ClusterClock extends AbstractLoop {
 			Set<String> nodes = new HashSet<>(this.readings.keySet());
 			nodes.remove(this.session.node());
 			heardBefore.stream().filter((node) -> !nodes.contains(node)).forEach(this.others::remove);
-			this.question = new Question(nodes, System.nanoTime() + this.session.timeout().toNanos());
+			this.question = new Question(nodes, this.scheduler.nanoTime() + this.session.timeout().toNanos());
 			this.changed.run();
 		}
 		return INTERVAL;
@@ -151,7 +156,7 @@ final class ClusterClock extends AbstractLoop {
 			this.changed.run();
 		}
 		else if (!node.equals(this.session.node())) {
-			if (this.others.put(node, new Heard(reading.time(), System.nanoTime())) == null) {
+			if (this.others.put(node, new Heard(reading.time(), this.scheduler.nanoTime())) == null) {
 				this.changed.run();
 			}
 			if (reading.asks()) {
@@ -171,17 +176,19 @@ final class ClusterClock extends AbstractLoop {
 			return false;
 		}
 		Map<String, Heard> heard = Map.copyOf(this.others);
-		return asked.unanswered(heard, this.departed) <= heard.size();
+		return asked.unanswered(heard, this.departed, this.scheduler.nanoTime()) <= heard.size();
 	}
 
 	Instant now() {
 		Map<String, Heard> heard = Map.copyOf(this.others);
-		List<Instant> times = Stream.concat(Stream.of(this.own.instant()), heard.values().stream().map(Heard::now))
+		long nanoTime = this.scheduler.nanoTime();
+		List<Instant> times = Stream
+			.concat(Stream.of(this.own.instant()), heard.values().stream().map((other) -> other.at(nanoTime)))
 			.sorted()
 			.toList();
 		// Clocks that are still to be heard count as behind all others.
 		Question asked = this.question;
-		int unheard = (asked != null) ? asked.unanswered(heard, this.departed) : 0;
+		int unheard = (asked != null) ? asked.unanswered(heard, this.departed, nanoTime) : 0;
 		return times.get(Math.max(0, (times.size() + unheard - 1) / 2 - unheard)).truncatedTo(ChronoUnit.MILLIS);
 	}
 
@@ -203,7 +210,12 @@ final class ClusterClock extends AbstractLoop {
 	 */
 	CompletableFuture<Void> leave() {
 		stop();
-		return this.ended.completeOnTimeout(null, REMOVAL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+		Registration timeout = DelayedTasks.schedule(this.scheduler, REMOVAL_TIMEOUT, () -> this.ended.complete(null));
+		return this.ended.whenComplete((nothing, failure) -> timeout.close());
+	}
+
+	Scheduler scheduler() {
+		return this.scheduler;
 	}
 
 	/**
@@ -219,20 +231,20 @@ final class ClusterClock extends AbstractLoop {
 
 	private record Heard(Instant time, long nanos) {
 
-		Instant now() {
-			return this.time.plusNanos(System.nanoTime() - this.nanos);
+		Instant at(long nanoTime) {
+			return this.time.plusNanos(nanoTime - this.nanos);
 		}
 
 	}
 
 	private record Question(Set<String> nodes, long deadline) {
 
-		boolean isOpen() {
-			return System.nanoTime() - this.deadline < 0;
+		boolean isOpen(long nanoTime) {
+			return nanoTime - this.deadline < 0;
 		}
 
-		int unanswered(Map<String, Heard> heard, Set<String> departed) {
-			return (isOpen()) ? (int) this.nodes.stream()
+		int unanswered(Map<String, Heard> heard, Set<String> departed, long nanoTime) {
+			return (isOpen(nanoTime)) ? (int) this.nodes.stream()
 				.filter((node) -> !heard.containsKey(node) && !departed.contains(node))
 				.count() : 0;
 		}

@@ -53,8 +53,8 @@ final class Declarers {
 	 * @param application the name of the application, or empty
 	 * @return the id
 	 */
-	static String newProcess(String application) {
-		return UUID.randomUUID() + " " + application;
+	static String newProcess(UUID id, String application) {
+		return id + " " + application;
 	}
 
 	private static String applicationOf(String process) {

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -189,7 +190,7 @@ final class JobAnnotations {
 		}
 		try {
 			Schedule.Cron cron = new Schedule.Cron(trigger.cron(), zone(trigger.zone()).getId());
-			if (cron.parse().after(Instant.now()) != null) {
+			if (cron.parse().after(Instant.ofEpochMilli(Schedulers.fallback().wallMillis())) != null) {
 				return Optional.of(cron);
 			}
 			logger.info(this.method + " has the cron expression '" + trigger.cron() + "', which matches no date");

@@ -204,7 +204,7 @@ final class JobRunner extends AbstractLoop {
 		if (this.abandoned) {
 			started.abandon();
 		}
-		LocalRun.End end = started.execute(this.threads);
+		LocalRun.End end = started.execute(this.threads, this.clock.scheduler());
 		this.run = null;
 		JobExecution result = claim.execution().end(this.clock.now(), end.outcome(), end.message());
 		report((state, step) -> state.end(claim, result, this.job.overrun(), step));
@@ -255,7 +255,9 @@ final class JobRunner extends AbstractLoop {
 	CompletableFuture<Void> drain(Duration timeout) {
 		stop();
 		CompletableFuture<Void> last = this.turn;
-		last.copy().completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS).thenRun(this::abandon);
+		this.clock.scheduler()
+			.completeOnTimeout(last.thenApply((ended) -> true), false, TimeUnit.NANOSECONDS.convert(timeout))
+			.thenRun(this::abandon);
 		return last;
 	}
 

@@ -27,10 +27,11 @@ import java.util.concurrent.ThreadFactory;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.KeepAliveThread;
+import io.github.atomixspring.internal.spring.RetryingRegistration;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.MapEvent;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.spring.lifecycle.KeepAlive;
-import io.github.atomixspring.spring.registration.StandingRegistration;
 
 /**
  * What runs on a node that has jobs, from a start to the next stop.
@@ -50,20 +51,20 @@ final class JobScheduler {
 
 	private final ClusterClock clock;
 
-	private final StandingRegistration<Registration> listener;
+	private final RetryingRegistration<Registration> listener;
 
-	private final KeepAlive keepAlive;
+	private final KeepAliveThread keepAlive;
 
 	JobScheduler(Atomix atomix, String application, JobStore store, Clock clock, ThreadFactory threads) {
 		this.store = store;
 		this.threads = threads;
 		this.clock = new ClusterClock(atomix, application, clock, this::wakeAll);
-		this.listener = StandingRegistration.ofListener("The listener for changes of jobs",
+		this.listener = RetryingRegistration.ofListener(Schedulers.of(atomix), "The listener for changes of jobs",
 				() -> store.states().async().addListener(this::changed));
 		this.listener.registered().thenRun(this::wakeAll);
 		this.listener.open();
 		start(this.clock, "atomix-jobs-clock");
-		this.keepAlive = KeepAlive.start("atomix-jobs");
+		this.keepAlive = KeepAliveThread.start("atomix-jobs");
 	}
 
 	void put(JobDefinition job) {

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
@@ -56,15 +57,15 @@ final class LocalRun implements JobRun {
 		this.lock = lock;
 	}
 
-	End execute(ThreadFactory threads) throws InterruptedException {
+	End execute(ThreadFactory threads, Scheduler scheduler) throws InterruptedException {
 		Thread thread = threads.newThread(this::work);
 		thread.setName("atomix-job-" + job() + "-" + number());
 		thread.start();
 		Duration timeout = this.job.timeout();
 		if (timeout != null) {
-			this.end.completeOnTimeout(
+			scheduler.completeOnTimeout(this.end,
 					new End(JobOutcome.TIMED_OUT, "Interrupted after its timeout of " + Schedule.print(timeout)),
-					timeout.toMillis(), TimeUnit.MILLISECONDS);
+					TimeUnit.NANOSECONDS.convert(timeout));
 		}
 		End result = this.end.join();
 		if (result.outcome() == JobOutcome.TIMED_OUT || result.outcome() == JobOutcome.ABANDONED) {

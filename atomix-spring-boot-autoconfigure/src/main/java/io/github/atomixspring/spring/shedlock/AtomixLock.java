@@ -32,12 +32,13 @@ final class AtomixLock extends AbstractSimpleLock {
 	private final String owner;
 
 	/** Later than what the cluster counts from, so that nothing is released early. */
-	private final long acquired = System.nanoTime();
+	private final long acquired;
 
-	AtomixLock(AtomixLockProvider provider, LockConfiguration configuration, String owner) {
+	AtomixLock(AtomixLockProvider provider, LockConfiguration configuration, String owner, long acquired) {
 		super(configuration);
 		this.provider = provider;
 		this.owner = owner;
+		this.acquired = acquired;
 	}
 
 	@Override

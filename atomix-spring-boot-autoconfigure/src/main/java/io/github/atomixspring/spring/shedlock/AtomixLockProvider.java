@@ -18,12 +18,13 @@ package io.github.atomixspring.spring.shedlock;
 
 import java.time.Duration;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -69,6 +70,8 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 
 	private final Atomix atomix;
 
+	private final Scheduler scheduler;
+
 	private final DistributedMap<String, String> locks;
 
 	/**
@@ -89,12 +92,13 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 		Assert.notNull(atomix, "'atomix' must not be null");
 		Assert.hasText(map, "'map' must not be blank");
 		this.atomix = atomix;
+		this.scheduler = Schedulers.of(atomix);
 		this.locks = atomix.map(map, String.class, String.class);
 	}
 
 	@Override
 	public Optional<SimpleLock> lock(LockConfiguration configuration) {
-		String owner = this.atomix.session().node() + "/" + UUID.randomUUID();
+		String owner = this.atomix.session().node() + "/" + this.scheduler.randomUuid();
 		String present;
 		try {
 			present = this.locks.putIfAbsent(configuration.getName(), owner, timeToLive(configuration));
@@ -103,7 +107,8 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 			giveBack(configuration.getName(), owner);
 			throw ex;
 		}
-		return (present != null) ? Optional.empty() : Optional.of(new AtomixLock(this, configuration, owner));
+		return (present != null) ? Optional.empty()
+				: Optional.of(new AtomixLock(this, configuration, owner, this.scheduler.nanoTime()));
 	}
 
 	/**
@@ -119,7 +124,7 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 	 * Frees a lock, or keeps it for the rest of {@code lockAtLeastFor}. Never fails:
 	 * ShedLock would throw that in place of what the job has thrown or returned.
 	 * @param configuration the configuration with which it was locked or extended
-	 * @param acquired when that was, by {@link System#nanoTime()}
+	 * @param acquired when that was, by {@link Scheduler#nanoTime()}
 	 */
 	void unlock(LockConfiguration configuration, String owner, long acquired) {
 		String name = configuration.getName();
@@ -141,8 +146,8 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 		}
 	}
 
-	private static Duration rest(LockConfiguration configuration, long acquired) {
-		Duration rest = configuration.getLockAtLeastFor().minusNanos(System.nanoTime() - acquired);
+	private Duration rest(LockConfiguration configuration, long acquired) {
+		Duration rest = configuration.getLockAtLeastFor().minusNanos(this.scheduler.nanoTime() - acquired);
 		return (rest.isNegative()) ? Duration.ZERO : rest;
 	}
 
@@ -176,8 +181,7 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 				+ (repeated ? "goes on in the background: " : "the lock may stay until lockAtMostFor has passed: ")
 				+ failure);
 		if (repeated) {
-			CompletableFuture.delayedExecutor(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS)
-				.execute(() -> release(name, release));
+			DelayedTasks.schedule(this.scheduler, RETRY_DELAY, () -> release(name, release));
 		}
 	}
 
@@ -189,7 +193,8 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 	 */
 	Optional<SimpleLock> extend(LockConfiguration configuration, String owner) {
 		boolean extended = this.locks.replace(configuration.getName(), owner, owner, timeToLive(configuration));
-		return (extended) ? Optional.of(new AtomixLock(this, configuration, owner)) : Optional.empty();
+		return (extended) ? Optional.of(new AtomixLock(this, configuration, owner, this.scheduler.nanoTime()))
+				: Optional.empty();
 	}
 
 	private static Duration timeToLive(LockConfiguration configuration) {

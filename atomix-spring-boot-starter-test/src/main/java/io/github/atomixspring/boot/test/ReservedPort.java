@@ -26,8 +26,8 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.concurrent.ThreadLocalRandom;
 
+import io.github.atomixspring.internal.spring.Schedulers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +64,7 @@ final class ReservedPort implements AutoCloseable {
 			Path directory = Files.createDirectories(Path.of(System.getProperty("java.io.tmpdir"),
 					"atomix-test-ports-" + System.getProperty("user.name")));
 			for (int i = 0; i < ATTEMPTS; i++) {
-				ReservedPort reserved = reserve(ThreadLocalRandom.current().nextInt(MIN, MAX), directory);
+				ReservedPort reserved = reserve(Schedulers.fallback().random().nextInt(MIN, MAX), directory);
 				if (reserved != null) {
 					return reserved;
 				}

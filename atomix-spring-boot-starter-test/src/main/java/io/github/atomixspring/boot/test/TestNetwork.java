@@ -19,12 +19,13 @@ package io.github.atomixspring.boot.test;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 
 import io.github.atomixspring.cluster.NetworkFilter;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Schedulers;
 
 /**
  * The network of a test cluster: who is cut off from whom, and whose messages are late.
@@ -93,18 +94,11 @@ final class TestNetwork implements NetworkFilter {
 			delivery.run();
 			return;
 		}
-		ThreadLocalRandom random = ThreadLocalRandom.current();
+		Scheduler scheduler = Schedulers.fallback();
+		RandomGenerator random = scheduler.random();
 		for (int copies = (random.nextInt(REPEAT_ONE_IN) == 0) ? 2 : 1; copies > 0; copies--) {
-			CompletableFuture.delayedExecutor(random.nextLong(maxNanos), TimeUnit.NANOSECONDS, TestNetwork::start)
-				.execute(delivery);
+			DelayedTasks.schedule(scheduler, Duration.ofNanos(random.nextLong(maxNanos)), delivery);
 		}
-	}
-
-	// A delivery may block, which a shared pool must not.
-	private static void start(Runnable delivery) {
-		Thread thread = new Thread(delivery, "atomix-test-network");
-		thread.setDaemon(true);
-		thread.start();
 	}
 
 	@Override

@@ -18,7 +18,8 @@ package io.github.atomixspring.boot.test;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.UUID;
+
+import io.github.atomixspring.internal.spring.Schedulers;
 
 import org.springframework.beans.factory.DisposableBean;
 
@@ -36,7 +37,7 @@ final class TestNode implements DisposableBean {
 	 * Fencing tokens are stored by cluster name, and those of two clusters cannot be
 	 * compared. With one name, contexts that share a database would lock each other out.
 	 */
-	private final String clusterName = "test-" + UUID.randomUUID();
+	private final String clusterName = "test-" + Schedulers.fallback().randomUuid();
 
 	private final ReservedPort port = ReservedPort.reserve();
 

@@ -19,7 +19,6 @@ package io.github.atomixspring.boot.autoconfigure.config;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,9 +26,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.RetryingRegistration;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.spring.registration.StandingRegistration;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,7 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 
 	private final Duration delay;
 
-	private final List<StandingRegistration<Registration>> listeners = new CopyOnWriteArrayList<>();
+	private final List<RetryingRegistration<Registration>> listeners = new CopyOnWriteArrayList<>();
 
 	private final AtomicBoolean due = new AtomicBoolean();
 
@@ -103,7 +103,7 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 		}
 		ImportedMaps maps = ImportedMaps.of(registry);
 		maps.names().forEach((name) -> {
-			StandingRegistration<Registration> listener = StandingRegistration.ofListener(
+			RetryingRegistration<Registration> listener = RetryingRegistration.ofListener(Schedulers.of(this.atomix),
 					"Listener of the configuration in map '" + name + "'",
 					() -> ImportedMaps.map(this.atomix, name).async().addListener((change) -> changed(maps)));
 			this.listeners.add(listener);
@@ -114,13 +114,13 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 
 	private void end() {
 		this.closed = true;
-		this.listeners.forEach(StandingRegistration::close);
+		this.listeners.forEach(RetryingRegistration::close);
 	}
 
 	private void changed(ImportedMaps maps) {
 		if (this.due.compareAndSet(false, true)) {
-			CompletableFuture.delayedExecutor(this.delay.toMillis(), TimeUnit.MILLISECONDS, this::startThread)
-				.execute(() -> refresh(maps));
+			Schedulers.of(this.atomix)
+				.schedule(TimeUnit.NANOSECONDS.convert(this.delay), () -> startThread(() -> refresh(maps)));
 		}
 	}
 
