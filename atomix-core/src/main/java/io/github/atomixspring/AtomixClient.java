@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
@@ -30,6 +29,7 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.elastic.RegistryConnector;
 import io.github.atomixspring.internal.link.ClientConnector;
 import io.github.atomixspring.internal.link.KnownClusterId;
+import io.github.atomixspring.internal.link.Links;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.ClusterProbe;
@@ -61,7 +61,9 @@ public final class AtomixClient extends AbstractNode {
 			@Nullable TlsConfig tls) {
 		super(IntStream.range(0, config.partitions())
 			.mapToObj((partition) -> new SessionClient(config,
-					new ClientConnector(config.node(), partition, members, preferred, clusterId, tls), null))
+					new ClientConnector(new Links(config.node(), partition, tls), members, preferred, clusterId,
+							config.scheduler().random()),
+					null))
 			.toList());
 		this.config = config;
 		this.registry = null;
@@ -196,7 +198,7 @@ public final class AtomixClient extends AbstractNode {
 		 * is none of them
 		 */
 		public AtomixClient build() {
-			String node = (this.nodeId != null) ? this.nodeId : "client-" + UUID.randomUUID();
+			String node = (this.nodeId != null) ? this.nodeId : "client-" + Scheduler.system("client").randomUuid();
 			ClusterRegistry found = this.registry;
 			if (found != null) {
 				checkRegistry(!this.preferredMembers.isEmpty());

@@ -30,9 +30,9 @@ import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.Cleanup;
-import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -51,7 +51,7 @@ final class QueueWaitLists {
 
 	private final PrimitiveId id;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	private final WaitList.Gate gate;
 
@@ -76,7 +76,7 @@ final class QueueWaitLists {
 	 * @param gate what a request has to pass before it is submitted
 	 * @param settings the configuration of the queue
 	 */
-	QueueWaitLists(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, WaitList.Gate gate,
+	QueueWaitLists(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, WaitList.Gate gate,
 			List<Setting> settings) {
 		this.session = session;
 		this.id = id;

@@ -28,7 +28,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Cleanup;
-import io.github.atomixspring.internal.proxy.Mailbox;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -56,7 +56,7 @@ final class Candidacies {
 
 	private final PrimitiveId id;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	private final Cleanup cleanup;
 
@@ -70,7 +70,7 @@ final class Candidacies {
 	 * @param id the election
 	 * @param onEntered called in the mailbox when a candidate was entered
 	 */
-	Candidacies(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, Runnable onEntered) {
+	Candidacies(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, Runnable onEntered) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.protocol.GroupMessages;
@@ -62,7 +61,7 @@ final class GroupCalls implements AsyncDistributedGroup {
 
 	@Override
 	public CompletableFuture<LocalGroupMember> join(Map<String, String> metadata) {
-		return join(UUID.randomUUID().toString(), false, metadata);
+		return join(this.lane.session().scheduler().randomUuid().toString(), false, metadata);
 	}
 
 	@Override
@@ -124,8 +123,7 @@ final class GroupCalls implements AsyncDistributedGroup {
 	@Override
 	public CompletableFuture<GroupPartitions> partitions(int partitions, int replicas) {
 		PartitionTable.check(partitions, replicas);
-		PartitionsProxy opened = new PartitionsProxy(this.lane.id().name(), partitions, replicas,
-				this.lane.session()::newSerialExecutor);
+		PartitionsProxy opened = new PartitionsProxy(this.lane.id().name(), partitions, replicas, this.lane.session());
 		return this.lane.expose(this.lane.pass(() -> this.watch.addViewer(opened::accept))
 			.thenCompose(opened::opened)
 			.thenApply((nothing) -> opened));

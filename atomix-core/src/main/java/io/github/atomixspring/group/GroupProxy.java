@@ -63,7 +63,7 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 		this.watch = new GroupWatch(session, id(), mailbox(), this, this::closedException);
 		this.members = new LocalMembers(session, id(), mailbox(), lane(), this.watch, this::leadershipChanged);
 		this.sender = new GroupSender(session, id(), mailbox());
-		this.leaderListeners = new LeaderListeners(session::newSerialExecutor, name);
+		this.leaderListeners = new LeaderListeners(session, name);
 		this.calls = new GroupCalls(lane(), this, this.watch, options);
 		this.async = new GroupCalls(lane().forUsers(), this, this.watch, options);
 	}

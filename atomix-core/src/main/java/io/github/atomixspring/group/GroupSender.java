@@ -19,7 +19,6 @@ package io.github.atomixspring.group;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongFunction;
 
 import io.github.atomixspring.internal.protocol.Command;
@@ -28,9 +27,9 @@ import io.github.atomixspring.internal.protocol.GroupMessages.Send;
 import io.github.atomixspring.internal.protocol.GroupMessages.Sent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
 
@@ -43,7 +42,7 @@ final class GroupSender implements WaitList.Protocol<Sent> {
 
 	private final PrimitiveId id;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	private final WaitList<Sent> waits;
 
@@ -53,7 +52,7 @@ final class GroupSender implements WaitList.Protocol<Sent> {
 	 * @param id the group
 	 * @param mailbox the mailbox of the group
 	 */
-	GroupSender(PrimitiveSession session, PrimitiveId id, Mailbox mailbox) {
+	GroupSender(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
@@ -112,7 +111,7 @@ final class GroupSender implements WaitList.Protocol<Sent> {
 
 	private Send command(long number, String channel, ProducerOptions options, byte[] content) {
 		return new Send(this.id, number, channel, code(options.delivery()), options.member(), code(options.execution()),
-				ThreadLocalRandom.current().nextLong(), content);
+				this.session.scheduler().random().nextLong(), content);
 	}
 
 	private static int code(Delivery delivery) {

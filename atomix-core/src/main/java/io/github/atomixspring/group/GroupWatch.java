@@ -27,7 +27,7 @@ import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.ListenerSet;
-import io.github.atomixspring.internal.proxy.Mailbox;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
@@ -59,7 +59,7 @@ final class GroupWatch {
 
 	private final PrimitiveId id;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	private final Observer observer;
 
@@ -100,7 +100,7 @@ final class GroupWatch {
 	 * @param observer is told in the mailbox
 	 * @param closed the exception if the group was closed meanwhile
 	 */
-	GroupWatch(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, Observer observer,
+	GroupWatch(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, Observer observer,
 			Supplier<PrimitiveClosedException> closed) {
 		this.session = session;
 		this.id = id;
@@ -108,7 +108,7 @@ final class GroupWatch {
 		this.observer = observer;
 		this.closed = closed;
 		this.feed = new EventFeed<>(session, id, mailbox, this::reload);
-		this.listeners = new ListenerSet<>(session::newSerialExecutor, "group '" + id.name() + "'");
+		this.listeners = new ListenerSet<>(session, "group '" + id.name() + "'");
 	}
 
 	/**

@@ -16,11 +16,9 @@
 
 package io.github.atomixspring.group;
 
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
-
 import io.github.atomixspring.internal.proxy.ListenerSet;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,11 +31,10 @@ final class LeaderListeners {
 
 	/**
 	 * Creates an empty set.
-	 * @param executors returns a new serial executor
 	 * @param group the name of the group
 	 */
-	LeaderListeners(Supplier<Executor> executors, String group) {
-		this.listeners = new ListenerSet<>(executors, "group '" + group + "'");
+	LeaderListeners(PrimitiveSession session, String group) {
+		this.listeners = new ListenerSet<>(session, "group '" + group + "'");
 	}
 
 	Registration add(GroupLeaderListener listener, GroupLeadership present) {

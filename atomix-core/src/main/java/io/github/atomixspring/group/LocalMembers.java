@@ -33,8 +33,8 @@ import io.github.atomixspring.internal.protocol.GroupMessages.Member;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Cleanup;
-import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.WaitList;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -62,7 +62,7 @@ final class LocalMembers {
 
 	private final PrimitiveId id;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	private final WaitList.Gate gate;
 
@@ -85,7 +85,7 @@ final class LocalMembers {
 	 * @param watch what this node knows of the group
 	 * @param onEntered called in the mailbox when a member has entered
 	 */
-	LocalMembers(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, WaitList.Gate gate, GroupWatch watch,
+	LocalMembers(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, WaitList.Gate gate, GroupWatch watch,
 			Runnable onEntered) {
 		this.session = session;
 		this.id = id;

@@ -24,7 +24,7 @@ import io.github.atomixspring.internal.protocol.GroupMessages.Outcome;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.Cleanup;
 import io.github.atomixspring.internal.proxy.Encoding;
-import io.github.atomixspring.internal.proxy.Mailbox;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -54,7 +54,7 @@ final class MemberConsumer<T, R> {
 
 	private final Encoding<R> replies;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	private final Cleanup cleanup;
 
@@ -77,7 +77,7 @@ final class MemberConsumer<T, R> {
 	 * @param session the session of the node
 	 */
 	MemberConsumer(PrimitiveId group, String member, GroupChannel<T, R> channel, GroupMessageHandler<T, R> handler,
-			Mailbox mailbox, Cleanup cleanup, PrimitiveSession session) {
+			SerialExecutor mailbox, Cleanup cleanup, PrimitiveSession session) {
 		this.group = group;
 		this.member = member;
 		this.channel = channel.name();

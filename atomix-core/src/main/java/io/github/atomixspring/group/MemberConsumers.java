@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.Cleanup;
-import io.github.atomixspring.internal.proxy.Mailbox;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 
@@ -40,7 +40,7 @@ final class MemberConsumers {
 
 	private final PrimitiveId group;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	private final Cleanup cleanup;
 
@@ -54,7 +54,7 @@ final class MemberConsumers {
 	 * @param mailbox the mailbox of the group
 	 * @param member the id of the member
 	 */
-	MemberConsumers(PrimitiveSession session, PrimitiveId group, Mailbox mailbox, String member) {
+	MemberConsumers(PrimitiveSession session, PrimitiveId group, SerialExecutor mailbox, String member) {
 		this.session = session;
 		this.group = group;
 		this.mailbox = mailbox;

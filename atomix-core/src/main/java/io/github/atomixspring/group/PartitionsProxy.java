@@ -22,10 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.proxy.ListenerSet;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,15 +63,14 @@ final class PartitionsProxy implements GroupPartitions {
 	 * @param group the name of the group
 	 * @param partitions the number of partitions
 	 * @param replicas the number of members in charge of each
-	 * @param executors returns a new serial executor
 	 */
-	PartitionsProxy(String group, int partitions, int replicas, Supplier<Executor> executors) {
+	PartitionsProxy(String group, int partitions, int replicas, PrimitiveSession session) {
 		this.group = group;
 		this.partitions = partitions;
 		this.replicas = replicas;
 		this.table = PartitionTable.of(List.of(), partitions, replicas);
-		this.listeners = new ListenerSet<>(executors, "group '" + group + "'");
-		this.executor = executors.get();
+		this.listeners = new ListenerSet<>(session, "group '" + group + "'");
+		this.executor = session.newSerialExecutor();
 	}
 
 	/**

@@ -30,9 +30,9 @@ import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Cleanup;
-import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
@@ -60,7 +60,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	private final PrimitiveId id;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	private final Cleanup cleanup;
 
@@ -90,7 +90,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 	 * @param clock the clock of leases in nanoseconds
 	 * @param lossHandler is told of lost grants
 	 */
-	Acquisitions(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, LongSupplier clock,
+	Acquisitions(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, LongSupplier clock,
 			LossHandler lossHandler) {
 		this.session = session;
 		this.id = id;

@@ -61,7 +61,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 	 */
 	LockProxy(PrimitiveSession session, String name, Runnable onClose, LongSupplier clock) {
 		super(session, PrimitiveType.LOCK, name, onClose);
-		this.listeners = new ListenerSet<>(session::newSerialExecutor, "lock '" + name + "'");
+		this.listeners = new ListenerSet<>(session, "lock '" + name + "'");
 		this.acquisitions = new Acquisitions(session, id(), mailbox(), clock,
 				(grant) -> this.listeners.forEach((listener) -> listener.onLost(name, grant.token())));
 		this.calls = new LockCalls(lane(), this);

@@ -19,7 +19,6 @@ package io.github.atomixspring.lock;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
-import io.github.atomixspring.internal.runtime.LeaseClock;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**
@@ -44,7 +43,7 @@ public final class Locks {
 	 * @return the lock
 	 */
 	public static DistributedLock create(PrimitiveSession session, String name, Runnable onClose) {
-		return AbstractPrimitive.open(new LockProxy(session, name, onClose, LeaseClock.SYSTEM::nanoTime));
+		return AbstractPrimitive.open(new LockProxy(session, name, onClose, session.scheduler()::leaseTime));
 	}
 
 	/**

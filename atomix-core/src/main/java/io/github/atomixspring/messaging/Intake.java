@@ -33,7 +33,7 @@ import io.github.atomixspring.internal.protocol.DeliveryMessages.Assignment;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Cleanup;
-import io.github.atomixspring.internal.proxy.Mailbox;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -57,7 +57,7 @@ final class Intake {
 
 	private final PrimitiveId id;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	private final Cleanup cleanup;
 
@@ -95,7 +95,7 @@ final class Intake {
 	 * @param executor runs the receiver
 	 * @param receiver called for each delivery
 	 */
-	Intake(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, long number,
+	Intake(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, long number,
 			Supplier<CompletableFuture<Result>> registration, Executor executor, Consumer<Delivery> receiver) {
 		this.session = session;
 		this.id = id;

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -30,7 +29,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.Mailbox;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -46,7 +45,7 @@ final class Intakes {
 
 	private final PrimitiveId id;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	private final Function<Command, CompletableFuture<Result>> lane;
 
@@ -56,7 +55,7 @@ final class Intakes {
 	 * The next number. Numbers must be unique in the session, also among the instances
 	 * that this node has of the primitive one after another.
 	 */
-	private long nextNumber = ThreadLocalRandom.current().nextLong(1L << 32) << 30;
+	private long nextNumber;
 
 	private @Nullable PrimitiveClosedException closed;
 
@@ -66,9 +65,10 @@ final class Intakes {
 	 * @param mailbox the mailbox of the primitive
 	 * @param lane submits registrations
 	 */
-	Intakes(PrimitiveSession session, PrimitiveId id, Mailbox mailbox,
+	Intakes(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox,
 			Function<Command, CompletableFuture<Result>> lane) {
 		this.session = session;
+		this.nextNumber = session.scheduler().random().nextLong(1L << 32) << 30;
 		this.id = id;
 		this.mailbox = mailbox;
 		this.lane = lane;

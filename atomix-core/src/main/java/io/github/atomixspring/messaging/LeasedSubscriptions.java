@@ -137,7 +137,7 @@ final class LeasedSubscriptions<T> {
 
 	private boolean isLive() {
 		// One look at a clock instead of three. The margin of a lease is far longer.
-		long now = System.currentTimeMillis();
+		long now = this.session.scheduler().wallMillis();
 		if (now == this.liveAt) {
 			return true;
 		}
@@ -152,7 +152,7 @@ final class LeasedSubscriptions<T> {
 
 		private final TopicListener<T> listener;
 
-		private final CallbackQueue queue = new CallbackQueue(LeasedSubscriptions.this.session.newSerialExecutor(),
+		private final CallbackQueue queue = new CallbackQueue(LeasedSubscriptions.this.session,
 				"'" + LeasedSubscriptions.this.topic + "'");
 
 		/**

@@ -26,11 +26,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +80,9 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 	private static final int NETWORK_TIMEOUT_MILLIS = 10_000;
 
 	private static final int ATTEMPTS = 3;
+
+	// Applications create a registry before the node that uses it.
+	private static final Scheduler SCHEDULER = Scheduler.system("registry");
 
 	private final DataSource dataSource;
 
@@ -138,7 +141,7 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 	@Override
 	public @Nullable String compareAndSet(String cluster, @Nullable String expectedVersion, String content) {
 		// A counter would repeat itself after the row was deleted or restored.
-		String version = UUID.randomUUID().toString();
+		String version = SCHEDULER.randomUuid().toString();
 		String name = EntryName.of(cluster);
 		Execution<String> write = (statement, dialect) -> (update(statement, dialect, name, version))
 				? Optional.of(version) : Optional.empty();
@@ -150,7 +153,7 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 
 	private boolean update(PreparedStatement statement, SqlDialect dialect, String name, String version)
 			throws SQLException {
-		long start = System.nanoTime();
+		long start = SCHEDULER.nanoTime();
 		if (statement.executeUpdate() <= 0
 				&& !(dialect.mayHideUpdateCounts() && isStored(statement.getConnection(), dialect, name, version))) {
 			return false;
@@ -162,7 +165,7 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 			}
 		}
 		// The timeout cancels the wait for a standby, and a session may hide warnings.
-		if (System.nanoTime() - start >= LATE_NANOS) {
+		if (SCHEDULER.nanoTime() - start >= LATE_NANOS) {
 			throw new SQLException("the database has confirmed the write only after the timeout of "
 					+ QUERY_TIMEOUT_SECONDS + " s, so a failover may lose it. Check its synchronous standby");
 		}

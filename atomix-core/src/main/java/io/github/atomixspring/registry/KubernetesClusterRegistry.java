@@ -21,9 +21,9 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.regex.Pattern;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.ApiServer.Answer;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -46,6 +46,9 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 	private static final String CONTENT = "atomixspring.github.io/content";
 
 	private static final String WRITE = "atomixspring.github.io/write";
+
+	// Applications create a registry before the node that uses it.
+	private static final Scheduler SCHEDULER = Scheduler.system("registry");
 
 	private final ApiServer server;
 
@@ -81,7 +84,7 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 		lease.put("apiVersion", "coordination.k8s.io/v1").put("kind", "Lease");
 		ObjectNode metadata = lease.putObject("metadata").put("name", name);
 		// A write that changes nothing would keep the version.
-		metadata.putObject("annotations").put(CONTENT, content).put(WRITE, UUID.randomUUID().toString());
+		metadata.putObject("annotations").put(CONTENT, content).put(WRITE, SCHEDULER.randomUuid().toString());
 		if (expectedVersion == null) {
 			Answer answer = this.server.create(this.leases, lease);
 			return answer.is("AlreadyExists") ? null : entry("create", name, answer).version();

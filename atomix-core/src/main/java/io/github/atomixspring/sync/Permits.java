@@ -35,9 +35,9 @@ import io.github.atomixspring.internal.protocol.SemaphoreMessages.Portion;
 import io.github.atomixspring.internal.proxy.Cleanup;
 import io.github.atomixspring.internal.proxy.CreationGate;
 import io.github.atomixspring.internal.proxy.Durations;
-import io.github.atomixspring.internal.proxy.Mailbox;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -58,7 +58,7 @@ final class Permits implements WaitList.Protocol<Holding> {
 
 	private final PrimitiveId id;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	private final WaitList.Gate gate;
 
@@ -85,7 +85,8 @@ final class Permits implements WaitList.Protocol<Holding> {
 	 * @param gate what a request has to pass before it is submitted
 	 * @param lossHandler is told of lost permits
 	 */
-	Permits(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, WaitList.Gate gate, IntConsumer lossHandler) {
+	Permits(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, WaitList.Gate gate,
+			IntConsumer lossHandler) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;

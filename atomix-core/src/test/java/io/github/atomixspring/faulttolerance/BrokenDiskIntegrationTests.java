@@ -30,13 +30,13 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.StorageException;
-import io.github.atomixspring.internal.link.ClientConnector;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.InsufficientStorageException;
 import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.testing.Connectors;
 import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -111,7 +111,7 @@ class BrokenDiskIntegrationTests {
 				SessionConfig.of("test", "client", Scheduler.system("test"))
 					.withTimeout(Nodes.SESSION_TIMEOUT)
 					.withOperationTimeout(Duration.ofSeconds(8)),
-				new ClientConnector("client", cluster.members(), null), null);
+				Connectors.client("client", cluster.members(), null), null);
 		session.start();
 		return session;
 	}

@@ -27,7 +27,6 @@ import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.StateDigest;
-import io.github.atomixspring.internal.link.ClientConnector;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.EngineSeams;
 import io.github.atomixspring.internal.server.RaftMember;
@@ -37,6 +36,7 @@ import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.testing.Connectors;
 import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
 
@@ -188,7 +188,7 @@ public final class Nodes implements AutoCloseable {
 			.withCloseTimeout(Duration.ofMillis(200));
 		SessionClient session;
 		if (node.startsWith(CLIENT)) {
-			session = new SessionClient(config, new ClientConnector(node, this.cluster.members(), null), null);
+			session = new SessionClient(config, Connectors.client(node, this.cluster.members(), null), null);
 		}
 		else {
 			RaftMember member = this.cluster.member(node);

@@ -25,11 +25,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.link.ClientConnector;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
+import io.github.atomixspring.testing.Connectors;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.server.RaftServer;
 import org.awaitility.Awaitility;
@@ -85,7 +85,7 @@ class PowerCutIntegrationTests {
 				SessionConfig.of("test", "client", Scheduler.system("test"))
 					.withTimeout(Nodes.SESSION_TIMEOUT)
 					.withOperationTimeout(Duration.ofSeconds(20)),
-				new ClientConnector("client", cluster.members(), null), null);
+				Connectors.client("client", cluster.members(), null), null);
 		session.start();
 		return session;
 	}

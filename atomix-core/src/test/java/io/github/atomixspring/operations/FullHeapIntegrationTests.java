@@ -43,6 +43,7 @@ import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.testing.Connectors;
 import io.github.atomixspring.testing.FreePorts;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -214,7 +215,7 @@ class FullHeapIntegrationTests {
 	void sessionsHaveALimit() throws Exception {
 		AtomixClient started = start("G1");
 		Openings openings = new Openings();
-		try (ClientConnector connector = new ClientConnector("many", List.of(this.member), null)) {
+		try (ClientConnector connector = Connectors.client("many", List.of(this.member), null)) {
 			Link link = connector.connect(openings);
 			link.send(new ClientFrame.Hello(1, "upgrade", null, "many", 1, true));
 			for (int i = 1; i <= 100_000; i++) {

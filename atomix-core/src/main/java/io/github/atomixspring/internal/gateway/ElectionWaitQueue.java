@@ -42,7 +42,7 @@ final class ElectionWaitQueue {
 	private long waits;
 
 	/**
-	 * Creates a lobby.
+	 * Creates a electionWaits.
 	 * @param electing tells whether there is something to wait for
 	 * @param timer runs a task when a wait has lasted long enough
 	 */

@@ -18,24 +18,33 @@ package io.github.atomixspring.internal.gateway;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.protocol.ElectionDeltas;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.runtime.DeferredTasks;
+import io.github.atomixspring.internal.runtime.DrainQueue;
+import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Hands frames to the links, in the order of the log and never under the lock of the
  * state. Only the tasks of its queue know which link serves which session.
+ * <p>
+ * A thread with {@link DeferredTasks} runs the tasks itself while they are cheap. It
+ * leaves the rest to an event loop, so that large answers or many listeners do not hold
+ * up the log.
  */
 class FrameDispatcher {
 
@@ -44,24 +53,110 @@ class FrameDispatcher {
 	 */
 	private static final long FRAME_COST = 2048;
 
+	/**
+	 * The cost of the tasks that a thread runs in one go.
+	 */
+	static final long BUDGET = 128 << 10;
+
+	private static final Logger logger = LoggerFactory.getLogger(FrameDispatcher.class);
+
 	private final Map<Long, GatewayLink> sessions = new HashMap<>();
 
 	private final Map<String, GatewayLink> openings = new HashMap<>();
 
-	private final Set<GatewayLink> links = new HashSet<>();
+	private final Set<GatewayLink> links = new LinkedHashSet<>();
 
-	private final DeliveryQueue queue;
+	private final DrainQueue queue = new DrainQueue(this::runTask);
 
-	private final ElectionWaitQueue lobby;
+	private final Runnable drainInline = this::drainInline;
 
-	FrameDispatcher(String node, BooleanSupplier electing, Duration leaderWait) {
-		this.queue = new DeliveryQueue("atomix-deliveries-" + node, this::redirectAllNow);
-		this.lobby = new ElectionWaitQueue(electing,
-				CompletableFuture.delayedExecutor(leaderWait.toMillis(), TimeUnit.MILLISECONDS, this::add));
+	private final Runnable drainOnLoop = this::drainOnLoop;
+
+	/**
+	 * Whether the loop has a drain queued that has not begun.
+	 */
+	private final AtomicBoolean drainQueued = new AtomicBoolean();
+
+	private final EventLoop loop;
+
+	private final ElectionWaitQueue electionWaits;
+
+	private volatile boolean closed;
+
+	/**
+	 * Whether a task has failed and the links have not been redirected since.
+	 */
+	private boolean failed;
+
+	FrameDispatcher(Scheduler scheduler, String node, BooleanSupplier electing, Duration leaderWait) {
+		this.loop = scheduler.newEventLoop("atomix-deliveries-" + node);
+		this.electionWaits = new ElectionWaitQueue(electing,
+				(task) -> scheduler.schedule(leaderWait.toNanos(), () -> add(task)));
+		// Starts the thread now, since there may be no memory for it under load.
+		handOver();
 	}
 
 	private void add(Runnable task) {
-		this.queue.add(FRAME_COST, task);
+		add(FRAME_COST, task);
+	}
+
+	private void add(long cost, Runnable task) {
+		this.queue.add(Math.min(cost, BUDGET), task);
+		if (!this.queue.isDrainingThread() && !DeferredTasks.offer(this.drainInline)) {
+			handOver();
+		}
+	}
+
+	private void drainInline() {
+		// A task that costs the whole budget is always left to the loop.
+		if (this.queue.drain(BUDGET - 1)) {
+			handOver();
+		}
+	}
+
+	private void handOver() {
+		if (!this.drainQueued.getAndSet(true)) {
+			try {
+				this.loop.execute(this.drainOnLoop);
+			}
+			catch (Error ex) {
+				// With a full heap, the next task must try again.
+				this.drainQueued.set(false);
+				throw ex;
+			}
+		}
+		if (this.closed) {
+			// The loop may have stopped, and a late link must still get its answer.
+			this.queue.drain();
+		}
+	}
+
+	private void drainOnLoop() {
+		this.drainQueued.set(false);
+		try (DeferredTasks writes = DeferredTasks.open()) {
+			if (this.queue.drain(BUDGET)) {
+				handOver();
+			}
+		}
+	}
+
+	private void runTask(Runnable task) {
+		// After a failure it is unknown which links the task has reached. Their sessions
+		// get what they have missed when they resume.
+		if (!succeeds(task) || this.failed) {
+			this.failed = !succeeds(this::redirectAllNow);
+		}
+	}
+
+	private static boolean succeeds(Runnable task) {
+		try {
+			task.run();
+			return true;
+		}
+		catch (RuntimeException | Error ex) {
+			logger.error("A delivery failed; all sessions have to connect again", ex);
+			return false;
+		}
 	}
 
 	/**
@@ -70,7 +165,7 @@ class FrameDispatcher {
 	 * @param delivery hands it to the link
 	 */
 	void send(long weight, Runnable delivery) {
-		this.queue.add(FRAME_COST + weight, delivery);
+		add(FRAME_COST + weight, delivery);
 	}
 
 	/**
@@ -112,7 +207,7 @@ class FrameDispatcher {
 	 * ended
 	 */
 	void resume(long session, GatewayLink link, long index, @Nullable List<NumberedEvent> events) {
-		this.queue.add(Long.MAX_VALUE, () -> {
+		add(Long.MAX_VALUE, () -> {
 			if (events == null) {
 				link.deliver(new ServerFrame.Expired(session));
 				return;
@@ -134,7 +229,7 @@ class FrameDispatcher {
 				&& applied.stopped().isEmpty()) {
 			return;
 		}
-		this.queue.add(cost(applied), () -> {
+		add(cost(applied), () -> {
 			applied.opened().forEach(this::opened);
 			ElectionDeltas.Shared shared = new ElectionDeltas.Shared();
 			applied.deliveries().forEach((session, delivery) -> {
@@ -207,7 +302,7 @@ class FrameDispatcher {
 	void afterElection(GatewayLink link, Runnable answer) {
 		add(() -> {
 			if (!link.isClosed()) {
-				this.lobby.enter(link, answer);
+				this.electionWaits.enter(link, answer);
 			}
 		});
 	}
@@ -216,7 +311,7 @@ class FrameDispatcher {
 	 * Takes note that an election may be over.
 	 */
 	void leaderChanged() {
-		add(this.lobby::review);
+		add(this.electionWaits::review);
 	}
 
 	/**
@@ -225,7 +320,7 @@ class FrameDispatcher {
 	 */
 	void redirect(GatewayLink link) {
 		add(() -> {
-			link.redirect(this.lobby);
+			link.redirect(this.electionWaits);
 			forget(link);
 		});
 	}
@@ -237,18 +332,24 @@ class FrameDispatcher {
 		add(this::redirectAllNow);
 	}
 
-	// Also after a task has failed: nobody knows which links it has not reached, and
-	// their sessions get what they miss when they resume.
 	private void redirectAllNow() {
-		List.copyOf(this.links).forEach((link) -> link.redirect(this.lobby));
+		List.copyOf(this.links).forEach((link) -> link.redirect(this.electionWaits));
 		this.links.clear();
 		this.sessions.clear();
 		this.openings.clear();
 	}
 
+	/**
+	 * Stops the loop after all tasks that were added.
+	 */
 	void close() {
 		leaderChanged();
-		this.queue.close();
+		// The thread that runs this task also runs those behind it: if its budget runs
+		// out, it sees the flag and drains the rest.
+		add(0, () -> {
+			this.closed = true;
+			this.loop.stop();
+		});
 	}
 
 }

@@ -41,7 +41,7 @@ final class GatewayCounts {
 
 	private volatile int sessions;
 
-	void reignBegan() {
+	void tenureStarted() {
 		this.reigns.increment();
 	}
 
@@ -63,7 +63,7 @@ final class GatewayCounts {
 	 * Takes note of an applied entry that this gateway serves.
 	 * @param expiredSessions how many sessions it ended for lack of a sign of life
 	 */
-	void served(int expiredSessions) {
+	void sessionsExpired(int expiredSessions) {
 		if (expiredSessions > 0) {
 			this.expired.add(expiredSessions);
 		}

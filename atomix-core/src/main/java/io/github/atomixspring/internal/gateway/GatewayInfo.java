@@ -57,7 +57,7 @@ public interface GatewayInfo {
 	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}, or 0 below
 	 * that level
 	 */
-	long renewal();
+	long keyRenewalVersion();
 
 	/**
 	 * Returns the address of the leader.
@@ -93,23 +93,23 @@ public interface GatewayInfo {
 	 * @param state the state after all that is in it
 	 * @return makes the item of the next entry from its stamp, or null
 	 */
-	default @Nullable LongFunction<LogEntry.Item> beginning(ReplicatedState state) {
+	default @Nullable LongFunction<LogEntry.Item> bootstrapItem(ReplicatedState state) {
 		return null;
 	}
 
 	/**
-	 * Prepares the members for what {@link #beginning} returns.
+	 * Prepares the members for what {@link #bootstrapItem} returns.
 	 * @return completes when they are prepared as far as they can be, never with a
 	 * failure
 	 */
-	default CompletableFuture<Void> prepareBeginning() {
+	default CompletableFuture<Void> prepareBootstrap() {
 		return CompletableFuture.completedFuture(null);
 	}
 
 	/**
 	 * Returns for how long this member may serve.
 	 */
-	default ServingLease mandate() {
+	default ServingLease servingLease() {
 		return ServingLease.UNLIMITED;
 	}
 
@@ -124,6 +124,6 @@ public interface GatewayInfo {
 	/**
 	 * Begins a new reign if this member still leads although the last one was ended.
 	 */
-	void revive();
+	void resumeServing();
 
 }

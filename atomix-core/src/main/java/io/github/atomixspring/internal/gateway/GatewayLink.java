@@ -173,7 +173,7 @@ class GatewayLink implements Link {
 			greet(hello);
 		}
 		else {
-			this.gateway.deliveries().afterElection(this, () -> greet(hello));
+			this.gateway.dispatcher().afterElection(this, () -> greet(hello));
 		}
 	}
 
@@ -202,7 +202,7 @@ class GatewayLink implements Link {
 					+ ": set its number of partitions (atomix.partitions) to " + info.partitions()));
 			return;
 		}
-		if (info.mandate().history() != 0 && !hello.leases()) {
+		if (info.servingLease().history() != 0 && !hello.leases()) {
 			// It would believe in its locks when another cluster has replaced this one.
 			refuse(new ServerFrame.Rejected("The cluster '" + info.cluster()
 					+ "' has a registry, which the release of node '" + hello.node() + "' does not know: upgrade it"));
@@ -217,16 +217,16 @@ class GatewayLink implements Link {
 			return;
 		}
 		RegistryClaim claim = hello.claim();
-		String objection = (claim != null) ? info.mandate().objection(hello.node(), claim) : null;
+		String objection = (claim != null) ? info.servingLease().objection(hello.node(), claim) : null;
 		if (objection != null) {
 			refuse(new ServerFrame.Rejected(objection));
 			return;
 		}
 		this.legacy = !hello.leases();
 		this.welcomed = true;
-		this.gateway.deliveries()
+		this.gateway.dispatcher()
 			.welcome(this, new ServerFrame.Welcome(VERSION, info.clusterId(), changedMembers(), info.partitions(),
-					info.renewal(), info.mandate().history()));
+					info.keyRenewalVersion(), info.servingLease().history()));
 		if (!this.gateway.isServing()) {
 			// The reign ended before the link was known to it.
 			refuse(new ServerFrame.Redirect(info.leaderAddress()));
@@ -251,7 +251,7 @@ class GatewayLink implements Link {
 			refuse(new ServerFrame.Rejected("The name of a node must not have control characters"));
 			return;
 		}
-		this.gateway.deliveries().opening(open.token(), this);
+		this.gateway.dispatcher().opening(open.token(), this);
 		queue(Submission.of(new LogEntry.Open(open.token(), open.node(), open.timeout()), (index, state) -> {
 			if (!state.hasToken(open.token())) {
 				refuse(new ServerFrame.Busy("Too many sessions are open"));
@@ -270,13 +270,13 @@ class GatewayLink implements Link {
 		if (!owns(alive.session())) {
 			return;
 		}
-		boolean overtakes = this.gateway.isCongested() || this.commands.isDeferred();
+		boolean overtakes = this.gateway.batcher().isCongested() || this.commands.isDeferred();
 		queue(Submission.of(new LogEntry.KeepAlive(alive.session(), alive.acknowledged(), alive.eventsSeen()),
 				(overtakes) ? Submission.Urgency.OVERTAKING : Submission.Urgency.PATIENT, (index, state) -> {
 					if (state.hasSession(alive.session())) {
 						ServerFrame frame = new ServerFrame.Alive(alive.number(), changedMembers(), state.renewal(),
 								lease(), state.eventNumber(alive.session()), overtakes);
-						this.gateway.deliveries().send(0, () -> deliver(frame));
+						this.gateway.dispatcher().send(0, () -> deliver(frame));
 					}
 				}));
 	}
@@ -312,12 +312,12 @@ class GatewayLink implements Link {
 			queue(batch, Submission.of(batch, bytes));
 		}
 		else if (admission.isClosed()) {
-			this.gateway.refused(commands.size());
+			this.gateway.counts().refusedCommands(commands.size());
 			refuse(new ServerFrame.Busy(admission.reason()));
 		}
 		else {
 			AdmissionFilter.Divided divided = AdmissionFilter.divide(batch, admission, restricted);
-			this.gateway.refused(divided.refused());
+			this.gateway.counts().refusedCommands(divided.refused());
 			for (LogEntry.Item item : divided.items()) {
 				queue(batch, Submission.of(item, bytes));
 			}
@@ -332,11 +332,11 @@ class GatewayLink implements Link {
 		// Through the log: only an entry that is committed says whether the session
 		// lives.
 		queue(Submission.of(new LogEntry.KeepAlive(resumed, 0, eventsSeen),
-				(this.gateway.isCongested()) ? Submission.Urgency.OVERTAKING : Submission.Urgency.IN_ORDER,
+				(this.gateway.batcher().isCongested()) ? Submission.Urgency.OVERTAKING : Submission.Urgency.IN_ORDER,
 				(index, state) -> {
 					String owner = state.node(resumed);
 					if (owner == null || owner.equals(this.node)) {
-						this.gateway.deliveries()
+						this.gateway.dispatcher()
 							.resume(resumed, this, index,
 									(owner != null) ? state.eventsAfter(resumed, eventsSeen) : null);
 					}
@@ -383,7 +383,7 @@ class GatewayLink implements Link {
 	}
 
 	private void queue(Submission submission) {
-		if (!this.gateway.submit(submission)) {
+		if (!this.gateway.batcher().submit(submission)) {
 			refused();
 		}
 	}
@@ -396,12 +396,12 @@ class GatewayLink implements Link {
 			refuse(new ServerFrame.Busy(TOO_MUCH_QUEUED));
 		}
 		else {
-			this.gateway.deliveries().redirect(this);
+			this.gateway.dispatcher().redirect(this);
 		}
 	}
 
 	private void refuse(ServerFrame last) {
-		this.gateway.deliveries()
+		this.gateway.dispatcher()
 			.disconnect(this, (last instanceof ServerFrame.Rejected rejected) ? shortened(rejected) : last);
 	}
 
@@ -418,7 +418,7 @@ class GatewayLink implements Link {
 	 * @return the milliseconds, or 0 if only its timeout counts
 	 */
 	long lease() {
-		long remaining = this.gateway.info().mandate().remainingMillis();
+		long remaining = this.gateway.info().servingLease().remainingMillis();
 		return (remaining != Long.MAX_VALUE) ? Math.max(1, remaining) : 0;
 	}
 
@@ -471,7 +471,7 @@ class GatewayLink implements Link {
 	}
 
 	void deliver(ServerFrame frame) {
-		if (!this.gateway.info().mandate().isValid()) {
+		if (!this.gateway.info().servingLease().isValid()) {
 			// At once: no later frame must pass in the place of this one.
 			disconnect(PAUSED);
 			close();
@@ -508,11 +508,11 @@ class GatewayLink implements Link {
 	 * Closes the link with the address of the next leader. Until then nothing passes,
 	 * also in a new reign: commands of the link may have been dropped. Called by
 	 * deliveries.
-	 * @param lobby where it waits
+	 * @param electionWaits where it waits
 	 */
-	void redirect(ElectionWaitQueue lobby) {
+	void redirect(ElectionWaitQueue electionWaits) {
 		if (this.closed.compareAndSet(false, true)) {
-			lobby.enter(this, () -> end(new ServerFrame.Redirect(this.gateway.info().leaderAddress())));
+			electionWaits.enter(this, () -> end(new ServerFrame.Redirect(this.gateway.info().leaderAddress())));
 		}
 	}
 
@@ -525,7 +525,7 @@ class GatewayLink implements Link {
 
 	@Override
 	public void close() {
-		this.gateway.deliveries().disconnect(this, null);
+		this.gateway.dispatcher().disconnect(this, null);
 	}
 
 }

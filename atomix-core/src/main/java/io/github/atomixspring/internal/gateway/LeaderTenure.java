@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.gateway;
 
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,177 +26,140 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A period in which this member leads, and its replicated time.
- * <p>
- * The time goes on from that of the state when the reign began, by the monotonic clock of
- * this process. So it never runs faster than real time, stands still while nobody leads,
- * and no wall clock has any part in it.
+ * A period in which this member leads and serves sessions, and the entries that it has in
+ * flight. One Raft term may have several, since a failed append ends the tenure.
  */
 final class LeaderTenure {
 
 	/**
-	 * Call ids are unique over all reigns of this process: Ratis would answer a repeated
-	 * one from its cache.
+	 * Call ids are unique over all tenures of this process: Ratis would answer a repeated
+	 * one from its retry cache.
 	 */
 	private static final AtomicLong callIds = new AtomicLong();
 
-	/**
-	 * How long entries are in flight before another one follows them.
-	 */
-	private static final long PATIENCE = TimeUnit.SECONDS.toNanos(3);
+	private static final long INITIAL_STALL_TIMEOUT = TimeUnit.SECONDS.toNanos(3);
 
 	/**
-	 * By how much longer it takes until the next one follows. Ratis looks whether a
-	 * leader still has its majority only when no follower has acknowledged an entry for
-	 * an election timeout.
+	 * The stall timeout grows by this factor, because Ratis only checks whether a leader
+	 * still has its majority when no follower has acknowledged an entry for an election
+	 * timeout.
 	 */
-	private static final int PATIENCE_GROWTH = 4;
+	private static final int STALL_TIMEOUT_FACTOR = 4;
 
 	private final RaftLogAccess log;
 
-	private final long baseTime;
+	private final ReplicatedClock clock;
 
-	private final long baseNanos;
-
-	private final LongSupplier nanoClock;
+	private final BootstrapGate bootstrap;
 
 	private final ReadRounds reads;
+
+	private final LongSupplier nanoClock;
 
 	private final Map<Long, PendingEntry> pending = new ConcurrentHashMap<>();
 
 	/**
-	 * Entries in flight; guarded by the lock of the gateway.
+	 * Guarded by the lock of the {@link EntryBatcher}, like the next two fields.
 	 */
-	private int inFlight;
+	private int entriesInFlight;
 
 	/**
-	 * When the last entry was appended or done; guarded by the lock of the gateway.
+	 * When an append last started or finished.
 	 */
-	private long begun;
+	private long lastProgress;
+
+	private long stallTimeout = INITIAL_STALL_TIMEOUT;
 
 	/**
-	 * Guarded by the lock of the gateway.
+	 * An index that is known to be applied. Written under the lock of the state.
 	 */
-	private long patience = PATIENCE;
+	private volatile long appliedIndex;
 
-	/**
-	 * The deadline for which an entry was last appended.
-	 */
-	private volatile long ticked;
-
-	/**
-	 * A log index that is known to be applied. Written with the state standing still.
-	 */
-	private volatile long reached;
-
-	LeaderTenure(RaftLogAccess log, long baseTime, LongSupplier nanoClock, ReadRounds reads) {
+	LeaderTenure(RaftLogAccess log, ReplicatedClock clock, BootstrapGate bootstrap, ReadRounds reads,
+			LongSupplier nanoClock) {
 		this.log = log;
+		this.clock = clock;
+		this.bootstrap = bootstrap;
 		this.reads = reads;
-		this.baseTime = baseTime;
 		this.nanoClock = nanoClock;
-		this.baseNanos = nanoClock.getAsLong();
 	}
 
 	RaftLogAccess log() {
 		return this.log;
 	}
 
-	void reached(long index) {
-		this.reached = index;
+	ReplicatedClock clock() {
+		return this.clock;
 	}
 
-	boolean hasReached(long index) {
-		return this.reached >= index;
+	BootstrapGate bootstrap() {
+		return this.bootstrap;
 	}
 
 	ReadRounds reads() {
 		return this.reads;
 	}
 
-	/**
-	 * Returns the replicated time.
-	 * @return the time in milliseconds
-	 */
-	long now() {
-		return this.baseTime + TimeUnit.NANOSECONDS.toMillis(this.nanoClock.getAsLong() - this.baseNanos);
+	void setAppliedIndex(long index) {
+		this.appliedIndex = index;
+	}
+
+	boolean hasApplied(long index) {
+		return this.appliedIndex >= index;
 	}
 
 	/**
-	 * Takes note of an entry that is about to be appended.
+	 * Registers an entry that is about to be appended.
 	 * @return its call id
 	 */
-	long pending(PendingEntry entry) {
+	long addPending(PendingEntry entry) {
 		long callId = callIds.incrementAndGet();
 		this.pending.put(callId, entry);
 		return callId;
 	}
 
-	/**
-	 * Returns a pending entry, the first time it is asked for.
-	 * @return the entry, or null
-	 */
-	@Nullable PendingEntry complete(long callId) {
+	@Nullable PendingEntry removePending(long callId) {
 		return this.pending.remove(callId);
 	}
 
 	/**
-	 * Abandons what is pending.
+	 * Abandons the pending entries in the order of their appends.
 	 */
-	void abandon() {
-		for (Long callId : this.pending.keySet()) {
-			PendingEntry entry = this.pending.remove(callId);
+	void abandonPending() {
+		for (long callId : new TreeSet<>(this.pending.keySet())) {
+			PendingEntry entry = removePending(callId);
 			if (entry != null) {
 				entry.abandoned();
 			}
 		}
 	}
 
-	/**
-	 * Returns whether a deadline still asks for an entry.
-	 * @param deadline the replicated time in milliseconds
-	 * @return whether no entry of this reign was appended after it
-	 */
-	boolean awaits(long deadline) {
-		return deadline > this.ticked;
+	int entriesInFlight() {
+		return this.entriesInFlight;
 	}
 
 	/**
-	 * Takes note of the time of an entry that is about to be appended.
-	 * @param deadline when the next thing falls due
-	 * @param now the time of the entry
-	 */
-	void stamped(long deadline, long now) {
-		if (now >= deadline) {
-			this.ticked = deadline;
-		}
-	}
-
-	int inFlight() {
-		return this.inFlight;
-	}
-
-	/**
-	 * Returns whether entries are in flight for so long that another one has to follow
-	 * them, whatever is in it. When a connection to a follower of the first release
-	 * breaks, the answers under way are lost, and only the answer to a later entry shows
-	 * that the follower has them all.
+	 * Returns whether entries have been in flight for so long that another one has to
+	 * follow, even an empty one. When the connection to a follower of the first release
+	 * breaks, its acknowledgments are lost, and only that of a later entry shows that it
+	 * has them all.
 	 */
 	boolean isStalled() {
-		return this.inFlight > 0 && this.nanoClock.getAsLong() - this.begun >= this.patience;
+		return this.entriesInFlight > 0 && this.nanoClock.getAsLong() - this.lastProgress >= this.stallTimeout;
 	}
 
-	void begin() {
+	void appendStarted() {
 		if (isStalled()) {
-			this.patience *= PATIENCE_GROWTH;
+			this.stallTimeout *= STALL_TIMEOUT_FACTOR;
 		}
-		this.inFlight++;
-		this.begun = this.nanoClock.getAsLong();
+		this.entriesInFlight++;
+		this.lastProgress = this.nanoClock.getAsLong();
 	}
 
-	void end() {
-		this.inFlight--;
-		this.patience = PATIENCE;
-		this.begun = this.nanoClock.getAsLong();
+	void appendFinished() {
+		this.entriesInFlight--;
+		this.stallTimeout = INITIAL_STALL_TIMEOUT;
+		this.lastProgress = this.nanoClock.getAsLong();
 	}
 
 }

@@ -75,7 +75,7 @@ public final class LegacyClients {
 	}
 
 	void bound(long session, boolean firstRelease) {
-		if (this.gateway.info().renewal() == 0) {
+		if (this.gateway.info().keyRenewalVersion() == 0) {
 			this.legacy.put(session, firstRelease);
 		}
 	}
@@ -85,7 +85,7 @@ public final class LegacyClients {
 	}
 
 	boolean areRestricted() {
-		return this.raising || this.gateway.info().renewal() != 0;
+		return this.raising || this.gateway.info().keyRenewalVersion() != 0;
 	}
 
 	/**

@@ -86,7 +86,7 @@ final class LinkAnswers implements StateTask {
 
 	@Override
 	public void run(ReplicatedState state, long index) {
-		this.gateway.reached(index);
+		this.gateway.setAppliedIndex(index);
 		PendingRead read;
 		while (hasRoom() && (read = this.due.poll()) != null) {
 			this.handler.retained(-size(read));
@@ -117,7 +117,7 @@ final class LinkAnswers implements StateTask {
 			return;
 		}
 		this.undelivered.addAndGet(weight + ANSWER_OVERHEAD);
-		this.gateway.deliveries().send(weight, () -> {
+		this.gateway.dispatcher().send(weight, () -> {
 			this.link.deliver(new ServerFrame.Answer(id, index, result));
 			if (this.undelivered.addAndGet(-weight - ANSWER_OVERHEAD) == 0) {
 				resume();

@@ -63,12 +63,12 @@ final class LinkCommands {
 			this.firstDropped = Math.min(this.firstDropped, first);
 			return;
 		}
-		if (mayEnter(submission) && this.gateway.submit(submission)) {
+		if (mayEnter(submission) && this.gateway.batcher().submit(submission)) {
 			return;
 		}
 		this.deferred = true;
 		this.firstDropped = first;
-		if (!this.gateway.defer(this)) {
+		if (!this.gateway.batcher().defer(this)) {
 			this.link.refused();
 		}
 	}
@@ -81,7 +81,7 @@ final class LinkCommands {
 			this.invited--;
 			return true;
 		}
-		return this.gateway.hasRoomForBulk();
+		return this.gateway.batcher().hasRoomForBulk();
 	}
 
 	/**
@@ -94,8 +94,8 @@ final class LinkCommands {
 	/**
 	 * Asks the session for the commands that were dropped.
 	 */
-	void invite() {
-		this.gateway.deliveries().send(0, () -> this.link.deliver(takeTurn()));
+	void requestResend() {
+		this.gateway.dispatcher().send(0, () -> this.link.deliver(takeTurn()));
 	}
 
 	private synchronized ServerFrame takeTurn() {

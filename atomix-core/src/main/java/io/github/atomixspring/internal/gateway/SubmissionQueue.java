@@ -45,7 +45,7 @@ final class SubmissionQueue {
 	 */
 	private static final int MAX_OVERTAKING = 8192;
 
-	private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+	private static final long LINGER_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private final ArrayDeque<Submission> queue = new ArrayDeque<>();
 
@@ -186,7 +186,7 @@ final class SubmissionQueue {
 	 * Returns whether something must leave with the next entry.
 	 * @return whether not all can wait
 	 */
-	boolean isEager() {
+	boolean hasUrgent() {
 		return this.eager > 0;
 	}
 
@@ -196,8 +196,8 @@ final class SubmissionQueue {
 	 * @param now the monotonic time
 	 * @return the time in nanoseconds, negative if it has waited long enough
 	 */
-	long patience(long now) {
-		return PATIENCE_NANOS - (now - this.since);
+	long remainingLinger(long now) {
+		return LINGER_NANOS - (now - this.since);
 	}
 
 }

@@ -17,11 +17,10 @@
 package io.github.atomixspring.internal.link;
 
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +42,7 @@ public final class ClientConnector implements Connector {
 
 	private List<String> others;
 
-	private final Links links;
+	private final Dialer dialer;
 
 	private final KnownClusterId clusterId;
 
@@ -60,40 +59,29 @@ public final class ClientConnector implements Connector {
 	private @Nullable String leader;
 
 	/**
-	 * Creates the connector to the first partition, which prefers no member.
-	 * @param node the name of the node
-	 * @param members the members, at least one
-	 * @param tls protects the links, or null for plain text
-	 */
-	public ClientConnector(String node, List<Member> members, @Nullable TlsConfig tls) {
-		this(node, 0, members, List.of(), new KnownClusterId(), tls);
-	}
-
-	/**
 	 * Creates the connector to a partition.
-	 * @param node the name of the node
-	 * @param partition the number of the partition
+	 * @param dialer opens the links to that partition
 	 * @param members the members, at least one
 	 * @param preferred those of the members that are tried first, in this order
 	 * @param clusterId the id that the connectors of the node have learned
-	 * @param tls protects the links, or null for plain text
+	 * @param random picks the member that is tried first
 	 */
-	public ClientConnector(String node, int partition, List<Member> members, List<Member> preferred,
-			KnownClusterId clusterId, @Nullable TlsConfig tls) {
+	public ClientConnector(Dialer dialer, List<Member> members, List<Member> preferred, KnownClusterId clusterId,
+			RandomGenerator random) {
 		if (members.isEmpty()) {
 			throw new IllegalArgumentException("'members' must not be empty");
 		}
 		this.configured = members.stream().map(Member::address).toList();
 		this.preferred = preferred.stream().map(Member::address).toList();
 		this.others = others(this.configured);
-		this.links = new Links(node, partition, tls);
+		this.dialer = dialer;
 		this.clusterId = clusterId;
-		this.last = ThreadLocalRandom.current().nextInt(members.size());
+		this.last = random.nextInt(members.size());
 	}
 
 	@Override
 	public Link connect(LinkHandler handler) {
-		return this.links.connect(nextAddress(), handler);
+		return this.dialer.connect(nextAddress(), handler);
 	}
 
 	@Override
@@ -148,7 +136,7 @@ public final class ClientConnector implements Connector {
 	@Override
 	public void close() {
 		lost();
-		this.links.close();
+		this.dialer.close();
 	}
 
 }

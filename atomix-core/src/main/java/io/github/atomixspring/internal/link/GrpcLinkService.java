@@ -66,8 +66,8 @@ public final class GrpcLinkService {
 	 * Creates the service.
 	 * @param acceptors the gateway of each partition, by its number
 	 */
-	public GrpcLinkService(List<LinkAcceptor> acceptors) {
-		this(acceptors, BufferBudget.SESSIONS, System::nanoTime);
+	public GrpcLinkService(List<LinkAcceptor> acceptors, LongSupplier nanoClock) {
+		this(acceptors, BufferBudget.SESSIONS, nanoClock);
 	}
 
 	GrpcLinkService(List<LinkAcceptor> acceptors, BufferBudget budget, LongSupplier nanoClock) {

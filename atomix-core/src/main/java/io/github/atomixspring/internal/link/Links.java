@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Opens links to members of other processes.
  */
-public final class Links implements AutoCloseable {
+public final class Links implements Dialer {
 
 	private final Map<Connection, WireLink> open = new ConcurrentHashMap<>();
 
@@ -60,6 +60,7 @@ public final class Links implements AutoCloseable {
 	 * @param address the address of a member
 	 * @param handler takes what arrives
 	 */
+	@Override
 	public Link connect(String address, LinkHandler handler) {
 		Member member = Member.parse(address);
 		WireLink link = new WireLink(

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.link;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ProtocolException;
@@ -36,11 +37,14 @@ public final class WireLinkService implements WireService {
 
 	private final List<LinkAcceptor> acceptors;
 
+	private final LongSupplier nanoClock;
+
 	/**
 	 * Creates the service.
 	 * @param acceptors the gateways, by partition
 	 */
-	public WireLinkService(List<LinkAcceptor> acceptors) {
+	public WireLinkService(List<LinkAcceptor> acceptors, LongSupplier nanoClock) {
+		this.nanoClock = nanoClock;
 		this.acceptors = List.copyOf(acceptors);
 	}
 
@@ -49,7 +53,7 @@ public final class WireLinkService implements WireService {
 		if (greeting.partition() < 0 || greeting.partition() >= this.acceptors.size()) {
 			throw new IOException("there is no partition " + greeting.partition());
 		}
-		SendQueue queue = new SendQueue(sink, BufferBudget.SESSIONS, System::nanoTime);
+		SendQueue queue = new SendQueue(sink, BufferBudget.SESSIONS, this.nanoClock);
 		return new Inbound(this.acceptors.get(greeting.partition()).accept(queue), queue);
 	}
 

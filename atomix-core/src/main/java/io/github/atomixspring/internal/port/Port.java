@@ -80,8 +80,8 @@ public final class Port {
 		this.guard = (services.filter() != null) ? new MessageLoss(node, services.filter()) : null;
 		this.delays = (services.filter() != null) ? new MessageDelays(node, services.filter()) : null;
 		this.wire = this.security
-			.newWirePort(Map.of(Greeting.SESSION, guarded(new WireLinkService(services.gateways())), Greeting.LOG,
-					guarded((this.delays != null) ? this.delays.delay(log) : log)));
+			.newWirePort(Map.of(Greeting.SESSION, guarded(new WireLinkService(services.gateways(), System::nanoTime)),
+					Greeting.LOG, guarded((this.delays != null) ? this.delays.delay(log) : log)));
 		this.threads = new NioEventLoopGroup(THREADS, new DefaultThreadFactory("atomix-port-" + node, true));
 	}
 
@@ -111,7 +111,7 @@ public final class Port {
 		boolean main = types.contains(GrpcServices.Type.SERVER);
 		if (main) {
 			builder.addStreamTracerFactory(GrpcLinkService.frameLimits());
-			builder.addService(new GrpcLinkService(this.services.gateways()).definition());
+			builder.addService(new GrpcLinkService(this.services.gateways(), System::nanoTime).definition());
 			this.services.services().forEach(builder::addService);
 		}
 		if (this.delays != null) {

@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -59,7 +60,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	private final OperationChannel lane;
 
-	private final Mailbox mailbox = new Mailbox();
+	private final SerialExecutor mailbox = SerialExecutor.mailbox();
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -257,7 +258,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	/**
 	 * Returns the mailbox in which the state of this instance lives.
 	 */
-	protected final Mailbox mailbox() {
+	protected final SerialExecutor mailbox() {
 		return this.mailbox;
 	}
 

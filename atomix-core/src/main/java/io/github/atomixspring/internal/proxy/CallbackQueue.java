@@ -21,6 +21,8 @@ import java.util.Deque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.runtime.Interval;
+import io.github.atomixspring.session.PrimitiveSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,15 +63,15 @@ public final class CallbackQueue {
 
 	private long bytes;
 
-	private long nextWarning = System.nanoTime();
+	private final Interval warnings;
 
 	/**
 	 * Creates an empty queue.
-	 * @param executor runs its tasks in order and never two at once
 	 * @param source what the listener listens to, for the log
 	 */
-	public CallbackQueue(Executor executor, String source) {
-		this.executor = executor;
+	public CallbackQueue(PrimitiveSession session, String source) {
+		this.executor = session.newSerialExecutor();
+		this.warnings = new Interval(WARNING_INTERVAL, session.scheduler()::nanoTime);
 		this.source = source;
 	}
 
@@ -107,9 +109,7 @@ public final class CallbackQueue {
 	}
 
 	private void drop() {
-		long now = System.nanoTime();
-		if (now - this.nextWarning >= 0) {
-			this.nextWarning = now + WARNING_INTERVAL;
+		if (this.warnings.isDue()) {
 			logger.warn(
 					"A listener of {} is too slow: {} events with {} bytes waited for it and were dropped. It is told "
 							+ "to resync in their place. Make it return faster, or hand its work to another thread",

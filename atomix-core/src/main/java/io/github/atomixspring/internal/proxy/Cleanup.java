@@ -22,6 +22,7 @@ import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -40,14 +41,14 @@ public final class Cleanup {
 
 	private final PrimitiveSession session;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	/**
 	 * Creates the cleanup of a primitive.
 	 * @param session the session of the node
 	 * @param mailbox the mailbox of the primitive, in which commands are submitted
 	 */
-	public Cleanup(PrimitiveSession session, Mailbox mailbox) {
+	public Cleanup(PrimitiveSession session, SerialExecutor mailbox) {
 		this.session = session;
 		this.mailbox = mailbox;
 	}
@@ -66,7 +67,7 @@ public final class Cleanup {
 	 * @return the outcome of the first try
 	 */
 	public CompletableFuture<Result> submit(Command command, BooleanSupplier wanted) {
-		long submitted = System.nanoTime();
+		long submitted = this.session.scheduler().nanoTime();
 		CompletableFuture<Result> result = this.session.submit(command);
 		result.whenComplete((done, ex) -> {
 			// What it gives back may have been queued too and go out in a later session.
@@ -84,7 +85,7 @@ public final class Cleanup {
 	// One that has timed out waits again at once, to leave with the next link. Otherwise
 	// the request that it withdraws could be granted, and keep others out for a pause.
 	private void retry(long submitted, Runnable again) {
-		if (System.nanoTime() - submitted >= PAUSE.toNanos()) {
+		if (this.session.scheduler().nanoTime() - submitted >= PAUSE.toNanos()) {
 			again.run();
 		}
 		else {

@@ -27,6 +27,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
@@ -49,7 +50,7 @@ public final class EventFeed<L> {
 
 	private final PrimitiveId id;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	private final Cleanup cleanup;
 
@@ -83,18 +84,19 @@ public final class EventFeed<L> {
 	 * @param mailbox the mailbox of the primitive
 	 * @param onGap called in the mailbox when events may have been missed
 	 */
-	public EventFeed(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, Runnable onGap) {
+	public EventFeed(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, Runnable onGap) {
 		this(session, id, mailbox, null, onGap);
 	}
 
-	EventFeed(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, @Nullable Consumer<L> resync, Runnable onGap) {
+	EventFeed(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, @Nullable Consumer<L> resync,
+			Runnable onGap) {
 		this.session = session;
 		this.onGap = onGap;
 		this.id = id;
 		this.mailbox = mailbox;
 		this.cleanup = new Cleanup(session, mailbox);
 		this.resync = resync;
-		this.listeners = new ListenerSet<>(session::newSerialExecutor, "'" + id.name() + "'");
+		this.listeners = new ListenerSet<>(session, "'" + id.name() + "'");
 	}
 
 	public ListenerSet<L> listeners() {

@@ -19,11 +19,10 @@ package io.github.atomixspring.internal.proxy;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.session.PrimitiveSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +36,7 @@ public final class ListenerSet<L> {
 
 	private static final Logger logger = LoggerFactory.getLogger(ListenerSet.class);
 
-	private final Supplier<Executor> executors;
+	private final PrimitiveSession session;
 
 	private final String source;
 
@@ -45,11 +44,10 @@ public final class ListenerSet<L> {
 
 	/**
 	 * Creates an empty set.
-	 * @param executors returns a new serial executor
 	 * @param source what the listeners listen to, for the log
 	 */
-	public ListenerSet(Supplier<Executor> executors, String source) {
-		this.executors = executors;
+	public ListenerSet(PrimitiveSession session, String source) {
+		this.session = session;
 		this.source = source;
 	}
 
@@ -59,7 +57,7 @@ public final class ListenerSet<L> {
 	 */
 	public Entry<L> add(L listener) {
 		Objects.requireNonNull(listener, "'listener' must not be null");
-		Entry<L> entry = new Entry<>(this, listener, this.executors.get());
+		Entry<L> entry = new Entry<>(this, listener);
 		this.entries.add(entry);
 		return entry;
 	}
@@ -107,10 +105,10 @@ public final class ListenerSet<L> {
 
 		private volatile boolean closed;
 
-		private Entry(ListenerSet<L> set, L listener, Executor executor) {
+		private Entry(ListenerSet<L> set, L listener) {
 			this.set = set;
 			this.listener = listener;
-			this.queue = new CallbackQueue(executor, set.source);
+			this.queue = new CallbackQueue(set.session, set.source);
 		}
 
 		public L listener() {

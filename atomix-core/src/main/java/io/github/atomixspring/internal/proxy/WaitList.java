@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -32,6 +31,7 @@ import java.util.function.LongFunction;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
@@ -76,7 +76,7 @@ public final class WaitList<T> {
 
 	private final PrimitiveId id;
 
-	private final Mailbox mailbox;
+	private final SerialExecutor mailbox;
 
 	private final Protocol<T> protocol;
 
@@ -96,7 +96,7 @@ public final class WaitList<T> {
 	 * The next number. Numbers must be unique in the session, also among the instances
 	 * that this node has of the primitive one after another.
 	 */
-	private long nextNumber = ThreadLocalRandom.current().nextLong(1L << 32) << 30;
+	private long nextNumber;
 
 	private boolean suspended;
 
@@ -108,8 +108,9 @@ public final class WaitList<T> {
 	 * @param mailbox the mailbox of the primitive
 	 * @param protocol how the primitive talks about waiting
 	 */
-	public WaitList(PrimitiveSession session, PrimitiveId id, Mailbox mailbox, Protocol<T> protocol) {
+	public WaitList(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, Protocol<T> protocol) {
 		this.session = session;
+		this.nextNumber = session.scheduler().random().nextLong(1L << 32) << 30;
 		this.id = id;
 		this.mailbox = mailbox;
 		this.protocol = protocol;

@@ -109,7 +109,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 		this.cluster = cluster;
 		this.node = node;
 		this.partitions = partitions;
-		this.gateway = new Gateway(this, scheduler::nanoTime, LEADER_WAIT);
+		this.gateway = new Gateway(this, scheduler, LEADER_WAIT);
 		this.backups = new PartitionBackups(this, this.gateway);
 	}
 
@@ -151,7 +151,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 		served.started();
 		this.clusterId = newClusterId;
 		this.log = new DivisionLog(division, served, check, this.scheduler);
-		revive();
+		resumeServing();
 	}
 
 	@Override
@@ -204,7 +204,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	}
 
 	@Override
-	public long renewal() {
+	public long keyRenewalVersion() {
 		RatisStateMachine current = this.stateMachine;
 		return (current != null) ? current.renewal() : 0;
 	}
@@ -318,7 +318,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	}
 
 	@Override
-	public @Nullable LongFunction<LogEntry.Item> beginning(ReplicatedState state) {
+	public @Nullable LongFunction<LogEntry.Item> bootstrapItem(ReplicatedState state) {
 		long history = this.mandate.history();
 		if (history != 0) {
 			return ClusterBootstrap.ofHistory(state, history, this.founderLevel);
@@ -334,7 +334,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	}
 
 	@Override
-	public CompletableFuture<Void> prepareBeginning() {
+	public CompletableFuture<Void> prepareBootstrap() {
 		return this.founders.get().handle((level, failure) -> {
 			// An older one is raised as after an upgrade.
 			this.founderLevel = (failure != null) ? FeatureLevel.BASE : level;
@@ -343,7 +343,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	}
 
 	@Override
-	public void revive() {
+	public void resumeServing() {
 		RatisStateMachine current = this.stateMachine;
 		DivisionLog served = this.log;
 		if (current != null && served != null && served.isReady()) {
@@ -363,7 +363,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	}
 
 	@Override
-	public ServingLease mandate() {
+	public ServingLease servingLease() {
 		return this.mandate;
 	}
 

@@ -18,10 +18,16 @@ package io.github.atomixspring.internal.session;
 
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.DrainQueue;
+import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.Registration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The one lock that guards all state of a session, and what leaves it.
@@ -36,17 +42,23 @@ import io.github.atomixspring.primitive.Registration;
  */
 final class CriticalSection {
 
+	private static final Logger logger = LoggerFactory.getLogger(CriticalSection.class);
+
 	private static final int TIMER_DRAIN_LIMIT = 256;
+
+	private static final long TIMER_STOP_TIMEOUT = TimeUnit.SECONDS.toNanos(1);
 
 	private final ReentrantLock lock = new ReentrantLock();
 
-	private final DrainQueue outbound = new DrainQueue();
+	private final DrainQueue outbound = new DrainQueue(CriticalSection::runLoggingFailure);
 
-	private final DrainQueue deliveries = new DrainQueue();
+	private final DrainQueue deliveries = new DrainQueue(CriticalSection::runLoggingFailure);
 
-	private final Supplier<SessionTimer> timers;
+	private final Scheduler scheduler;
 
-	private volatile SessionTimer timer;
+	private final String threadName;
+
+	private volatile EventLoop timer;
 
 	/**
 	 * Whether tasks may be scheduled: a timer without tasks has no thread.
@@ -58,9 +70,19 @@ final class CriticalSection {
 	 */
 	private long generation;
 
-	CriticalSection(Supplier<SessionTimer> timers) {
-		this.timers = timers;
-		this.timer = timers.get();
+	CriticalSection(Scheduler scheduler, String threadName) {
+		this.scheduler = scheduler;
+		this.threadName = threadName;
+		this.timer = scheduler.newEventLoop(threadName);
+	}
+
+	private static void runLoggingFailure(Runnable task) {
+		try {
+			task.run();
+		}
+		catch (Throwable ex) {
+			logger.error("Task of a session failed", ex);
+		}
 	}
 
 	/**
@@ -170,9 +192,17 @@ final class CriticalSection {
 	 * Ends the thread of the timer.
 	 */
 	void stopTimer() {
-		SessionTimer stopped = this.timer;
-		this.timer = this.timers.get();
+		EventLoop stopped = this.timer;
+		this.timer = this.scheduler.newEventLoop(this.threadName);
 		stopped.stop();
+		try {
+			if (!stopped.isCurrentThread() && !stopped.awaitTermination(TIMER_STOP_TIMEOUT)) {
+				logger.warn("Timer of a session still runs a task after it was stopped");
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 	boolean isOpen() {
@@ -184,16 +214,16 @@ final class CriticalSection {
 	 * @return the nanoseconds since some moment
 	 */
 	long now() {
-		return this.timer.nanoTime();
+		return this.scheduler.nanoTime();
 	}
 
 	/**
 	 * Returns the time by which leases are measured.
 	 * @return the nanoseconds since some other moment
-	 * @see SessionTimer#leaseTime()
+	 * @see Scheduler#leaseTime()
 	 */
 	long leaseTime() {
-		return this.timer.leaseTime();
+		return this.scheduler.leaseTime();
 	}
 
 	/**
@@ -220,7 +250,7 @@ final class CriticalSection {
 	Registration schedule(Duration delay, Runnable task) {
 		// First the timer: it is replaced after the close, so that one that is seen open
 		// is not that of the time after a stop, which must have no thread.
-		SessionTimer current = this.timer;
+		EventLoop current = this.timer;
 		if (!this.open) {
 			return () -> {
 			};
@@ -240,7 +270,7 @@ final class CriticalSection {
 	 * session stands still while it blocks.
 	 */
 	boolean isInternalThread() {
-		return this.deliveries.isHeldByCurrentThread() || this.timer.isCurrentThread();
+		return this.deliveries.isDrainingThread() || this.timer.isCurrentThread();
 	}
 
 	/**

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.session;
 
-import java.util.UUID;
-
 import io.github.atomixspring.internal.link.Connector;
 import io.github.atomixspring.internal.link.KnownClusterId;
 import io.github.atomixspring.internal.protocol.ClientFrame;
@@ -130,7 +128,7 @@ final class Handshake {
 	ClientFrame.Open open() {
 		String current = this.token;
 		if (current == null) {
-			current = Revision.token(UUID.randomUUID().toString());
+			current = Revision.token(this.config.scheduler().randomUuid().toString());
 			this.token = current;
 			// A repeated request is answered by the first one: the lease counts from it.
 			this.openSentAt = this.section.leaseTime();

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
-import java.util.random.RandomGenerator;
 
 import io.github.atomixspring.internal.link.Connector;
 import io.github.atomixspring.internal.protocol.ClientFrame;
@@ -71,13 +70,12 @@ final class LeaderConnection implements SessionLink.Owner {
 	 */
 	private @Nullable Consumer<ServerFrame> receiver;
 
-	LeaderConnection(CriticalSection section, SessionConfig config, Connector connector, Handshake handshake,
-			RandomGenerator random) {
+	LeaderConnection(CriticalSection section, SessionConfig config, Connector connector, Handshake handshake) {
 		this.section = section;
 		this.config = config;
 		this.connector = connector;
 		this.handshake = handshake;
-		this.backoff = new ReconnectBackoff(random);
+		this.backoff = new ReconnectBackoff(config.scheduler()::random);
 		this.problem = new LinkProblem(config);
 	}
 

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.session;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.metrics.OperationKind;
@@ -51,12 +52,16 @@ final class ObservedFuture<T extends @Nullable Object> extends CompletableFuture
 
 	private final Predicate<T> refusal;
 
-	private final long begin = System.nanoTime();
+	private final LongSupplier nanoClock;
+
+	private final long begin;
 
 	private final AtomicBoolean told = new AtomicBoolean();
 
 	ObservedFuture(OperationObserver[] observers, OperationKind kind, @Nullable PrimitiveType type,
-			@Nullable String name, boolean internal, Predicate<T> refusal) {
+			@Nullable String name, boolean internal, Predicate<T> refusal, LongSupplier nanoClock) {
+		this.nanoClock = nanoClock;
+		this.begin = nanoClock.getAsLong();
 		this.observers = observers;
 		this.kind = kind;
 		this.type = type;
@@ -101,7 +106,7 @@ final class ObservedFuture<T extends @Nullable Object> extends CompletableFuture
 		if (isDone() || !this.told.compareAndSet(false, true)) {
 			return;
 		}
-		long nanos = System.nanoTime() - this.begin;
+		long nanos = this.nanoClock.getAsLong() - this.begin;
 		for (int i = 0; i < this.observers.length; i++) {
 			this.observers[i].onEnd(this.kind, this.type, outcome, nanos,
 					(this.contexts != null) ? this.contexts[i] : null, failure);

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.session;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.metrics.OperationKind;
@@ -29,21 +30,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The observers of a node, and the futures that tell them. While there are no observers,
- * nothing is measured. Internal: public only for the session.
- *
- * @since 0.1.0
+ * nothing is measured.
  */
-public final class ObservedOperations {
+final class ObservedOperations {
 
 	private static final OperationObserver[] NONE = {};
 
 	private volatile OperationObserver[] observers = NONE;
 
+	private final LongSupplier nanoClock;
+
+	ObservedOperations(LongSupplier nanoClock) {
+		this.nanoClock = nanoClock;
+	}
+
 	/**
 	 * Adds an observer. It is told of what begins from now on.
 	 * @return closes to remove it; it may still be told of what has begun
 	 */
-	public Registration add(OperationObserver observer) {
+	Registration add(OperationObserver observer) {
 		Objects.requireNonNull(observer, "'observer' must not be null");
 		OperationObserver added = new GuardedObserver(observer);
 		synchronized (this) {
@@ -66,14 +71,14 @@ public final class ObservedOperations {
 	 * Returns whether anybody observes.
 	 * @return whether there are observers
 	 */
-	public boolean isObserved() {
+	boolean isObserved() {
 		return this.observers.length > 0;
 	}
 
 	/**
 	 * Tells of a query that was answered at once by the member in this process.
 	 */
-	public void readLocally() {
+	void readLocally() {
 		for (OperationObserver observer : this.observers) {
 			observer.onLocalRead();
 		}
@@ -88,11 +93,11 @@ public final class ObservedOperations {
 	 * @param refusal tells which results of a wait are refusals
 	 * @return the future of the operation, whose completion ends it
 	 */
-	public <T extends @Nullable Object> CompletableFuture<T> begin(OperationKind kind, @Nullable PrimitiveType type,
+	<T extends @Nullable Object> CompletableFuture<T> begin(OperationKind kind, @Nullable PrimitiveType type,
 			@Nullable String name, boolean internal, Predicate<T> refusal) {
 		OperationObserver[] current = this.observers;
 		return (current.length == 0) ? new CompletableFuture<>()
-				: new ObservedFuture<>(current, kind, type, name, internal, refusal);
+				: new ObservedFuture<>(current, kind, type, name, internal, refusal, this.nanoClock);
 	}
 
 }

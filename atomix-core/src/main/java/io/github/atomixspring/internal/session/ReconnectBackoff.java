@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.session;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -39,7 +40,7 @@ final class ReconnectBackoff {
 
 	private static final int MAX_HOPS = 3;
 
-	private final RandomGenerator random;
+	private final Supplier<RandomGenerator> random;
 
 	private int failures;
 
@@ -47,7 +48,7 @@ final class ReconnectBackoff {
 
 	private int doubts;
 
-	ReconnectBackoff(RandomGenerator random) {
+	ReconnectBackoff(Supplier<RandomGenerator> random) {
 		this.random = random;
 	}
 
@@ -110,7 +111,7 @@ final class ReconnectBackoff {
 			return 0;
 		}
 		long delay = Math.min(longest, FIRST << Math.min(failure - 1, MAX_SHIFT));
-		return delay / 2 + this.random.nextLong(delay / 2 + 1);
+		return delay / 2 + this.random.get().nextLong(delay / 2 + 1);
 	}
 
 }

@@ -18,15 +18,12 @@ package io.github.atomixspring.internal.session;
 
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.random.RandomGenerator;
 
 import io.github.atomixspring.internal.link.Connector;
 import io.github.atomixspring.internal.link.LocalReader;
@@ -37,6 +34,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -84,7 +82,7 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 
 	private final CallbackExecutor callbacks;
 
-	private final ObservedOperations observed = new ObservedOperations();
+	private final ObservedOperations observed;
 
 	private final AnnouncedState announced;
 
@@ -101,21 +99,15 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 	 * @param reader answers sequential queries in this process, or null
 	 */
 	public SessionClient(SessionConfig config, Connector connector, @Nullable LocalReader reader) {
-		this(config, connector, reader, () -> new TimerThread("atomix-session-" + config.node()),
-				// The default generator is a service that not every class loader finds.
-				new Random());
-	}
-
-	SessionClient(SessionConfig config, Connector connector, @Nullable LocalReader reader,
-			Supplier<SessionTimer> timers, RandomGenerator random) {
 		this.config = config;
 		this.connector = connector;
-		this.section = new CriticalSection(timers);
+		this.section = new CriticalSection(config.scheduler(), "atomix-session-" + config.node());
+		this.observed = new ObservedOperations(config.scheduler()::nanoTime);
 		this.lifecycle = new Lifecycle(config.node());
 		this.callbacks = new CallbackExecutor(config.node(), config.callbackExecutor());
 		this.announced = new AnnouncedState(this.section, this.dispatcher);
 		Handshake handshake = new Handshake(config, this.section, connector);
-		LeaderConnection uplink = new LeaderConnection(this.section, config, connector, handshake, random);
+		LeaderConnection uplink = new LeaderConnection(this.section, config, connector, handshake);
 		this.localReads = new LocalReads(reader);
 		this.exchange = new PendingOperations(this.section, config, this.lifecycle, uplink, this.localReads,
 				this.dispatcher);
@@ -173,14 +165,7 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 			if (!internal && !Futures.bounded(closed, this.config.closeTimeout())) {
 				logger.debug("Session of node '{}' could not be closed on the cluster in time", this.config.node());
 			}
-			this.section.run(this::finishStop);
-			if (!internal && !this.section.flush(DELIVERY_TIMEOUT)) {
-				logger.warn("Session of node '{}' was stopped while an internal handler is blocked",
-						this.config.node());
-			}
-			this.connector.close();
-			this.section.stopTimer();
-			this.callbacks.stop(CALLBACKS_TIMEOUT, !internal);
+			finishStop(!internal);
 		}
 		finally {
 			this.startAndStop.unlock();
@@ -195,11 +180,34 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 		return true;
 	}
 
-	private void finishStop() {
-		this.protocol.finishStop();
-		this.lifecycle.stopped();
-		this.section.close();
-		logger.info("Session of node '{}' closed", this.config.node());
+	private void finishStop(boolean mayWait) {
+		this.section.run(() -> {
+			this.protocol.finishStop();
+			this.lifecycle.stopped();
+			this.section.close();
+			logger.info("Session of node '{}' closed", this.config.node());
+		});
+		if (mayWait && !this.section.flush(DELIVERY_TIMEOUT)) {
+			logger.warn("Session of node '{}' was stopped while an internal handler is blocked", this.config.node());
+		}
+		this.connector.close();
+		this.section.stopTimer();
+		this.callbacks.stop(CALLBACKS_TIMEOUT, mayWait);
+	}
+
+	/**
+	 * Does what {@link #stop()} does without blocking the caller, for a node that runs on
+	 * one thread. The session must not be started before the result is complete.
+	 */
+	public CompletableFuture<Void> stopAsync() {
+		CompletableFuture<Void> closed = new CompletableFuture<>();
+		if (!this.section.call(() -> beginStop(closed, this.protocol::beginStop))) {
+			return CompletableFuture.completedFuture(null);
+		}
+		this.section.flush();
+		this.section.schedule(this.config.closeTimeout(), () -> closed.complete(null));
+		// The answer of the cluster completes the future under the lock of the session.
+		return closed.thenRunAsync(() -> finishStop(false), (task) -> this.section.schedule(Duration.ZERO, task));
 	}
 
 	/**
@@ -287,7 +295,7 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 
 	@Override
 	public Executor newSerialExecutor() {
-		return new SerialExecutor(this.callbacks);
+		return SerialExecutor.forCallbacks(this.callbacks);
 	}
 
 	@Override

@@ -35,7 +35,7 @@ class ElectionWaitQueueTests {
 
 	private final List<String> answered = new ArrayList<>();
 
-	private final ElectionWaitQueue lobby = new ElectionWaitQueue(this.member::isElecting, this.timeouts::add);
+	private final ElectionWaitQueue electionWaits = new ElectionWaitQueue(this.member::isElecting, this.timeouts::add);
 
 	@AfterEach
 	void close() {
@@ -89,12 +89,12 @@ class ElectionWaitQueueTests {
 
 	private void electing(boolean on) {
 		this.member.electing(on);
-		this.lobby.review();
+		this.electionWaits.review();
 	}
 
 	private void enter(String name) {
 		Gateway gateway = this.member.gateway();
-		this.lobby.enter(new GatewayLink(gateway, new TestLink(gateway)), () -> this.answered.add(name));
+		this.electionWaits.enter(new GatewayLink(gateway, new TestLink(gateway)), () -> this.answered.add(name));
 	}
 
 }

@@ -78,7 +78,7 @@ class GatewayFlowTests {
 		writer.submit(1, new ValueMessages.Update(VALUE, new byte[1_000_000], 0, Condition.always()));
 		writer.result(1);
 		SlowSink sink = new SlowSink();
-		FrameHandler reader = new WireLinkService(List.of(this.gateway))
+		FrameHandler reader = new WireLinkService(List.of(this.gateway), System::nanoTime)
 			.accept(new Greeting(Greeting.SESSION, 0, "client"), sink);
 		reader.received(MessageCodec.CLIENT_FRAME.encode(HELLO));
 		reader.received(MessageCodec.CLIENT_FRAME.encode(new ClientFrame.Open("r", "client", 60_000)));
@@ -235,7 +235,7 @@ class GatewayFlowTests {
 	@Test
 	void errorElsewhereInADeliverySendsAllSessionsToNewLinks() {
 		TestLink link = TestLink.open(this.gateway, "t");
-		this.gateway.deliveries().send(0, () -> {
+		this.gateway.dispatcher().send(0, () -> {
 			throw new OutOfMemoryError("thrown by the test");
 		});
 		link.next(ServerFrame.Redirect.class);

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.gateway;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,23 +33,24 @@ class LeaderTenureTests {
 
 	private final MemoryMember log = new MemoryMember();
 
-	private final LeaderTenure reign = new LeaderTenure(this.log, 0, () -> TimeUnit.SECONDS.toNanos(this.seconds.get()),
-			new ReadRounds(this.log, (read) -> {
-			}));
+	private final LeaderTenure tenure = new LeaderTenure(this.log, new ReplicatedClock(new ReplicatedState(), () -> 0),
+			new BootstrapGate(this.log, new ReplicatedState(), () -> {
+			}), new ReadRounds(this.log, (read) -> {
+			}), () -> TimeUnit.SECONDS.toNanos(this.seconds.get()));
 
 	@Test
 	void entriesThatFollowOthersBecomeRarerUntilOneIsDone() {
 		assertThat(secondsUntilStalled()).isEqualTo(3);
 		assertThat(secondsUntilStalled()).isEqualTo(12);
 		assertThat(secondsUntilStalled()).isEqualTo(48);
-		this.reign.end();
+		this.tenure.appendFinished();
 		assertThat(secondsUntilStalled()).isEqualTo(3);
 	}
 
 	private long secondsUntilStalled() {
-		this.reign.begin();
+		this.tenure.appendStarted();
 		long begun = this.seconds.get();
-		while (!this.reign.isStalled()) {
+		while (!this.tenure.isStalled()) {
 			this.seconds.incrementAndGet();
 		}
 		return this.seconds.get() - begun;

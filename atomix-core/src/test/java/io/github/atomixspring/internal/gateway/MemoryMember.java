@@ -34,6 +34,7 @@ import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MessageCodec;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ClusterBootstrap;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
@@ -94,7 +95,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	}
 
 	MemoryMember(Duration leaderWait) {
-		this.gateway = new Gateway(this, System::nanoTime, leaderWait);
+		this.gateway = new Gateway(this, Scheduler.system("n1"), leaderWait);
 	}
 
 	Gateway gateway() {
@@ -103,7 +104,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 
 	MemoryMember lead() {
 		this.leads = true;
-		revive();
+		resumeServing();
 		return this;
 	}
 
@@ -117,7 +118,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	}
 
 	@Override
-	public @Nullable LongFunction<LogEntry.Item> beginning(ReplicatedState current) {
+	public @Nullable LongFunction<LogEntry.Item> bootstrapItem(ReplicatedState current) {
 		return (this.birth >= 0) ? ClusterBootstrap.next(current, this.birth, FeatureLevel.RESTORE) : null;
 	}
 
@@ -126,7 +127,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	}
 
 	@Override
-	public ServingLease mandate() {
+	public ServingLease servingLease() {
 		return this.mandate;
 	}
 
@@ -253,7 +254,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	}
 
 	@Override
-	public void revive() {
+	public void resumeServing() {
 		this.revivals.incrementAndGet();
 		RuntimeException failure = this.revivalFailure;
 		if (failure != null) {
@@ -286,7 +287,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	}
 
 	@Override
-	public long renewal() {
+	public long keyRenewalVersion() {
 		this.lock.lock();
 		try {
 			return this.state.renewal();

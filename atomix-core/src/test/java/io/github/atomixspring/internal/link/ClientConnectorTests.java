@@ -19,10 +19,12 @@ package io.github.atomixspring.internal.link;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.testing.Connectors;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ClientConnectorTests {
 
-	private final ClientConnector connector = new ClientConnector("client",
+	private final ClientConnector connector = Connectors.client("client",
 			List.of(Member.parse("a=127.0.0.1:1"), Member.parse("b=127.0.0.1:2")), null);
 
 	@Test
@@ -135,7 +137,8 @@ class ClientConnectorTests {
 		List<Member> preferred = Stream.of(ids)
 			.map((id) -> members.stream().filter((member) -> member.id().equals(id)).findFirst().orElseThrow())
 			.toList();
-		return new ClientConnector("client", 0, members, preferred, new KnownClusterId(), null);
+		return new ClientConnector(new Links("client", 0, null), members, preferred, new KnownClusterId(),
+				new Random());
 	}
 
 }

@@ -39,6 +39,7 @@ import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.wire.BufferBudget;
+import io.github.atomixspring.testing.Connectors;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientCall;
@@ -103,11 +104,11 @@ class GrpcLinkTests {
 	}
 
 	private Member member() throws IOException {
-		return member(new GrpcLinkService(List.of(this.acceptor)));
+		return member(new GrpcLinkService(List.of(this.acceptor), System::nanoTime));
 	}
 
 	private ClientConnector connector(Member... members) {
-		ClientConnector connector = new ClientConnector("grpc-test", List.of(members), null);
+		ClientConnector connector = Connectors.client("grpc-test", List.of(members), null);
 		this.connectors.add(connector);
 		return connector;
 	}
@@ -216,7 +217,7 @@ class GrpcLinkTests {
 	@Test
 	void redirectIsFollowedOnceAndThenTheMembersAreAskedAgain() throws Exception {
 		EchoAcceptor leader = new EchoAcceptor();
-		Member leading = member(new GrpcLinkService(List.of(leader)));
+		Member leading = member(new GrpcLinkService(List.of(leader), System::nanoTime));
 		ClientConnector connector = connector(member());
 		connector.redirect(leading.address());
 		for (int i = 0; i < 2; i++) {
@@ -253,7 +254,7 @@ class GrpcLinkTests {
 	@Test
 	void closeEndsTheThreadsAndTheConnectorCanBeUsedAgain() throws Exception {
 		Member member = member();
-		ClientConnector connector = new ClientConnector("ends", List.of(member), null);
+		ClientConnector connector = Connectors.client("ends", List.of(member), null);
 		for (int i = 0; i < 2; i++) {
 			Recorder recorder = new Recorder();
 			connector.connect(recorder).send(new ClientFrame.Hello(1, "c", null, "n1", 1, true));

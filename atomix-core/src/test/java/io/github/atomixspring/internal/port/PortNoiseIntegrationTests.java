@@ -32,13 +32,13 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
-import io.github.atomixspring.internal.link.ClientConnector;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.PrimitiveType;
+import io.github.atomixspring.testing.Connectors;
 import io.github.atomixspring.testing.LogWatch;
 import io.github.atomixspring.testing.TestAuthority;
 import io.github.atomixspring.testing.TestCluster;
@@ -101,7 +101,7 @@ class PortNoiseIntegrationTests {
 	private SessionClient connect(boolean tls, String name) {
 		SessionClient client = new SessionClient(
 				SessionConfig.of("test", name, Scheduler.system("test")).withOperationTimeout(TestCluster.PATIENCE),
-				new ClientConnector(name, List.of(member()),
+				Connectors.client(name, List.of(member()),
 						(tls) ? TlsConfig.of(this.authority.issue("app", "app.example")) : null),
 				null);
 		this.opened.add(client);

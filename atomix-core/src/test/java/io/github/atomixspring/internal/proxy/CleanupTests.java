@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -42,7 +43,7 @@ class CleanupTests {
 		Command command = new Command.Destroy(PrimitiveId.of(PrimitiveType.LOCK, "x"));
 		PrimitiveSession session = mock(PrimitiveSession.class);
 		given(session.submit(command)).willAnswer((call) -> new CompletableFuture<>());
-		CompletableFuture<Result> first = new Cleanup(session, new Mailbox()).submit(command);
+		CompletableFuture<Result> first = new Cleanup(session, SerialExecutor.mailbox()).submit(command);
 		CompletableFuture
 			.runAsync(() -> first.completeExceptionally(new UnavailableException("no link", null)),
 					CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS))

@@ -40,6 +40,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.AtomixException;
@@ -63,7 +64,7 @@ public final class FakeSession implements PrimitiveSession {
 
 	private final String node;
 
-	private final Mailbox deliveries = new Mailbox();
+	private final SerialExecutor deliveries = SerialExecutor.mailbox();
 
 	private final Map<PrimitiveId, List<EventHandler>> handlers = new ConcurrentHashMap<>();
 
@@ -483,7 +484,7 @@ public final class FakeSession implements PrimitiveSession {
 
 	@Override
 	public Executor newSerialExecutor() {
-		Mailbox serial = new Mailbox();
+		SerialExecutor serial = SerialExecutor.mailbox();
 		// The threads of the callback executor can overtake each other, so each of them
 		// runs the oldest task instead of its own.
 		Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();

@@ -27,6 +27,7 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -439,7 +440,7 @@ class WaitListTests {
 
 		private final FakeSession session;
 
-		private final Mailbox mailbox = new Mailbox();
+		private final SerialExecutor mailbox = SerialExecutor.mailbox();
 
 		private final WaitList<Long> waits;
 

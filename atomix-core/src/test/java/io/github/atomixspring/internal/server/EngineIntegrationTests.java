@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.internal.link.ClientConnector;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -32,6 +31,7 @@ import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
+import io.github.atomixspring.testing.Connectors;
 import io.github.atomixspring.testing.TestCluster;
 import org.junit.jupiter.api.Test;
 
@@ -62,7 +62,7 @@ class EngineIntegrationTests {
 	void commandsTakeEffectOnceFromAllNodesWhileTheLeaderChanges() throws Exception {
 		try (TestCluster cluster = TestCluster.builder(3).factory(TestMembers::withEngine).build().start();
 				SessionClient client = new SessionClient(config("client"),
-						new ClientConnector("client", cluster.members(), null), null)) {
+						Connectors.client("client", cluster.members(), null), null)) {
 			List<SessionClient> sessions = new ArrayList<>();
 			cluster.ids().forEach((id) -> sessions.add(session(cluster, id)));
 			sessions.add(client);

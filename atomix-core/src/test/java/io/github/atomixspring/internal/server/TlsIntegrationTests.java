@@ -44,7 +44,6 @@ import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.StorageLockedException;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
-import io.github.atomixspring.internal.link.ClientConnector;
 import io.github.atomixspring.internal.link.GrpcLinkService;
 import io.github.atomixspring.internal.link.GrpcTls;
 import io.github.atomixspring.internal.peer.NodeService;
@@ -57,6 +56,7 @@ import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
+import io.github.atomixspring.testing.Connectors;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestAuthority;
 import io.github.atomixspring.testing.TestCluster;
@@ -171,7 +171,7 @@ class TlsIntegrationTests {
 				SessionConfig.of("test", "client", Scheduler.system("test"))
 					.withTimeout(Duration.ofSeconds(10))
 					.withOperationTimeout(Duration.ofSeconds(30)),
-				new ClientConnector("client", cluster.members(), tls), null);
+				Connectors.client("client", cluster.members(), tls), null);
 		this.opened.add(0, client);
 		client.start();
 		return client;

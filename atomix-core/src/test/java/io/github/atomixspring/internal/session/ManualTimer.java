@@ -19,16 +19,47 @@ package io.github.atomixspring.internal.session;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.PriorityQueue;
+import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link SessionTimer} whose time only passes when a test says so. Starts shortly
- * before the clock overflows, as a real one may.
+ * A {@link Scheduler} whose time only passes when a test says so. Starts shortly before
+ * the clock overflows, as a real one may.
  */
-final class ManualTimer implements SessionTimer {
+final class ManualTimer implements Scheduler, EventLoop {
+
+	private final Random random = new Random(1);
+
+	@Override
+	public long wallMillis() {
+		return leaseTime() / 1_000_000;
+	}
+
+	@Override
+	public Random random() {
+		return this.random;
+	}
+
+	@Override
+	public UUID randomUuid() {
+		return UUID.randomUUID();
+	}
+
+	@Override
+	public EventLoop newEventLoop(String name) {
+		return this;
+	}
+
+	@Override
+	public boolean awaitTermination(long timeoutNanos) {
+		return true;
+	}
 
 	private final PriorityQueue<Task> tasks = new PriorityQueue<>(
 			Comparator.comparingLong((Task task) -> task.at - Long.MAX_VALUE).thenComparingLong(Task::number));

@@ -20,13 +20,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.metrics.OperationOutcome;
@@ -62,13 +60,13 @@ class NodeSessionsTests {
 	private final List<String> log = new CopyOnWriteArrayList<>();
 
 	private SessionClient client(FakeGateway gateway) {
-		SessionConfig config = SessionConfig.of("test", "n1", Scheduler.system("test"))
+		ManualTimer timer = new ManualTimer();
+		SessionConfig config = SessionConfig.of("test", "n1", timer)
 			.withTimeout(TIMEOUT)
 			.withCloseTimeout(Duration.ZERO)
 			.withCallbackExecutor(this.callbacks::add);
-		ManualTimer timer = new ManualTimer();
 		this.timers.add(timer);
-		return new SessionClient(config, gateway, null, () -> timer, new Random(1));
+		return new SessionClient(config, gateway, null);
 	}
 
 	@BeforeEach

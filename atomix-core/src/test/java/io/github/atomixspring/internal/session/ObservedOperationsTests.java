@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ObservedOperationsTests {
 
-	private final ObservedOperations operations = new ObservedOperations();
+	private final ObservedOperations operations = new ObservedOperations(System::nanoTime);
 
 	private final Recorder recorder = new Recorder();
 

@@ -17,9 +17,9 @@
 package io.github.atomixspring.internal.session;
 
 import java.time.Duration;
-import java.util.Random;
 import java.util.function.LongSupplier;
 
+import io.github.atomixspring.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ReconnectBackoffTests {
 
-	private final ReconnectBackoff backoff = new ReconnectBackoff(new Random(1));
+	private final ReconnectBackoff backoff = new ReconnectBackoff(new VirtualTime(1)::random);
 
 	private static long millis(LongSupplier delay) {
 		return Duration.ofNanos(delay.getAsLong()).toMillis();

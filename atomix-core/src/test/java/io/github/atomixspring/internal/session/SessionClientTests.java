@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -41,7 +40,6 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -77,12 +75,12 @@ class SessionClientTests {
 	private SessionClient session = session(null);
 
 	private SessionClient session(@Nullable LocalReader reader) {
-		SessionConfig config = SessionConfig.of("test", "n1", Scheduler.system("test"))
+		SessionConfig config = SessionConfig.of("test", "n1", this.timer)
 			.withTimeout(TIMEOUT)
 			.withOperationTimeout(Duration.ofSeconds(15))
 			.withCloseTimeout(Duration.ZERO)
 			.withLimits(2, 20_000, 10_000);
-		SessionClient created = new SessionClient(config, this.gateway, reader, () -> this.timer, new Random(1));
+		SessionClient created = new SessionClient(config, this.gateway, reader);
 		created.subscribe(X, new EventHandler() {
 
 			@Override
@@ -568,8 +566,7 @@ class SessionClientTests {
 
 	@Test
 	void queriesBeyondTheWindowLeaveWhenOthersAreAnswered() {
-		this.session = new SessionClient(SessionConfig.of("test", "n1", Scheduler.system("test")), this.gateway, null,
-				() -> this.timer, new Random(1));
+		this.session = new SessionClient(SessionConfig.of("test", "n1", this.timer), this.gateway, null);
 		connect();
 		List<CompletableFuture<Result>> answers = new ArrayList<>();
 		for (int i = 0; i < 5000; i++) {
@@ -967,10 +964,10 @@ class SessionClientTests {
 	}
 
 	private void connectPatiently() {
-		SessionConfig config = SessionConfig.of("test", "n1", Scheduler.system("test"))
+		SessionConfig config = SessionConfig.of("test", "n1", this.timer)
 			.withTimeout(TIMEOUT)
 			.withCloseTimeout(Duration.ofSeconds(30));
-		this.session = new SessionClient(config, this.gateway, null, () -> this.timer, new Random(1));
+		this.session = new SessionClient(config, this.gateway, null);
 		connect();
 	}
 

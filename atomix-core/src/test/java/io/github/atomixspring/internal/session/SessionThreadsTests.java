@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -297,7 +298,7 @@ class SessionThreadsTests {
 	@Test
 	void tasksForWhichThereWasNoThreadComeBeforeTheNext() {
 		AtomicInteger refusals = new AtomicInteger(2);
-		Executor serial = new SerialExecutor((task) -> {
+		Executor serial = SerialExecutor.forCallbacks((task) -> {
 			if (refusals.getAndDecrement() > 0) {
 				throw new OutOfMemoryError("unable to create native thread");
 			}

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.session;
+package io.github.atomixspring.internal.runtime;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -26,9 +26,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs tasks on another executor, in order and never two at once.
+ * Runs tasks on another executor, in order and never two at once. An exception of a task
+ * is logged.
  */
-final class SerialExecutor implements Executor {
+public final class SerialExecutor implements Executor {
 
 	private static final Logger logger = LoggerFactory.getLogger(SerialExecutor.class);
 
@@ -36,38 +37,59 @@ final class SerialExecutor implements Executor {
 
 	private final AtomicInteger pending = new AtomicInteger();
 
-	private final Executor executor;
-
 	/**
-	 * Whether tasks wait although nothing runs.
+	 * Whether tasks wait although nothing runs them.
 	 */
 	private final AtomicBoolean stranded = new AtomicBoolean();
 
-	SerialExecutor(Executor executor) {
+	private final Runnable runAll = this::runAll;
+
+	private final Executor executor;
+
+	private final String failureMessage;
+
+	private SerialExecutor(Executor executor, String failureMessage) {
 		this.executor = executor;
+		this.failureMessage = failureMessage;
+	}
+
+	/**
+	 * Creates an executor for callbacks of the application, which may block.
+	 */
+	public static SerialExecutor forCallbacks(Executor executor) {
+		return new SerialExecutor(executor, "Callback failed");
+	}
+
+	/**
+	 * Creates the mailbox of a primitive, which runs short tasks on the threads that
+	 * submit them. A thread that finds it busy leaves its task to the thread that is in
+	 * it, so no thread ever waits. A lock in its place could deadlock, since the session
+	 * and the primitive call each other.
+	 */
+	public static SerialExecutor mailbox() {
+		return new SerialExecutor(Runnable::run, "Unexpected failure in a primitive");
 	}
 
 	@Override
 	public void execute(Runnable task) {
 		this.tasks.add(task);
-		if (this.pending.getAndIncrement() == 0 || this.stranded.compareAndSet(true, false)) {
+		if (this.pending.getAndIncrement() == 0 || (this.stranded.get() && this.stranded.getAndSet(false))) {
 			start();
 		}
 	}
 
 	private void start() {
 		try {
-			this.executor.execute(this::run);
+			this.executor.execute(this.runAll);
 		}
 		catch (Error ex) {
-			// There was no memory for a thread. The next task finds another or fails so,
-			// too.
+			// There was no memory for a thread. The next task tries again.
 			this.stranded.set(true);
 			logger.error("Callbacks have to wait: no thread runs them", ex);
 		}
 	}
 
-	private void run() {
+	private void runAll() {
 		do {
 			Runnable task = this.tasks.poll();
 			try {
@@ -76,7 +98,8 @@ final class SerialExecutor implements Executor {
 				}
 			}
 			catch (Throwable ex) {
-				logger.error("Callback failed", ex);
+				// If the counter did not go down, no later task would ever run.
+				logger.error(this.failureMessage, ex);
 			}
 		}
 		while (this.pending.decrementAndGet() > 0);
