@@ -39,6 +39,18 @@ public final class Codecs {
 			Map.entry(Short.class, new NumberCodec<>(Short.class, Short.MIN_VALUE, Short.MAX_VALUE, Long::shortValue)),
 			Map.entry(Byte.class, new NumberCodec<>(Byte.class, Byte.MIN_VALUE, Byte.MAX_VALUE, Long::byteValue)));
 
+	/**
+	 * Each message asks for its codec, which remembers what it has logged.
+	 */
+	private static final ClassValue<Codec<?>> MESSAGES = new ClassValue<>() {
+
+		@Override
+		protected Codec<?> computeValue(Class<?> type) {
+			return JsonCodecs.defaults().create(type, JsonCodec.Use.MESSAGES);
+		}
+
+	};
+
 	private Codecs() {
 	}
 
@@ -97,7 +109,8 @@ public final class Codecs {
 	 * Returns a codec for values that somebody else reads as another type of the same
 	 * form, such as messages. It is that of {@link #forType(Class)}, but JSON has all
 	 * that the getters of a value give, and nothing is refused because it could not be
-	 * read as the class that it is of.
+	 * read as the class that it is of. A subtype of a sealed type can be read as that
+	 * type.
 	 * @param <T> the type of the values
 	 * @param type the class of the values
 	 * @return the codec
@@ -106,7 +119,7 @@ public final class Codecs {
 	public static <T> Codec<T> forMessages(Class<T> type) {
 		Objects.requireNonNull(type, "'type' must not be null");
 		Codec<?> natural = NATURAL.get(type);
-		return (natural != null) ? (Codec<T>) natural : JsonCodecs.defaults().create(type, JsonCodec.Use.MESSAGES);
+		return (Codec<T>) ((natural != null) ? natural : MESSAGES.get(type));
 	}
 
 	/**
@@ -120,6 +133,18 @@ public final class Codecs {
 	 */
 	public static <T> Codec<T> forKeys(Codec<T> codec) {
 		return (codec instanceof JsonCodec<T> json) ? json.forKeys() : codec;
+	}
+
+	/**
+	 * Returns the variant of a codec for the values of a cache. It keeps the order of all
+	 * sets and maps, so equal values may have different bytes. It refuses a value that
+	 * the codec itself would write with a warning, since a cache can do without it.
+	 * @param <T> the type of the values
+	 * @param codec the codec
+	 * @return the variant, which is the codec itself unless it writes JSON
+	 */
+	public static <T> Codec<T> forCaches(Codec<T> codec) {
+		return (codec instanceof JsonCodec<T> json) ? json.forCaches() : codec;
 	}
 
 	/**

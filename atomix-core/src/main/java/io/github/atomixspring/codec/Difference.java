@@ -48,7 +48,15 @@ record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
 	 * @return whether other forms are worth trying
 	 */
 	boolean isAvoidable() {
-		return this.kind != Kind.LEFT_OUT;
+		return this.kind != Kind.LEFT_OUT && this.kind != Kind.NOT_STORABLE;
+	}
+
+	/**
+	 * Returns whether {@code equals} has a say. It never looks at comparators, and that
+	 * of an entity does not look at the associations that would be lost.
+	 */
+	boolean dependsOnEquals() {
+		return this.kind != Kind.COMPARATOR && this.kind != Kind.IGNORED && this.kind != Kind.NOT_STORABLE;
 	}
 
 	/**
@@ -58,14 +66,21 @@ record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
 	 * @return the difference with its verdict
 	 */
 	Difference judge(@Nullable Boolean equal) {
-		if (this.kind == Kind.COMPARATOR) {
-			return this; // equals never looks at comparators
+		if (!dependsOnEquals()) {
+			return this;
 		}
 		if (Boolean.TRUE.equals(equal)) {
 			return new Difference(this.path, this.kind, Verdict.EQUAL);
 		}
 		return (this.verdict != Verdict.OPEN) ? this : new Difference(this.path, this.kind,
 				(equal != null && isAvoidable()) ? Verdict.UNEQUAL : Verdict.TOLERATED);
+	}
+
+	/**
+	 * Returns this difference for a writer that warns instead of refusing.
+	 */
+	Difference tolerate() {
+		return isRefused() ? new Difference(this.path, this.kind, Verdict.TOLERATED) : this;
 	}
 
 	Loss toLoss() {
@@ -83,6 +98,14 @@ record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
 
 		LEFT_OUT("is left out as transient or ignored, and the value does not come back equal",
 				"Remove the modifier or the annotation, or leave the property out of equals"),
+
+		IGNORED("is hidden by a Jackson annotation, and would be lost",
+				"Remove the annotation to learn why it cannot be stored, or make the field transient if it need not be"),
+
+		NOT_STORABLE(
+				"is hidden by a Jackson annotation, and would be lost: it is an association, a reference back, or no data",
+				"Store a record with the data that you need, mark references in both directions with"
+						+ " @JsonManagedReference and @JsonBackReference, or make the field transient if it need not be stored"),
 
 		COMPARATOR("would come back without its comparator or its order of priority",
 				"Use a List or a LinkedHashMap, or let the constructor or the setter of the class that holds it"

@@ -52,6 +52,8 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 	 */
 	private final List<UnsetFields> unsetFields = new ArrayList<>();
 
+	private final @Nullable MessageWriter messageWriter;
+
 	private volatile @Nullable JsonWriter writer;
 
 	private volatile @Nullable JsonCodec<T> keyCodec;
@@ -66,7 +68,8 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 		this.type = type;
 		this.use = use;
 		this.reader = new JsonReader(mappers, type);
-		for (StateModule.Scope form : JsonWriter.FORMS) {
+		this.messageWriter = (use == Use.MESSAGES) ? new MessageWriter(mappers, type, this.reader) : null;
+		for (StateModule.Scope form : JsonWriter.KEY_FORMS) {
 			this.unsetFields.add(new UnsetFields(() -> writer().writer(form), this.reader::read));
 		}
 		this.unsetFields.add(2, new UnsetFields(() -> mappers.former().writerFor(type), this.reader::read));
@@ -76,12 +79,19 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 	 * Returns the codec of this type for keys.
 	 */
 	JsonCodec<T> forKeys() {
-		JsonCodec<T> codec = (this.use == Use.VALUES) ? this.keyCodec : this;
+		JsonCodec<T> codec = (this.use == Use.VALUES || this.use == Use.CACHED) ? this.keyCodec : this;
 		if (codec == null) {
 			codec = new JsonCodec<>(this.mappers, this.type, Use.KEYS);
 			this.keyCodec = codec;
 		}
 		return codec;
+	}
+
+	/**
+	 * Returns the codec of this type for the values of a cache.
+	 */
+	JsonCodec<T> forCaches() {
+		return (this.use == Use.VALUES) ? new JsonCodec<>(this.mappers, this.type, Use.CACHED) : this;
 	}
 
 	/**
@@ -101,8 +111,10 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 
 	@Override
 	public byte[] encode(T value) {
-		if (this.use == Use.MESSAGES) {
-			return tell(value);
+		if (this.messageWriter != null) {
+			byte[] json = this.messageWriter.write(value);
+			// The earlier form lacks the fields that cannot be written.
+			return (json != null) ? this.messageWriter.addTypeName(value, json) : encodeAsBefore(value);
 		}
 		return writer().write(unwrap(value), (loss) -> refusal(value, loss));
 	}
@@ -124,22 +136,10 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 	private JsonWriter writer() {
 		JsonWriter writer = this.writer;
 		if (writer == null) {
-			writer = new JsonWriter(this.mappers, this.type, this.reader, this.use == Use.KEYS);
+			writer = new JsonWriter(this.mappers, this.type, this.reader, this.use);
 			this.writer = writer;
 		}
 		return writer;
-	}
-
-	/**
-	 * Returns all that a value says, which nobody here can read back.
-	 */
-	private byte[] tell(T value) {
-		try {
-			return this.mappers.get(StateModule.Scope.TOLD).writerFor(this.type).writeValueAsBytes(value);
-		}
-		catch (JacksonException | StackOverflowError ex) {
-			return encodeAsBefore(value); // without the fields that cannot be written
-		}
 	}
 
 	private CodecException refusal(T value, Loss loss) {
@@ -153,7 +153,8 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 	@Override
 	public byte[] encodeAsBefore(T value) {
 		try {
-			return this.mappers.former().writerFor(this.type).writeValueAsBytes(value);
+			byte[] json = this.mappers.former().writerFor(this.type).writeValueAsBytes(value);
+			return (this.messageWriter != null) ? this.messageWriter.addTypeName(value, json) : json;
 		}
 		catch (JacksonException ex) {
 			throw refusal(value, Loss.ofWriting(ex));
@@ -203,7 +204,8 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 
 	@Override
 	public String toString() {
-		return "JSON of " + this.type.toCanonical() + (this.mappers.modules().isEmpty() ? ""
+		// The modules of a cache are mostly those of this library.
+		return "JSON of " + this.type.toCanonical() + ((this.mappers.modules().isEmpty() || this.use == Use.CACHED) ? ""
 				: " with the modules " + this.mappers.modules().stream().map(JacksonModule::getModuleName).toList());
 	}
 
@@ -216,6 +218,11 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 		 * Values, which keep all of their state.
 		 */
 		VALUES,
+
+		/**
+		 * Values of a cache, which keep the order of containers and may lose nothing.
+		 */
+		CACHED,
 
 		/**
 		 * Keys, which have equal bytes if they are equal.

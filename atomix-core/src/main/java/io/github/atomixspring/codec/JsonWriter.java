@@ -24,8 +24,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,10 +42,14 @@ import tools.jackson.databind.ObjectWriter;
 final class JsonWriter {
 
 	/**
-	 * The forms, in the order in which they are tried.
+	 * The forms of keys, in the order in which they are tried. Values have one more.
 	 */
-	static final List<StateModule.Scope> FORMS = List.of(StateModule.Scope.SHOWN, StateModule.Scope.WHOLE,
+	static final List<StateModule.Scope> KEY_FORMS = List.of(StateModule.Scope.SHOWN, StateModule.Scope.WHOLE,
 			StateModule.Scope.EXTENDED, StateModule.Scope.EXACT);
+
+	private static final List<StateModule.Scope> VALUE_FORMS = Stream
+		.concat(KEY_FORMS.stream(), Stream.of(StateModule.Scope.COMPLETE))
+		.toList();
 
 	private static final Logger logger = LoggerFactory.getLogger(JsonWriter.class);
 
@@ -57,6 +61,10 @@ final class JsonWriter {
 
 	private final boolean keys;
 
+	private final boolean cached;
+
+	private final LossLog log;
+
 	private final RoundTrip roundTrip;
 
 	private final @Nullable ObjectWriter unchecked;
@@ -65,19 +73,19 @@ final class JsonWriter {
 
 	private final Set<Field> leftOut = ConcurrentHashMap.newKeySet();
 
-	private final AtomicBoolean warned = new AtomicBoolean();
-
 	/**
 	 * Creates a writer.
 	 * @param type the declared type
 	 * @param reader reads what is written
-	 * @param keys whether it writes keys, where only what {@code equals} sees counts
+	 * @param use what it writes; in keys only what {@code equals} sees counts
 	 */
-	JsonWriter(JsonMappers mappers, JavaType type, JsonReader reader, boolean keys) {
+	JsonWriter(JsonMappers mappers, JavaType type, JsonReader reader, JsonCodec.Use use) {
 		this.mappers = mappers;
 		this.type = type;
 		this.reader = reader;
-		this.keys = keys;
+		this.keys = use == JsonCodec.Use.KEYS;
+		this.cached = use == JsonCodec.Use.CACHED;
+		this.log = new LossLog(type);
 		this.roundTrip = new RoundTrip(mappers, type);
 		this.unchecked = (mappers.modules().isEmpty() && ExactTypes.contains(type))
 				? writer(StateModule.Scope.SHOWN).withAttribute(OrderedContainerSerializer.UNCHECKED, true) : null;
@@ -90,6 +98,12 @@ final class JsonWriter {
 		ObjectWriter writer = this.writers.get(form);
 		if (writer == null) {
 			writer = OrderedContainerSerializer.writer(this.mappers.get(form), this.type, !this.keys);
+			if (this.cached) {
+				writer = writer.withAttribute(OrderedContainerSerializer.ANY_ORDER, true);
+			}
+			else if (!this.keys) {
+				writer = writer.withAttribute(OrderedContainerSerializer.ON_LOST_ORDER, (Runnable) this.log::lostOrder);
+			}
 			this.writers.put(form, writer);
 		}
 		return writer;
@@ -109,7 +123,7 @@ final class JsonWriter {
 			}
 		}
 		Attempts attempts = new Attempts(value);
-		for (StateModule.Scope form : FORMS) {
+		for (StateModule.Scope form : this.keys ? KEY_FORMS : VALUE_FORMS) {
 			if (attempts.tryForm(form)) {
 				break;
 			}
@@ -118,17 +132,16 @@ final class JsonWriter {
 		if (bytes == null) {
 			throw refusal.apply(Objects.requireNonNull(attempts.loss));
 		}
-		warnOnce(attempts.differences);
-		return bytes;
-	}
-
-	private void warnOnce(List<Difference> differences) {
-		for (Difference difference : differences) {
-			if (difference.isReported() && this.warned.compareAndSet(false, true)) {
-				logger.warn("A value of {} is stored, but does not come back as it is: {}. This is logged once",
-						this.type.toCanonical(), difference.toLoss());
+		for (Difference difference : attempts.differences) {
+			if (difference.isReported() && this.cached) {
+				throw refusal.apply(difference.toLoss());
 			}
 		}
+		this.log.changed(attempts.differences);
+		if (attempts.lossOfEarlierReleases != null) {
+			this.log.movedKey(attempts.lossOfEarlierReleases);
+		}
+		return bytes;
 	}
 
 	/**
@@ -145,6 +158,11 @@ final class JsonWriter {
 		private List<Difference> differences = List.of();
 
 		private @Nullable Loss loss;
+
+		/**
+		 * What a key would lose with the bytes that earlier releases give it.
+		 */
+		private @Nullable Loss lossOfEarlierReleases;
 
 		Attempts(Object value) {
 			this.value = value;
@@ -170,6 +188,9 @@ final class JsonWriter {
 			Optional<Difference> refused = found.stream().filter(Difference::isRefused).findFirst();
 			if (refused.isPresent()) {
 				this.loss = refused.get().toLoss();
+				if (JsonWriter.this.keys && !form.isExtended() && this.lossOfEarlierReleases == null) {
+					this.lossOfEarlierReleases = this.loss;
+				}
 				return false;
 			}
 			if (this.best == null || countAvoidable(found) < countAvoidable(this.differences)) {
@@ -197,7 +218,8 @@ final class JsonWriter {
 
 		private byte @Nullable [] write(StateModule.Scope form) {
 			try {
-				return writer(form).writeValueAsBytes(this.value);
+				byte[] json = writer(form).writeValueAsBytes(this.value);
+				return form.isComplete() ? IgnoredFields.mark(json) : json;
 			}
 			catch (JacksonException | StackOverflowError ex) {
 				// What is lost in a form that can be written is the better explanation.

@@ -69,8 +69,8 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 		String place = at(path(steps));
 		if (Proxies.isNotLoaded(ex.getCause())) {
 			return new Loss(place + " is a lazy association that was not loaded before its session was closed",
-					"Load it first (with a fetch join, an entity graph or Hibernate.initialize), or leave it out"
-							+ " with @JsonIgnore",
+					"Load it first (with a fetch join, an entity graph or Hibernate.initialize), or store a record"
+							+ " with the data that you need",
 					ex);
 		}
 		if (ex instanceof StreamConstraintsException || reason(ex).contains("self-reference")

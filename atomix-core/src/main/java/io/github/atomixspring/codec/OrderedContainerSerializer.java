@@ -16,9 +16,11 @@
 
 package io.github.atomixspring.codec;
 
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
@@ -54,6 +56,17 @@ abstract class OrderedContainerSerializer<T> extends StdContainerSerializer<T> {
 	/**
 	 * The content of the one kind of writer that does not tell it.
 	 */
+	/**
+	 * The attribute of a writer that keeps the order in which each container iterates.
+	 */
+	static final Object ANY_ORDER = new Object();
+
+	/**
+	 * The attribute with a {@link Runnable} that is called if a linked container is
+	 * written in another order than its own.
+	 */
+	static final Object ON_LOST_ORDER = new Object();
+
 	private static final JavaType STRING = JsonMappers.TYPES.constructType(String.class);
 
 	private final ValueSerializer<T> writer;
@@ -132,14 +145,39 @@ abstract class OrderedContainerSerializer<T> extends StdContainerSerializer<T> {
 	 */
 	abstract OrderedContainerSerializer<T> with(ValueSerializer<?> writer, @Nullable BeanProperty property);
 
+	/**
+	 * Returns a container that Jackson writes in the order in which this one iterates.
+	 */
+	abstract T inIterationOrder(T value);
+
+	@SuppressWarnings("unchecked")
+	private static boolean isAscending(Collection<?> elements) {
+		Object previous = null;
+		for (Object element : elements) {
+			if (previous != null && !(element != null && element.getClass() == previous.getClass()
+					&& previous instanceof Comparable && ((Comparable<Object>) previous).compareTo(element) < 0)) {
+				return false;
+			}
+			previous = element;
+		}
+		return true;
+	}
+
 	private T order(T value, SerializationContext context) {
 		if (Comparators.changesLookups(value) && context.getAttribute(UNCHECKED) != null) {
 			return context.reportBadDefinition(value.getClass(), "A container with a comparator needs to be checked");
+		}
+		if (context.getAttribute(ANY_ORDER) != null) {
+			return inIterationOrder(value);
 		}
 		T inserted = (this.insertionOrder || context.getAttribute(this.linked) != null)
 				? inInsertionOrder(value, context) : null;
 		if (inserted != null) {
 			return inserted;
+		}
+		if (this.linked.isInstance(value) && context.getAttribute(ON_LOST_ORDER) instanceof Runnable listener
+				&& !isAscending((value instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) value)) {
+			listener.run();
 		}
 		return isOrdered(value) ? value : ContentOrder.of(context).order(context, value, this::order);
 	}

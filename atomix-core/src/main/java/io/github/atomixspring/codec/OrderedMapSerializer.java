@@ -64,6 +64,11 @@ final class OrderedMapSerializer extends OrderedContainerSerializer<Map<?, ?>> {
 	}
 
 	@Override
+	Map<?, ?> inIterationOrder(Map<?, ?> value) {
+		return inOrderOf(value.keySet(), value);
+	}
+
+	@Override
 	boolean isOrdered(Map<?, ?> value) {
 		return value.size() < 2 || isOrderedByJackson(value);
 	}

@@ -55,6 +55,11 @@ final class OrderedSetSerializer extends OrderedContainerSerializer<Collection<?
 	}
 
 	@Override
+	Collection<?> inIterationOrder(Collection<?> value) {
+		return value;
+	}
+
+	@Override
 	boolean isOrdered(Collection<?> value) {
 		return value.size() < 2 || value instanceof EnumSet
 				|| (value instanceof SortedSet<?> sorted && sorted.comparator() == null);

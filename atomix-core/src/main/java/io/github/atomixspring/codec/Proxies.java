@@ -93,6 +93,22 @@ final class Proxies extends Serializers.Base {
 	}
 
 	/**
+	 * Returns whether an object is a proxy or a collection of Hibernate that is not
+	 * loaded.
+	 */
+	static boolean isUnloaded(Object value) {
+		if (INITIALIZERS.get(value.getClass()).isPresent()) {
+			return unwrapIfLoaded(value) == value;
+		}
+		try {
+			return mayLoad(value) && Boolean.FALSE.equals(value.getClass().getMethod("wasInitialized").invoke(value));
+		}
+		catch (ReflectiveOperationException ex) {
+			throw new IllegalStateException("Cannot call wasInitialized of " + value.getClass().getName(), ex);
+		}
+	}
+
+	/**
 	 * Returns whether Hibernate has failed to load an association.
 	 * @param failure what was thrown
 	 * @return whether that is the reason

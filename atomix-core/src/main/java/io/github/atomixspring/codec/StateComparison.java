@@ -17,6 +17,7 @@
 package io.github.atomixspring.codec;
 
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.net.URL;
 import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ final class StateComparison {
 
 	private final JsonMappers mappers;
 
-	private final boolean comparators;
+	private final boolean values;
 
 	private final Set<Field> leftOut;
 
@@ -59,14 +60,15 @@ final class StateComparison {
 
 	/**
 	 * Creates a comparison.
-	 * @param comparators whether the comparators of containers count
+	 * @param values whether they are values, whose comparators and ignored fields count,
+	 * or keys
 	 * @param leftOut the fields that are left out on purpose and have been judged before.
 	 * Each is judged once, because {@code equals} may load associations.
 	 */
-	StateComparison(JsonMappers mappers, boolean comparators, Set<Field> leftOut) {
+	StateComparison(JsonMappers mappers, boolean values, Set<Field> leftOut) {
 		this.leftOut = leftOut;
 		this.mappers = mappers;
-		this.comparators = comparators;
+		this.values = values;
 	}
 
 	/**
@@ -130,10 +132,10 @@ final class StateComparison {
 		else {
 			add(place, Kind.CHANGED);
 		}
-		if (this.found.size() > first) {
+		List<Difference> inner = this.found.subList(first, this.found.size());
+		if (inner.stream().anyMatch(Difference::dependsOnEquals)) {
 			Boolean equal = (isContainer(before) && !StateFields.hasOwnEquals(before.getClass())) ? null
 					: isEqual(before, after);
-			List<Difference> inner = this.found.subList(first, this.found.size());
 			if (equal == null) {
 				inner.removeIf((difference) -> !difference.isAvoidable() && difference.verdict() == Verdict.OPEN);
 			}
@@ -145,7 +147,13 @@ final class StateComparison {
 		for (StateFields.StateField field : StateFields.of(before.getClass())) {
 			Place inner = new Place(place, field.name(), field.ignoredWithin());
 			try {
-				if (field.leftOut() || place.ignores(field.name())) {
+				boolean leftOut = field.leftOut() || place.ignores(field.name());
+				if (leftOut && this.values && !Modifier.isTransient(field.field().getModifiers())) {
+					if (!StateFields.isCachedHash(field.field(), before)) {
+						compareIgnored(field.field(), field.get(before), field.get(after), inner);
+					}
+				}
+				else if (leftOut) {
 					compareLeftOut(field.field(), field.get(before), field.get(after), inner);
 				}
 				else if (!StateFields.isCachedHash(field.field(), before)) {
@@ -158,6 +166,41 @@ final class StateComparison {
 				add(inner, Kind.LOST);
 			}
 		}
+	}
+
+	private void compareIgnored(Field field, @Nullable Object before, @Nullable Object after, Place place) {
+		boolean storable = IgnoredFields.isStorable(field);
+		boolean same = (before == null || after == null || Proxies.isUnloaded(before)) ? before == after
+				: (storable ? isSame(before, after) : isRecreated(before, after));
+		if (!same) {
+			this.found.add(new Difference(place::path, storable ? Kind.IGNORED : Kind.NOT_STORABLE, Verdict.TOLERATED));
+		}
+	}
+
+	private boolean isSame(Object before, Object after) {
+		return new StateComparison(this.mappers, true, this.leftOut).compare(before, after)
+			.stream()
+			.allMatch((difference) -> difference.verdict() == Verdict.EQUAL);
+	}
+
+	/**
+	 * Returns whether a field that is not stored has its content again: a reference back
+	 * that Jackson restores, an empty container, or something that the class makes
+	 * itself.
+	 */
+	private boolean isRecreated(Object before, Object after) {
+		Object loaded = Proxies.unwrapIfLoaded(before);
+		if (this.visited.get(loaded) == after) {
+			return true;
+		}
+		if (isContainer(loaded) && isContainer(after)) {
+			return size(loaded) == size(after);
+		}
+		return loaded.getClass() == after.getClass() && !Boolean.FALSE.equals(isEqual(loaded, after));
+	}
+
+	private static int size(Object container) {
+		return (container instanceof Map<?, ?> map) ? map.size() : ((Collection<?>) container).size();
 	}
 
 	private void compareLeftOut(Field field, @Nullable Object before, @Nullable Object after, Place place) {
@@ -187,7 +230,7 @@ final class StateComparison {
 	}
 
 	private void compareContainers(Object before, Object after, Place place) {
-		if (this.comparators && Comparators.isLost(before, after)) {
+		if (this.values && Comparators.isLost(before, after)) {
 			this.found.add(new Difference(place::path, Kind.COMPARATOR, Verdict.UNEQUAL));
 		}
 		else if (before instanceof Map<?, ?> left && after instanceof Map<?, ?> right) {

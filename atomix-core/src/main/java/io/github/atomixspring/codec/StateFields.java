@@ -183,7 +183,7 @@ final class StateFields {
 		return new StateField(field, shown, leftOut, Set.copyOf(ignoredWithin));
 	}
 
-	private static boolean isAccessor(Method method, String field) {
+	static boolean isAccessor(Method method, String field) {
 		String property = field.replaceFirst("^is(?=\\p{Lu})", "");
 		return method.getParameterCount() <= 1 && Stream.of(field, "get" + field, "is" + property, "set" + property)
 			.anyMatch(method.getName()::equalsIgnoreCase);

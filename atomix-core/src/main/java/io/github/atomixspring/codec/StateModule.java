@@ -16,8 +16,12 @@
 
 package io.github.atomixspring.codec;
 
+import java.util.LinkedHashSet;
+import java.util.Set;
+
 import tools.jackson.core.Version;
 import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.module.SimpleAbstractTypeResolver;
 
 /**
  * Makes a mapper write the state of values, and nothing else.
@@ -51,6 +55,11 @@ final class StateModule extends JacksonModule {
 	@Override
 	public void setupModule(SetupContext context) {
 		context.addSerializers(new Proxies());
+		if (this.scope.isExtended()) {
+			// A set keeps the order in which it was written, as a map does.
+			context
+				.addAbstractTypeResolver(new SimpleAbstractTypeResolver().addMapping(Set.class, LinkedHashSet.class));
+		}
 		context.addSerializerModifier(new StateSerializers(this.mappers, this.scope));
 		context.addDeserializerModifier(new StateDeserializers(this.mappers, this.scope));
 		context.addKeyDeserializers((type, config, description) -> InnerKey.isNeeded(type)
@@ -98,10 +107,37 @@ final class StateModule extends JacksonModule {
 		/**
 		 * Reads the {@link ExactProperties}, and writes nothing.
 		 */
-		UNFORMATTED;
+		UNFORMATTED,
+
+		/**
+		 * As {@link #EXACT}, and also the {@link IgnoredFields} that can be stored.
+		 */
+		COMPLETE,
+
+		/**
+		 * As {@link #COMPLETE}, and also what methods derive, as in {@link #TOLD}.
+		 */
+		COMPLETE_TOLD,
+
+		/**
+		 * Reads what the two complete scopes write, and writes nothing.
+		 */
+		COMPLETE_UNFORMATTED;
 
 		boolean isExtended() {
-			return this == EXTENDED || this == EXACT || this == UNFORMATTED;
+			return this == EXTENDED || isExact() || isUnformatted();
+		}
+
+		boolean isExact() {
+			return this == EXACT || this == COMPLETE || this == COMPLETE_TOLD;
+		}
+
+		boolean isUnformatted() {
+			return this == UNFORMATTED || this == COMPLETE_UNFORMATTED;
+		}
+
+		boolean isComplete() {
+			return this == COMPLETE || this == COMPLETE_TOLD || this == COMPLETE_UNFORMATTED;
 		}
 
 	}

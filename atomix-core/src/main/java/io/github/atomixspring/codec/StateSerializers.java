@@ -81,10 +81,12 @@ final class StateSerializers extends ValueSerializerModifier {
 		AnnotationIntrospector annotations = config.getAnnotationIntrospector();
 		Class<?> builder = annotations.findPOJOBuilder(config, description.getClassInfo());
 		boolean compared = this.scope == StateModule.Scope.COMPARED;
+		boolean keepsDerived = this.scope == StateModule.Scope.COMPLETE_TOLD;
 		writers.removeIf((writer) -> {
 			BeanPropertyDefinition definition = definitions.get(writer.getName());
 			// What an annotation asks for is written, and says nothing if it is not read.
-			return (definition != null && !isState(writer.getMember(), definition, description.getClassInfo(), builder)
+			return (definition != null && !keepsDerived
+					&& !isState(writer.getMember(), definition, description.getClassInfo(), builder)
 					&& (compared || !definition.isExplicitlyIncluded()))
 					|| (compared && isOneWay(config, annotations, writer.getMember()));
 		});
@@ -98,7 +100,7 @@ final class StateSerializers extends ValueSerializerModifier {
 			writers.replaceAll((writer) -> (writer.getMember() instanceof AnnotatedField field
 					&& StateFields.mayCacheHash(field.getAnnotated())) ? new HashWriter(writer) : writer);
 		}
-		if (this.scope == StateModule.Scope.EXACT) {
+		if (this.scope.isExact()) {
 			writers.replaceAll(ExactProperties::addTo);
 		}
 		return writers;
@@ -172,7 +174,7 @@ final class StateSerializers extends ValueSerializerModifier {
 		if (this.scope == StateModule.Scope.COMPARED && description.getType().isReferenceType()) {
 			return new ReferenceSerializer(serializer);
 		}
-		if (this.scope == StateModule.Scope.EXACT && (description.getBeanClass() == File.class
+		if (this.scope.isExact() && (description.getBeanClass() == File.class
 				|| Path.class.isAssignableFrom(description.getBeanClass()))) {
 			return ToStringSerializer.instance; // Jackson makes a relative path absolute
 		}

@@ -35,12 +35,11 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonIgnoreType;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
@@ -51,7 +50,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.collect.ImmutableSortedSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
@@ -69,6 +68,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LostStateTests {
 
 	private static final LocalDateTime START = LocalDateTime.parse("2027-01-01T10:00:59.000000123");
+
+	@RegisterExtension
+	private final CodecLog log = new CodecLog();
 
 	@Test
 	void accessForAWebApiIsOverruled() {
@@ -101,12 +103,12 @@ class LostStateTests {
 	}
 
 	@Test
-	void propertyThatIsIgnoredByItsJsonNameIsLeftOut() {
+	void propertyThatIsIgnoredByItsJsonNameComesBack() {
 		@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
 		@JsonIgnoreProperties("api_key")
 		record Partner(String name, String apiKey) {
 		}
-		assertThat(StoredValues.readBack(new Partner("ann", "secret"))).isEqualTo(new Partner("ann", null));
+		assertThat(StoredValues.readBack(new Partner("ann", "secret"))).isEqualTo(new Partner("ann", "secret"));
 	}
 
 	@Test
@@ -170,27 +172,76 @@ class LostStateTests {
 	}
 
 	@Test
-	void ignoredPropertyThatEqualsComparesIsLoggedOnce() {
-		record Login(String name, @JsonIgnore String password) {
-		}
-		ListAppender<ILoggingEvent> log = new ListAppender<>();
-		ch.qos.logback.classic.Logger logger = (ch.qos.logback.classic.Logger) LoggerFactory
-			.getLogger(JsonWriter.class);
-		log.start();
-		logger.addAppender(log);
-		try {
-			Codec<Login> codec = Codecs.json(Login.class);
-			codec.encode(new Login("ann", "secret"));
-			assertThat(codec.encode(new Login("bob", "secret"))).asString().isEqualTo("{\"name\":\"bob\"}");
-		}
-		finally {
-			logger.detachAppender(log);
-		}
-		assertThat(log.list).extracting(ILoggingEvent::getFormattedMessage)
-			.singleElement()
+	void ignoredPropertyOfAKeyThatEqualsComparesIsLoggedOnce() {
+		Codec<ReleasedKeys.Login> codec = Codecs.forKeys(Codecs.json(ReleasedKeys.Login.class));
+		codec.encode(new ReleasedKeys.Login("ann", "secret"));
+		assertThat(codec.encode(new ReleasedKeys.Login("bob", "secret"))).asString().isEqualTo("{\"name\":\"bob\"}");
+		assertThat(this.log.messages()).singleElement()
 			.asString()
 			.contains("'password' is left out")
 			.doesNotContain("secret");
+	}
+
+	@Test
+	void ignoredDataComesBackAndEarlierReleasesSkipIt() {
+		@JsonIgnoreType
+		record Audit(String by) {
+		}
+		record Address(String city, String code) {
+		}
+		record Login(String name, @JsonIgnore String password, @JsonIgnore List<Booking> bookings, Audit audit,
+				@JsonIgnoreProperties("code") List<Address> addresses) {
+		}
+		Login login = new Login("ann", "secret", List.of(new Booking(START)), new Audit("bob"),
+				List.of(new Address("Paris", "75")));
+		assertThat(StoredValues.readBack(login)).isEqualTo(login);
+		assertThat(StoredValues.readByFirstRelease(Login.class, login))
+			.isEqualTo(new Login("ann", null, null, new Audit("bob"), List.of(new Address("Paris", null))));
+		Member member = new Member();
+		assertThat(StoredValues.json(Member.class, member)).isEqualTo("{\"name\":\"ann\"}");
+		member.setPasswordHash("secret");
+		member.blocked = true;
+		assertThat(StoredValues.readBack(member)).usingRecursiveComparison().isEqualTo(member);
+		assertThat(this.log.messages()).isEmpty();
+	}
+
+	@Test
+	void eachIgnoredReferenceThatIsLostIsLoggedOnce() {
+		Member member = new Member();
+		member.blocked = true;
+		member.sponsor = member;
+		member.guests.add(new Member());
+		Codec<Member> codec = Codecs.json(Member.class);
+		codec.encode(member);
+		assertThat(codec.decode(codec.encode(member)).blocked).isTrue();
+		assertThat(this.log.messages()).satisfiesExactly((first) -> assertThat(first).contains("'sponsor'"),
+				(second) -> assertThat(second).contains("'guests'"));
+	}
+
+	@Test
+	void backReferenceIsOnlyLostWithoutItsParent() {
+		Parent parent = new Parent();
+		parent.children.add(new Child());
+		parent.children.get(0).parent = parent;
+		StoredValues.readBack(parent);
+		assertThat(this.log.messages()).isEmpty();
+		StoredValues.readBack(parent.children.get(0));
+		assertThat(this.log.messages()).singleElement().asString().contains("'parent'");
+	}
+
+	@Test
+	void orderOfALinkedMapThatIsDeclaredAsAMapIsReportedOnce() {
+		record Ranking(Map<String, Integer> points) {
+		}
+		Codec<Ranking> codec = Codecs.json(Ranking.class);
+		Map<String, Integer> points = new LinkedHashMap<>();
+		List.of("max", "zoe").forEach((name) -> points.put(name, 1));
+		codec.encode(new Ranking(points));
+		assertThat(this.log.messages()).isEmpty();
+		points.put("ann", 1);
+		codec.encode(new Ranking(points));
+		codec.encode(new Ranking(points));
+		assertThat(this.log.messages()).singleElement().asString().contains("Ranking", "comes back sorted");
 	}
 
 	@Test
@@ -320,6 +371,13 @@ class LostStateTests {
 
 		private int hash;
 
+		Post() {
+		}
+
+		Post(int hashtagCount) {
+			this.hashtagCount = hashtagCount;
+		}
+
 		@Override
 		public boolean equals(@Nullable Object other) {
 			return other instanceof Post post && post.hashtagCount == this.hashtagCount;
@@ -331,6 +389,32 @@ class LostStateTests {
 				this.hash = 31 + this.hashtagCount;
 			}
 			return this.hash;
+		}
+
+	}
+
+	public static class Member {
+
+		public String name = "ann";
+
+		@JsonIgnore
+		public boolean blocked;
+
+		@JsonIgnore
+		public @Nullable Member sponsor;
+
+		@JsonIgnore
+		public List<Member> guests = new ArrayList<>();
+
+		private @Nullable String passwordHash;
+
+		@JsonIgnore
+		public @Nullable String getPasswordHash() {
+			return this.passwordHash;
+		}
+
+		public void setPasswordHash(String passwordHash) {
+			this.passwordHash = passwordHash;
 		}
 
 	}
