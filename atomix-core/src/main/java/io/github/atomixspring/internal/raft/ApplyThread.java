@@ -29,15 +29,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread of a division that applies entries and loads snapshots. Ratis lets other
- * threads overwrite its state, and it can then spin forever. No public method sees or
- * ends it, hence the reflection. Needed up to Ratis 3.3.0.
+ * Accesses Ratis's {@code StateMachineUpdater}, the thread of a division that applies
+ * entries and loads snapshots. Its state can be overwritten by a concurrent update, after
+ * which it spins forever. No public method reads that state or stops the thread, hence
+ * the reflection. Needed up to Ratis 3.3.0.
  */
 final class ApplyThread {
 
 	private static final Logger logger = LoggerFactory.getLogger(ApplyThread.class);
 
-	private static final long LOAD_SECONDS = 30;
+	private static final long LOAD_TIMEOUT_SECONDS = 30;
 
 	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
@@ -45,14 +46,14 @@ final class ApplyThread {
 	}
 
 	/**
-	 * Waits until no snapshot is being loaded. One that is installed before that would be
-	 * forgotten, and nothing would ever be applied again.
-	 * @throws IOException if that takes too long, or the thread has ended
+	 * Waits until no snapshot is being loaded. Ratis would never load a snapshot that is
+	 * installed during the load of another, and would apply nothing from then on.
+	 * @throws IOException if the load takes too long, or the thread has stopped
 	 */
 	static void awaitApplying(RaftServer.Division division) throws IOException {
-		long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LOAD_SECONDS);
+		long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LOAD_TIMEOUT_SECONDS);
 		try {
-			Object updater = of(division);
+			Object updater = updaterOf(division);
 			String state = read(updater, "state").toString();
 			while (state.equals("RELOAD") && System.nanoTime() - deadline < 0) {
 				LockSupport.parkNanos(POLL_NANOS);
@@ -69,14 +70,14 @@ final class ApplyThread {
 	}
 
 	/**
-	 * Has the thread end after its present entry, before the division is closed. Ratis
-	 * would wait until all that is committed is applied, which never happens once an
-	 * entry or a snapshot has failed.
+	 * Stops the thread after its current entry, before the division is closed. Ratis
+	 * would wait until all committed entries are applied, which never happens if applying
+	 * an entry or loading a snapshot fails meanwhile.
 	 */
 	@SuppressWarnings("unchecked")
 	static void stop(RaftServer.Division division) {
 		try {
-			Object updater = of(division);
+			Object updater = updaterOf(division);
 			((AtomicReference<Long>) read(updater, "stopIndex")).set(RaftLog.INVALID_LOG_INDEX);
 			method(updater, "notifyUpdater").invoke(updater);
 		}
@@ -85,7 +86,7 @@ final class ApplyThread {
 		}
 	}
 
-	private static Object of(RaftServer.Division division) throws ReflectiveOperationException {
+	private static Object updaterOf(RaftServer.Division division) throws ReflectiveOperationException {
 		Object state = read(division, "state");
 		return method(state, "getStateMachineUpdater").invoke(state);
 	}

@@ -29,9 +29,10 @@ import io.github.atomixspring.internal.peer.StartFailures;
 import io.github.atomixspring.internal.storage.DurableFiles;
 
 /**
- * A lower bound of what a member had in its log. Ratis takes a log for whole that has
- * lost its end, or all of it: a voter that forgot what it acknowledged. A file beside the
- * log tells. Needed up to Ratis 3.3.0. Used by one thread at a time.
+ * A lower bound of a member's last log index, kept in a file beside the log. Ratis opens
+ * a log that has lost its tail, or all of its entries, as if it were complete, so a voter
+ * could forget entries that it has acknowledged. Comparing the log with this watermark
+ * detects that. Not thread-safe. Needed up to Ratis 3.3.0.
  */
 public final class CommitWatermark {
 
@@ -47,10 +48,10 @@ public final class CommitWatermark {
 	}
 
 	/**
-	 * Reads the mark of a log.
-	 * @param directory the directory of the group
-	 * @return the mark; of no entry if there is no file
-	 * @throws StorageException if it cannot be read
+	 * Reads the watermark of a log.
+	 * @param directory the directory of the Raft group
+	 * @return the watermark, which is -1 if there is no file
+	 * @throws StorageException if the file cannot be read
 	 */
 	public static CommitWatermark read(Path directory) {
 		Path file = directory.resolve(FILE);
@@ -66,9 +67,9 @@ public final class CommitWatermark {
 	}
 
 	/**
-	 * Checks that a log has all it had.
+	 * Checks that a log reaches the watermark.
 	 * @param last the index of its last entry, or of the snapshot if that is later
-	 * @throws StorageException if it has less
+	 * @throws StorageException if the log ends before the watermark
 	 */
 	public void check(long last) {
 		if (last < this.index) {
@@ -78,10 +79,9 @@ public final class CommitWatermark {
 	}
 
 	/**
-	 * Takes note, durably, of what is committed.
-	 * @param committed the index of the last entry that is on the disk of this member and
-	 * committed
-	 * @throws IOException if it cannot be written
+	 * Raises the watermark durably.
+	 * @param committed the last index that is both committed and on this member's disk
+	 * @throws IOException if the file cannot be written
 	 */
 	public void advance(long committed) throws IOException {
 		if (committed <= this.index) {

@@ -42,8 +42,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The files of an open division, and what is known of them in memory. Cleaners of
- * temporary directories delete those that were not written for some days.
+ * Detects and repairs the deletion of an open division's files, from what is known in
+ * memory. Cleaners of temporary directories delete files that have not been written for
+ * some days.
  */
 final class DivisionFiles {
 
@@ -62,12 +63,13 @@ final class DivisionFiles {
 	private volatile @Nullable LogEntryProto configuration;
 
 	/**
-	 * The last entry that may be acknowledged: later ones are not in the retained log.
+	 * The last index that may be acknowledged. It is set when the log is retained for the
+	 * next division, which will not have later entries.
 	 */
 	private volatile long fence = Long.MAX_VALUE;
 
 	/**
-	 * The entry that had no file when that was last looked at, or -1.
+	 * The first index that had no segment file at the previous check, or -1.
 	 */
 	private long suspectedEntry = RaftLog.INVALID_LOG_INDEX;
 
@@ -96,10 +98,10 @@ final class DivisionFiles {
 	}
 
 	/**
-	 * Writes small files again that were deleted, and has a deleted snapshot replaced.
-	 * Used by one thread.
+	 * Rewrites deleted metadata files, and requests a new snapshot in place of a deleted
+	 * one. Must always be called by the same thread.
 	 * @return the files that were missing
-	 * @throws IOException if one cannot be written
+	 * @throws IOException if a file cannot be written
 	 */
 	List<Path> repair() throws IOException {
 		List<Path> missing = new ArrayList<>();
@@ -113,7 +115,9 @@ final class DivisionFiles {
 		if (entry != null && create(GroupDirectory.CONFIGURATION, entry::writeTo)) {
 			missing.add(this.log.resolve(GroupDirectory.CONFIGURATION));
 		}
-		// Ratis moves the snapshots for a moment when it installs one of the leader.
+		// A snapshot only counts as deleted if it is missing in two consecutive checks,
+		// because Ratis briefly moves the directory while it installs a leader's
+		// snapshot.
 		Path lost = (isRunning()) ? this.snapshots.missingFile() : null;
 		if (lost != null && lost.equals(this.suspectedSnapshot)) {
 			this.snapshots.replaceMissing();
@@ -127,7 +131,8 @@ final class DivisionFiles {
 		return this.division.getStateMachine().getLifeCycleState() == LifeCycle.State.RUNNING;
 	}
 
-	// A link never replaces a newer file that Ratis has written meanwhile.
+	// Publishes the file by a hard link. Unlike a rename, that never replaces a newer
+	// file that Ratis has written meanwhile.
 	private boolean create(String name, SnapshotFile.Content content) throws IOException {
 		Path file = this.log.resolve(name);
 		if (Files.exists(file)) {
@@ -149,9 +154,10 @@ final class DivisionFiles {
 	}
 
 	/**
-	 * Returns whether a segment was deleted. Ratis also renames and deletes segments, so
-	 * that only counts when two calls in a row miss the same entry. Used by one thread.
-	 * @return the first entry that has no file, or -1
+	 * Checks whether a segment was deleted. Ratis itself renames and deletes segments, so
+	 * an entry only counts as lost if two consecutive calls miss it. Must always be
+	 * called by the same thread.
+	 * @return the first index that has no file, or -1
 	 * @throws IOException if the directory cannot be read
 	 */
 	long lostEntry() throws IOException {
@@ -190,19 +196,19 @@ final class DivisionFiles {
 	}
 
 	/**
-	 * Returns how far the log was written.
-	 * @return the index of the entry
+	 * Returns the flush index of the log.
 	 */
 	long writtenIndex() {
 		return this.division.getRaftLog().getFlushIndex();
 	}
 
 	/**
-	 * Retains the log of a division that is being closed. No later entry is acknowledged.
-	 * @param state the state, which does not change anymore
-	 * @param applied the last entry that it has applied
-	 * @param release ends all use of the state by its state machine
-	 * @return the log, or null if it cannot be retained
+	 * Retains the state and the log's tail of a division that is being closed. No later
+	 * entry is acknowledged from then on.
+	 * @param state the state, which must not change anymore
+	 * @param applied the last entry applied to the state
+	 * @param release makes the old state machine stop using the state
+	 * @return the retained log, or null if it cannot be retained
 	 */
 	@Nullable RetainedLog retain(ReplicatedState state, TermIndex applied, Runnable release) {
 		if (!isRunning() || !(this.division.getRaftLog() instanceof SegmentedRaftLog open)) {
@@ -227,8 +233,8 @@ final class DivisionFiles {
 	}
 
 	/**
-	 * Takes note that entries are replaced by those of another leader.
-	 * @param index the first of them
+	 * Lowers the fence when a new leader truncates the log.
+	 * @param index the first truncated index
 	 */
 	void truncated(long index) {
 		if (isFenced()) {
@@ -241,8 +247,8 @@ final class DivisionFiles {
 	}
 
 	/**
-	 * Returns whether an entry may be acknowledged.
-	 * @return whether the next division will have it
+	 * Returns whether an entry may be acknowledged, because the next division will have
+	 * it.
 	 */
 	boolean isKept(long index) {
 		return index <= this.fence;

@@ -27,10 +27,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Helps logs that have failed to close. The worker of such a log closes its division
- * itself. For that it needs locks, which a thread may hold that waits for room in the
- * queue of that worker: neither would go on, and the directory would stay locked. Needed
- * up to Ratis 3.3.0.
+ * Breaks a deadlock after a log has failed. Ratis's log worker then closes the division
+ * on its own thread, and needs locks for that. Another thread may hold one of them while
+ * it waits for room in that worker's queue. Neither would continue, and the directory
+ * would stay locked, so this class interrupts the waiting thread. Needed up to Ratis
+ * 3.3.0.
  */
 final class FailedLogs {
 
@@ -38,14 +39,13 @@ final class FailedLogs {
 
 	private static final String WORKER = "SegmentedRaftLogWorker";
 
-	private static final long PATIENCE = TimeUnit.SECONDS.toNanos(30);
+	private static final long CLOSE_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	private FailedLogs() {
 	}
 
 	/**
-	 * Returns when no worker of a server is closing its division any more.
-	 * @param peer the id of the peer
+	 * Waits until no log worker of a server is closing its division anymore.
 	 */
 	static void awaitClosed(String peer) {
 		Set<Thread> all = Thread.getAllStackTraces().keySet();
@@ -61,12 +61,13 @@ final class FailedLogs {
 		}
 	}
 
-	// An interrupt drops a write. That is only safe as this worker runs no later one.
+	// The interrupt drops a log write. That is safe only because this worker will never
+	// run a later one.
 	private static void awaitClosed(Thread worker, Set<Thread> all) throws InterruptedException {
 		String division = worker.getName().substring(0, worker.getName().length() - WORKER.length());
 		long begin = System.nanoTime();
-		while (isIn(worker, "RaftServerImpl", "close")) {
-			if (System.nanoTime() - begin > PATIENCE) {
+		while (isExecuting(worker, "RaftServerImpl", "close")) {
+			if (System.nanoTime() - begin > CLOSE_TIMEOUT_NANOS) {
 				logger.warn("The thread {} does not finish closing its failed log", worker.getName());
 				return;
 			}
@@ -75,7 +76,7 @@ final class FailedLogs {
 				.map(FailedLogs::ownerOfAwaitedLock)
 				.toList();
 			all.stream()
-				.filter((thread) -> owners.contains(thread.getId()) && isIn(thread, WORKER, "addIOTask"))
+				.filter((thread) -> owners.contains(thread.getId()) && isExecuting(thread, WORKER, "addIOTask"))
 				.forEach(Thread::interrupt);
 			worker.join(1);
 		}
@@ -86,7 +87,7 @@ final class FailedLogs {
 		return (info != null) ? info.getLockOwnerId() : -1;
 	}
 
-	private static boolean isIn(Thread thread, String type, String method) {
+	private static boolean isExecuting(Thread thread, String type, String method) {
 		return Arrays.stream(thread.getStackTrace())
 			.anyMatch((frame) -> frame.getClassName().endsWith(type) && frame.getMethodName().equals(method));
 	}

@@ -19,16 +19,15 @@ package io.github.atomixspring.internal.raft;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Told when a division cannot go on. The member is rebuilt from its directory then.
+ * Notified when a division has failed. The member then restarts from its directory.
  */
 @FunctionalInterface
 public interface FailureListener {
 
 	/**
-	 * Called when a division cannot go on. Returns at once and may be called from any
-	 * thread, also more than once.
+	 * Called when a division has failed, from any thread and possibly more than once.
+	 * Must not block.
 	 * @param reason what failed
-	 * @param cause the cause, or null
 	 */
 	void failed(String reason, @Nullable Throwable cause);
 

@@ -19,15 +19,16 @@ package io.github.atomixspring.internal.raft;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Confirms that a member led, later than it was asked.
+ * Confirms, for a linearizable read, that this member was still the leader after the read
+ * arrived.
  */
 public interface LeadershipCheck {
 
 	/**
-	 * Confirms leadership. Whether this member leads and has committed an entry of its
-	 * term is looked at before the method returns.
-	 * @return completes if the member led at some time after the call; fails if that is
-	 * not known
+	 * Confirms the leadership. Before it returns, the method checks that this member is
+	 * the leader and has committed an entry of its term.
+	 * @return completes if the member was the leader at some time after the call; fails
+	 * if that cannot be confirmed
 	 */
 	CompletableFuture<Void> confirm();
 

@@ -29,11 +29,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The end of a log that no server has open.
+ * The last readable entry of a log that no server has open.
  *
- * @param term the term of the last entry, or 0 if there is none
- * @param index its index, or -1
- * @param whole whether nothing there is damaged
+ * @param term the term of the entry, or 0 if the log is empty
+ * @param index the index of the entry, or -1
+ * @param whole whether the segments that were read are undamaged
  */
 record LogEnd(long term, long index, boolean whole) {
 
@@ -62,7 +62,7 @@ record LogEnd(long term, long index, boolean whole) {
 				});
 			}
 			catch (IOException | IllegalStateException ex) {
-				// Ratis says so when it opens the log.
+				// Ratis reports the damage when it opens the log.
 				logger.debug("Not all of {} can be read", segment.file(), ex);
 				whole = false;
 			}

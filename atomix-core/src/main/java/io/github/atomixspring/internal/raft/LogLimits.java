@@ -23,22 +23,23 @@ import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.server.RaftServerConfigKeys;
 
 /**
- * The limits of the log of one partition in bytes, and the settings of Ratis that they
- * must respect. Ratis itself only counts entries.
+ * The size limits of one partition's log, and the Ratis settings that they must respect.
+ * Ratis itself only counts entries.
  *
  * @param partitions how many logs share the disk
- * @param segmentBytes the size of a segment, which is what can be purged at a time
- * @param automatic whether snapshots are taken without being asked for
+ * @param segmentBytes the size of a segment, which is the unit of purging
+ * @param automatic whether automatic snapshots are enabled
  * @param ahead whether entries may be purged that another member still needs
  * @param preservedEntries how many entries the user wants to keep, or {@link #NOT_SET}
- * @param gap how many entries the user wants to be purged at least, or {@link #NOT_SET}
+ * @param gap the minimum number of entries in a purge that the user has set, or
+ * {@link #NOT_SET}
  * @param snapshots how many snapshots the user wants to keep, or {@link #NOT_SET}
  */
 record LogLimits(int partitions, long segmentBytes, boolean automatic, boolean ahead, long preservedEntries, long gap,
 		int snapshots) {
 
 	/**
-	 * Stands for a setting that the user has left alone.
+	 * The value of a setting that the user has not configured.
 	 */
 	static final int NOT_SET = Integer.MIN_VALUE;
 
@@ -54,7 +55,8 @@ record LogLimits(int partitions, long segmentBytes, boolean automatic, boolean a
 	private static final long CATCH_UP_BYTES = 320 << 20;
 
 	/**
-	 * How many entries a log keeps for a member that is behind. Each takes some heap.
+	 * How many entries a log keeps for a lagging member. Ratis keeps an index record in
+	 * the heap for each.
 	 */
 	static final int CATCH_UP_ENTRIES = 20_000;
 
@@ -92,9 +94,11 @@ record LogLimits(int partitions, long segmentBytes, boolean automatic, boolean a
 	}
 
 	/**
-	 * Returns how much this log keeps behind its snapshot for a member that needs it.
-	 * @param snapshotBytes the size of the snapshot, which that member gets otherwise
-	 * @param spare the room on the disk above the reserve
+	 * Returns how many bytes that the snapshot already covers are kept for a lagging
+	 * member.
+	 * @param snapshotBytes the size of the snapshot, which that member would be sent
+	 * instead
+	 * @param spare the free disk space above the reserve
 	 */
 	long catchUpBytes(long snapshotBytes, long spare) {
 		return Math.max(Math.max(intervalBytes(), snapshotBytes),
@@ -115,7 +119,8 @@ record LogLimits(int partitions, long segmentBytes, boolean automatic, boolean a
 		for (int i = closed.size() - 1; i >= 0; i--) {
 			Segment segment = closed.get(i);
 			kept += segment.bytes();
-			// Also the last entry that a member has: an append names it.
+			// The last entry that a member has is needed too: the next request names it
+			// as its previous entry.
 			boolean wanted = segment.last() >= needed;
 			boolean keep = (this.preservedEntries != NOT_SET) ? segment.last() > end - this.preservedEntries
 					: kept <= ((wanted && segment.last() > end - CATCH_UP_ENTRIES) ? most : least);

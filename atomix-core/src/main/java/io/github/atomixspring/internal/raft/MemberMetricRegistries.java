@@ -33,24 +33,23 @@ import org.apache.ratis.util.TimeDuration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes the metrics of Ratis, which has one provider for the whole process, to the
- * {@link RaftMetrics} of the member that they are of. What is of none is not recorded.
+ * Routes the metrics of Ratis, which has one provider for the whole process, to the
+ * {@link RaftMetrics} of the member that they belong to. Metrics that belong to no member
+ * are not recorded.
  */
 public class MemberMetricRegistries extends MetricRegistries {
 
 	/**
-	 * By the ids of the peers. They are at the beginning of the names of all registries.
+	 * Keyed by peer id, which is the prefix of the name of each registry.
 	 */
 	private final Map<String, Sink> members = new ConcurrentHashMap<>();
 
 	private final Map<MetricRegistryInfo, RaftMetricRegistry> registries = new ConcurrentHashMap<>();
 
 	/**
-	 * Begins to take the metrics of a server that is about to be built.
-	 * @param peer the id of its peer
-	 * @param metrics takes them
-	 * @param partitions tells the partition of a Raft group by its short name, or null if
-	 * there is only one
+	 * Starts routing the metrics of a server that is about to be built.
+	 * @param partitions returns the partition of a Raft group by its short name, or null
+	 * if there is only one partition
 	 */
 	static void open(String peer, RaftMetrics metrics, Function<String, @Nullable Integer> partitions) {
 		if (global() instanceof MemberMetricRegistries own) {
@@ -59,8 +58,7 @@ public class MemberMetricRegistries extends MetricRegistries {
 	}
 
 	/**
-	 * Removes what a server has left that was closed.
-	 * @param peer the id of its peer
+	 * Removes the metrics of a closed server.
 	 */
 	static void close(String peer) {
 		if (global() instanceof MemberMetricRegistries own) {
@@ -127,24 +125,23 @@ public class MemberMetricRegistries extends MetricRegistries {
 	@Override
 	public void addReporterRegistration(Consumer<RatisMetricRegistry> reporter,
 			Consumer<RatisMetricRegistry> stopReporter) {
-		// Those who listen do so at the member.
+		// Not supported: listeners register with the RaftMetrics of a member.
 	}
 
 	@Override
 	public void enableJmxReporter() {
-		// Those who listen do so at the member.
+		// Not supported: listeners register with the RaftMetrics of a member.
 	}
 
 	@Override
 	public void enableConsoleReporter(TimeDuration period) {
-		// Those who listen do so at the member.
+		// Not supported: listeners register with the RaftMetrics of a member.
 	}
 
 	/**
-	 * Who takes the metrics of a server.
+	 * The destination of one server's metrics.
 	 *
-	 * @param metrics takes them
-	 * @param partitions tells the partition of a group
+	 * @param partitions returns the partition of a Raft group
 	 */
 	private record Sink(RaftMetrics metrics, Function<String, @Nullable Integer> partitions) {
 

@@ -17,25 +17,24 @@
 package io.github.atomixspring.internal.raft;
 
 /**
- * How long something that ought to move has stood still. Not thread-safe.
+ * Measures how long a value that should advance has stayed the same. Not thread-safe.
  */
 final class ProgressTimer {
 
 	private long value = Long.MIN_VALUE;
 
-	private long lasting;
+	private long stalledFor;
 
 	/**
-	 * Takes note of the present value.
-	 * @param current the value
-	 * @param due whether it ought to move
+	 * Records the current value.
+	 * @param due whether the value should be advancing
 	 * @param elapsed the time since the last call
-	 * @return how long it has stood still though it was due
+	 * @return how long the value has stayed the same while it was due
 	 */
 	long observe(long current, boolean due, long elapsed) {
-		this.lasting = (due && current == this.value) ? this.lasting + elapsed : 0;
+		this.stalledFor = (due && current == this.value) ? this.stalledFor + elapsed : 0;
 		this.value = current;
-		return this.lasting;
+		return this.stalledFor;
 	}
 
 }

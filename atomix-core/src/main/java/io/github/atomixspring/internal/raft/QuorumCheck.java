@@ -29,16 +29,16 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Confirms leadership by asking the voting members for their terms.
+ * Confirms the leadership by asking the voters for their current terms.
  * <p>
- * A later leader must have been voted for by a majority, and a member that votes in a
- * term has that term from then on. So if a majority answers, after the check began, that
- * its term is not greater than that of this leader, no later leader was elected before
- * the check began, and nobody else can have committed anything by then. Nothing is
- * written to disk for that.
+ * A later leader needs the votes of a majority, and a member that votes in a term never
+ * returns to an earlier one. Suppose that a majority answers, after the check began, with
+ * a term no greater than this leader's. Then no later leader had been elected when the
+ * check began, and no other member can have committed anything by then. The check writes
+ * nothing to disk and uses no clock.
  * <p>
- * It does not use the read index of Ratis 3.3.0, which takes one confirmation for good as
- * long as the commit index does not change, nor any clock. Needed up to Ratis 3.3.0.
+ * It replaces Ratis's ReadIndex, which reuses one confirmation for as long as the commit
+ * index stays the same, and so can serve stale reads. Needed up to Ratis 3.3.0.
  */
 class QuorumCheck implements LeadershipCheck {
 
@@ -75,20 +75,21 @@ class QuorumCheck implements LeadershipCheck {
 	}
 
 	/**
-	 * Counts until a majority is reached or out of reach. This member counts for itself.
+	 * Counts confirmations until a majority is reached or has become impossible. The
+	 * leader's own confirmation is implied.
 	 */
 	static final class Ballot {
 
 		private final CompletableFuture<Void> outcome = new CompletableFuture<>();
 
-		private final AtomicInteger missing;
+		private final AtomicInteger confirmationsNeeded;
 
-		private final AtomicInteger spare;
+		private final AtomicInteger failuresTolerated;
 
 		Ballot(int voters, int others) {
 			int needed = voters / 2;
-			this.missing = new AtomicInteger(needed);
-			this.spare = new AtomicInteger(others - needed);
+			this.confirmationsNeeded = new AtomicInteger(needed);
+			this.failuresTolerated = new AtomicInteger(others - needed);
 			if (needed == 0) {
 				this.outcome.complete(null);
 			}
@@ -96,11 +97,11 @@ class QuorumCheck implements LeadershipCheck {
 
 		void count(boolean confirmed) {
 			if (confirmed) {
-				if (this.missing.decrementAndGet() == 0) {
+				if (this.confirmationsNeeded.decrementAndGet() == 0) {
 					this.outcome.complete(null);
 				}
 			}
-			else if (this.spare.decrementAndGet() < 0) {
+			else if (this.failuresTolerated.decrementAndGet() < 0) {
 				this.outcome
 					.completeExceptionally(new IllegalStateException("No majority confirmed the leadership in time"));
 			}

@@ -34,20 +34,20 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps calls from Ratis that it would take without a question.
+ * Rejects gRPC calls that Ratis would accept unchecked.
  * <p>
- * Its services for clients and administrators know no access control, and the members do
- * not use them. And it answers requests to another incarnation at the same address as if
- * they were its own: what a replacement stores would count for the one that is gone.
- * Needed up to Ratis 3.3.0.
+ * Ratis's client and admin services have no access control and cannot be disabled, and
+ * this library does not use them. Ratis also ignores the target id of a request, so a
+ * replacement at the same address would acknowledge entries on behalf of the incarnation
+ * that it replaced. Needed up to Ratis 3.3.0.
  */
 final class RaftCallFilter implements ServerInterceptor {
 
 	private final String peer;
 
 	/**
-	 * Creates a fence.
-	 * @param peer the id of the peer behind it
+	 * Creates a filter.
+	 * @param peer the id of the local peer
 	 */
 	RaftCallFilter(String peer) {
 		this.peer = peer;
@@ -64,7 +64,7 @@ final class RaftCallFilter implements ServerInterceptor {
 			};
 		}
 		ServerCall.Listener<Q> listener = next.startCall(call, headers);
-		return (RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(service)) ? new AddressCheck<>(call, listener)
+		return (RaftServerProtocolServiceGrpc.SERVICE_NAME.equals(service)) ? new TargetIdCheck<>(call, listener)
 				: listener;
 	}
 
@@ -85,17 +85,15 @@ final class RaftCallFilter implements ServerInterceptor {
 	}
 
 	/**
-	 * Breaks off a call whose requests are meant for another incarnation.
-	 *
-	 * @param <Q> the type of the requests
+	 * Aborts a call whose requests are addressed to another incarnation.
 	 */
-	private final class AddressCheck<Q> extends SimpleForwardingServerCallListener<Q> {
+	private final class TargetIdCheck<Q> extends SimpleForwardingServerCallListener<Q> {
 
 		private final ServerCall<Q, ?> call;
 
 		private boolean refused;
 
-		AddressCheck(ServerCall<Q, ?> call, ServerCall.Listener<Q> listener) {
+		TargetIdCheck(ServerCall<Q, ?> call, ServerCall.Listener<Q> listener) {
 			super(listener);
 			this.call = call;
 		}

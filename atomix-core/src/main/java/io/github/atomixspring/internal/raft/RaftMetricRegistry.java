@@ -41,8 +41,8 @@ final class RaftMetricRegistry implements RatisMetricRegistry {
 	private static final Timekeeper.Context NOT_MEASURED = () -> 0;
 
 	/**
-	 * Metrics about another peer have its id, with that of its incarnation, in their
-	 * names.
+	 * Matches the name of a metric about another peer, which contains that peer's node id
+	 * and incarnation.
 	 */
 	private static final Pattern PEER = Pattern.compile("(follower_)?(.+@[0-9a-f]{8})_(.+)");
 
@@ -68,24 +68,25 @@ final class RaftMetricRegistry implements RatisMetricRegistry {
 	public Timekeeper timer(String name) {
 		Timer timer = this.timers.get(name);
 		return (timer != null) ? timer : this.timers.computeIfAbsent(name, (key) -> new Timer(this.metrics,
-				this.metrics.addTimer(component(), plain(key), member(key), this.partition)));
+				this.metrics.addTimer(component(), withoutPeer(key), member(key), this.partition)));
 	}
 
 	@Override
 	public LongCounter counter(String name) {
 		Counter counter = this.counters.get(name);
 		return (counter != null) ? counter : this.counters.computeIfAbsent(name, (key) -> new Counter(this.metrics,
-				this.metrics.addCounter(component(), plain(key), member(key), this.partition)));
+				this.metrics.addCounter(component(), withoutPeer(key), member(key), this.partition)));
 	}
 
 	@Override
 	public <T> void gauge(String name, Supplier<Supplier<T>> gauge) {
-		// A later one is about the later state, for instance that of another reign.
+		// A gauge that is registered again replaces the old one, which reads outdated
+		// state, such as that of an earlier term.
 		this.gauges.compute(name, (key, before) -> {
 			if (before != null) {
 				this.metrics.remove(before);
 			}
-			return this.metrics.addGauge(component(), plain(key), member(key), this.partition, gauge.get());
+			return this.metrics.addGauge(component(), withoutPeer(key), member(key), this.partition, gauge.get());
 		});
 	}
 
@@ -124,7 +125,7 @@ final class RaftMetricRegistry implements RatisMetricRegistry {
 		return this.info.getMetricsComponentName();
 	}
 
-	private static String plain(String name) {
+	private static String withoutPeer(String name) {
 		Matcher matcher = PEER.matcher(name);
 		if (!matcher.matches()) {
 			return name;
@@ -138,9 +139,7 @@ final class RaftMetricRegistry implements RatisMetricRegistry {
 	}
 
 	/**
-	 * Counts for Ratis.
-	 *
-	 * @param metrics knows whether anybody listens
+	 * Adapts a counter to Ratis's interface.
 	 */
 	private record Counter(RaftMetrics metrics, RaftMetric.Counter metric) implements LongCounter {
 
@@ -162,9 +161,8 @@ final class RaftMetricRegistry implements RatisMetricRegistry {
 	}
 
 	/**
-	 * Measures for Ratis.
-	 *
-	 * @param metrics knows whether anybody listens
+	 * Adapts a timer to Ratis's interface. It measures nothing while there is no
+	 * listener.
 	 */
 	private record Timer(RaftMetrics metrics, RaftMetric.Timer metric) implements Timekeeper {
 

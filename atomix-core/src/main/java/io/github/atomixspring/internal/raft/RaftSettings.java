@@ -27,8 +27,8 @@ import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.apache.ratis.conf.RaftProperties;
 
 /**
- * The settings of the Ratis server. Every one that matters is set on purpose, whatever
- * its default is.
+ * The settings of the Ratis server. Every setting that matters is set explicitly, so that
+ * a changed default in Ratis has no effect.
  */
 final class RaftSettings {
 
@@ -48,7 +48,7 @@ final class RaftSettings {
 		setElection(properties, config.effectiveElectionTimeout());
 		setLog(properties);
 		setLimits(properties);
-		setShares(properties, config.partitions());
+		setPartitionLimits(properties, config.partitions());
 		LogLimits.describe(properties, config);
 		setSnapshots(properties, config.snapshotThreshold());
 		config.raftProperties().forEach(properties::set);
@@ -61,7 +61,8 @@ final class RaftSettings {
 		File removed = directory.resolve(StorageDirectory.REMOVED_DIRECTORY).toAbsolutePath().toFile();
 		properties.setFile("raft.server.removed.groups.dir", removed);
 		properties.set("raft.server.storage.free-space.min", "4MB");
-		// A damaged log must stop a voter: with less than all it acknowledged it lies.
+		// A damaged log must stop a voter, which would otherwise vote without entries
+		// that it has acknowledged.
 		properties.set("raft.server.log.corruption.policy", "EXCEPTION");
 	}
 
@@ -87,10 +88,12 @@ final class RaftSettings {
 		properties.set("raft.server.rpc.first-election.timeout.max", "300ms");
 		properties.set("raft.server.leaderelection.pre-vote", "true");
 		properties.set("raft.server.leaderelection.member.majority-add", "false");
-		// Also how long a leader that lost its majority keeps from the next election.
+		// This is also how long a leader that has lost its majority waits before it
+		// becomes a candidate again.
 		properties.set("raft.server.leaderelection.leader.step-down.wait-time", max);
 		properties.set("raft.server.notification.no-leader.timeout", "10s");
-		// By default a pause of a minute (a suspended laptop) closes the server for good.
+		// By default, a JVM pause of a minute (a suspended laptop) closes the server
+		// permanently.
 		properties.set("raft.server.close.threshold", "1d");
 		properties.set("raft.server.sleep.deviation.threshold", "300ms");
 		properties.set("raft.server.staging.catchup.gap", "1000");
@@ -103,43 +106,45 @@ final class RaftSettings {
 		properties.set("raft.server.log.force.sync.num", "128");
 		properties.set("raft.server.log.unsafe-flush.enabled", "false");
 		properties.set("raft.server.log.async-flush.enabled", "false");
-		// An entry after each commit would tell followers of it at once, and double the
-		// writes and the latency. They learn of it with the next entry or heartbeat;
-		// until then the leader answers what they cannot.
+		// A metadata entry after each commit would inform followers at once, but double
+		// the writes and the latency. Followers learn the commit index from the next
+		// entry or heartbeat instead; until then, the leader serves the reads that they
+		// cannot.
 		properties.set("raft.server.log.log-metadata.enabled", "false");
-		// A follower would append in a chain of futures: one that fails or is forgotten,
-		// as when a snapshot comes in between, would fail or hold up all after it for
-		// good. Needed up to Ratis 3.3.0.
+		// With this enabled, a follower chains its appends as futures. One that fails, or
+		// never completes because a snapshot dropped it, fails or blocks all later
+		// appends permanently. Needed up to Ratis 3.3.0.
 		properties.set("raft.server.log.append-entries.compose.enabled", "false");
 		properties.set("raft.server.log.purge.upto.snapshot.index", "true");
 		properties.set("raft.server.log.purge.preservation.log.num", Integer.toString(LogLimits.CATCH_UP_ENTRIES));
 		properties.set("raft.server.log.purge.gap", "1024");
 		properties.set("raft.server.log.appender.install.snapshot.enabled", "true");
 		properties.set("raft.server.log.appender.snapshot.chunk.size.max", "1MB");
-		// A returning follower is noticed soon; used up counts would mean a busy loop.
+		// Short intervals, so that a restarted follower is reached soon. The last count
+		// is unlimited, because Ratis does not sleep at all once the counts are used up.
 		properties.set("raft.server.log.appender.retry.policy", "10ms,10, 100ms,50, 500ms,2147483647");
 	}
 
 	private static void setLimits(RaftProperties properties) {
-		// Commands have up to 1 MiB, entries several of them; a larger entry than this
-		// would make the leader step down.
+		// A command has up to 1 MiB, and an entry may hold several. An entry above this
+		// limit would make the leader step down.
 		properties.set("raft.server.log.appender.buffer.byte-limit", "4MB");
 		properties.set("raft.server.log.appender.buffer.element-limit", "0");
 		properties.set("raft.server.log.write.buffer.size", "4160KB");
 		properties.set("raft.server.log.queue.element-limit", "4096");
 		properties.set("raft.server.write.byte-limit", "16MB");
 		properties.set("raft.server.write.element-limit", "4096");
-		// Commands are made unique by the sessions; this cache only costs memory,
-		// for each entry that is applied, also while a long log is replayed.
+		// Sessions deduplicate commands, so Ratis's retry cache only costs memory. It has
+		// a record for each applied entry, even during the replay of a long log.
 		properties.set("raft.server.retrycache.expirytime", "500ms");
-		// Reads do not go through Ratis: its linearizable reads can be stale. Needed up
-		// to Ratis 3.3.0.
+		// Reads bypass Ratis, whose linearizable reads can be stale; see QuorumCheck.
+		// Needed up to Ratis 3.3.0.
 		properties.set("raft.server.read.option", "LINEARIZABLE");
 		properties.set("raft.server.read.leader.lease.enabled", "false");
 	}
 
 	// Ratis applies these limits to each partition, and all of them share one heap.
-	private static void setShares(RaftProperties properties, int partitions) {
+	private static void setPartitionLimits(RaftProperties properties, int partitions) {
 		String segment = Math.max(1024, 8192 / partitions) + "KB";
 		properties.set("raft.server.log.segment.size.max", segment);
 		// The open segment and the one before it are cached in any case.

@@ -26,18 +26,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The threads of one Raft server. Ratis catches in few of them what it does not expect,
- * for instance that there is no memory: the thread ends, and a leader would go on without
- * ever committing anything, or a follower without ever becoming a candidate. Needed up to
- * Ratis 3.3.0.
+ * The thread group of one Ratis server. It detects threads that have died, and stops
+ * those that would block or outlive the closing of the server.
+ * <p>
+ * Most threads of Ratis do not handle unexpected errors, such as an
+ * {@link OutOfMemoryError}. The thread just dies, and a leader would never commit again,
+ * or a follower never become a candidate. Needed up to Ratis 3.3.0.
  */
 final class RaftThreads extends ThreadGroup {
 
 	private static final Logger logger = LoggerFactory.getLogger(RaftThreads.class);
 
-	private static final long FAREWELL_MILLIS = 2000;
+	private static final long JOIN_TIMEOUT_MILLIS = 2000;
 
-	private static final String EVICTION = "-cacheEviction-AwaitToRun";
+	private static final String EVICTION_THREAD_SUFFIX = "-cacheEviction-AwaitToRun";
 
 	private volatile @Nullable String problem;
 
@@ -64,25 +66,23 @@ final class RaftThreads extends ThreadGroup {
 	}
 
 	/**
-	 * Takes note that the server is being closed. Ratis does not wait for its threads
-	 * before it closes what they use, and their exceptions mean nothing then.
+	 * Records that the server is being closed. Ratis closes resources without waiting for
+	 * the threads that use them, so their exceptions are expected from now on.
 	 */
 	void expectEnd() {
 		this.closing = true;
 	}
 
 	/**
-	 * Returns how a thread has ended that was not to end.
-	 * @return the problem, or null
+	 * Describes a thread that has died unexpectedly.
+	 * @return the problem, or null if no thread has died
 	 */
 	@Nullable String problem() {
 		return this.problem;
 	}
 
 	/**
-	 * Returns whether a thread of the server goes on.
-	 * @param prefix how its name begins
-	 * @return whether there is one
+	 * Returns whether the server has a live thread whose name begins with a prefix.
 	 */
 	boolean isAlive(String prefix) {
 		return alive().stream().anyMatch((thread) -> thread.getName().startsWith(prefix));
@@ -106,30 +106,31 @@ final class RaftThreads extends ThreadGroup {
 	}
 
 	/**
-	 * Ends the threads that remove entries from the caches of the logs, before the server
-	 * is closed. Ratis waits for such a thread while it holds the lock of the log, which
-	 * the thread may be waiting for: neither would ever go on. Needed up to 3.3.0.
+	 * Stops the cache eviction threads of the logs, before the server is closed. Ratis
+	 * joins such a thread while it holds the log's write lock, which the thread may be
+	 * waiting for: a deadlock. Needed up to Ratis 3.3.0.
 	 */
 	void endEvictions() {
-		if (!end(named(EVICTION))) {
-			// Ratis has begun to close a log by itself, and now both wait.
-			named("").stream()
+		if (!interruptAndJoin(withSuffix(EVICTION_THREAD_SUFFIX))) {
+			// Ratis has begun to close a log on its own, and the deadlock has already
+			// occurred. Interrupt the joining thread.
+			withSuffix("").stream()
 				.filter((thread) -> isIn(thread.getStackTrace(), AwaitToRun.class.getName()))
-				.filter((thread) -> !thread.getName().endsWith(EVICTION))
+				.filter((thread) -> !thread.getName().endsWith(EVICTION_THREAD_SUFFIX))
 				.forEach(Thread::interrupt);
 		}
 	}
 
-	private List<Thread> named(String end) {
+	private List<Thread> withSuffix(String suffix) {
 		return Thread.getAllStackTraces()
 			.keySet()
 			.stream()
-			.filter((thread) -> thread.getName().startsWith(getName()) && thread.getName().endsWith(end))
+			.filter((thread) -> thread.getName().startsWith(getName()) && thread.getName().endsWith(suffix))
 			.toList();
 	}
 
-	private static boolean end(List<Thread> threads) {
-		long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FAREWELL_MILLIS);
+	private static boolean interruptAndJoin(List<Thread> threads) {
+		long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(JOIN_TIMEOUT_MILLIS);
 		threads.forEach(Thread::interrupt);
 		try {
 			for (Thread thread : threads) {
@@ -143,12 +144,12 @@ final class RaftThreads extends ThreadGroup {
 	}
 
 	/**
-	 * Ends what a closed server has left. A leader that steps down while Ratis closes it
-	 * becomes a follower afterwards, whose thread would wait for a leader for ever and
-	 * keep the whole division in memory.
+	 * Stops the threads that a closed server has left behind. A leader that steps down
+	 * while Ratis closes it starts a follower thread afterward, which would run forever
+	 * and keep the whole division in memory. Needed up to Ratis 3.3.0.
 	 */
 	void endAll() {
-		long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FAREWELL_MILLIS);
+		long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(JOIN_TIMEOUT_MILLIS);
 		try {
 			for (List<Thread> left = alive(); !left.isEmpty(); left = alive()) {
 				for (Thread thread : left) {
@@ -159,7 +160,7 @@ final class RaftThreads extends ThreadGroup {
 					logger.warn("Threads of the closed Raft server {} go on: {}", getName(), left);
 					return;
 				}
-				left.get(0).join(Math.min(rest, FAREWELL_MILLIS / 10));
+				left.get(0).join(Math.min(rest, JOIN_TIMEOUT_MILLIS / 10));
 			}
 		}
 		catch (InterruptedException ex) {
@@ -174,9 +175,9 @@ final class RaftThreads extends ThreadGroup {
 	}
 
 	/**
-	 * Returns whether a thread is one of the server. The group also has threads of pools
-	 * and timers that all servers share and that only were started by one of its own;
-	 * those do not have its name.
+	 * Returns whether a thread belongs to this server. The group also contains threads of
+	 * shared pools and timers that one of the server's threads happened to start; their
+	 * names lack the peer id.
 	 */
 	private boolean isOwn(Thread thread) {
 		return thread.getName().startsWith(getName() + "@");

@@ -36,25 +36,25 @@ import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All that a division knew when it was closed, in memory: the state, the entries that
- * were not applied yet, the term and vote, and the configuration.
+ * The in-memory contents of a closed division: the state, the unapplied entries, the term
+ * and vote, and the configuration.
  *
- * @param applied the last entry that the state has applied; the index is -1 if none
+ * @param applied the last entry applied to the state; its index is -1 if there is none
  * @param tail the entries after that one
- * @param metadata knows the term and vote that were written last
- * @param configuration the last configuration that was applied, or null
- * @param release ends all use of the state by the state machine that had it
+ * @param metadata holds the term and vote that were persisted last
+ * @param configuration the last applied configuration, or null
+ * @param release makes the old state machine stop using the state
  */
 record RetainedLog(ReplicatedState state, TermIndex applied, List<LogEntryProto> tail, RaftStorageMetadataFile metadata,
 		@Nullable LogEntryProto configuration, Runnable release) {
 
 	/**
-	 * More than a member has left to apply, unless it is replaying its log.
+	 * A member has fewer unapplied bytes than this, unless it is replaying its log.
 	 */
 	private static final long MAX_TAIL_BYTES = 32 << 20;
 
 	/**
-	 * What a segment has for an entry besides its content.
+	 * An upper bound of the length prefix and checksum that a segment adds to an entry.
 	 */
 	private static final int FRAME_BYTES = 16;
 
@@ -96,9 +96,10 @@ record RetainedLog(ReplicatedState state, TermIndex applied, List<LogEntryProto>
 	}
 
 	/**
-	 * Makes a directory have all of this but the state, whatever was deleted from it.
-	 * @param group the directory of the group
-	 * @throws IOException if it cannot be written
+	 * Writes the tail, the term and vote, and the configuration into a directory,
+	 * whichever files were deleted from it. The state is not written.
+	 * @param group the directory of the Raft group
+	 * @throws IOException if a file cannot be written
 	 */
 	void restoreFiles(Path group) throws IOException {
 		Path log = group.resolve(GroupDirectory.LOG);

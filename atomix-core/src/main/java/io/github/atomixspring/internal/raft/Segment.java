@@ -43,7 +43,7 @@ import org.apache.ratis.util.SizeInBytes;
 record Segment(Path file, long first, long last) {
 
 	/**
-	 * More than any entry has.
+	 * Larger than any entry.
 	 */
 	private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf("64MB");
 
@@ -68,11 +68,11 @@ record Segment(Path file, long first, long last) {
 	}
 
 	/**
-	 * Returns where segments stop being complete.
+	 * Finds the first gap in a list of segments.
 	 * @param segments the segments, the oldest first
-	 * @param from the index of the first entry that they are to have
-	 * @return the first index from there on that none of them has; {@link Long#MAX_VALUE}
-	 * if they reach up to an open one
+	 * @param from the first index that is expected
+	 * @return the first index from there on that no segment contains, or
+	 * {@link Long#MAX_VALUE} if they are contiguous up to an open segment
 	 */
 	static long firstMissing(List<Segment> segments, long from) {
 		long next = from;

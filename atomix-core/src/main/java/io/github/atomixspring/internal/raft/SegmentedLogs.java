@@ -26,7 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reaches two methods of the log of Ratis that are not public. Needed up to Ratis 3.3.0.
+ * Calls two methods of Ratis's {@link SegmentedRaftLog} that are not public, to limit the
+ * log in bytes on disk and in the heap. Needed up to Ratis 3.3.0.
  */
 final class SegmentedLogs {
 
@@ -40,11 +41,11 @@ final class SegmentedLogs {
 	}
 
 	/**
-	 * Deletes the closed segments up to an entry. The public method keeps a number of
-	 * entries, however large they are.
-	 * @param index the entry, which a durable snapshot must cover
-	 * @return completes when the files are deleted; never if a snapshot of the leader
-	 * replaces the log before that
+	 * Deletes the closed segments up to an index. The public {@code purge} method always
+	 * preserves a fixed number of entries, however large they are.
+	 * @param index the index, which a durable snapshot must cover
+	 * @return completes when the files are deleted; never completes if a leader's
+	 * snapshot is installed first
 	 */
 	static CompletableFuture<?> purge(SegmentedRaftLog log, long index) {
 		return (PURGE != null) ? (CompletableFuture<?>) Objects.requireNonNull(invoke(PURGE, log, index))
@@ -52,9 +53,9 @@ final class SegmentedLogs {
 	}
 
 	/**
-	 * Drops segments from the cache if that is over its limit. While a follower is
-	 * behind, a leader drops at most one segment for each that it adds, so that the cache
-	 * keeps whatever it has once missed.
+	 * Evicts segments from the cache if that exceeds its limit. While a follower lags,
+	 * Ratis evicts at most one segment for each that it adds or loads, so a cache that
+	 * has once grown beyond its limit never shrinks.
 	 */
 	static void evict(SegmentedRaftLog log) {
 		if (EVICT != null) {

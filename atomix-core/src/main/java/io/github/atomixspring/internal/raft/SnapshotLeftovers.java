@@ -35,22 +35,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Clears away what a process has left that ended while it wrote a snapshot, or took one
- * from the leader.
+ * Cleans up after a process that died while it wrote a snapshot or installed one from the
+ * leader. Ratis cleans up none of this. Needed up to Ratis 3.3.0.
  * <p>
- * A snapshot consists of two files, of which Ratis needs both: the second is a digest of
- * the first. Where it is missing or damaged, the first has a digest of its own and tells
- * whether it is whole. Ratis clears nothing of that away. Needed up to Ratis 3.3.0.
+ * Ratis needs two files for a snapshot: the data, and its MD5 digest. If the MD5 file is
+ * missing or damaged, the checksum inside the data file decides whether the snapshot is
+ * intact, and the MD5 file is then written again.
  */
 final class SnapshotLeftovers {
 
 	/**
-	 * The name of a snapshot, with its index.
+	 * Matches the file name of a snapshot, and captures its index.
 	 */
 	static final Pattern SNAPSHOT = Pattern.compile("snapshot\\.\\d+_(\\d{1,18})");
 
 	/**
-	 * The directory of the snapshots in that of the group.
+	 * The name of the snapshot directory within the directory of a Raft group.
 	 */
 	static final String DIRECTORY = "sm";
 
@@ -58,13 +58,14 @@ final class SnapshotLeftovers {
 
 	private static final Pattern UNFINISHED = Pattern.compile("snapshot\\..*\\.(part|tmp)");
 
-	private static final String UNUSABLE = ".corrupt";
+	private static final String CORRUPT_SUFFIX = ".corrupt";
 
 	private SnapshotLeftovers() {
 	}
 
 	/**
-	 * Clears the directory of snapshots. Must not be called while snapshots are written.
+	 * Deletes unfinished files from the snapshot directory, and restores missing MD5
+	 * files. Must not be called while a snapshot is being written.
 	 * @param directory the directory, which need not exist
 	 * @throws IOException if that fails
 	 */
@@ -72,20 +73,20 @@ final class SnapshotLeftovers {
 		for (Path file : list(directory)) {
 			String name = file.getFileName().toString();
 			if (UNFINISHED.matcher(name).matches()) {
-				// A digest that is recreated takes the place of one that was not
-				// finished.
+				// The file may be gone already: recreating an MD5 file reuses the name of
+				// its unfinished temporary file.
 				Files.deleteIfExists(file);
 			}
 			else if (SNAPSHOT.matcher(name).matches() && !hasDigest(file.toFile())) {
-				complete(file);
+				restoreDigest(file);
 			}
 		}
 	}
 
 	/**
-	 * Puts the snapshots back that an installation has moved away without putting others
-	 * in their place. The log behind them is still there then.
-	 * @param group the directory of the group
+	 * Restores the snapshots that an interrupted installation has moved aside without
+	 * replacing them. In that case the log after them has not been purged yet.
+	 * @param group the directory of the Raft group
 	 * @throws IOException if that fails
 	 */
 	static void putBack(Path group) throws IOException {
@@ -94,9 +95,9 @@ final class SnapshotLeftovers {
 			return;
 		}
 		Path newest = null;
-		for (Path replaced : replaced(group)) {
-			if (latest(replaced) >= 0 && (newest == null || latest(replaced) > latest(newest))) {
-				newest = replaced;
+		for (Path movedAside : movedAside(group)) {
+			if (latest(movedAside) >= 0 && (newest == null || latest(movedAside) > latest(newest))) {
+				newest = movedAside;
 			}
 		}
 		if (newest != null) {
@@ -107,14 +108,14 @@ final class SnapshotLeftovers {
 	}
 
 	/**
-	 * Deletes what is left of installations that were broken off. Only to be called when
-	 * the log and the snapshots in their place are known to be enough.
-	 * @param group the directory of the group
+	 * Deletes the leftovers of interrupted installations. Must only be called once the
+	 * current log and snapshots are known to be sufficient.
+	 * @param group the directory of the Raft group
 	 * @throws IOException if that fails
 	 */
 	static void clearInstallations(Path group) throws IOException {
-		for (Path replaced : replaced(group)) {
-			FileUtils.deleteFully(replaced.toFile());
+		for (Path movedAside : movedAside(group)) {
+			FileUtils.deleteFully(movedAside.toFile());
 		}
 		for (Path received : list(group.resolve("tmp"))) {
 			FileUtils.deleteFully(received.toFile());
@@ -144,7 +145,7 @@ final class SnapshotLeftovers {
 		return false;
 	}
 
-	private static List<Path> replaced(Path group) throws IOException {
+	private static List<Path> movedAside(Path group) throws IOException {
 		return list(group).stream()
 			.filter((path) -> path.getFileName().toString().startsWith(DIRECTORY + ".tmp"))
 			.toList();
@@ -154,7 +155,7 @@ final class SnapshotLeftovers {
 		long latest = -1;
 		for (Path file : list(directory)) {
 			Matcher name = SNAPSHOT.matcher(file.getFileName().toString());
-			// Without a byte if it was not forced before the power was cut.
+			// The file is empty if the power failed before its fsync.
 			if (name.matches() && Files.size(file) > 0) {
 				latest = Math.max(latest, Long.parseLong(name.group(1)));
 			}
@@ -181,12 +182,12 @@ final class SnapshotLeftovers {
 		}
 	}
 
-	private static void complete(Path snapshot) throws IOException {
+	private static void restoreDigest(Path snapshot) throws IOException {
 		try {
 			SnapshotFile.load(snapshot, FeatureLevel.LATEST);
 		}
 		catch (IOException ex) {
-			Path unusable = snapshot.resolveSibling(snapshot.getFileName() + UNUSABLE);
+			Path unusable = snapshot.resolveSibling(snapshot.getFileName() + CORRUPT_SUFFIX);
 			DurableFiles.move(snapshot, unusable);
 			logger.warn("A snapshot that was not finished is not used, and is now {}: {}", unusable, ex.getMessage());
 			return;

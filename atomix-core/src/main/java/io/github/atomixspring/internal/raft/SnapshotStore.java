@@ -71,19 +71,20 @@ class SnapshotStore {
 	static final int RETAINED = 2;
 
 	/**
-	 * How much log a snapshot must free to be written into the reserve of the disk.
+	 * A snapshot may use the disk's reserve if it lets at least this many bytes of log be
+	 * purged.
 	 */
-	private static final long WORTH_THE_RESERVE = 8 << 20;
+	private static final long MIN_BYTES_TO_USE_RESERVE = 8 << 20;
 
-	private static final long PAUSE = TimeUnit.SECONDS.toNanos(5);
+	private static final long RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
 	private final CachingStorage storage = new CachingStorage();
 
-	private final SnapshotThrottle pace = new SnapshotThrottle(System::nanoTime, LockSupport::parkNanos);
+	private final SnapshotThrottle throttle = new SnapshotThrottle(System::nanoTime, LockSupport::parkNanos);
 
 	private final ExecutorService executor;
 
-	private final FreeSpace room;
+	private final FreeSpace freeSpace;
 
 	private final SnapshotCounts counts;
 
@@ -98,7 +99,7 @@ class SnapshotStore {
 	private volatile long durableIndex = RaftLog.INVALID_LOG_INDEX;
 
 	/**
-	 * The last durable index that Ratis was told of; used by the apply thread only.
+	 * The last durable index that was returned to Ratis; used by the apply thread only.
 	 */
 	private long reportedIndex = RaftLog.INVALID_LOG_INDEX;
 
@@ -113,12 +114,12 @@ class SnapshotStore {
 	private final AtomicLong appliedBytes = new AtomicLong();
 
 	/**
-	 * What was applied when the last snapshot was begun.
+	 * The value of {@link #appliedBytes} when the last snapshot was begun.
 	 */
 	private volatile long begunBytes;
 
 	/**
-	 * What was applied when the last durable snapshot was begun.
+	 * The value of {@link #appliedBytes} when the last durable snapshot was begun.
 	 */
 	private volatile long coveredBytes;
 
@@ -126,18 +127,18 @@ class SnapshotStore {
 	};
 
 	/**
-	 * Until when no other is tried after one has failed: what fails would fail again, at
-	 * the cost of a whole snapshot each time.
+	 * The end of the back-off after a failed snapshot. An immediate retry would probably
+	 * fail again, at the cost of a whole snapshot.
 	 */
-	private volatile long pauseEnd;
+	private volatile long retryAt;
 
 	/**
 	 * The index of the last snapshot that was begun, once it is durable.
 	 */
 	private volatile CompletableFuture<Long> lastWrite = CompletableFuture.completedFuture(durableIndex());
 
-	SnapshotStore(String node, FreeSpace room, SnapshotCounts counts) {
-		this.room = room;
+	SnapshotStore(String node, FreeSpace freeSpace, SnapshotCounts counts) {
+		this.freeSpace = freeSpace;
 		this.counts = counts;
 		this.executor = Executors.newSingleThreadExecutor((task) -> {
 			Thread thread = new Thread(task, "atomix-snapshot-" + node);
@@ -157,8 +158,8 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Forces to disk what has come of a snapshot of the leader. Ratis only writes it, and
-	 * then deletes the log behind it. Needed up to Ratis 3.3.0.
+	 * Forces a snapshot that was received from the leader to disk. Ratis writes it
+	 * without an fsync, and then purges the log that it covers. Needed up to Ratis 3.3.0.
 	 * @throws IOException if that fails
 	 */
 	void received() throws IOException {
@@ -169,8 +170,9 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Takes note that a snapshot of the leader has replaced the directory.
-	 * @throws IOException if that cannot be made durable
+	 * Called after a leader's snapshot has replaced the snapshot directory. Makes the
+	 * rename durable.
+	 * @throws IOException if that fails
 	 */
 	void installed() throws IOException {
 		DurableFiles.forceDirectoryOf(Objects.requireNonNull(this.directory).getStateMachineDir().toPath());
@@ -179,8 +181,7 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Returns how many snapshots of leaders have replaced the directory.
-	 * @return the number
+	 * Returns how many snapshots have been installed from leaders.
 	 */
 	int installations() {
 		return this.installations;
@@ -205,8 +206,9 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Takes a state that is only in memory for the latest snapshot, until one is written.
-	 * @param termIndex the last entry that it has applied
+	 * Presents a state that exists only in memory to Ratis as the latest snapshot, until
+	 * a real one is written.
+	 * @param termIndex the last entry applied to that state
 	 */
 	void assume(TermIndex termIndex) {
 		Path file = this.storage.getSnapshotFile(termIndex.getTerm(), termIndex.getIndex()).toPath();
@@ -215,17 +217,17 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Returns whether the state has no snapshot that the log reaches back to, so that one
-	 * must be written.
+	 * Returns whether a snapshot must be written, because the files no longer suffice to
+	 * rebuild the state.
 	 */
 	boolean isRequired() {
 		return this.required;
 	}
 
 	/**
-	 * Returns what was deleted of the latest snapshot.
-	 * @return the snapshot, its digest or their directory; null if nothing is missing, or
-	 * if another snapshot is on its way
+	 * Returns the deleted part of the latest snapshot.
+	 * @return the snapshot file, its MD5 file or their directory; null if nothing is
+	 * missing, or if a new snapshot is already required
 	 */
 	@Nullable Path missingFile() {
 		Path snapshots = Objects.requireNonNull(this.directory).getStateMachineDir().toPath();
@@ -244,8 +246,8 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Has a snapshot written in the place of one that was deleted.
-	 * @throws IOException if their directory cannot be made
+	 * Requests a new snapshot in place of a deleted one, or rewrites a deleted MD5 file.
+	 * @throws IOException if the directory or the MD5 file cannot be written
 	 */
 	void replaceMissing() throws IOException {
 		DurableFiles.createDirectories(Objects.requireNonNull(this.directory).getStateMachineDir().toPath());
@@ -268,9 +270,11 @@ class SnapshotStore {
 	 */
 	long take(TermIndex termIndex, int level, Supplier<Iterator<SnapshotPart>> capture) {
 		long durable = this.durableIndex;
-		// Ratis asks until it is told of a snapshot, and then knows whether one is due.
-		boolean news = durable > this.reportedIndex;
-		this.reportedIndex = (news || isPausing()) ? durable : takeNow(termIndex, level, capture);
+		// Ratis has no asynchronous snapshots: it calls again after each entry until it
+		// gets a newer index. Return that index first, so that Ratis can decide whether
+		// another snapshot is due. Needed up to Ratis 3.3.0.
+		boolean unreported = durable > this.reportedIndex;
+		this.reportedIndex = (unreported || isPausing()) ? durable : takeNow(termIndex, level, capture);
 		return this.reportedIndex;
 	}
 
@@ -286,7 +290,7 @@ class SnapshotStore {
 		if (!this.writing && (termIndex.getIndex() > durable || this.required)) {
 			this.writing = true;
 			this.begunBytes = this.appliedBytes.get();
-			Iterator<SnapshotPart> parts = this.pace.walk(capture.get());
+			Iterator<SnapshotPart> parts = this.throttle.walk(capture.get());
 			CompletableFuture<Long> written = new CompletableFuture<>();
 			this.lastWrite = written;
 			this.executor.execute(() -> write(termIndex, level, parts, written));
@@ -298,14 +302,14 @@ class SnapshotStore {
 		long begin = System.nanoTime();
 		File file = this.storage.getSnapshotFile(termIndex.getTerm(), termIndex.getIndex());
 		Path target = file.toPath();
-		boolean whole = false;
+		boolean complete = false;
 		try {
-			// The reserve is there for this: without the snapshot, the log stays for
-			// good.
+			// The disk's reserve exists for this case: without the snapshot, the log
+			// could never be purged.
 			boolean unknown = this.sizeUnknown;
 			this.sizeUnknown = false;
-			FreeSpace available = (this.required || uncoveredBytes() >= WORTH_THE_RESERVE) ? this.room.withReserve()
-					: this.room;
+			FreeSpace available = (this.required || uncoveredBytes() >= MIN_BYTES_TO_USE_RESERVE)
+					? this.freeSpace.withReserve() : this.freeSpace;
 			available.require((unknown) ? 0 : this.counts.bytes());
 			MD5Hash md5 = MD5Hash.newInstance(SnapshotFile.write(target, level, parts, (bytes) -> {
 				if (this.abandoned) {
@@ -314,7 +318,7 @@ class SnapshotStore {
 				available.require(bytes);
 			}));
 			MD5FileUtil.saveMD5File(file, md5);
-			whole = true;
+			complete = true;
 			DurableFiles.forceDirectoryOf(target);
 			this.storage.updateLatestSnapshot(
 					new SingleFileSnapshotInfo(new FileInfo(target, md5), termIndex.getTerm(), termIndex.getIndex()));
@@ -325,12 +329,12 @@ class SnapshotStore {
 			this.afterEach.run();
 		}
 		catch (IOException | RuntimeException ex) {
-			this.pauseEnd = System.nanoTime() + PAUSE;
+			this.retryAt = System.nanoTime() + RETRY_DELAY_NANOS;
 			this.problem = "The snapshot at " + termIndex + " could not be written: " + ex;
 			if (!this.abandoned) {
 				this.counts.failed();
 				logger.error("Snapshot at {} could not be written; the log is kept", termIndex, ex);
-				if (!whole) {
+				if (!complete) {
 					discard(target);
 				}
 			}
@@ -348,14 +352,15 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Takes note that an entry was applied. Called by the apply thread.
-	 * @param bytes what it counts for
-	 * @param hurry whether work in the background is not to leave time for more entries
+	 * Counts an applied entry. Called by the apply thread.
+	 * @param bytes the size of the entry, including its overhead
+	 * @param hurry whether a snapshot in progress should run at full speed instead of
+	 * being throttled
 	 */
 	void applied(long bytes, boolean hurry) {
 		this.appliedBytes.addAndGet(bytes);
 		if (!hurry) {
-			this.pace.applied();
+			this.throttle.applied();
 		}
 	}
 
@@ -382,29 +387,31 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Has the next snapshot tried even if one as large as the last does not fit.
+	 * Lets the next snapshot be attempted even if the disk has no room for one as large
+	 * as the last.
 	 */
 	void forgetSize() {
 		this.sizeUnknown = true;
 	}
 
 	/**
-	 * Measures the room on the disk.
-	 * @return the bytes above the reserve; negative if it is broken into
+	 * Measures the free disk space.
+	 * @return the bytes above the reserve; negative if part of the reserve is in use
 	 */
 	long spare() {
-		return this.room.spare();
+		return this.freeSpace.spare();
 	}
 
 	/**
-	 * Returns whether a snapshot has failed just now.
+	 * Returns whether the back-off after a failed snapshot is still running.
 	 */
 	boolean isPausing() {
-		return this.problem != null && System.nanoTime() - this.pauseEnd < 0;
+		return this.problem != null && System.nanoTime() - this.retryAt < 0;
 	}
 
 	/**
-	 * Sets what is done when a snapshot is durable, before anybody is told of it.
+	 * Sets a task that runs after each snapshot has become durable, before its future
+	 * completes.
 	 * @param task the task, which runs on the thread that writes snapshots
 	 */
 	void afterEach(Runnable task) {
@@ -424,9 +431,10 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Takes note of a durable snapshot. One that was begun before another was installed
-	 * may end after that; Ratis closes a division that goes back.
-	 * @param bytes what was applied up to there
+	 * Records a durable snapshot. The index never decreases: a local snapshot may finish
+	 * after a later one was installed, and Ratis closes a division whose snapshot index
+	 * goes back.
+	 * @param bytes the value of {@link #appliedBytes} at that index
 	 */
 	private synchronized void advance(long index, long bytes) {
 		this.coveredBytes = Math.max(this.coveredBytes, bytes);
@@ -434,9 +442,9 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Deletes a snapshot without a digest, which Ratis would keep forever. Needed up to
-	 * Ratis 3.3.0 (RATIS-2680).
-	 * @param target the file
+	 * Deletes a snapshot whose MD5 file could not be written. Ratis's retention does not
+	 * count such snapshots, so repeated failures would fill the disk. Needed up to Ratis
+	 * 3.3.0.
 	 */
 	private static void discard(Path target) {
 		try {
@@ -487,8 +495,8 @@ class SnapshotStore {
 	 * @param index the index of the state
 	 */
 	void computeDigest(long index, Iterator<SnapshotPart> parts) {
-		Iterator<SnapshotPart> paced = this.pace.walk(parts);
-		this.executor.execute(() -> this.digest = new StateDigest(index, SnapshotFile.digest(paced)));
+		Iterator<SnapshotPart> throttled = this.throttle.walk(parts);
+		this.executor.execute(() -> this.digest = new StateDigest(index, SnapshotFile.digest(throttled)));
 	}
 
 	@Nullable StateDigest digest() {
@@ -504,7 +512,8 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Breaks off the snapshot that is being written, since the next division writes one.
+	 * Aborts the snapshot in progress, because the next division takes over the state and
+	 * writes its own.
 	 */
 	void abandon() {
 		this.abandoned = true;
@@ -522,16 +531,17 @@ class SnapshotStore {
 	}
 
 	/**
-	 * Answers from a field. Ratis asks several times for each append, and would list the
-	 * directory each time until there is a snapshot. Needed up to Ratis 3.3.0.
+	 * Also caches the absence of a snapshot. Ratis asks for the latest snapshot several
+	 * times for each append, and would list the directory each time until there is one.
+	 * Needed up to Ratis 3.3.0.
 	 */
 	private static final class CachingStorage extends SimpleStateMachineStorage {
 
 		private volatile @Nullable SingleFileSnapshotInfo latest;
 
-		private volatile @Nullable SingleFileSnapshotInfo cleanedBehind;
+		private volatile @Nullable SingleFileSnapshotInfo latestAtLastCleanup;
 
-		private volatile int cleanedTo;
+		private volatile int retainedAtLastCleanup;
 
 		@Override
 		public synchronized @Nullable SingleFileSnapshotInfo updateLatestSnapshot(
@@ -544,7 +554,7 @@ class SnapshotStore {
 
 		synchronized void assume(SingleFileSnapshotInfo info) {
 			this.latest = info;
-			this.cleanedBehind = info;
+			this.latestAtLastCleanup = info;
 		}
 
 		@Override
@@ -552,15 +562,15 @@ class SnapshotStore {
 			return this.latest;
 		}
 
-		// Ratis also calls this after each entry while a snapshot is written, and would
-		// warn that its digest is missing.
+		// While a snapshot is being written, Ratis calls this after each entry, and would
+		// warn each time that its MD5 file is missing.
 		@Override
 		public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
 			SingleFileSnapshotInfo current = this.latest;
-			if (current != this.cleanedBehind || policy.getNumSnapshotsRetained() < this.cleanedTo) {
+			if (current != this.latestAtLastCleanup || policy.getNumSnapshotsRetained() < this.retainedAtLastCleanup) {
 				super.cleanupOldSnapshots(policy);
-				this.cleanedTo = policy.getNumSnapshotsRetained();
-				this.cleanedBehind = current;
+				this.retainedAtLastCleanup = policy.getNumSnapshotsRetained();
+				this.latestAtLastCleanup = current;
 			}
 		}
 

@@ -22,25 +22,26 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
- * Slows down a walk through the whole state while entries are applied. All members write
- * snapshots and compute digests at the same index, so that none has a processor free to
- * answer for the others.
+ * Throttles an iteration over the whole state while entries are being applied. All
+ * members write snapshots and compute digests at the same index, so without throttling no
+ * majority would have a processor free for requests.
  */
 final class SnapshotThrottle {
 
-	private static final long WORK = TimeUnit.MICROSECONDS.toNanos(500);
+	private static final long WORK_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
 
-	private static final long REST = TimeUnit.MILLISECONDS.toNanos(8);
-
-	/**
-	 * For how long after an entry more are expected.
-	 */
-	private static final long BUSY = TimeUnit.MILLISECONDS.toNanos(100);
+	private static final long SLEEP_NANOS = TimeUnit.MILLISECONDS.toNanos(8);
 
 	/**
-	 * After how long a walk rests no more: the log grows, and a caller may wait.
+	 * For how long after an entry the state machine counts as busy.
 	 */
-	private static final long LIMIT = TimeUnit.SECONDS.toNanos(15);
+	private static final long BUSY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	/**
+	 * An iteration that has taken this long is no longer throttled, because the log grows
+	 * meanwhile and a caller may be waiting.
+	 */
+	private static final long MAX_THROTTLED_NANOS = TimeUnit.SECONDS.toNanos(15);
 
 	private final LongSupplier clock;
 
@@ -55,22 +56,21 @@ final class SnapshotThrottle {
 	}
 
 	/**
-	 * Takes note that an entry was applied.
+	 * Records that an entry was applied.
 	 */
 	void applied() {
-		this.busyUntil = this.clock.getAsLong() + BUSY;
+		this.busyUntil = this.clock.getAsLong() + BUSY_NANOS;
 	}
 
 	/**
-	 * Begins a walk.
-	 * @param <T> the type of the parts
-	 * @return the same parts, with rests between them
+	 * Returns an iterator over the same parts that sleeps between them while the state
+	 * machine is busy.
 	 */
 	<T> Iterator<T> walk(Iterator<T> parts) {
 		long begin = this.clock.getAsLong();
 		return new Iterator<>() {
 
-			private long rested = begin;
+			private long lastSleepEnd = begin;
 
 			@Override
 			public boolean hasNext() {
@@ -80,9 +80,10 @@ final class SnapshotThrottle {
 			@Override
 			public T next() {
 				long now = SnapshotThrottle.this.clock.getAsLong();
-				if (now - this.rested >= WORK && now - SnapshotThrottle.this.busyUntil < 0 && now - begin < LIMIT) {
-					SnapshotThrottle.this.sleep.accept(REST);
-					this.rested = SnapshotThrottle.this.clock.getAsLong();
+				if (now - this.lastSleepEnd >= WORK_NANOS && now - SnapshotThrottle.this.busyUntil < 0
+						&& now - begin < MAX_THROTTLED_NANOS) {
+					SnapshotThrottle.this.sleep.accept(SLEEP_NANOS);
+					this.lastSleepEnd = SnapshotThrottle.this.clock.getAsLong();
 				}
 				return parts.next();
 			}

@@ -19,37 +19,36 @@ package io.github.atomixspring.internal.raft;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a member takes part in name only, and what helps.
+ * A member that exchanges heartbeats but makes no progress, and the remedy.
  *
- * @param remedy what helps
- * @param problem what is wrong, the same text for as long as it lasts
- * @param successor the peer that is to lead instead, or null
+ * @param problem what is wrong; the text stays the same for as long as the stall lasts
+ * @param successor the peer that should become the leader, or null
  */
 public record Stall(Remedy remedy, String problem, @Nullable String successor) {
 
 	/**
-	 * What helps.
+	 * What the member can do about a stall.
 	 */
 	public enum Remedy {
 
 		/**
-		 * Nothing that the member could do.
+		 * The member can only report the problem.
 		 */
 		NONE,
 
 		/**
-		 * Another member leads.
+		 * Transfer the leadership to another member.
 		 */
 		HAND_OVER,
 
 		/**
-		 * The server is built again.
+		 * Restart the Ratis server.
 		 */
 		RESTART,
 
 		/**
-		 * The server is built again, unless its log waits for the disk: another server
-		 * would have to wait, too.
+		 * Restart the Ratis server, unless its log worker is blocked on the disk, where a
+		 * new server would block too.
 		 */
 		REOPEN_LOG
 

@@ -28,34 +28,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the term and vote of a member again when they are lost. Ratis leaves an empty
- * file in the place of the last one when it cannot write a new one, because the disk is
- * full. Needed up to Ratis 3.3.0.
+ * Recovers from the loss of a member's term and vote. When the disk is full, Ratis
+ * replaces its metadata file with an empty one. Needed up to Ratis 3.3.0.
  * <p>
- * The new term is greater than any in which the member can have taken part, and has no
- * vote, so that two votes in one term are impossible. It exceeds by {@link #ELECTIONS}
- * <ul>
- * <li>the terms in which it has voted for others: {@link VoteGuard} marks them before the
- * vote leaves;</li>
- * <li>those in which it has led: {@link RatisStateMachine} marks them before it sends
- * anything. A vote for itself in another term is worth nothing, since the server that
- * counted is gone;</li>
- * <li>that of the last entry in its log, so that it takes nothing from leaders which were
- * replaced before.</li>
- * </ul>
- * Releases that make no marks can have voted in later terms than those: in as many as
- * there were elections since. The distance covers them.
+ * The recovered term has no vote and is greater than any term in which the member can
+ * have voted, so it cannot vote twice in one term. It exceeds each of the following by
+ * {@link #ELECTIONS}.
+ * <p>
+ * First, the last term in which the member voted for another, which {@link VoteGuard}
+ * records before the vote is sent. Second, the last term in which it was the leader,
+ * which {@link RatisStateMachine} records before it sends anything. A vote for itself in
+ * a lost election does not matter, as the server that counted it is gone. Third, the term
+ * of its last log entry, so that it rejects leaders that were deposed before.
+ * <p>
+ * Earlier releases record no such terms, and may have voted in as many later terms as
+ * there were elections since the last entry. The margin covers those.
  */
 final class TermRecovery {
 
 	/**
-	 * More elections than a cluster can hold from one entry of a log to the next: with
-	 * ten each second it would take three years.
+	 * More elections than a cluster can hold between two log entries: at ten a second,
+	 * they would take three years.
 	 */
 	static final long ELECTIONS = 1_000_000_000;
 
 	/**
-	 * The file of Ratis with the term and vote, in the directory of the log.
+	 * The name of Ratis's file with the term and vote, in the log directory.
 	 */
 	static final String FILE = "raft-meta";
 
@@ -69,8 +67,8 @@ final class TermRecovery {
 	}
 
 	/**
-	 * Checks the term of a member, and writes another one if it is lost.
-	 * @param group the directory of the group, which has the file
+	 * Checks the metadata file of a member, and writes a safe term if it is unreadable.
+	 * @param group the directory of the Raft group
 	 * @throws IOException if a file cannot be read or written
 	 */
 	static void recover(Path group) throws IOException {
@@ -100,8 +98,7 @@ final class TermRecovery {
 	}
 
 	/**
-	 * Returns what the file contains.
-	 * @param metadata the term and vote
+	 * Returns the content of the metadata file for a term and vote.
 	 */
 	static SnapshotFile.Content content(RaftStorageMetadata metadata) {
 		Properties properties = new Properties();

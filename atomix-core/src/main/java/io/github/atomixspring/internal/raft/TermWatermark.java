@@ -28,9 +28,10 @@ import java.util.zip.CRC32;
 import io.github.atomixspring.internal.storage.DurableFiles;
 
 /**
- * The greatest term in which a member has voted for others, or has led, in a file of its
- * own beside the log. It has two places, of which the older one is written over: that
- * needs no room on the disk, and leaves the other one whole whatever happens.
+ * The greatest term in which a member has voted for another or has been the leader, in a
+ * file beside the log. The file has two slots, and each update overwrites the older one.
+ * An update therefore needs no free disk space, and a torn write leaves the other slot
+ * intact.
  */
 final class TermWatermark {
 
@@ -39,9 +40,9 @@ final class TermWatermark {
 	private static final String LED = "atomix.led";
 
 	/**
-	 * Far enough from each other that no disk writes both at once.
+	 * The distance of the slots, which puts them into different disk blocks.
 	 */
-	private static final int PLACE_BYTES = 4096;
+	private static final int SLOT_BYTES = 4096;
 
 	private static final int LENGTH = 2 * Long.BYTES;
 
@@ -55,25 +56,24 @@ final class TermWatermark {
 	}
 
 	/**
-	 * Returns the mark of the votes for others.
-	 * @param group the directory of the group
+	 * Returns the watermark of votes for other members, in the directory of a Raft group.
 	 */
 	static TermWatermark ofVotes(Path group) {
 		return new TermWatermark(group, VOTED);
 	}
 
 	/**
-	 * Returns the mark of the leaderships.
-	 * @param group the directory of the group
+	 * Returns the watermark of terms as the leader, in the directory of a Raft group.
 	 */
 	static TermWatermark ofLeaderships(Path group) {
 		return new TermWatermark(group, LED);
 	}
 
 	/**
-	 * Raises the mark durably, if it is lower, and makes the vote durable that Ratis has
-	 * just written: it forces the file, but not its name.
-	 * @throws IOException if something cannot be written
+	 * Raises the watermark durably, if it is lower. Also makes the vote durable that
+	 * Ratis has just written: Ratis forces the file, but not the directory after renaming
+	 * it. Needed up to Ratis 3.3.0.
+	 * @throws IOException if a file cannot be written
 	 */
 	synchronized void raise(long term) throws IOException {
 		DurableFiles.forceDirectory(this.log);
@@ -81,13 +81,13 @@ final class TermWatermark {
 		try (FileChannel channel = DurableFiles.open(this.file,
 				Set.of(StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE))) {
 			long first = read(channel, 0);
-			long second = read(channel, PLACE_BYTES);
+			long second = read(channel, SLOT_BYTES);
 			if (isNew) {
-				// Takes the room that it will ever need.
-				write(channel, PLACE_BYTES, 0);
+				// Allocates both slots now, so that later updates succeed on a full disk.
+				write(channel, SLOT_BYTES, 0);
 			}
 			if (term > Math.max(first, second)) {
-				write(channel, (first <= second) ? 0 : PLACE_BYTES, term);
+				write(channel, (first <= second) ? 0 : SLOT_BYTES, term);
 				channel.force(true);
 			}
 		}
@@ -97,16 +97,16 @@ final class TermWatermark {
 	}
 
 	/**
-	 * Reads the mark.
+	 * Reads the watermark.
 	 * @return the term, or 0 if there is none
-	 * @throws IOException if it cannot be read
+	 * @throws IOException if the file cannot be read
 	 */
 	long read() throws IOException {
 		if (!Files.exists(this.file)) {
 			return 0;
 		}
 		try (FileChannel channel = FileChannel.open(this.file, StandardOpenOption.READ)) {
-			return Math.max(0, Math.max(read(channel, 0), read(channel, PLACE_BYTES)));
+			return Math.max(0, Math.max(read(channel, 0), read(channel, SLOT_BYTES)));
 		}
 	}
 

@@ -35,7 +35,8 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
- * Lets a vote out only when its term is marked: {@link TermRecovery} says what for.
+ * Records the term of a granted vote in a {@link TermWatermark} before the reply is sent,
+ * so that {@link TermRecovery} can choose a safe term later. Needed up to Ratis 3.3.0.
  */
 final class VoteGuard implements ServerInterceptor {
 
@@ -43,7 +44,7 @@ final class VoteGuard implements ServerInterceptor {
 
 	private final Function<String, Path> directories;
 
-	private final Map<String, TermWatermark> marks = new ConcurrentHashMap<>();
+	private final Map<String, TermWatermark> watermarks = new ConcurrentHashMap<>();
 
 	/**
 	 * Creates a guard.
@@ -59,49 +60,46 @@ final class VoteGuard implements ServerInterceptor {
 		if (!REQUEST_VOTE.equals(call.getMethodDescriptor().getFullMethodName())) {
 			return next.startCall(call, headers);
 		}
-		Ballot<Q, A> ballot = new Ballot<>(call);
-		return new SimpleForwardingServerCallListener<>(next.startCall(ballot, headers)) {
+		VoteCall<Q, A> voteCall = new VoteCall<>(call);
+		return new SimpleForwardingServerCallListener<>(next.startCall(voteCall, headers)) {
 
 			@Override
 			public void onMessage(Q message) {
-				ballot.binding = message instanceof RequestVoteRequestProto request && !request.getPreVote();
+				voteCall.realVote = message instanceof RequestVoteRequestProto request && !request.getPreVote();
 				super.onMessage(message);
 			}
 
 		};
 	}
 
-	private void mark(RequestVoteReplyProto vote) throws IOException {
+	private void recordTerm(RequestVoteReplyProto vote) throws IOException {
 		String group = ProtoUtils.toRaftGroupId(vote.getServerReply().getRaftGroupId()).getUuid().toString();
-		this.marks.computeIfAbsent(group, (id) -> TermWatermark.ofVotes(this.directories.apply(id)))
+		this.watermarks.computeIfAbsent(group, (id) -> TermWatermark.ofVotes(this.directories.apply(id)))
 			.raise(vote.getTerm());
 	}
 
 	/**
-	 * A call for a vote.
-	 *
-	 * @param <Q> the type of the request
-	 * @param <A> the type of the answer
+	 * A RequestVote call.
 	 */
-	private final class Ballot<Q, A> extends SimpleForwardingServerCall<Q, A> {
+	private final class VoteCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
 
 		/**
-		 * Whether it is a real vote, not one that only asks for the prospects.
+		 * Whether the request is for a real vote, and not for a pre-vote.
 		 */
-		private volatile boolean binding;
+		private volatile boolean realVote;
 
-		Ballot(ServerCall<Q, A> call) {
+		VoteCall(ServerCall<Q, A> call) {
 			super(call);
 		}
 
 		@Override
 		public void sendMessage(A message) {
-			if (this.binding && message instanceof RequestVoteReplyProto vote && vote.getServerReply().getSuccess()) {
+			if (this.realVote && message instanceof RequestVoteReplyProto vote && vote.getServerReply().getSuccess()) {
 				try {
-					mark(vote);
+					recordTerm(vote);
 				}
 				catch (IOException ex) {
-					// Ratis answers with it.
+					// Ratis catches this, and fails the call with it.
 					throw Status.UNAVAILABLE.withDescription("the vote cannot be marked: " + ex)
 						.withCause(ex)
 						.asRuntimeException();

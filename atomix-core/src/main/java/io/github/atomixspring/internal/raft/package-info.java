@@ -15,12 +15,11 @@
  */
 
 /**
- * The consensus by Ratis, and what works around its bugs. Internal: public only for the
- * other packages of this library.
+ * The Raft consensus, by Apache Ratis, and the workarounds for its defects. Internal:
+ * public only for the other packages of this library.
  * <p>
- * Each workaround says up to which release of Ratis it is needed, also the few that stand
- * in other packages beside what they repair. So an upgrade begins with a search for the
- * number of the release before.
+ * Each workaround, here and in other packages, says up to which release of Ratis it is
+ * needed, and has an entry in {@code docs/ratis.md}.
  */
 @NullMarked
 package io.github.atomixspring.internal.raft;
