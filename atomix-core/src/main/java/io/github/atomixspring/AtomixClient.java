@@ -67,15 +67,16 @@ public final class AtomixClient extends AbstractNode {
 			.toList());
 		this.config = config;
 		this.registry = null;
-		this.probe = ClusterProbe.ofMembers(config.cluster(), config.node(), tls, members, clusterId::get);
+		this.probe = ClusterProbe.ofMembers(config.cluster(), config.node(), tls, config.scheduler(), members,
+				clusterId::get);
 	}
 
 	private AtomixClient(SessionConfig config, RegistryConnector registry, @Nullable TlsConfig tls) {
 		super(List.of(new SessionClient(config, registry, null)));
 		this.config = config;
 		this.registry = registry;
-		this.probe = ClusterProbe.ofVoters(config.cluster(), config.node(), tls, () -> registry.status().voters(),
-				registry::clusterId);
+		this.probe = ClusterProbe.ofVoters(config.cluster(), config.node(), tls, config.scheduler(),
+				() -> registry.status().voters(), registry::clusterId);
 	}
 
 	/**

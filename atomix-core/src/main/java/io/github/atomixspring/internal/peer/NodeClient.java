@@ -30,12 +30,14 @@ import io.github.atomixspring.internal.link.GrpcTls;
 import io.github.atomixspring.internal.link.PeerProblemException;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ProtocolException;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
+import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.MetadataUtils;
@@ -71,6 +73,8 @@ public final class NodeClient implements AutoCloseable, TermClient {
 
 	private final CallThreads threads;
 
+	private final Scheduler scheduler;
+
 	private final Map<String, Connection> connections = new ConcurrentHashMap<>();
 
 	private volatile boolean closed;
@@ -80,7 +84,8 @@ public final class NodeClient implements AutoCloseable, TermClient {
 	 * @param node the id of the node that asks
 	 * @param tls protects the connections, or null for plain text
 	 */
-	public NodeClient(String node, @Nullable TlsConfig tls) {
+	public NodeClient(String node, @Nullable TlsConfig tls, Scheduler scheduler) {
+		this.scheduler = scheduler;
 		this.threads = new CallThreads("atomix-calls-" + node);
 		Metadata headers = new Metadata();
 		headers.put(NODE, node);
@@ -123,7 +128,7 @@ public final class NodeClient implements AutoCloseable, TermClient {
 	 * @param timeout how long to wait
 	 * @return the answer; fails if the member does not know such requests
 	 */
-	public CompletableFuture<ChangeReply> comeBack(Member member, ReturnRequest request, Duration timeout) {
+	public CompletableFuture<ChangeReply> rejoin(Member member, ReturnRequest request, Duration timeout) {
 		return call(member, NodeService.RETURN, NodeService.RETURN_REQUEST.encode(request), NodeService.CHANGE_REPLY,
 				timeout);
 	}
@@ -213,7 +218,8 @@ public final class NodeClient implements AutoCloseable, TermClient {
 			future.completeExceptionally(new IllegalStateException("closed"));
 			return future;
 		}
-		Connection connection = this.connections.computeIfAbsent(address, (key) -> new Connection(open(key)));
+		Connection connection = this.connections.computeIfAbsent(address,
+				(key) -> new Connection(open(key), this.scheduler.nanoTime()));
 		ManagedChannel channel = connection.channel;
 		if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
 			// The back-off of gRPC grows to two minutes: too long for members that start
@@ -225,14 +231,22 @@ public final class NodeClient implements AutoCloseable, TermClient {
 				new Completer<>(address, this.ssl != null, future, wire));
 		future.whenComplete((answer, failure) -> {
 			if (failure == null) {
-				connection.heardAt = System.nanoTime();
+				connection.heardAt = this.scheduler.nanoTime();
 			}
-			else if (connection.isSilent() && this.connections.remove(address, connection)) {
+			else if (connection.isSilent(this.scheduler.nanoTime()) && this.connections.remove(address, connection)) {
 				// Others may still wait for an answer that takes longer.
 				channel.shutdown();
 			}
 		});
 		return future;
+	}
+
+	/**
+	 * Returns whether a call failed because the other member runs a release that does not
+	 * know the request.
+	 */
+	public static boolean isUnimplemented(Throwable failure) {
+		return Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED;
 	}
 
 	private ManagedChannel open(String address) {
@@ -264,14 +278,15 @@ public final class NodeClient implements AutoCloseable, TermClient {
 		/**
 		 * When the last answer came, or when it was opened.
 		 */
-		private volatile long heardAt = System.nanoTime();
+		private volatile long heardAt;
 
-		Connection(ManagedChannel channel) {
+		Connection(ManagedChannel channel, long now) {
+			this.heardAt = now;
 			this.channel = channel;
 		}
 
-		boolean isSilent() {
-			return System.nanoTime() - this.heardAt > MAX_SILENCE;
+		boolean isSilent(long now) {
+			return now - this.heardAt > MAX_SILENCE;
 		}
 
 	}

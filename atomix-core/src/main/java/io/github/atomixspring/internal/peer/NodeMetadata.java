@@ -80,6 +80,13 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 				List.of(), partitions, FeatureLevel.BASE, JoinRequest.AS_BEFORE);
 	}
 
+	/**
+	 * Returns whether this member belongs to the cluster that a request names.
+	 */
+	public boolean belongsTo(String name, String id) {
+		return ClusterNames.areSame(name, this.cluster) && id.equals(this.clusterId);
+	}
+
 	private static int formatOf(int partitions, int level) {
 		if (level > FeatureLevel.BASE) {
 			return level + 1;

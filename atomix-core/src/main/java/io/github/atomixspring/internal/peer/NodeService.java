@@ -189,7 +189,7 @@ public final class NodeService {
 							() -> handler.change(CHANGE_REQUEST.decode(bytes)))))
 			.addMethod(RETURN,
 					ServerCalls.asyncUnaryCall((bytes, observer) -> answer(observer, CHANGE_REPLY,
-							() -> CompletableFuture.completedFuture(handler.comeBack(RETURN_REQUEST.decode(bytes))))))
+							() -> CompletableFuture.completedFuture(handler.rejoin(RETURN_REQUEST.decode(bytes))))))
 			.addMethod(BACKUP,
 					ServerCalls.asyncUnaryCall((bytes, observer) -> answer(observer, BACKUP_REPLY,
 							() -> handler.backup(BACKUP_REQUEST.decode(bytes)))))
@@ -264,7 +264,7 @@ public final class NodeService {
 		 * @param request the request of the leader
 		 * @return whether it will
 		 */
-		ChangeReply comeBack(ReturnRequest request);
+		ChangeReply rejoin(ReturnRequest request);
 
 		/**
 		 * Does what a backup needs of this member, which leads a partition.

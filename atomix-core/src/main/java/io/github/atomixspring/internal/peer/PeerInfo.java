@@ -16,17 +16,8 @@
 
 package io.github.atomixspring.internal.peer;
 
-import java.util.Collection;
-import java.util.Comparator;
-import java.util.List;
-import java.util.stream.Stream;
-
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.server.RaftConfiguration;
-import org.apache.ratis.server.RaftServer;
 
 /**
  * A peer of the consensus: one incarnation of a node.
@@ -51,61 +42,6 @@ public record PeerInfo(String id, String address, boolean listener) {
 
 	public PeerInfo(String id, String address) {
 		this(id, address, false);
-	}
-
-	/**
-	 * Returns the peers of a configuration, those without a vote as well.
-	 * @return the peers, in the order of their ids; none if there are no voters, which
-	 * means that this member has yet to hear of the cluster
-	 */
-	public static List<PeerInfo> listOf(RaftConfiguration configuration) {
-		Collection<RaftPeer> voters = configuration.getCurrentPeers();
-		if (voters.isEmpty()) {
-			return List.of();
-		}
-		return Stream
-			.concat(voters.stream().map((peer) -> of(peer, false)),
-					configuration.getCurrentPeers(RaftPeerRole.LISTENER).stream().map((peer) -> of(peer, true)))
-			.sorted(Comparator.comparing(PeerInfo::id))
-			.toList();
-	}
-
-	private static PeerInfo of(RaftPeer peer, boolean listener) {
-		return new PeerInfo(peer.getId().toString(), peer.getAddress(), listener);
-	}
-
-	/**
-	 * Returns whether a peer is part of a configuration, with or without a vote.
-	 * @param peer the id of the peer
-	 */
-	public static boolean contains(RaftConfiguration configuration, String peer) {
-		return listOf(configuration).stream().anyMatch((other) -> other.id().equals(peer));
-	}
-
-	/**
-	 * Returns whether the members of a configuration are being changed.
-	 * @return whether it is the one on the way from the old to the new members
-	 */
-	public static boolean isChanging(RaftConfiguration configuration) {
-		return !configuration.getPreviousPeers().isEmpty();
-	}
-
-	/**
-	 * Returns whether the members of a partition are those of its configuration for good.
-	 * @return whether that is committed, and none is on the way from old to new members
-	 */
-	public static boolean isSettled(RaftServer.Division division) {
-		RaftConfiguration configuration = division.getRaftConf();
-		return !isChanging(configuration)
-				&& configuration.getLogEntryIndex() <= division.getRaftLog().getLastCommittedIndex();
-	}
-
-	/**
-	 * Returns whether the member of a division has no vote.
-	 * @return whether it is a listener for good
-	 */
-	public static boolean isListener(RaftServer.Division division) {
-		return isSettled(division) && division.getRaftConf().getPeer(division.getId(), RaftPeerRole.LISTENER) != null;
 	}
 
 	/**

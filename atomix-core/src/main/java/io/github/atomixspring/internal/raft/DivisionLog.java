@@ -142,7 +142,7 @@ class DivisionLog implements RaftLogAccess {
 	}
 
 	List<String> memberAddresses() {
-		return PeerInfo.listOf(this.division.getRaftConf()).stream().map(PeerInfo::address).toList();
+		return RatisPeers.listOf(this.division.getRaftConf()).stream().map(PeerInfo::address).toList();
 	}
 
 	/**

@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.DivisionInfo;
@@ -43,18 +43,18 @@ import org.jspecify.annotations.Nullable;
  * @param committed the index up to which its log is committed
  * @param others the other voters; empty if it does not lead
  */
-public record DivisionProgress(RaftPeerRole role, boolean campaigning, long start, long last, long flushed,
-		long committed, List<Voter> others) {
+public record DivisionProgress(Role role, boolean campaigning, long start, long last, long flushed, long committed,
+		List<Voter> others) {
 
 	/**
 	 * Looks at a division. May wait for its log.
 	 * @param campaigning whether an election of its own is under way
 	 * @return its progress, or null if the members are being changed at the moment
 	 */
-	public static @Nullable DivisionProgress of(RaftServer.Division division, boolean campaigning) {
+	static @Nullable DivisionProgress of(RaftServer.Division division, boolean campaigning) {
 		DivisionInfo info = division.getInfo();
-		RaftPeerRole role = info.getCurrentRole();
-		List<Voter> others = (role == RaftPeerRole.LEADER) ? others(division) : List.of();
+		Role role = DivisionStatus.role(info.getCurrentRole());
+		List<Voter> others = (role == Role.LEADER) ? others(division) : List.of();
 		if (others == null) {
 			return null;
 		}
@@ -73,8 +73,8 @@ public record DivisionProgress(RaftPeerRole role, boolean campaigning, long star
 		List<ServerRpcProto> followers = info.getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
 		long[] matches = info.getFollowerMatchIndices();
 		long[] nexts = info.getFollowerNextIndices();
-		if (PeerInfo.isChanging(configuration) || matches == null || nexts == null || matches.length != followers.size()
-				|| nexts.length != followers.size()) {
+		if (RatisPeers.isChanging(configuration) || matches == null || nexts == null
+				|| matches.length != followers.size() || nexts.length != followers.size()) {
 			return null;
 		}
 		Set<String> voters = configuration.getCurrentPeers()

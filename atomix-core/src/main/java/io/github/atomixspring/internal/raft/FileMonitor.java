@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.runtime.Interval;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
@@ -47,22 +48,28 @@ public final class FileMonitor {
 	private static final String ADVICE = "If a cleaner of temporary files did that, set atomix.storage.directory"
 			+ " to a directory that it leaves alone";
 
-	private final Interval checkTimer = new Interval(TimeUnit.SECONDS.toNanos(1), System::nanoTime);
+	private final Interval checkTimer;
 
-	private final Interval touchTimer = new Interval(TimeUnit.MINUTES.toNanos(10), System::nanoTime);
+	private final Interval touchTimer;
 
-	private final Interval failureLog = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+	private final Interval failureLog;
 
 	private final StorageDirectory storage;
 
 	private final Carryover carryover;
+
+	private final Scheduler scheduler;
 
 	/**
 	 * Creates an instance.
 	 * @param storage the directory of the member
 	 * @param carryover that of its first partition
 	 */
-	public FileMonitor(StorageDirectory storage, Carryover carryover) {
+	public FileMonitor(StorageDirectory storage, Carryover carryover, Scheduler scheduler) {
+		this.scheduler = scheduler;
+		this.checkTimer = new Interval(TimeUnit.SECONDS.toNanos(1), scheduler::nanoTime);
+		this.touchTimer = new Interval(TimeUnit.MINUTES.toNanos(10), scheduler::nanoTime);
+		this.failureLog = new Interval(TimeUnit.MINUTES.toNanos(1), scheduler::nanoTime);
 		this.storage = storage;
 		this.carryover = carryover;
 	}
@@ -151,12 +158,12 @@ public final class FileMonitor {
 	}
 
 	// Cleaners go by age. This opens no file, which would release its lock.
-	private static void touch(File file) {
+	private void touch(File file) {
 		File[] children = (Files.isSymbolicLink(file.toPath())) ? null : file.listFiles();
 		if (children != null) {
-			Stream.of(children).forEach(FileMonitor::touch);
+			Stream.of(children).forEach(this::touch);
 		}
-		if (!file.setLastModified(System.currentTimeMillis())) {
+		if (!file.setLastModified(this.scheduler.wallMillis())) {
 			logger.trace("{} was not touched", file);
 		}
 	}

@@ -21,11 +21,9 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.github.atomixspring.internal.peer.PeerInfo;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Closes the connections to peers that have left. Ratis keeps them, and goes on dialing
@@ -43,10 +41,11 @@ public final class FormerPeers {
 
 	/**
 	 * Looks who has left since the last look.
-	 * @param division the only division of the server, if it has one
+	 * @param server a server with at most one partition
 	 */
-	public void advance(RaftServer.@Nullable Division division) {
-		if (division == null || !PeerInfo.isSettled(division)) {
+	public void advance(RaftNode server) {
+		RaftServer.Division division = server.division();
+		if (division == null || !DivisionStatus.of(division).isSettled()) {
 			return;
 		}
 		Set<RaftPeerId> gone = new HashSet<>(this.known);

@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.raft;
 
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.internal.peer.PeerInfo;
 import org.apache.ratis.proto.RaftProtos.FollowerInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * since it stands for election then; a listener of Ratis never does. Needed up to Ratis
  * 3.3.0.
  */
-public final class KnownLeader {
+final class KnownLeader {
 
 	private KnownLeader() {
 	}
@@ -42,19 +41,10 @@ public final class KnownLeader {
 	 * @return the peer that leads, or null if none is known or a listener has not heard
 	 * of it for as long as voters wait at most
 	 */
-	public static @Nullable RaftPeerId of(RaftServer.Division division) {
+	static @Nullable RaftPeerId of(RaftServer.Division division) {
 		DivisionInfo info = division.getInfo();
 		RaftPeerId leader = info.getLeaderId();
 		return (leader != null && info.getCurrentRole() == RaftPeerRole.LISTENER && isSilent(division)) ? null : leader;
-	}
-
-	/**
-	 * Returns the node of the leader of a division.
-	 * @return the id of the node, or null as above
-	 */
-	public static @Nullable String nodeOf(RaftServer.Division division) {
-		RaftPeerId leader = of(division);
-		return (leader != null) ? PeerInfo.nodeOf(leader.toString()) : null;
 	}
 
 	private static boolean isSilent(RaftServer.Division division) {

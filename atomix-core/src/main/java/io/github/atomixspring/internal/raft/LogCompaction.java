@@ -29,7 +29,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
@@ -279,7 +278,7 @@ final class LogCompaction {
 			commits.put(RaftPeerId.valueOf(info.getServer().getId()), info.getCommitIndex());
 		}
 		// A leader also names the members that it is adding.
-		PeerInfo.listOf(division.getRaftConf())
+		RatisPeers.listOf(division.getRaftConf())
 			.forEach((peer) -> commits.putIfAbsent(RaftPeerId.valueOf(peer.id()), RaftLog.INVALID_LOG_INDEX));
 		commits.remove(division.getId());
 		return commits.values().stream().min(Comparator.naturalOrder()).orElse(Long.MAX_VALUE);

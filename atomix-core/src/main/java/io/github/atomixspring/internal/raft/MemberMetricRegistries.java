@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * {@link RaftMetrics} of the member that they belong to. Metrics that belong to no member
  * are not recorded.
  */
-public class MemberMetricRegistries extends MetricRegistries {
+public final class MemberMetricRegistries extends MetricRegistries {
 
 	/**
 	 * Keyed by peer id, which is the prefix of the name of each registry.

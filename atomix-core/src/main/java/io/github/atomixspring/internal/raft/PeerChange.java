@@ -19,12 +19,12 @@ package io.github.atomixspring.internal.raft;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
 import org.apache.ratis.conf.RaftProperties;
@@ -58,7 +58,9 @@ final class PeerChange {
 
 	private final Supplier<CompletableFuture<Void>> resignation;
 
-	private final long patience;
+	private final Scheduler scheduler;
+
+	private final long silenceTimeoutMillis;
 
 	private volatile @Nullable String reason;
 
@@ -68,16 +70,17 @@ final class PeerChange {
 	 * @param before the peers before the change
 	 * @param resignation makes the division give up its leadership
 	 */
-	PeerChange(RaftServer.Division division, List<PeerInfo> before, List<PeerInfo> after,
+	PeerChange(RaftServer.Division division, List<PeerInfo> before, List<PeerInfo> after, Scheduler scheduler,
 			Supplier<CompletableFuture<Void>> resignation) {
 		this.division = division;
 		this.before = List.copyOf(before);
 		this.newcomers = after.stream().map(PeerInfo::id).collect(Collectors.toSet());
 		before.forEach((peer) -> this.newcomers.remove(peer.id()));
+		this.scheduler = scheduler;
 		this.resignation = resignation;
 		RaftProperties properties = division.getRaftServer().getProperties();
 		// Without writes Ratis itself gives up, after one election timeout less.
-		this.patience = RaftServerConfigKeys.stagingTimeout(properties).toLong(TimeUnit.MILLISECONDS)
+		this.silenceTimeoutMillis = RaftServerConfigKeys.stagingTimeout(properties).toLong(TimeUnit.MILLISECONDS)
 				+ 2 * RaftServerConfigKeys.Rpc.timeoutMax(properties).toLong(TimeUnit.MILLISECONDS);
 	}
 
@@ -99,12 +102,12 @@ final class PeerChange {
 	}
 
 	private void look(CompletableFuture<Void> change) {
-		later().execute(() -> {
+		later().thenRunAsync(() -> {
 			if (change.isDone()) {
 				return;
 			}
 			List<String> silent = followers().stream()
-				.filter((follower) -> follower.getLastRpcElapsedTimeMs() > this.patience)
+				.filter((follower) -> follower.getLastRpcElapsedTimeMs() > this.silenceTimeoutMillis)
 				.map(PeerChange::id)
 				.filter(this.newcomers::contains)
 				.toList();
@@ -115,6 +118,9 @@ final class PeerChange {
 			else {
 				look(change);
 			}
+		}).exceptionally((failure) -> {
+			logger.warn("{} cannot watch its change of members", this.division.getMemberId(), failure);
+			return null;
 		});
 	}
 
@@ -123,7 +129,7 @@ final class PeerChange {
 			return failure(failure);
 		}
 		// That is so for a moment, too, when Ratis replaces what sends the log.
-		return CompletableFuture.supplyAsync(this::unserved, later())
+		return later().thenApplyAsync((elapsed) -> unserved())
 			.thenCompose((unserved) -> (unserved.isEmpty()) ? CompletableFuture.completedFuture(null)
 					: resign("a change of members failed, after which the leader sent nothing to " + unserved))
 			.thenCompose((done) -> failure(failure));
@@ -152,8 +158,8 @@ final class PeerChange {
 	 * @return whether the peers are those of before
 	 */
 	private boolean isUnchanged() {
-		return !PeerInfo.isChanging(this.division.getRaftConf())
-				&& PeerInfo.listOf(this.division.getRaftConf()).equals(this.before);
+		return !RatisPeers.isChanging(this.division.getRaftConf())
+				&& RatisPeers.listOf(this.division.getRaftConf()).equals(this.before);
 	}
 
 	/**
@@ -166,7 +172,7 @@ final class PeerChange {
 		}
 		Set<String> served = followers().stream().map(PeerChange::id).collect(Collectors.toSet());
 		served.add(this.division.getId().toString());
-		return PeerInfo.listOf(this.division.getRaftConf())
+		return RatisPeers.listOf(this.division.getRaftConf())
 			.stream()
 			.map(PeerInfo::id)
 			.filter((peer) -> !served.contains(peer))
@@ -181,8 +187,8 @@ final class PeerChange {
 		return follower.getId().getId().toStringUtf8();
 	}
 
-	private static Executor later() {
-		return CompletableFuture.delayedExecutor(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+	private CompletableFuture<Void> later() {
+		return this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
 	}
 
 }

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.peer.TermClient;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -54,26 +55,43 @@ public final class PeerReconnector {
 	 * How long a member is silent before it is asked. Each new connection has twice as
 	 * long to prove itself as the one before: perhaps only a machine is busy.
 	 */
-	private static final long PATIENCE = TimeUnit.SECONDS.toNanos(3);
+	private static final long SILENCE_TIMEOUT = TimeUnit.SECONDS.toNanos(3);
 
-	private static final long MAX_PATIENCE = TimeUnit.SECONDS.toNanos(60);
+	private static final long MAX_SILENCE_TIMEOUT = TimeUnit.SECONDS.toNanos(60);
 
 	private final String node;
 
 	private final TermClient client;
 
+	private final Scheduler scheduler;
+
 	private final Map<RaftPeerId, Silence> silences = new HashMap<>();
 
-	public PeerReconnector(String node, TermClient client) {
+	public PeerReconnector(String node, TermClient client, Scheduler scheduler) {
+		this.scheduler = scheduler;
 		this.node = node;
 		this.client = client;
 	}
 
 	/**
 	 * Looks who is silent, and takes the next step with them.
-	 * @param divisions the divisions of this member
 	 */
-	public void advance(Collection<RaftServer.Division> divisions) {
+	public void advance(RaftNode server) {
+		advance(server.divisions());
+	}
+
+	/**
+	 * Forgets all silent peers, while this member has no vote.
+	 */
+	public void reset() {
+		advance(List.of());
+	}
+
+	private long now() {
+		return this.scheduler.nanoTime();
+	}
+
+	private void advance(Collection<RaftServer.Division> divisions) {
 		Map<RaftPeerId, Silence> before = new HashMap<>(this.silences);
 		this.silences.clear();
 		for (RaftServer.Division division : divisions) {
@@ -118,11 +136,11 @@ public final class PeerReconnector {
 
 		private final RaftPeer peer;
 
-		private final long since = System.nanoTime();
+		private final long since = now();
 
-		private long patience = PATIENCE;
+		private long timeout = SILENCE_TIMEOUT;
 
-		private long patientUntil = this.since + this.patience;
+		private long deadline = this.since + this.timeout;
 
 		private @Nullable CompletableFuture<Boolean> reconnection;
 
@@ -140,11 +158,11 @@ public final class PeerReconnector {
 			if (last != null && last.isDone()) {
 				this.reconnection = null;
 				if (last.join()) {
-					this.patience = Math.min(this.patience * 2, MAX_PATIENCE);
-					this.patientUntil = System.nanoTime() + this.patience;
+					this.timeout = Math.min(this.timeout * 2, MAX_SILENCE_TIMEOUT);
+					this.deadline = now() + this.timeout;
 				}
 			}
-			if (this.reconnection != null || System.nanoTime() - this.patientUntil < 0) {
+			if (this.reconnection != null || now() - this.deadline < 0) {
 				return;
 			}
 			if (this.told == null && division.getInfo().isLeader()) {
@@ -170,9 +188,9 @@ public final class PeerReconnector {
 		void end() {
 			RaftServer.Division division = this.told;
 			if (division != null && division.getInfo().isLeader()
-					&& PeerInfo.contains(division.getRaftConf(), this.peer.getId().toString())) {
+					&& RatisPeers.contains(division.getRaftConf(), this.peer.getId().toString())) {
 				logger.info("Member '{}' hears member '{}' again, after {} s", PeerReconnector.this.node, name(),
-						TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - this.since));
+						TimeUnit.NANOSECONDS.toSeconds(now() - this.since));
 			}
 		}
 

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.raft;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.peer.JoinRequest;
 import org.jspecify.annotations.Nullable;
@@ -34,24 +35,30 @@ public final class PendingRejoin {
 	/**
 	 * How long a member that was told to expect its removal takes one for that.
 	 */
-	private static final long PATIENCE = TimeUnit.MINUTES.toNanos(1);
+	private static final long REMOVAL_TIMEOUT = TimeUnit.MINUTES.toNanos(1);
 
-	private volatile @Nullable Wish wish;
+	private final LongSupplier nanoClock;
+
+	private volatile @Nullable Request request;
+
+	public PendingRejoin(LongSupplier nanoClock) {
+		this.nanoClock = nanoClock;
+	}
 
 	/**
 	 * The member will be removed, and is to come back then.
 	 * @param role the role in which it comes back, one of {@link JoinRequest}
 	 */
 	public void expect(int role) {
-		this.wish = new Wish(role, false, System.nanoTime());
+		this.request = new Request(role, false, this.nanoClock.getAsLong());
 	}
 
 	/**
 	 * Returns whether a removal of the member means that it is to come back.
 	 */
 	public boolean isExpected() {
-		Wish current = this.wish;
-		return current != null && System.nanoTime() - current.since() < PATIENCE;
+		Request current = this.request;
+		return current != null && this.nanoClock.getAsLong() - current.since() < REMOVAL_TIMEOUT;
 	}
 
 	/**
@@ -59,14 +66,14 @@ public final class PendingRejoin {
 	 * @param role the role in which it comes back, one of {@link JoinRequest}
 	 */
 	public void begin(int role) {
-		this.wish = new Wish(role, true, System.nanoTime());
+		this.request = new Request(role, true, this.nanoClock.getAsLong());
 	}
 
 	/**
 	 * Returns whether the member is to leave now.
 	 */
 	public boolean isDue() {
-		Wish current = this.wish;
+		Request current = this.request;
 		return current != null && current.now();
 	}
 
@@ -75,7 +82,7 @@ public final class PendingRejoin {
 	 * @return the role, one of {@link JoinRequest}
 	 */
 	public int role() {
-		Wish current = this.wish;
+		Request current = this.request;
 		return (current != null) ? current.role() : JoinRequest.AS_BEFORE;
 	}
 
@@ -83,7 +90,7 @@ public final class PendingRejoin {
 	 * The member has left, or is not to come back.
 	 */
 	public void end() {
-		this.wish = null;
+		this.request = null;
 	}
 
 	/**
@@ -93,7 +100,7 @@ public final class PendingRejoin {
 	 * @param now whether it leaves now
 	 * @param since the monotonic time at which it was told
 	 */
-	private record Wish(int role, boolean now, long since) {
+	private record Request(int role, boolean now, long since) {
 
 	}
 

@@ -57,7 +57,9 @@ import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
@@ -195,7 +197,7 @@ public final class RaftNode implements Consensus {
 
 	private static List<String> hosts(@Nullable RaftNode node) {
 		RaftServer.Division division = (node != null) ? node.division() : null;
-		return (division != null) ? PeerInfo.listOf(division.getRaftConf())
+		return (division != null) ? RatisPeers.listOf(division.getRaftConf())
 			.stream()
 			.map((peer) -> Member.parse(peer.address()).host())
 			.toList() : List.of();
@@ -274,6 +276,50 @@ public final class RaftNode implements Consensus {
 		return (division != null) ? DivisionStatus.of(division) : null;
 	}
 
+	/**
+	 * Returns the index of the last entry in the log of a partition. May wait for the
+	 * lock of the log.
+	 * @return the index, or -1 if the log is empty or its group is not open
+	 */
+	public long lastIndex(int partition) {
+		RaftServer.Division division = division(partition);
+		TermIndex last = (division != null) ? division.getRaftLog().getLastEntryTermIndex() : null;
+		return (last != null) ? last.getIndex() : -1;
+	}
+
+	/**
+	 * Returns the index of the latest snapshot of a partition, or -1.
+	 */
+	public long snapshotIndex(int partition) {
+		RaftServer.Division division = division(partition);
+		SnapshotInfo snapshot = (division != null) ? division.getStateMachine().getLatestSnapshot() : null;
+		return (snapshot != null) ? snapshot.getIndex() : -1;
+	}
+
+	/**
+	 * Returns the commit index that another peer last reported for a partition, or -1.
+	 */
+	public long commitIndexOf(int partition, String peer) {
+		RaftServer.Division division = division(partition);
+		return (division != null) ? division.getCommitInfos()
+			.stream()
+			.filter((info) -> info.getServer().getId().toStringUtf8().equals(peer))
+			.mapToLong(CommitInfoProto::getCommitIndex)
+			.max()
+			.orElse(-1) : -1;
+	}
+
+	/**
+	 * Returns the progress of the log and of the followers. May wait for the lock of the
+	 * log.
+	 * @return the progress, or null if the group is not open or is being reconfigured
+	 */
+	public @Nullable DivisionProgress progress(int partition) {
+		RaftServer.Division division = division(partition);
+		return (division != null && division.getInfo().isAlive())
+				? DivisionProgress.of(division, isCampaigning(division)) : null;
+	}
+
 	@Override
 	public void serve(int partition) {
 		RaftServer.Division division = division(partition);
@@ -303,7 +349,7 @@ public final class RaftNode implements Consensus {
 	 * Returns the division of the first partition, which decides who the members are.
 	 * @return the division, or null if there is none
 	 */
-	public RaftServer.@Nullable Division division() {
+	RaftServer.@Nullable Division division() {
 		return division(0);
 	}
 
@@ -312,7 +358,7 @@ public final class RaftNode implements Consensus {
 	 * @param partition the number of the partition
 	 * @return the division, or null if there is none
 	 */
-	public RaftServer.@Nullable Division division(int partition) {
+	RaftServer.@Nullable Division division(int partition) {
 		List<RaftGroupId> current = this.groups;
 		if (partition >= current.size()) {
 			return null;
@@ -329,7 +375,7 @@ public final class RaftNode implements Consensus {
 	/**
 	 * Returns the divisions of all partitions that there are.
 	 */
-	public List<RaftServer.Division> divisions() {
+	List<RaftServer.Division> divisions() {
 		List<RaftServer.Division> divisions = new ArrayList<>();
 		for (int partition = 0; partition < this.groups.size(); partition++) {
 			RaftServer.Division division = division(partition);
@@ -378,7 +424,7 @@ public final class RaftNode implements Consensus {
 	 * election has failed, since it could not write its vote, never begins another one.
 	 * Needed up to Ratis 3.3.0.
 	 */
-	public boolean isCampaigning(RaftServer.Division division) {
+	private boolean isCampaigning(RaftServer.Division division) {
 		return division.getInfo().isCandidate() && this.threads.isAlive(division.getMemberId() + "-LeaderElection");
 	}
 
@@ -405,7 +451,7 @@ public final class RaftNode implements Consensus {
 	@Override
 	public CompletableFuture<Void> addPeer(int partition, PeerInfo added) {
 		RaftServer.Division division = division(partition);
-		boolean former = division != null && PeerInfo.listOf(division.getRaftConf())
+		boolean former = division != null && RatisPeers.listOf(division.getRaftConf())
 			.stream()
 			.anyMatch((peer) -> peer.node().equals(added.node()) && (!peer.listener() || peer.id().equals(added.id())));
 		CompletableFuture<Void> ready = (former) ? removePeer(partition, added.node())
@@ -426,7 +472,7 @@ public final class RaftNode implements Consensus {
 		if (division == null) {
 			return noDivision();
 		}
-		List<PeerInfo> current = PeerInfo.listOf(division.getRaftConf());
+		List<PeerInfo> current = RatisPeers.listOf(division.getRaftConf());
 		List<PeerInfo> changed = new ArrayList<>(current);
 		change.accept(changed);
 		SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
@@ -436,7 +482,7 @@ public final class RaftNode implements Consensus {
 			.setServersInNewConf(peers(changed, false))
 			.setListenersInNewConf(peers(changed, true))
 			.build();
-		PeerChange following = new PeerChange(division, current, changed,
+		PeerChange following = new PeerChange(division, current, changed, this.scheduler,
 				() -> requestTransfer(division, null, RESIGN_MILLIS));
 		try {
 			return following.follow(this.server

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.raft;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.peer.PeerInfo;
@@ -69,6 +70,15 @@ public record RaftStatus(String group, String self, Lifecycle lifecycle, Role ro
 	 */
 	public boolean contains(String peer) {
 		return this.peers.stream().anyMatch((other) -> other.id().equals(peer));
+	}
+
+	/**
+	 * Returns whether this member is a listener in the latest configuration, or in the
+	 * old one during joint consensus.
+	 */
+	public boolean isListener() {
+		return Stream.concat(this.peers.stream(), this.formerPeers.stream())
+			.anyMatch((peer) -> peer.listener() && peer.id().equals(this.self));
 	}
 
 	public List<String> voters() {

@@ -64,6 +64,17 @@ public final class RatisPeers {
 			.toList();
 	}
 
+	static boolean contains(RaftConfiguration configuration, String peer) {
+		return listOf(configuration).stream().anyMatch((other) -> other.id().equals(peer));
+	}
+
+	/**
+	 * Returns whether a configuration is a joint one.
+	 */
+	static boolean isChanging(RaftConfiguration configuration) {
+		return !configuration.getPreviousPeers().isEmpty();
+	}
+
 	private static PeerInfo of(RaftPeer peer, boolean listener) {
 		return new PeerInfo(peer.getId().toString(), peer.getAddress(), listener);
 	}

@@ -18,9 +18,7 @@ package io.github.atomixspring.internal.raft;
 
 import java.util.List;
 
-import io.github.atomixspring.internal.peer.PeerInfo;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.server.RaftServer;
+import io.github.atomixspring.cluster.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +38,7 @@ public final class RestartPolicy {
 	 * @param engines the engines of its divisions, by partition
 	 * @return the reason, or null
 	 */
-	public static @Nullable String reason(RaftNode node, List<ReplicaEngine> engines) {
+	public static @Nullable String reason(Consensus node, List<ReplicaEngine> engines) {
 		if (isDemoted(node, engines.size())) {
 			return "is a listener now";
 		}
@@ -49,12 +47,11 @@ public final class RestartPolicy {
 
 	// With each installed snapshot Ratis leaks the entries that were on their way to the
 	// log. Needed up to Ratis 3.3.0.
-	private static boolean hasManySnapshots(RaftNode node, List<ReplicaEngine> engines) {
+	private static boolean hasManySnapshots(Consensus node, List<ReplicaEngine> engines) {
 		for (int partition = 0; partition < engines.size(); partition++) {
-			RaftServer.Division division = node.division(partition);
-			if (division != null && engines.get(partition).status().installed() >= MAX_INSTALLATIONS
-					&& division.getInfo().isFollower()
-					&& division.getInfo().getLastAppliedIndex() >= division.getRaftLog().getLastCommittedIndex()) {
+			RaftStatus status = node.status(partition);
+			if (status != null && engines.get(partition).status().installed() >= MAX_INSTALLATIONS
+					&& status.role() == Role.FOLLOWER && status.appliedIndex() >= status.commitIndex()) {
 				return true;
 			}
 		}
@@ -63,14 +60,14 @@ public final class RestartPolicy {
 
 	// Ratis takes the vote of a running server only from its configuration, and closes it
 	// as soon as it stands for election. Needed up to Ratis 3.3.0.
-	private static boolean isDemoted(RaftNode node, int partitions) {
+	private static boolean isDemoted(Consensus node, int partitions) {
 		boolean votes = false;
 		for (int partition = 0; partition < partitions; partition++) {
-			RaftServer.Division division = node.division(partition);
-			if (division == null || !PeerInfo.isListener(division)) {
+			RaftStatus status = node.status(partition);
+			if (status == null || !status.isSettled() || !status.isListener()) {
 				return false;
 			}
-			votes |= division.getInfo().getCurrentRole() != RaftPeerRole.LISTENER;
+			votes |= status.role() != Role.LISTENER;
 		}
 		return votes;
 	}

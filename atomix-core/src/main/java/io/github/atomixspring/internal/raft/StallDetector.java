@@ -23,9 +23,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.raft.DivisionProgress.Voter;
 import io.github.atomixspring.internal.raft.Stall.Remedy;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -111,7 +111,7 @@ public final class StallDetector {
 	 */
 	public @Nullable Stall observe(DivisionProgress progress, long elapsed) {
 		this.now += elapsed;
-		boolean abandoned = progress.role() == RaftPeerRole.CANDIDATE && !progress.campaigning();
+		boolean abandoned = progress.role() == Role.CANDIDATE && !progress.campaigning();
 		if (this.campaign.observe(0, abandoned, elapsed) >= ELECTION_LIMIT * this.unit) {
 			return new Stall(Remedy.RESTART,
 					"Its election has failed and none follows: the vote could not be written to " + this.directory
@@ -123,7 +123,7 @@ public final class StallDetector {
 			return new Stall(Remedy.REOPEN_LOG, slowDisk(), null);
 		}
 		boolean slow = isSlow(flushing);
-		Stall stall = (progress.role() == RaftPeerRole.LEADER) ? observeLeader(progress, slow, elapsed) : null;
+		Stall stall = (progress.role() == Role.LEADER) ? observeLeader(progress, slow, elapsed) : null;
 		return (stall == null && slow) ? new Stall(Remedy.NONE, slowDisk(), null) : stall;
 	}
 

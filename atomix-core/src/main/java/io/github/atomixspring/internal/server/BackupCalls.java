@@ -20,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -30,7 +29,6 @@ import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.internal.peer.BackupReply;
 import io.github.atomixspring.internal.peer.BackupRequest;
 import io.github.atomixspring.internal.peer.ChangeReply;
-import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
@@ -54,9 +52,9 @@ final class BackupCalls implements PartitionLeaders {
 
 	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
-	private static final long PATIENCE = TimeUnit.SECONDS.toNanos(5);
+	private static final long RETRY_TIMEOUT = TimeUnit.SECONDS.toNanos(5);
 
-	private static final long PAUSE_MILLIS = 100;
+	private static final long RETRY_PAUSE = TimeUnit.MILLISECONDS.toNanos(100);
 
 	private final ServerConfig config;
 
@@ -81,13 +79,13 @@ final class BackupCalls implements PartitionLeaders {
 
 	@Override
 	public CompletableFuture<Long> confirm(int partition) {
-		return (partition == 0) ? confirmHere(0) : patiently(partition, () -> (isHere(partition))
+		return (partition == 0) ? confirmHere(0) : withRetries(partition, () -> (isHere(partition))
 				? confirmHere(partition) : call(partition, null).thenApply(BackupReply::index));
 	}
 
 	@Override
 	public CompletableFuture<RestoreProgress> restore(int partition, LogEntry.Restore piece) {
-		return (partition == 0) ? restoreHere(0, piece) : patiently(partition, () -> (isHere(partition))
+		return (partition == 0) ? restoreHere(0, piece) : withRetries(partition, () -> (isHere(partition))
 				? restoreHere(partition, piece) : call(partition, piece).thenApply(BackupReply::progress));
 	}
 
@@ -98,8 +96,7 @@ final class BackupCalls implements PartitionLeaders {
 	CompletableFuture<BackupReply> answer(BackupRequest request) {
 		NodeMetadata metadata = this.storage.metadata();
 		int partition = request.partition();
-		if (!ClusterNames.areSame(request.cluster(), metadata.cluster())
-				|| !request.clusterId().equals(metadata.clusterId()) || partition < 0
+		if (!metadata.belongsTo(request.cluster(), request.clusterId()) || partition < 0
 				|| partition >= this.engines.size()) {
 			return CompletableFuture.completedFuture(BackupReply.failed(new BackupException(
 					"Node '" + metadata.node() + "' belongs to cluster '" + metadata.cluster() + "' with the id "
@@ -152,22 +149,25 @@ final class BackupCalls implements PartitionLeaders {
 			.thenApply(BackupReply::orThrow);
 	}
 
-	private static <T> CompletableFuture<T> patiently(int partition, Supplier<CompletableFuture<T>> attempt) {
-		return patiently(partition, attempt, System.nanoTime() + PATIENCE);
+	private <T> CompletableFuture<T> withRetries(int partition, Supplier<CompletableFuture<T>> attempt) {
+		return withRetries(partition, attempt, this.config.scheduler().nanoTime() + RETRY_TIMEOUT);
 	}
 
-	private static <T> CompletableFuture<T> patiently(int partition, Supplier<CompletableFuture<T>> attempt,
-			long deadline) {
-		Executor later = CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS);
-		return attempt.get().exceptionallyComposeAsync((failure) -> {
-			Throwable cause = AtomixException.unwrap(failure);
-			if (!isTemporary(cause)) {
-				return CompletableFuture.failedFuture(cause);
-			}
-			return (deadline - System.nanoTime() > 0) ? patiently(partition, attempt, deadline)
-					: CompletableFuture.failedFuture(new UnavailableException("The leader of partition " + partition
-							+ " cannot be asked, nothing was done there: " + cause.getMessage(), cause));
-		}, later);
+	private <T> CompletableFuture<T> withRetries(int partition, Supplier<CompletableFuture<T>> attempt, long deadline) {
+		return attempt.get()
+			.exceptionallyCompose(
+					(failure) -> this.config.scheduler().delay(RETRY_PAUSE).thenComposeAsync((elapsed) -> {
+						Throwable cause = AtomixException.unwrap(failure);
+						if (!isTemporary(cause)) {
+							return CompletableFuture.failedFuture(cause);
+						}
+						return (deadline - this.config.scheduler().nanoTime() > 0)
+								? withRetries(partition, attempt, deadline)
+								: CompletableFuture.failedFuture(new UnavailableException(
+										"The leader of partition " + partition
+												+ " cannot be asked, nothing was done there: " + cause.getMessage(),
+										cause));
+					}));
 	}
 
 	private static boolean isTemporary(Throwable failure) {

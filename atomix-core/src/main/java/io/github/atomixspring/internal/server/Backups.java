@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -112,9 +111,8 @@ final class Backups {
 	}
 
 	private CompletableFuture<CapturedState> capture(int partition, long index) {
-		return this.engines.get(partition)
-			.capture(index)
-			.orTimeout(CAPTURE_SECONDS, TimeUnit.SECONDS)
+		return this.config.scheduler()
+			.orTimeout(this.engines.get(partition).capture(index), TimeUnit.SECONDS.toNanos(CAPTURE_SECONDS))
 			.exceptionally((failure) -> {
 				if (failure instanceof TimeoutException) {
 					throw new UnavailableException("Node '" + this.config.self().id()
@@ -175,7 +173,7 @@ final class Backups {
 	 */
 	private final class Restoration {
 
-		private final String id = UUID.randomUUID().toString();
+		private final String id = Backups.this.config.scheduler().randomUuid().toString();
 
 		private final Path source;
 

@@ -34,6 +34,7 @@ import io.github.atomixspring.internal.peer.DescribeRequest;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,8 @@ public final class ClusterProbe {
 
 	private final @Nullable TlsConfig tls;
 
+	private final Scheduler scheduler;
+
 	/**
 	 * Who is asked, given those whom the members have named.
 	 */
@@ -62,12 +65,13 @@ public final class ClusterProbe {
 
 	private boolean running;
 
-	private ClusterProbe(String cluster, String node, @Nullable TlsConfig tls, UnaryOperator<List<Member>> members,
-			Supplier<@Nullable String> clusterId) {
+	private ClusterProbe(String cluster, String node, @Nullable TlsConfig tls, Scheduler scheduler,
+			UnaryOperator<List<Member>> members, Supplier<@Nullable String> clusterId) {
 		this.clusterId = clusterId;
 		this.cluster = cluster;
 		this.node = node;
 		this.tls = tls;
+		this.scheduler = scheduler;
 		this.members = members;
 	}
 
@@ -80,9 +84,9 @@ public final class ClusterProbe {
 	 * knows
 	 * @param clusterId the id of the cluster, or null while the client does not know it
 	 */
-	public static ClusterProbe ofMembers(String cluster, String node, @Nullable TlsConfig tls, List<Member> configured,
-			Supplier<@Nullable String> clusterId) {
-		return new ClusterProbe(cluster, node, tls, (named) -> (named.isEmpty()) ? configured
+	public static ClusterProbe ofMembers(String cluster, String node, @Nullable TlsConfig tls, Scheduler scheduler,
+			List<Member> configured, Supplier<@Nullable String> clusterId) {
+		return new ClusterProbe(cluster, node, tls, scheduler, (named) -> (named.isEmpty()) ? configured
 				: named.stream().map((member) -> atConfiguredAddress(member, configured)).toList(), clusterId);
 	}
 
@@ -94,9 +98,9 @@ public final class ClusterProbe {
 	 * @param voters the present voters
 	 * @param clusterId the id of the cluster that the registry names, or null for none
 	 */
-	public static ClusterProbe ofVoters(String cluster, String node, @Nullable TlsConfig tls,
+	public static ClusterProbe ofVoters(String cluster, String node, @Nullable TlsConfig tls, Scheduler scheduler,
 			Supplier<List<Member>> voters, Supplier<@Nullable String> clusterId) {
-		return new ClusterProbe(cluster, node, tls, (named) -> voters.get(), clusterId);
+		return new ClusterProbe(cluster, node, tls, scheduler, (named) -> voters.get(), clusterId);
 	}
 
 	private static Member atConfiguredAddress(Member member, List<Member> configured) {
@@ -124,7 +128,7 @@ public final class ClusterProbe {
 
 	private synchronized @Nullable NodeClient client() {
 		if (this.running && this.client == null) {
-			this.client = new NodeClient(this.node, this.tls);
+			this.client = new NodeClient(this.node, this.tls, this.scheduler);
 		}
 		return this.client;
 	}

@@ -28,7 +28,6 @@ import java.util.function.Supplier;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.peer.ChangeReply;
 import io.github.atomixspring.internal.peer.ChangeRequest;
-import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.peer.JoinRequest;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
@@ -38,12 +37,10 @@ import io.github.atomixspring.internal.peer.ReturnRequest;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.raft.PendingRejoin;
 import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
-import org.apache.ratis.server.RaftConfiguration;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,7 +74,7 @@ final class ConfigurationChanger {
 
 	private final StorageDirectory storage;
 
-	private final MemberList roster;
+	private final MemberList memberList;
 
 	private final NodeClient client;
 
@@ -87,14 +84,14 @@ final class ConfigurationChanger {
 
 	private final MemberAdmission admission;
 
-	ConfigurationChanger(MemberContext context, FeatureLevelUpgrader levels) {
+	ConfigurationChanger(MemberContext context, FeatureLevelUpgrader levels, MemberAdmission admission) {
 		this.config = context.config();
 		this.storage = context.storage();
-		this.roster = context.roster();
+		this.memberList = context.memberList();
 		this.client = context.client();
 		this.view = context.view();
 		this.levels = levels;
-		this.admission = new MemberAdmission(context, levels);
+		this.admission = admission;
 	}
 
 	/**
@@ -102,24 +99,22 @@ final class ConfigurationChanger {
 	 * @return what came of it
 	 */
 	CompletableFuture<ChangeReply> perform(ChangeRequest request) {
-		RaftNode node = this.view.node();
-		RaftServer.Division division = this.view.division(request.partition());
+		RaftNode node = this.view.server();
+		RaftStatus status = this.view.raftStatus(request.partition());
 		NodeMetadata metadata = this.storage.metadata();
-		if (!ClusterNames.areSame(request.cluster(), metadata.cluster())
-				|| !request.clusterId().equals(metadata.clusterId())) {
+		if (!metadata.belongsTo(request.cluster(), request.clusterId())) {
 			return reply(ChangeReply.refused("node '" + metadata.node() + "' belongs to cluster '" + metadata.cluster()
 					+ "' with the id " + metadata.clusterId()));
 		}
-		if (node == null || division == null || !division.getInfo().isLeaderReady()) {
+		if (node == null || status == null || !status.leaderReady()) {
 			return reply(ChangeReply.again("node '" + metadata.node() + "' does not lead"));
 		}
-		RaftConfiguration configuration = division.getRaftConf();
-		if (PeerInfo.isChanging(configuration)) {
+		if (status.isChanging()) {
 			return reply(ChangeReply.again("another change of members is under way"));
 		}
-		List<PeerInfo> peers = PeerInfo.listOf(configuration);
+		List<PeerInfo> peers = status.peers();
 		return switch (request.kind()) {
-			case ChangeRequest.PROMOTE -> promote(division, peers, request);
+			case ChangeRequest.PROMOTE -> promote(node, peers, request);
 			case ChangeRequest.DEMOTE -> demote(node, peers, request);
 			default -> (request.address() == null) ? remove(node, peers, request) : (request.partition() > 0)
 					? follow(node, peers, request) : add(node, peers, request, added(request));
@@ -205,18 +200,17 @@ final class ConfigurationChanger {
 	 * @return what came of it
 	 */
 	private CompletableFuture<ChangeReply> follow(RaftNode leader, List<PeerInfo> peers, ChangeRequest request) {
-		RaftServer.Division first = this.view.division();
-		PeerInfo added = (first != null) ? find(PeerInfo.listOf(first.getRaftConf()), request) : null;
+		RaftStatus first = this.view.raftStatus(0);
+		PeerInfo added = (first != null) ? find(first.peers(), request) : null;
 		if (added == null) {
 			return reply(ChangeReply.again("the leader of partition " + request.partition()
 					+ " has yet to hear that node '" + request.node() + "' is a member"));
 		}
 		return (peers.contains(added)) ? reply(ChangeReply.done())
-				: admit(leader, request.partition(), this.roster.member(added), added);
+				: admit(leader, request.partition(), this.memberList.member(added), added);
 	}
 
-	private CompletableFuture<ChangeReply> promote(RaftServer.Division division, List<PeerInfo> peers,
-			ChangeRequest request) {
+	private CompletableFuture<ChangeReply> promote(RaftNode leader, List<PeerInfo> peers, ChangeRequest request) {
 		PeerInfo peer = find(peers, request);
 		if (peer == null) {
 			return absent(peers, request);
@@ -224,7 +218,7 @@ final class ConfigurationChanger {
 		if (!peer.listener()) {
 			return reply(ChangeReply.done());
 		}
-		return this.client.describe(this.roster.member(peer), this.view.request(), DESCRIBE_TIMEOUT)
+		return this.client.describe(this.memberList.member(peer), this.view.request(), DESCRIBE_TIMEOUT)
 			.handle((answer, failure) -> {
 				if (failure != null) {
 					return reply(ChangeReply.again("node '" + request.node() + "' does not answer"));
@@ -233,8 +227,9 @@ final class ConfigurationChanger {
 					return reply(onItsWay(answer));
 				}
 				// A vote that is far behind would only hold up the others.
-				if (!answer.peer().equals(peer.id()) || answer.lastIndex(request.partition())
-						+ CLOSE < division.getRaftLog().getLastCommittedIndex()) {
+				RaftStatus status = leader.status(request.partition());
+				if (status == null || !answer.peer().equals(peer.id())
+						|| answer.lastIndex(request.partition()) + CLOSE < status.commitIndex()) {
 					return reply(ChangeReply.again("node '" + request.node() + "' is too far behind for a vote"));
 				}
 				logger.info("Node '{}' has node '{}' come back with a vote", this.config.self().id(), request.node());
@@ -272,12 +267,12 @@ final class ConfigurationChanger {
 	 * @return done if it knows, or why not
 	 */
 	private CompletableFuture<ChangeReply> tell(PeerInfo peer, int role) {
-		Member member = this.roster.member(peer);
+		Member member = this.memberList.member(peer);
 		NodeMetadata metadata = this.storage.metadata();
 		ReturnRequest request = new ReturnRequest(NodeDescription.VERSION, metadata.cluster(),
 				Objects.requireNonNull(metadata.clusterId()), peer.id(), role);
-		return this.client.comeBack(member, request, DESCRIBE_TIMEOUT)
-			.exceptionally((ex) -> (Status.fromThrowable(ex).getCode() == Status.Code.UNIMPLEMENTED)
+		return this.client.rejoin(member, request, DESCRIBE_TIMEOUT)
+			.exceptionally((ex) -> (NodeClient.isUnimplemented(ex))
 					? ChangeReply.refused("node '" + member.id()
 							+ "' runs software that cannot change its vote safely: run the newer software on it")
 					: ChangeReply.again(
@@ -291,7 +286,7 @@ final class ConfigurationChanger {
 	private CompletableFuture<ChangeReply> absent(List<PeerInfo> peers, ChangeRequest request) {
 		ChangeReply unknown = (request.repeated()) ? ChangeReply.unknown(comesBack(request.node(), null))
 				: noMember(peers, request);
-		return this.roster.find(request.node())
+		return this.memberList.find(request.node())
 			.map((member) -> this.client.describe(member, this.view.request(), DESCRIBE_TIMEOUT)
 				.handle((answer,
 						failure) -> (failure == null && answer.isIn(NodeMetadata.Phase.JOINING)
@@ -368,7 +363,7 @@ final class ConfigurationChanger {
 				answers.add(CompletableFuture.completedFuture(true));
 				continue;
 			}
-			answers.add(this.client.describe(this.roster.member(peer), this.view.request(), DESCRIBE_TIMEOUT)
+			answers.add(this.client.describe(this.memberList.member(peer), this.view.request(), DESCRIBE_TIMEOUT)
 				.handle((answer, failure) -> failure == null && answer.peer().equals(peer.id())
 						&& answer.isIn(NodeMetadata.Phase.FORMED)));
 		}
@@ -399,7 +394,8 @@ final class ConfigurationChanger {
 	}
 
 	private CompletableFuture<ChangeReply> outcome(String what, CompletableFuture<Void> change) {
-		return change.orTimeout(COMMIT_SECONDS, TimeUnit.SECONDS)
+		return this.config.scheduler()
+			.orTimeout(change, TimeUnit.SECONDS.toNanos(COMMIT_SECONDS))
 			.thenApply((done) -> ChangeReply.done())
 			.exceptionally((ex) -> {
 				if (ex.getCause() instanceof UnavailableException) {

@@ -19,8 +19,8 @@ package io.github.atomixspring.internal.server;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.runtime.Interval;
-import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,10 +34,11 @@ final class DigestChecks {
 
 	private final MemberContext context;
 
-	private final Interval timer = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+	private final Interval timer;
 
 	DigestChecks(MemberContext context) {
 		this.context = context;
+		this.timer = context.interval(TimeUnit.MINUTES.toNanos(1));
 	}
 
 	void advance(RaftNode node) {
@@ -45,8 +46,8 @@ final class DigestChecks {
 			return;
 		}
 		for (int partition = 0; partition < this.context.engines().size(); partition++) {
-			RaftServer.Division division = node.division(partition);
-			if (division != null && division.getInfo().isLeaderReady()) {
+			RaftStatus status = node.status(partition);
+			if (status != null && status.leaderReady()) {
 				this.context.engines().get(partition).verify().exceptionally(this::notVerified);
 			}
 		}

@@ -17,15 +17,27 @@
 package io.github.atomixspring.internal.server;
 
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.StorageException;
+import io.github.atomixspring.internal.elastic.ElasticConfig;
 import io.github.atomixspring.internal.elastic.ElasticNode;
 import io.github.atomixspring.internal.elastic.ElasticStatus;
+import io.github.atomixspring.internal.elastic.LeaderFinder;
+import io.github.atomixspring.internal.peer.ChangeReply;
+import io.github.atomixspring.internal.peer.ChangeRequest;
+import io.github.atomixspring.internal.peer.Gossip;
+import io.github.atomixspring.internal.peer.JoinReply;
+import io.github.atomixspring.internal.peer.JoinRequest;
+import io.github.atomixspring.internal.peer.ReturnRequest;
 import io.github.atomixspring.internal.raft.FormerPeers;
 import io.github.atomixspring.internal.raft.PeerReconnector;
 import io.github.atomixspring.internal.raft.RaftGroups;
@@ -33,6 +45,7 @@ import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.RestartPolicy;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
+import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +58,7 @@ final class ElasticMembership implements Membership {
 	/**
 	 * Why nobody else changes the members.
 	 */
-	static final String AUTOMATIC = "the members of a cluster with a registry (atomix.cluster.registry) are not changed"
+	private static final String AUTOMATIC = "the members of a cluster with a registry (atomix.cluster.registry) are not changed"
 			+ " by hand: start or stop nodes that use the registry";
 
 	private static final Logger logger = LoggerFactory.getLogger(ElasticMembership.class);
@@ -65,20 +78,23 @@ final class ElasticMembership implements Membership {
 
 	private final DigestChecks verifications;
 
-	private final Interval watchTimer = new Interval(TimeUnit.SECONDS.toNanos(1), System::nanoTime);
+	private final Interval watchTimer;
 
-	private final Interval snapshotTimer = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+	private final Interval snapshotTimer;
 
 	private final FormerPeers formerPeers;
 
-	ElasticMembership(MemberContext context, ElasticNode elasticNode) {
+	ElasticMembership(MemberContext context, ElasticConfig elastic, FeatureLevelUpgrader levels) {
 		this.context = context;
 		this.self = context.config().self().id();
-		this.elasticNode = elasticNode;
-		this.peers = new PeerReconnector(this.self, context.client());
+		this.elasticNode = new ElasticNode(context.config(), elastic, context.engines().get(0), context.storage(),
+				context.client(), levels::alone);
+		this.peers = new PeerReconnector(this.self, context.client(), context.scheduler());
 		this.verifications = new DigestChecks(context);
 		this.formerPeers = new FormerPeers(this.self);
-		context.roster().follow(elasticNode::voters);
+		context.memberList().follow(this.elasticNode::voters);
+		this.watchTimer = context.interval(TimeUnit.SECONDS.toNanos(1));
+		this.snapshotTimer = context.interval(TimeUnit.MINUTES.toNanos(1));
 	}
 
 	@Override
@@ -99,7 +115,7 @@ final class ElasticMembership implements Membership {
 	}
 
 	@Override
-	public @Nullable String reasonToStartAgain(RaftNode node) {
+	public @Nullable String reasonToRestart(RaftNode node) {
 		return (this.elasticNode.mustStartAgain()) ? "has to join again, since the cluster has gone on without it,"
 				: RestartPolicy.reason(node, this.context.engines());
 	}
@@ -109,8 +125,13 @@ final class ElasticMembership implements Membership {
 		ElasticStatus standing = this.elasticNode.advance(node);
 		this.context.view().set(standing);
 		if (this.watchTimer.isDue()) {
-			this.peers.advance((standing.voter()) ? node.divisions() : List.of());
-			this.formerPeers.advance(node.division());
+			if (standing.voter()) {
+				this.peers.advance(node);
+			}
+			else {
+				this.peers.reset();
+			}
+			this.formerPeers.advance(node);
 			this.verifications.advance(node);
 			keepLogShort();
 		}
@@ -128,14 +149,14 @@ final class ElasticMembership implements Membership {
 
 	@Override
 	public void leave() {
-		long start = System.nanoTime();
+		long start = this.context.scheduler().nanoTime();
 		try {
 			if (!this.elasticNode.leave()) {
 				String problem = this.elasticNode.status().problem();
 				logger.warn(
 						"Node '{}' could not give its vote back within {} s (atomix.registry.leave-timeout),"
 								+ " and counts as lost: {}",
-						this.self, TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start),
+						this.self, TimeUnit.NANOSECONDS.toSeconds(this.context.scheduler().nanoTime() - start),
 						(problem != null) ? problem : Objects.requireNonNullElse(this.context.view().status().problem(),
 								"no node that stays has taken it"));
 			}
@@ -159,6 +180,51 @@ final class ElasticMembership implements Membership {
 		catch (StorageException ex) {
 			logger.warn("Node '{}': {}", this.self, ex.getMessage());
 		}
+	}
+
+	@Override
+	public CompletableFuture<JoinReply> join(JoinRequest request) {
+		return CompletableFuture.completedFuture(JoinReply.no(AUTOMATIC));
+	}
+
+	@Override
+	public CompletableFuture<ChangeReply> change(ChangeRequest request) {
+		return CompletableFuture.completedFuture(ChangeReply.refused(AUTOMATIC));
+	}
+
+	@Override
+	public ChangeReply rejoin(ReturnRequest request) {
+		return ChangeReply.refused(AUTOMATIC);
+	}
+
+	@Override
+	public Gossip gossip(Gossip caller) {
+		return this.elasticNode.answer(caller);
+	}
+
+	@Override
+	public CompletableFuture<Void> changeMembers(MemberChange change, Duration timeout) {
+		return CompletableFuture.failedFuture(new MembershipException(AUTOMATIC));
+	}
+
+	@Override
+	public CompletableFuture<Void> forceTakeover() {
+		return this.elasticNode.forceTakeover();
+	}
+
+	@Override
+	public Optional<LeaderFinder> leaderFinder() {
+		return Optional.of(this.elasticNode.finder());
+	}
+
+	@Override
+	public Optional<RegistryStatus> registryStatus() {
+		return Optional.of(this.elasticNode.status());
+	}
+
+	@Override
+	public Optional<Path> lastAutomaticBackup() {
+		return Optional.ofNullable(this.elasticNode.lastBackup());
 	}
 
 }

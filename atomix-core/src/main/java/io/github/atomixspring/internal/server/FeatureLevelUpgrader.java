@@ -28,7 +28,6 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.peer.LevelReply;
 import io.github.atomixspring.internal.peer.LevelRequest;
 import io.github.atomixspring.internal.peer.NodeClient;
@@ -36,14 +35,13 @@ import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
-import org.apache.ratis.server.RaftConfiguration;
-import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,13 +82,13 @@ final class FeatureLevelUpgrader {
 
 	private final StorageDirectory storage;
 
-	private final MemberList roster;
+	private final MemberList memberList;
 
 	private final NodeClient client;
 
 	private final MemberView view;
 
-	private final Interval timer = new Interval(INTERVAL, System::nanoTime);
+	private final Interval timer;
 
 	/**
 	 * Whether all members knew the next level when this one last looked as the leader.
@@ -102,15 +100,17 @@ final class FeatureLevelUpgrader {
 	private final AtomicReference<CompletableFuture<Void>> lastPreparation = new AtomicReference<>(
 			CompletableFuture.completedFuture(null));
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(10), System::nanoTime);
+	private final LogThrottle warnings;
 
 	FeatureLevelUpgrader(MemberContext context) {
 		this.config = context.config();
 		this.engines = context.engines();
 		this.storage = context.storage();
-		this.roster = context.roster();
+		this.memberList = context.memberList();
 		this.client = context.client();
 		this.view = context.view();
+		this.timer = context.interval(INTERVAL);
+		this.warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(10), context.scheduler()::nanoTime);
 	}
 
 	/**
@@ -197,20 +197,19 @@ final class FeatureLevelUpgrader {
 	}
 
 	private CompletableFuture<Void> raise(int partition, ReplicaEngine engine, int level) {
-		RaftServer.Division division = this.view.division(partition);
-		if (division == null || !division.getInfo().isLeaderReady()) {
+		RaftStatus status = this.view.raftStatus(partition);
+		if (status == null || !status.leaderReady()) {
 			return failed("node '" + this.config.self().id() + "' does not lead");
 		}
-		RaftConfiguration configuration = division.getRaftConf();
-		if (PeerInfo.isChanging(configuration) || hasNewcomer(division)) {
+		if (status.isChanging() || hasNewcomer(status)) {
 			return failed("members are being changed");
 		}
-		List<PeerInfo> peers = PeerInfo.listOf(configuration);
+		List<PeerInfo> peers = status.peers();
 		return all(peers, (peer) -> announces(peer, level))
 			.thenCompose((known) -> all(peers, (peer) -> marks(peer, level)))
 			.thenCompose((marked) -> {
-				RaftConfiguration now = division.getRaftConf();
-				if (PeerInfo.isChanging(now) || !PeerInfo.listOf(now).equals(peers)) {
+				RaftStatus now = this.view.raftStatus(partition);
+				if (now == null || now.isChanging() || !now.peers().equals(peers)) {
 					return failed("members were changed meanwhile");
 				}
 				logger.info("Node '{}' raises the feature level of cluster '{}' to {}", this.config.self().id(),
@@ -223,14 +222,8 @@ final class FeatureLevelUpgrader {
 
 	// A node that is being added is not in the configuration until it has caught up.
 	// That may take longer than the exclusion lasts.
-	private static boolean hasNewcomer(RaftServer.Division division) {
-		return division.getInfo()
-			.getRoleInfoProto()
-			.getLeaderInfo()
-			.getFollowerInfoList()
-			.stream()
-			.anyMatch(
-					(follower) -> !PeerInfo.contains(division.getRaftConf(), follower.getId().getId().toStringUtf8()));
+	private static boolean hasNewcomer(RaftStatus status) {
+		return !status.followers().stream().allMatch(status::contains);
 	}
 
 	/**
@@ -249,8 +242,8 @@ final class FeatureLevelUpgrader {
 	}
 
 	private CompletableFuture<Integer> prepare(int partition, int level) {
-		RaftServer.Division division = this.view.division(partition);
-		List<PeerInfo> peers = (division != null) ? PeerInfo.listOf(division.getRaftConf()) : List.of();
+		RaftStatus status = this.view.raftStatus(partition);
+		List<PeerInfo> peers = (status != null) ? status.peers() : List.of();
 		CompletableFuture<Integer> prepared = alone(() -> peers.isEmpty() ? failed("there are no members yet")
 				: all(peers, (peer) -> announces(peer, level))
 					.thenCompose((known) -> all(peers, (peer) -> marks(peer, level)))
@@ -265,8 +258,8 @@ final class FeatureLevelUpgrader {
 	 * @return completes with null if they do, else with what keeps one from it
 	 */
 	CompletableFuture<@Nullable String> whoLacks(int level) {
-		RaftServer.Division division = this.view.division();
-		List<PeerInfo> peers = (division != null) ? PeerInfo.listOf(division.getRaftConf()) : List.of();
+		RaftStatus status = this.view.raftStatus(0);
+		List<PeerInfo> peers = (status != null) ? status.peers() : List.of();
 		return all(peers, (peer) -> announces(peer, level))
 			.<@Nullable String>handle((done, failure) -> (failure != null) ? reason(failure) : null);
 	}
@@ -275,11 +268,12 @@ final class FeatureLevelUpgrader {
 		if (isSelf(peer)) {
 			return CompletableFuture.completedFuture(null);
 		}
-		Member member = this.roster.member(peer);
+		Member member = this.memberList.member(peer);
 		return this.client.describe(member, this.view.request(), TIMEOUT)
 			// The first call after a restart may still find the connection broken.
-			.exceptionallyComposeAsync((failure) -> this.client.describe(member, this.view.request(), TIMEOUT),
-					CompletableFuture.delayedExecutor(RETRY_MILLIS, TimeUnit.MILLISECONDS))
+			.exceptionallyCompose((failure) -> this.config.scheduler()
+				.delay(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS))
+				.thenComposeAsync((elapsed) -> this.client.describe(member, this.view.request(), TIMEOUT)))
 			.handle((answer, failure) -> (failure != null || !answer.peer().equals(peer.id()))
 					? this.<Void>failed("member '" + member.id()
 							+ "' does not answer, and may know less than the feature level " + level)
@@ -293,7 +287,7 @@ final class FeatureLevelUpgrader {
 			this.storage.raise(level);
 			return CompletableFuture.completedFuture(null);
 		}
-		return mark(this.roster.member(peer), peer.id(), level);
+		return mark(this.memberList.member(peer), peer.id(), level);
 	}
 
 	/**
@@ -327,8 +321,7 @@ final class FeatureLevelUpgrader {
 	 */
 	LevelReply mark(LevelRequest request) {
 		NodeMetadata metadata = this.storage.metadata();
-		if (ClusterNames.areSame(request.cluster(), metadata.cluster())
-				&& request.clusterId().equals(metadata.clusterId()) && request.level() <= knownLevel()) {
+		if (metadata.belongsTo(request.cluster(), request.clusterId()) && request.level() <= knownLevel()) {
 			this.storage.raise(request.level());
 		}
 		return new LevelReply(metadata.peer(), this.storage.metadata().level());
@@ -355,9 +348,16 @@ final class FeatureLevelUpgrader {
 	 * @return the reason, or null if it can
 	 */
 	@Nullable String objection(NodeDescription answer) {
-		// The directory may be ready for a level that is on its way to the log.
-		int level = Math.max(level(), this.storage.metadata().level());
+		int level = requiredLevel();
 		return (answer.level() < level) ? lacks(answer, level) : null;
+	}
+
+	/**
+	 * Returns the level that a new member must support. The directory may already be
+	 * marked for a level that has not reached the log yet.
+	 */
+	int requiredLevel() {
+		return Math.max(level(), this.storage.metadata().level());
 	}
 
 	/**
@@ -379,8 +379,8 @@ final class FeatureLevelUpgrader {
 			outcome = CompletableFuture.failedFuture(ex);
 		}
 		// Whatever comes of it: the next one looks at the configuration again.
-		CompletableFuture<Void> released = outcome.copy()
-			.orTimeout(CHANGE_SECONDS, TimeUnit.SECONDS)
+		CompletableFuture<Void> released = this.config.scheduler()
+			.orTimeout(outcome.copy(), TimeUnit.SECONDS.toNanos(CHANGE_SECONDS))
 			.handle((done, failure) -> false)
 			.thenAccept(this.busy::set);
 		// Whoever hears of the outcome may begin the next change at once.

@@ -32,13 +32,11 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
-import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.raft.KnownLeader;
 import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.runtime.BackOff;
 import io.github.atomixspring.internal.runtime.Interval;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,23 +67,28 @@ final class LeaderBalancer {
 
 	private final String self;
 
-	private final MemberList roster;
+	private final MemberList memberList;
 
 	private final NodeClient client;
 
 	private final MemberView view;
 
-	private final Interval timer = new Interval(INTERVAL, System::nanoTime);
+	private final Scheduler scheduler;
 
-	private final BackOff backOff = new BackOff(System::nanoTime);
+	private final Interval timer;
+
+	private final BackOff backOff;
 
 	private @Nullable CompletableFuture<Boolean> running;
 
 	LeaderBalancer(MemberContext context) {
 		this.self = context.config().self().id();
-		this.roster = context.roster();
+		this.memberList = context.memberList();
 		this.client = context.client();
 		this.view = context.view();
+		this.scheduler = context.scheduler();
+		this.timer = context.interval(INTERVAL);
+		this.backOff = new BackOff(context.scheduler()::nanoTime);
 	}
 
 	/**
@@ -108,7 +111,7 @@ final class LeaderBalancer {
 			return;
 		}
 		List<@Nullable String> leaders = leaders(node, partitions);
-		List<String> all = this.roster.members()
+		List<String> all = this.memberList.members()
 			.stream()
 			.filter((member) -> !member.listener())
 			.map(Member::id)
@@ -124,8 +127,8 @@ final class LeaderBalancer {
 	private static List<@Nullable String> leaders(RaftNode node, int partitions) {
 		List<@Nullable String> leaders = new ArrayList<>();
 		for (int partition = 0; partition < partitions; partition++) {
-			RaftServer.Division division = node.division(partition);
-			leaders.add((division != null) ? KnownLeader.nodeOf(division) : null);
+			RaftStatus status = node.status(partition);
+			leaders.add((status != null) ? status.leaderNode() : null);
 		}
 		return leaders;
 	}
@@ -137,7 +140,7 @@ final class LeaderBalancer {
 	 */
 	private CompletableFuture<Boolean> balance(RaftNode node, List<@Nullable String> leaders) {
 		List<CompletableFuture<@Nullable NodeDescription>> answers = new ArrayList<>();
-		for (Member member : this.roster.members()) {
+		for (Member member : this.memberList.members()) {
 			if (!member.id().equals(this.self) && !member.listener()) {
 				answers.add(this.client.describe(member, this.view.request(), DESCRIBE_TIMEOUT)
 					.<@Nullable NodeDescription>handle((answer, failure) -> (failure != null) ? null : answer));
@@ -163,20 +166,18 @@ final class LeaderBalancer {
 	}
 
 	private CompletableFuture<Boolean> handOver(RaftNode node, Move move, NodeDescription receiver) {
-		RaftServer.Division division = node.division(move.partition());
-		if (division == null || !division.getInfo().isLeaderReady()
-				|| !PeerInfo.contains(division.getRaftConf(), receiver.peer())) {
+		RaftStatus status = node.status(move.partition());
+		if (status == null || !status.leaderReady() || !status.contains(receiver.peer())) {
 			return CompletableFuture.completedFuture(true);
 		}
-		TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-		if (last != null && last.getIndex() - receiver.lastIndex(move.partition()) > MAX_GAP) {
+		if (node.lastIndex(move.partition()) - receiver.lastIndex(move.partition()) > MAX_GAP) {
 			return CompletableFuture.completedFuture(true);
 		}
 		logger.info("Node '{}' hands the leadership of partition {} over to node '{}', which leads fewer", this.self,
 				move.partition(), move.receiver());
-		return node.transferLeadership(move.partition(), receiver.peer(), HAND_OVER_MILLIS)
-			.thenApply((done) -> true)
-			.orTimeout(2 * HAND_OVER_MILLIS, TimeUnit.MILLISECONDS);
+		return this.scheduler.orTimeout(
+				node.transferLeadership(move.partition(), receiver.peer(), HAND_OVER_MILLIS).thenApply((done) -> true),
+				TimeUnit.MILLISECONDS.toNanos(2 * HAND_OVER_MILLIS));
 	}
 
 	/**

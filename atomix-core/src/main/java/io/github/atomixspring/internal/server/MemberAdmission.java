@@ -21,8 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.raft.RaftNode;
-import io.github.atomixspring.internal.storage.StorageDirectory;
+import io.github.atomixspring.internal.raft.Consensus;
 import io.github.atomixspring.primitive.UnavailableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,13 +40,10 @@ final class MemberAdmission {
 
 	private final String node;
 
-	private final StorageDirectory storage;
-
 	private final FeatureLevelUpgrader levels;
 
 	MemberAdmission(MemberContext context, FeatureLevelUpgrader levels) {
 		this.node = context.config().self().id();
-		this.storage = context.storage();
 		this.levels = levels;
 	}
 
@@ -60,21 +56,16 @@ final class MemberAdmission {
 	 * @return completes when the change is committed; fails with
 	 * {@link UnavailableException} if nothing was changed
 	 */
-	CompletableFuture<Void> admit(RaftNode leader, int partition, Member member, PeerInfo added) {
+	CompletableFuture<Void> admit(Consensus leader, int partition, Member member, PeerInfo added) {
 		// Members whose software knows no listeners would not tell others of them.
 		CompletableFuture<Void> ready = (added.listener()) ? this.levels.require(partition, FeatureLevel.LISTENERS)
 				: CompletableFuture.completedFuture(null);
 		return ready.thenCompose((known) -> this.levels
-			.alone(() -> this.levels.mark(member, added.id(), level()).thenCompose((marked) -> {
+			.alone(() -> this.levels.mark(member, added.id(), this.levels.requiredLevel()).thenCompose((marked) -> {
 				logger.info("Node '{}' takes {} of node '{}' into partition {}{}", this.node, added.id(), added.node(),
 						partition, (added.listener()) ? " as a listener" : "");
 				return leader.addPeer(partition, added);
 			})));
-	}
-
-	// The directory may be marked for a level that is on its way to the log.
-	private int level() {
-		return Math.max(this.levels.level(), this.storage.metadata().level());
 	}
 
 }

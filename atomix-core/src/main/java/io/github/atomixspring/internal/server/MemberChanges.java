@@ -30,11 +30,11 @@ import io.github.atomixspring.internal.peer.ChangeReply;
 import io.github.atomixspring.internal.peer.ChangeRequest;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
-import io.github.atomixspring.internal.raft.PendingRejoin;
+import io.github.atomixspring.internal.raft.RaftStatus;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
-import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,98 +56,51 @@ final class MemberChanges {
 
 	private final MemberView view;
 
-	private final ConfigurationChanger leader;
+	private final ConfigurationChanger changer;
 
-	private final PendingRejoin comeback = new PendingRejoin();
+	private final Scheduler scheduler;
 
-	MemberChanges(MemberContext context, FeatureLevelUpgrader levels) {
+	MemberChanges(MemberContext context, ConfigurationChanger changer) {
 		this.config = context.config();
 		this.storage = context.storage();
 		this.client = context.client();
 		this.view = context.view();
-		this.leader = new ConfigurationChanger(context, levels);
+		this.changer = changer;
+		this.scheduler = context.scheduler();
 	}
 
 	/**
-	 * Returns whether this member is to come back in another role.
-	 * @return what it was told of that
+	 * Sends a change to the leaders of all partitions, one after the other. The first
+	 * partition decides who is a member, so a change that grants something goes there
+	 * first, and one that takes something away goes there last: a removed member closes
+	 * its server, and the other partitions must do without it by then.
+	 * @param timeout how long to retry
+	 * @return completes when all partitions have committed the change
 	 */
-	PendingRejoin comeback() {
-		return this.comeback;
-	}
-
-	/**
-	 * Adds a member.
-	 * @param member the member, which must run and wait for that
-	 * @param timeout how long to try
-	 * @return completes when the member takes part
-	 */
-	CompletableFuture<Void> add(Member member, Duration timeout) {
-		return begin(member.id(), member.address(), false,
-				(member.listener()) ? ChangeRequest.ADD_LISTENER : ChangeRequest.BY_ADDRESS, timeout, true);
-	}
-
-	/**
-	 * Removes a member.
-	 * @param node the id of the node
-	 * @param forced whether to do it although there may be no majority without it
-	 * @param timeout how long to try
-	 * @return completes when the member takes no part any more
-	 */
-	CompletableFuture<Void> remove(String node, boolean forced, Duration timeout) {
-		return begin(node, null, forced, ChangeRequest.BY_ADDRESS, timeout, false);
-	}
-
-	/**
-	 * Gives a member its vote or takes it.
-	 * @param node the id of the node
-	 * @param listener whether it is to have none
-	 * @param timeout how long to try
-	 * @return completes when the cluster counts its vote, or does not any more
-	 */
-	CompletableFuture<Void> setListener(String node, boolean listener, Duration timeout) {
-		return begin(node, "", false, (listener) ? ChangeRequest.DEMOTE : ChangeRequest.PROMOTE, timeout, !listener);
-	}
-
-	/**
-	 * Begins to ask the leaders of all partitions.
-	 * @param node the id of the node
-	 * @param address its address, or null
-	 * @param forced whether the change is forced
-	 * @param kind the kind of change
-	 * @param timeout how long to try
-	 * @param upwards whether the first partition, which decides who a member is, comes
-	 * first. What takes something from a member comes to it last: one that is none takes
-	 * its servers away, and the others must do without it by then
-	 * @return completes when all partitions have the change
-	 */
-	private CompletableFuture<Void> begin(String node, @Nullable String address, boolean forced, int kind,
-			Duration timeout, boolean upwards) {
-		if (this.config.elastic() != null) {
-			return CompletableFuture.failedFuture(new MembershipException(ElasticMembership.AUTOMATIC));
-		}
+	CompletableFuture<Void> submit(MemberChange change, Duration timeout) {
 		String clusterId = this.storage.metadata().clusterId();
 		if (clusterId == null) {
 			return CompletableFuture.failedFuture(
 					new UnavailableException("Node '" + this.config.self().id() + "' is in no cluster yet", null));
 		}
 		int count = this.config.partitions();
-		ChangeRequest request = new ChangeRequest(NodeDescription.VERSION, this.config.cluster(), clusterId, node,
-				address, forced, false, 0, kind);
-		Attempts attempts = new Attempts(
-				IntStream.range(0, count).map((i) -> (upwards) ? i : (i + 1) % count).mapToObj(request::of).toList(),
-				System.nanoTime() + timeout.toNanos());
+		ChangeRequest request = new ChangeRequest(NodeDescription.VERSION, this.config.cluster(), clusterId,
+				change.node(), change.address(), change.forced(), false, 0, change.kind());
+		Attempts attempts = new Attempts(IntStream.range(0, count)
+			.map((i) -> (change.grants()) ? i : (i + 1) % count)
+			.mapToObj(request::of)
+			.toList(), this.scheduler.nanoTime() + timeout.toNanos());
 		attempts.next();
 		return attempts.outcome;
 	}
 
 	private CompletableFuture<ChangeReply> ask(ChangeRequest request, long nanos) {
-		RaftServer.Division division = this.view.division(request.partition());
-		if (division == null) {
+		RaftStatus status = this.view.raftStatus(request.partition());
+		if (status == null) {
 			return reply(ChangeReply.again("node '" + this.config.self().id() + "' does not take part at the moment"));
 		}
-		if (division.getInfo().isLeader()) {
-			return this.leader.perform(request);
+		if (status.isLeader()) {
+			return this.changer.perform(request);
 		}
 		Member leader = this.view.leader(request.partition()).orElse(null);
 		if (leader == null) {
@@ -156,14 +109,6 @@ final class MemberChanges {
 		return this.client
 			.change(leader, request, Duration.ofNanos(Math.min(nanos, TimeUnit.SECONDS.toNanos(CALL_SECONDS))))
 			.exceptionally((ex) -> ChangeReply.unknown("the leader '" + leader.id() + "' has not answered: " + ex));
-	}
-
-	/**
-	 * Makes a change on the member that leads.
-	 * @return what came of it
-	 */
-	CompletableFuture<ChangeReply> perform(ChangeRequest request) {
-		return this.leader.perform(request);
 	}
 
 	private static CompletableFuture<ChangeReply> reply(ChangeReply reply) {
@@ -196,8 +141,7 @@ final class MemberChanges {
 		}
 
 		void next() {
-			ask(this.request, this.deadline - System.nanoTime())
-				.exceptionally((ex) -> ChangeReply.unknown(String.valueOf(ex.getMessage())))
+			ask(this.request, remaining()).exceptionally((ex) -> ChangeReply.unknown(String.valueOf(ex.getMessage())))
 				.thenAccept(this::answered);
 		}
 
@@ -214,6 +158,15 @@ final class MemberChanges {
 			}
 		}
 
+		private long remaining() {
+			return this.deadline - MemberChanges.this.scheduler.nanoTime();
+		}
+
+		private @Nullable Void failed(Throwable failure) {
+			this.outcome.completeExceptionally(failure);
+			return null;
+		}
+
 		private void done() {
 			ChangeRequest next = this.rest.poll();
 			if (next != null) {
@@ -227,8 +180,10 @@ final class MemberChanges {
 		}
 
 		private void again(String reason) {
-			if (this.deadline - System.nanoTime() > TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS)) {
-				CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS).execute(this::next);
+			if (remaining() > TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS)) {
+				MemberChanges.this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS))
+					.thenRunAsync(this::next)
+					.exceptionally(this::failed);
 			}
 			else if (this.begun) {
 				this.outcome.completeExceptionally(new UnknownOutcomeException("change of members",

@@ -20,6 +20,8 @@ import java.util.List;
 
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
+import io.github.atomixspring.internal.runtime.Interval;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 
 /**
@@ -30,7 +32,7 @@ import io.github.atomixspring.internal.storage.StorageDirectory;
  * @param client asks them
  * @param view what is known of the member
  */
-record MemberContext(ServerConfig config, List<ReplicaEngine> engines, StorageDirectory storage, MemberList roster,
+record MemberContext(ServerConfig config, List<ReplicaEngine> engines, StorageDirectory storage, MemberList memberList,
 		NodeClient client, MemberView view) {
 
 	/**
@@ -38,6 +40,14 @@ record MemberContext(ServerConfig config, List<ReplicaEngine> engines, StorageDi
 	 */
 	MemberContext {
 		engines = List.copyOf(engines);
+	}
+
+	Scheduler scheduler() {
+		return this.config.scheduler();
+	}
+
+	Interval interval(long nanos) {
+		return new Interval(nanos, scheduler()::nanoTime);
 	}
 
 }

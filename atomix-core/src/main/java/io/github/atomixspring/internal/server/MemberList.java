@@ -26,8 +26,8 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.storage.StorageDirectory;
-import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +54,7 @@ final class MemberList {
 	 * Sets the server.
 	 * @param current the server, or null if there is none
 	 */
-	void serves(@Nullable RaftNode current) {
+	void setServer(@Nullable RaftNode current) {
 		this.node = current;
 	}
 
@@ -79,9 +79,9 @@ final class MemberList {
 			return this.config.members();
 		}
 		RaftNode current = this.node;
-		RaftServer.Division division = (current != null) ? current.division() : null;
+		RaftStatus status = (current != null) ? current.status(0) : null;
 		// The directory is only written now and then.
-		List<PeerInfo> peers = (division != null) ? PeerInfo.listOf(division.getRaftConf()) : List.of();
+		List<PeerInfo> peers = (status != null) ? status.peers() : List.of();
 		return ((peers.isEmpty()) ? metadata.peers() : peers).stream().map(this::member).toList();
 	}
 

@@ -18,11 +18,9 @@ package io.github.atomixspring.internal.server;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -31,28 +29,20 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
-import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.elastic.ElasticStatus;
 import io.github.atomixspring.internal.link.PeerProblemException;
 import io.github.atomixspring.internal.peer.DescribeRequest;
-import io.github.atomixspring.internal.peer.GroupIds;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
-import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.raft.EngineStatus;
-import io.github.atomixspring.internal.raft.KnownLeader;
 import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
-import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.DivisionInfo;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +58,7 @@ final class MemberView {
 
 	private final StorageDirectory storage;
 
-	private final MemberList roster;
+	private final MemberList memberList;
 
 	private final NodeClient client;
 
@@ -80,14 +70,14 @@ final class MemberView {
 
 	private volatile @Nullable String stall;
 
-	private volatile @Nullable String remark;
+	private volatile @Nullable String warning;
 
-	MemberView(ServerConfig config, List<ReplicaEngine> engines, StorageDirectory storage, MemberList roster,
+	MemberView(ServerConfig config, List<ReplicaEngine> engines, StorageDirectory storage, MemberList memberList,
 			NodeClient client, Headroom headroom) {
 		this.config = config;
 		this.engines = List.copyOf(engines);
 		this.storage = storage;
-		this.roster = roster;
+		this.memberList = memberList;
 		this.client = client;
 		this.headroom = headroom;
 	}
@@ -114,7 +104,7 @@ final class MemberView {
 	 * Sets what stands still though the server runs.
 	 * @param problem what stands still, or null
 	 */
-	void stalls(@Nullable String problem) {
+	void setStall(@Nullable String problem) {
 		this.stall = problem;
 	}
 
@@ -130,33 +120,25 @@ final class MemberView {
 	 * Sets what is wrong with the cluster though this member takes part.
 	 * @param problem what is wrong, or null
 	 */
-	void remarks(@Nullable String problem) {
-		this.remark = problem;
+	void setWarning(@Nullable String problem) {
+		this.warning = problem;
 	}
 
 	/**
 	 * Sets the server.
 	 * @param current the server, or null if there is none
 	 */
-	void serves(@Nullable RaftNode current) {
+	void setServer(@Nullable RaftNode current) {
 		this.node = current;
-		this.roster.serves(current);
+		this.memberList.setServer(current);
 	}
 
 	/**
 	 * Returns the server.
 	 * @return the server, or null if there is none
 	 */
-	@Nullable RaftNode node() {
+	@Nullable RaftNode server() {
 		return this.node;
-	}
-
-	/**
-	 * Returns the division of the first partition.
-	 * @return the division, or null if there is none
-	 */
-	RaftServer.@Nullable Division division() {
-		return division(0);
 	}
 
 	/**
@@ -164,20 +146,9 @@ final class MemberView {
 	 * @param partition the number of the partition
 	 * @return the division, or null if there is none
 	 */
-	RaftServer.@Nullable Division division(int partition) {
+	@Nullable RaftStatus raftStatus(int partition) {
 		RaftNode current = this.node;
-		return (current != null) ? current.division(partition) : null;
-	}
-
-	/**
-	 * Returns the division of a group.
-	 * @param group the id of the group
-	 * @return the division, or null if there is none
-	 */
-	RaftServer.@Nullable Division division(UUID group) {
-		String clusterId = this.storage.metadata().clusterId();
-		int partition = (clusterId != null) ? GroupIds.partitionOf(clusterId, this.engines.size(), group) : -1;
-		return (partition >= 0) ? division(partition) : null;
+		return (current != null) ? current.status(partition) : null;
 	}
 
 	/**
@@ -186,9 +157,9 @@ final class MemberView {
 	 * @return the leader, or empty if this member knows of none
 	 */
 	Optional<Member> leader(int partition) {
-		RaftServer.Division division = division(partition);
-		String leader = (division != null) ? KnownLeader.nodeOf(division) : null;
-		return (leader != null) ? this.roster.find(leader) : Optional.empty();
+		RaftStatus status = raftStatus(partition);
+		String leader = (status != null) ? status.leaderNode() : null;
+		return (leader != null) ? this.memberList.find(leader) : Optional.empty();
 	}
 
 	/**
@@ -202,7 +173,7 @@ final class MemberView {
 	/**
 	 * Returns a request of this member that does not compare configurations.
 	 */
-	DescribeRequest anonymousRequest() {
+	DescribeRequest requestWithoutMembers() {
 		return new DescribeRequest(NodeDescription.VERSION, this.config.cluster(), this.storage.metadata().clusterId(),
 				this.config.self().id(), List.of());
 	}
@@ -225,103 +196,25 @@ final class MemberView {
 						: engineStatus.problem();
 			}
 			partitions.add((current.withoutVote() != null) ? current.withoutVote() : status(partition, engineStatus,
-					(current.state() != NodeState.FAILED) ? division(partition) : null, current.awaitsLeader()));
+					(current.state() != NodeState.FAILED) ? this.node : null, current.awaitsLeader()));
 		}
 		if (problem == null && current.state() == NodeState.RUNNING) {
-			problem = this.remark;
+			problem = this.warning;
 		}
 		return new NodeStatus(this.config.cluster(), metadata.clusterId(), this.config.self().id(), current.state(),
-				problem, this.roster.members(), partitions, this.headroom.storage(), this.headroom.memory());
+				problem, this.memberList.members(), partitions, this.headroom.storage(), this.headroom.memory());
 	}
 
-	private static PartitionStatus status(int partition, EngineStatus engineStatus,
-			RaftServer.@Nullable Division division, boolean awaitsLeader) {
-		if (division == null || !division.getInfo().isAlive()) {
+	private static PartitionStatus status(int partition, EngineStatus engineStatus, @Nullable RaftNode server,
+			boolean awaitsLeader) {
+		RaftStatus status = (server != null) ? server.status(partition) : null;
+		if (server == null || status == null || !status.isAlive()) {
 			return new PartitionStatus(partition, Role.NONE, null, 0, NO_INDEX, NO_INDEX, NO_INDEX,
 					engineStatus.snapshotIndex(), engineStatus.digest());
 		}
-		DivisionInfo info = division.getInfo();
-		TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-		return new PartitionStatus(partition, role(info), (awaitsLeader) ? null : KnownLeader.nodeOf(division),
-				info.getCurrentTerm(), (last != null) ? last.getIndex() : NO_INDEX,
-				division.getRaftLog().getLastCommittedIndex(), info.getLastAppliedIndex(), engineStatus.snapshotIndex(),
+		return new PartitionStatus(partition, status.role(), (awaitsLeader) ? null : status.leaderNode(), status.term(),
+				server.lastIndex(partition), status.commitIndex(), status.appliedIndex(), engineStatus.snapshotIndex(),
 				engineStatus.digest());
-	}
-
-	/**
-	 * Hands the leaderships of all partitions that this member leads to another member.
-	 * @param target the id of its node
-	 * @param timeout how long that may take
-	 * @return completes when it leads them; fails if this member leads none, if there is
-	 * no such member, or if it does not lead in time
-	 */
-	CompletableFuture<Void> transferLeadership(String target, Duration timeout) {
-		List<CompletableFuture<Void>> transfers = new ArrayList<>();
-		for (int partition = 0; partition < this.engines.size(); partition++) {
-			if (leads(partition)) {
-				transfers.add(transferLeadership(target, partition, timeout));
-			}
-		}
-		return (!transfers.isEmpty()) ? CompletableFuture.allOf(transfers.toArray(new CompletableFuture<?>[0]))
-				: CompletableFuture.failedFuture(new NotLeadingException(this.config.self().id(), status().leader()));
-	}
-
-	private boolean leads(int partition) {
-		RaftServer.Division division = division(partition);
-		return division != null && division.getInfo().isLeader();
-	}
-
-	/**
-	 * Hands the leadership of a partition to another member.
-	 * @param target the id of its node
-	 * @param partition the number of the partition
-	 * @param timeout how long that may take
-	 * @return completes when it leads; fails if this member does not lead, if there is no
-	 * such member or partition, or if it does not lead in time
-	 */
-	CompletableFuture<Void> transferLeadership(String target, int partition, Duration timeout) {
-		int count = this.engines.size();
-		if (partition < 0 || partition >= count) {
-			return CompletableFuture.failedFuture(new IllegalArgumentException(
-					"There is no partition " + partition + ": the cluster has " + count + ", the first one is 0"));
-		}
-		RaftNode current = this.node;
-		RaftServer.Division division = division(partition);
-		String self = this.config.self().id();
-		if (current == null || division == null || !division.getInfo().isLeader()) {
-			return CompletableFuture
-				.failedFuture(new NotLeadingException(self, status().partitions().get(partition).leader()));
-		}
-		Collection<RaftPeer> peers = division.getRaftConf().getCurrentPeers();
-		RaftPeerId peer = peers.stream()
-			.map(RaftPeer::getId)
-			.filter((id) -> PeerInfo.nodeOf(id.toString()).equals(target))
-			.findFirst()
-			.orElse(null);
-		if (peer == null) {
-			boolean listener = this.roster.members()
-				.stream()
-				.anyMatch((member) -> member.listener() && member.id().equals(target));
-			return CompletableFuture.failedFuture(new IllegalArgumentException(
-					(listener) ? "Member '" + target + "' is a listener, which never leads: promote it first"
-							: "There is no member '" + target + "': the members are "
-									+ peers.stream()
-										.map((other) -> PeerInfo.nodeOf(other.getId().toString()))
-										.sorted()
-										.toList()));
-		}
-		return (target.equals(self)) ? CompletableFuture.completedFuture(null)
-				: current.transferLeadership(partition, peer.toString(), timeout.toMillis());
-	}
-
-	private static Role role(DivisionInfo info) {
-		return switch (info.getCurrentRole()) {
-			case LEADER -> Role.LEADER;
-			case FOLLOWER -> Role.FOLLOWER;
-			case CANDIDATE -> Role.CANDIDATE;
-			case LISTENER -> Role.LISTENER;
-			default -> Role.NONE;
-		};
 	}
 
 	/**
@@ -332,7 +225,7 @@ final class MemberView {
 	CompletableFuture<ClusterReport> report(Duration timeout) {
 		DescribeRequest request = request();
 		List<CompletableFuture<MemberReport>> reports = new ArrayList<>();
-		for (Member member : this.roster.members()) {
+		for (Member member : this.memberList.members()) {
 			if (member.id().equals(this.config.self().id())) {
 				reports.add(CompletableFuture.completedFuture(new MemberReport(member, status(), null)));
 			}
@@ -352,7 +245,7 @@ final class MemberView {
 	}
 
 	private MemberReport report(Member member, NodeDescription answer) {
-		return new MemberReport(member, answer.toStatus(this.roster.members()),
+		return new MemberReport(member, answer.toStatus(this.memberList.members()),
 				ClusterFormation.check(this.config, member, answer));
 	}
 

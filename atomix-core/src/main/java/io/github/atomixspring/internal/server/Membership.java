@@ -24,67 +24,62 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of a member into its cluster, and out of it. One thread at a time takes the
- * steps.
+ * Brings a member into its cluster, keeps it there, and takes it out. One thread at a
+ * time calls the methods that are declared here, except for {@link #leave()}.
  */
-interface Membership {
+interface Membership extends MembershipRequests {
 
 	/**
-	 * Prepares the start of the member.
-	 * @throws AtomixException if it cannot start
+	 * Called once, before the first server is started.
+	 * @throws AtomixException if the member cannot start
 	 */
 	default void start() {
 	}
 
 	/**
-	 * Prepares the start of a server.
-	 * @return the groups of its partitions, or none if it is not in a cluster yet
-	 * @throws AtomixException if its directory must not be used
+	 * Prepares the directory for the start of a server.
+	 * @return the groups to open, or null if the member is in no cluster yet
+	 * @throws AtomixException if the directory must not be used
 	 */
 	@Nullable RaftGroups prepare();
 
 	/**
-	 * A server was started.
-	 * @param node the server
+	 * Called when a server has started.
 	 */
-	void started(RaftNode node);
+	void started(RaftNode server);
 
 	/**
-	 * Returns why a server that runs is to be closed and started again.
-	 * @param node the server
-	 * @return the reason, or null if there is none
+	 * Returns why a working server must be restarted, or null.
 	 */
-	@Nullable String reasonToStartAgain(RaftNode node);
+	@Nullable String reasonToRestart(RaftNode server);
 
 	/**
-	 * Takes the next step if it is time for it.
-	 * @param node the server
+	 * Does the periodic work that is due.
 	 * @throws IOException if the server can no longer take part
 	 */
-	void advance(RaftNode node) throws IOException;
+	void advance(RaftNode server) throws IOException;
 
 	/**
-	 * Waits for a bounded time until the cluster can do without this member, while
-	 * another thread takes the steps.
+	 * Waits for a bounded time until the cluster can do without this member, while the
+	 * supervisor goes on calling {@link #advance}.
 	 */
 	default void leave() {
 	}
 
 	/**
-	 * Takes note of how far the logs have come, for the next start.
-	 * @param node the server
+	 * Called when the member stops, before its last server is closed.
 	 */
-	default void mark(RaftNode node) {
+	default void stopping(RaftNode server) {
 	}
 
 	/**
-	 * The member has stopped, though its server may still be closing.
+	 * Called when the member has stopped. Its server may still be closing.
 	 */
 	default void stopped() {
 	}
 
 	/**
-	 * The last server has let go of the directory.
+	 * Called when the last server has released the directory.
 	 */
 	default void closed() {
 	}

@@ -47,13 +47,13 @@ final class OldCopyCheck {
 
 	private final StorageDirectory storage;
 
-	private final MemberList roster;
+	private final MemberList memberList;
 
 	private final NodeClient client;
 
-	OldCopyCheck(StorageDirectory storage, MemberList roster, NodeClient client) {
+	OldCopyCheck(StorageDirectory storage, MemberList memberList, NodeClient client) {
 		this.storage = storage;
-		this.roster = roster;
+		this.memberList = memberList;
 		this.client = client;
 	}
 
@@ -71,7 +71,7 @@ final class OldCopyCheck {
 			.filter((answer) -> Objects.equals(answer.clusterId(), metadata.clusterId()))
 			.map(NodeDescription::node)
 			.toList();
-		List<Member> asked = this.roster.others().stream().filter((member) -> nodes.contains(member.id())).toList();
+		List<Member> asked = this.memberList.others().stream().filter((member) -> nodes.contains(member.id())).toList();
 		for (int partition = 0; partition < metadata.partitions(); partition++) {
 			String group = GroupIds.of(Objects.requireNonNull(metadata.clusterId()), partition).toString();
 			long known = known(asked, new CommitRequest(group, metadata.peer()));

@@ -29,7 +29,6 @@ import java.util.stream.IntStream;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MemberReport;
-import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
@@ -37,10 +36,10 @@ import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.elastic.ElasticConfig;
-import io.github.atomixspring.internal.elastic.ElasticNode;
 import io.github.atomixspring.internal.link.Connector;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.raft.Engine;
+import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.HeapProbe;
@@ -51,7 +50,6 @@ import io.github.atomixspring.metrics.ReplicaStatistics;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.registry.RegistryStatus;
-import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,7 +76,7 @@ public final class RaftMember implements AutoCloseable {
 
 	private final ReentrantLock lock = new ReentrantLock();
 
-	private volatile @Nullable Supervisor supervisor;
+	private volatile @Nullable RunningMember running;
 
 	/**
 	 * Creates a member.
@@ -119,8 +117,8 @@ public final class RaftMember implements AutoCloseable {
 	public void start() {
 		this.lock.lock();
 		try {
-			if (this.supervisor == null) {
-				this.supervisor = Supervisor.start(this.config, this.engines, this.filter, this.metrics,
+			if (this.running == null) {
+				this.running = RunningMember.start(this.config, this.engines, this.filter, this.metrics,
 						new Headroom(this.config, this.space, this.heap));
 			}
 		}
@@ -154,9 +152,9 @@ public final class RaftMember implements AutoCloseable {
 	private void stop(Duration handOver) {
 		this.lock.lock();
 		try {
-			Supervisor current = this.supervisor;
+			RunningMember current = this.running;
 			if (current != null) {
-				this.supervisor = null;
+				this.running = null;
 				current.stop(handOver);
 			}
 		}
@@ -211,7 +209,7 @@ public final class RaftMember implements AutoCloseable {
 	 * does not lead that
 	 */
 	public CompletableFuture<Long> backup(Path target) {
-		Supervisor current = this.supervisor;
+		RunningMember current = this.running;
 		return (current != null) ? current.backups().write(target) : notLeading();
 	}
 
@@ -223,7 +221,7 @@ public final class RaftMember implements AutoCloseable {
 	 * partition
 	 */
 	public CompletableFuture<Void> restore(Path source, boolean forced) {
-		Supervisor current = this.supervisor;
+		RunningMember current = this.running;
 		return (current != null) ? current.backups().restore(source, forced) : notLeading();
 	}
 
@@ -240,8 +238,8 @@ public final class RaftMember implements AutoCloseable {
 	 * such member, or if it does not lead in time
 	 */
 	public CompletableFuture<Void> transferLeadership(String target, Duration timeout) {
-		Supervisor current = this.supervisor;
-		return (current != null) ? current.view().transferLeadership(target, timeout) : notLeading();
+		RunningMember current = this.running;
+		return (current != null) ? current.transfers().transfer(target, timeout) : notLeading();
 	}
 
 	/**
@@ -253,8 +251,8 @@ public final class RaftMember implements AutoCloseable {
 	 * such member or partition, or if it does not lead in time
 	 */
 	public CompletableFuture<Void> transferLeadership(String target, int partition, Duration timeout) {
-		Supervisor current = this.supervisor;
-		return (current != null) ? current.view().transferLeadership(target, partition, timeout) : notLeading();
+		RunningMember current = this.running;
+		return (current != null) ? current.transfers().transfer(target, partition, timeout) : notLeading();
 	}
 
 	/**
@@ -264,8 +262,7 @@ public final class RaftMember implements AutoCloseable {
 	 * @return completes when the member takes part
 	 */
 	public CompletableFuture<Void> addMember(Member added, Duration timeout) {
-		Supervisor current = this.supervisor;
-		return (current != null) ? current.changes().add(added, timeout) : stopped();
+		return changeMembers(MemberChange.add(added), timeout);
 	}
 
 	/**
@@ -276,8 +273,7 @@ public final class RaftMember implements AutoCloseable {
 	 * @return completes when the member takes no part any more
 	 */
 	public CompletableFuture<Void> removeMember(String node, boolean forced, Duration timeout) {
-		Supervisor current = this.supervisor;
-		return (current != null) ? current.changes().remove(node, forced, timeout) : stopped();
+		return changeMembers(MemberChange.remove(node, forced), timeout);
 	}
 
 	/**
@@ -288,8 +284,15 @@ public final class RaftMember implements AutoCloseable {
 	 * @return completes when the cluster counts its vote, or does not any more
 	 */
 	public CompletableFuture<Void> setListener(String node, boolean listener, Duration timeout) {
-		Supervisor current = this.supervisor;
-		return (current != null) ? current.changes().setListener(node, listener, timeout) : stopped();
+		return changeMembers(MemberChange.setListener(node, listener), timeout);
+	}
+
+	private CompletableFuture<Void> changeMembers(MemberChange change, Duration timeout) {
+		return membership().map((current) -> current.changeMembers(change, timeout)).orElseGet(this::stopped);
+	}
+
+	private Optional<MembershipRequests> membership() {
+		return Optional.ofNullable(this.running).map(RunningMember::membership);
 	}
 
 	private CompletableFuture<Void> stopped() {
@@ -308,7 +311,7 @@ public final class RaftMember implements AutoCloseable {
 	 * Returns what the member knows of itself and its cluster, without asking anyone.
 	 */
 	public NodeStatus status() {
-		Supervisor current = this.supervisor;
+		RunningMember current = this.running;
 		if (current == null) {
 			return new NodeStatus(this.config.cluster(), null, this.config.self().id(), NodeState.STOPPED, null,
 					this.config.members(),
@@ -341,7 +344,7 @@ public final class RaftMember implements AutoCloseable {
 	 * @param timeout how long to wait for those that do not answer
 	 */
 	public ClusterReport report(Duration timeout) {
-		Supervisor current = this.supervisor;
+		RunningMember current = this.running;
 		if (current == null) {
 			return new ClusterReport(this.config.members()
 				.stream()
@@ -367,13 +370,8 @@ public final class RaftMember implements AutoCloseable {
 	 */
 	public Connector connector(int partition) {
 		return new ReplicaConnector(this.engines.get(partition),
-				() -> Optional.ofNullable(elasticNode()).map(ElasticNode::finder), this.config.self().id(), partition,
+				() -> membership().flatMap(MembershipRequests::leaderFinder), this.config.self().id(), partition,
 				this.config.tls());
-	}
-
-	private @Nullable ElasticNode elasticNode() {
-		Supervisor current = this.supervisor;
-		return (current != null) ? current.elasticNode() : null;
 	}
 
 	/**
@@ -381,9 +379,9 @@ public final class RaftMember implements AutoCloseable {
 	 * @return the status, or none if the members are fixed
 	 */
 	public Optional<RegistryStatus> registryStatus() {
-		ElasticNode elasticNode = elasticNode();
-		return Optional.ofNullable(this.config.elastic())
-			.map((elastic) -> (elasticNode != null) ? elasticNode.status() : ElasticConfig.stopped(elastic.registry()));
+		return membership().flatMap(MembershipRequests::registryStatus)
+			.or(() -> Optional.ofNullable(this.config.elastic())
+				.map((elastic) -> ElasticConfig.stopped(elastic.registry())));
 	}
 
 	/**
@@ -391,7 +389,7 @@ public final class RaftMember implements AutoCloseable {
 	 * @return the file, or none if there is none or it has been moved away
 	 */
 	public Optional<Path> lastAutomaticBackup() {
-		return Optional.ofNullable(elasticNode()).map(ElasticNode::lastBackup).filter(Files::exists);
+		return membership().flatMap(MembershipRequests::lastAutomaticBackup).filter(Files::exists);
 	}
 
 	/**
@@ -399,12 +397,8 @@ public final class RaftMember implements AutoCloseable {
 	 * @return completes when it is written
 	 */
 	public CompletableFuture<Void> forceTakeover() {
-		if (this.config.elastic() == null) {
-			return CompletableFuture.failedFuture(new MembershipException(
-					"Only a cluster with a registry (atomix.cluster.registry) can be taken over"));
-		}
-		ElasticNode elasticNode = elasticNode();
-		return (elasticNode != null) ? elasticNode.forceTakeover() : stopped();
+		return membership().map(MembershipRequests::forceTakeover)
+			.orElseGet(() -> (this.config.elastic() != null) ? stopped() : FixedMembership.noRegistry());
 	}
 
 	/**
@@ -423,19 +417,18 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the division of the first partition.
-	 * @return the division, or null if there is none
+	 * Returns the present Raft server, or null if there is none.
 	 */
-	RaftServer.@Nullable Division division() {
-		Supervisor current = this.supervisor;
-		return (current != null) ? current.view().division() : null;
+	@Nullable RaftNode server() {
+		RunningMember current = this.running;
+		return (current != null) ? current.view().server() : null;
 	}
 
 	/**
 	 * Returns what raises the feature level while this member runs.
 	 */
 	FeatureLevelUpgrader levels() {
-		return Objects.requireNonNull(this.supervisor).levels();
+		return Objects.requireNonNull(this.running).levels();
 	}
 
 	/**

@@ -21,9 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
 
-import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,38 +40,17 @@ final class ServerClosing {
 
 	private final String node;
 
+	private final Scheduler scheduler;
+
 	private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
 	private long begin;
 
-	private boolean told;
+	private boolean logged;
 
-	ServerClosing(String node) {
+	ServerClosing(String node, Scheduler scheduler) {
+		this.scheduler = scheduler;
 		this.node = node;
-	}
-
-	/**
-	 * Hands over the leadership of a server, if it has it.
-	 * @param timeout how long that may take; zero for not at all
-	 */
-	void handOver(RaftNode server, int partitions, Duration timeout) {
-		long millis = timeout.toMillis();
-		if (millis == 0) {
-			return;
-		}
-		try {
-			CompletableFuture
-				.allOf(IntStream.range(0, partitions)
-					.mapToObj((partition) -> server.transferLeadership(partition, null, millis))
-					.toArray(CompletableFuture<?>[]::new))
-				.get(millis, TimeUnit.MILLISECONDS);
-		}
-		catch (ExecutionException | TimeoutException | RuntimeException ex) {
-			logger.info("Leadership of node '{}' was not handed over: {}", this.node, ex.toString());
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
 	}
 
 	/**
@@ -80,7 +59,8 @@ final class ServerClosing {
 	 */
 	void close(Runnable closing) {
 		CompletableFuture<Void> future = new CompletableFuture<>();
-		Thread thread = new Thread(() -> {
+		EventLoop loop = this.scheduler.newEventLoop(threadName());
+		loop.execute(() -> {
 			try {
 				closing.run();
 			}
@@ -88,27 +68,26 @@ final class ServerClosing {
 				logger.warn("Raft server of node '{}' was not closed in order", this.node, ex);
 			}
 			finally {
+				loop.stop();
 				future.complete(null);
 			}
-		}, threadName());
-		thread.setDaemon(true);
-		thread.start();
+		});
 		this.last = future;
-		this.begin = System.nanoTime();
-		this.told = false;
+		this.begin = this.scheduler.nanoTime();
+		this.logged = false;
 	}
 
 	/**
 	 * Returns whether closing hangs, and logs once where.
-	 * @param patience how long it may take
+	 * @param timeout how long it may take
 	 * @return the problem, or null
 	 */
-	@Nullable String problem(Duration patience) {
-		if (isDone() || System.nanoTime() - this.begin < patience.toNanos()) {
+	@Nullable String problem(Duration timeout) {
+		if (isDone() || this.scheduler.nanoTime() - this.begin < timeout.toNanos()) {
 			return null;
 		}
-		if (!this.told) {
-			this.told = true;
+		if (!this.logged) {
+			this.logged = true;
 			logger.error("Node '{}': {}. Its threads:{}", this.node, STUCK, stacks());
 		}
 		return STUCK;
@@ -143,22 +122,14 @@ final class ServerClosing {
 	 * @param deadline the monotonic time until which to wait
 	 */
 	void await(long deadline) {
-		await(this.last, deadline, "its Raft server");
-	}
-
-	/**
-	 * Waits for something that a stop has to wait for.
-	 * @param deadline the monotonic time until which to wait
-	 */
-	void await(CompletableFuture<Void> future, long deadline, String what) {
 		try {
-			future.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+			this.last.get(Math.max(0, deadline - this.scheduler.nanoTime()), TimeUnit.NANOSECONDS);
 		}
 		catch (TimeoutException ex) {
-			logger.error("Node '{}' was stopped, but {} goes on closing in the background", this.node, what);
+			logger.error("Node '{}' was stopped, but its Raft server goes on closing in the background", this.node);
 		}
 		catch (ExecutionException ex) {
-			logger.warn("Node '{}' did not close {} in order", this.node, what, ex);
+			logger.warn("Node '{}' did not close its Raft server in order", this.node, ex);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.server;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,9 +28,9 @@ import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.storage.Headroom;
-import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,8 +47,6 @@ final class SpaceMonitor {
 
 	private static final Logger logger = LoggerFactory.getLogger(SpaceMonitor.class);
 
-	private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(1);
-
 	private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
 	private static final long HAND_OVER_INTERVAL = TimeUnit.SECONDS.toNanos(10);
@@ -60,19 +57,21 @@ final class SpaceMonitor {
 
 	private final MemberView view;
 
-	private final Polls polls;
+	private final PeerMonitor peers;
 
 	private final FeatureLevelUpgrader levels;
 
-	private final Interval timer = new Interval(INTERVAL, System::nanoTime);
+	private final Interval timer;
 
-	private final Interval handOverTimer = new Interval(HAND_OVER_INTERVAL, System::nanoTime);
+	private final Interval handOverTimer;
 
-	SpaceMonitor(Headroom headroom, MemberView view, Polls polls, FeatureLevelUpgrader levels) {
+	SpaceMonitor(MemberContext context, Headroom headroom, PeerMonitor peers, FeatureLevelUpgrader levels) {
 		this.headroom = headroom;
-		this.view = view;
-		this.polls = polls;
+		this.view = context.view();
+		this.peers = peers;
 		this.levels = levels;
+		this.timer = context.interval(INTERVAL);
+		this.handOverTimer = context.interval(HAND_OVER_INTERVAL);
 	}
 
 	/**
@@ -90,13 +89,13 @@ final class SpaceMonitor {
 			.filter((partition) -> leads(node, partition))
 			.boxed()
 			.toList();
-		RaftServer.Division division = (!led.isEmpty()) ? node.division(led.get(0)) : null;
-		if (division == null) {
+		RaftStatus status = (!led.isEmpty()) ? node.status(led.get(0)) : null;
+		if (status == null) {
 			this.headroom.others(Admission.ALL);
 			return;
 		}
-		String self = division.getId().toString();
-		List<PeerInfo> others = PeerInfo.listOf(division.getRaftConf())
+		String self = status.self();
+		List<PeerInfo> others = status.peers()
 			.stream()
 			.filter((peer) -> !peer.listener() && !peer.id().equals(self))
 			.toList();
@@ -104,7 +103,7 @@ final class SpaceMonitor {
 			led.forEach(this::allowRefusals);
 		}
 		if (!others.isEmpty()) {
-			judge(node, led, others, this.polls.poll(this.view.anonymousRequest(), DESCRIBE_TIMEOUT));
+			judge(node, led, others, this.peers.poll(this.view.requestWithoutMembers()));
 		}
 	}
 
@@ -120,8 +119,8 @@ final class SpaceMonitor {
 	}
 
 	private static boolean leads(RaftNode node, int partition) {
-		RaftServer.Division division = node.division(partition);
-		return division != null && division.getInfo().isLeaderReady();
+		RaftStatus status = node.status(partition);
+		return status != null && status.leaderReady();
 	}
 
 	private void judge(RaftNode node, List<Integer> led, List<PeerInfo> others, Map<String, NodeDescription> answers) {

@@ -20,17 +20,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.raft.DivisionProgress;
 import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.raft.Stall;
 import io.github.atomixspring.internal.raft.StallDetector;
-import org.apache.ratis.server.RaftServer;
+import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,9 +59,13 @@ final class StallMonitor implements AutoCloseable {
 
 	private final List<StallDetector> detectors = new ArrayList<>();
 
-	private final ScheduledExecutorService executor;
+	private final Scheduler scheduler;
 
-	private RaftServer.@Nullable Division watched;
+	private final EventLoop loop;
+
+	private @Nullable RaftNode watchedServer;
+
+	private @Nullable String watchedGroup;
 
 	private long lastLook;
 
@@ -82,39 +85,31 @@ final class StallMonitor implements AutoCloseable {
 		for (int partition = 0; partition < config.partitions(); partition++) {
 			this.detectors.add(new StallDetector(unit, config.directory().toString()));
 		}
-		this.executor = Executors.newSingleThreadScheduledExecutor((task) -> {
-			Thread thread = new Thread(task, "atomix-" + this.self + "-stall-watch");
-			thread.setDaemon(true);
-			return thread;
-		});
+		this.scheduler = config.scheduler();
+		this.loop = this.scheduler.newEventLoop("atomix-" + this.self + "-stall-watch");
 	}
 
 	/**
 	 * Begins to look.
 	 */
 	void start() {
-		this.lastLook = System.nanoTime();
-		this.executor.scheduleWithFixedDelay(this::look, this.interval, this.interval, TimeUnit.NANOSECONDS);
+		this.lastLook = this.scheduler.nanoTime();
+		this.loop.schedule(this.interval, () -> this.loop.repeat(this.interval, this::look));
 	}
 
 	@Override
 	public void close() {
-		this.executor.shutdownNow();
+		this.loop.stop();
 	}
 
 	private void look() {
-		long now = System.nanoTime();
+		long now = this.scheduler.nanoTime();
 		// A longer pause was one of this process, in which nothing could move.
 		long elapsed = Math.min(now - this.lastLook, 2 * this.interval);
 		this.lastLook = now;
-		RaftNode node = this.view.node();
-		// A takeover gives the same server another division.
-		RaftServer.Division first = (node != null) ? node.division() : null;
-		if (first != this.watched) {
-			this.watched = first;
-			this.detectors.forEach(StallDetector::restarted);
-		}
+		RaftNode node = this.view.server();
 		try {
+			resetIfReplaced(node);
 			report((node != null) ? look(node, elapsed) : null);
 		}
 		catch (RuntimeException ex) {
@@ -123,12 +118,21 @@ final class StallMonitor implements AutoCloseable {
 		}
 	}
 
+	// A takeover gives the same server another group.
+	private void resetIfReplaced(@Nullable RaftNode server) {
+		RaftStatus first = (server != null) ? server.status(0) : null;
+		String group = (first != null) ? first.group() : null;
+		if (server != this.watchedServer || !Objects.equals(group, this.watchedGroup)) {
+			this.watchedServer = server;
+			this.watchedGroup = group;
+			this.detectors.forEach(StallDetector::restarted);
+		}
+	}
+
 	private @Nullable String look(RaftNode node, long elapsed) {
 		String problem = null;
 		for (int partition = 0; partition < this.detectors.size(); partition++) {
-			RaftServer.Division division = node.division(partition);
-			DivisionProgress progress = (division != null && division.getInfo().isAlive())
-					? DivisionProgress.of(division, node.isCampaigning(division)) : null;
+			DivisionProgress progress = node.progress(partition);
 			Stall stall = (progress != null) ? this.detectors.get(partition).observe(progress, elapsed) : null;
 			if (stall != null) {
 				String text = (this.detectors.size() > 1) ? "Partition " + partition + ": " + stall.problem()
@@ -165,7 +169,7 @@ final class StallMonitor implements AutoCloseable {
 
 	private void report(@Nullable String problem) {
 		String before = this.view.stall();
-		this.view.stalls(problem);
+		this.view.setStall(problem);
 		if (problem != null && !problem.equals(before)) {
 			logger.warn("Node '{}': {}", this.self, problem);
 		}

@@ -31,9 +31,9 @@ import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.storage.StorageDirectory;
-import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,18 +58,19 @@ final class StrayPeers {
 
 	private final MemberView view;
 
-	private final MemberChanges changes;
+	private final ConfigurationChanger changer;
 
-	private final Interval timer = new Interval(INTERVAL, System::nanoTime);
+	private final Interval timer;
 
 	private @Nullable CompletableFuture<Void> running;
 
-	StrayPeers(MemberContext context, MemberChanges changes) {
+	StrayPeers(MemberContext context, ConfigurationChanger changer) {
 		this.config = context.config();
 		this.storage = context.storage();
 		this.client = context.client();
 		this.view = context.view();
-		this.changes = changes;
+		this.changer = changer;
+		this.timer = context.interval(INTERVAL);
 	}
 
 	/**
@@ -82,15 +83,15 @@ final class StrayPeers {
 			return;
 		}
 		this.running = null;
-		RaftServer.Division first = node.division();
-		if (first == null || !PeerInfo.isSettled(first)) {
+		RaftStatus first = node.status(0);
+		if (first == null || !first.isSettled()) {
 			return;
 		}
-		Set<String> members = nodes(PeerInfo.listOf(first.getRaftConf()));
+		Set<String> members = nodes(first.peers());
 		for (int partition = 1; partition < this.config.partitions(); partition++) {
-			RaftServer.Division division = node.division(partition);
-			if (division != null && division.getInfo().isLeaderReady() && PeerInfo.isSettled(division)) {
-				for (String stray : nodes(PeerInfo.listOf(division.getRaftConf()))) {
+			RaftStatus status = node.status(partition);
+			if (status != null && status.leaderReady() && status.isSettled()) {
+				for (String stray : nodes(status.peers())) {
 					if (!members.contains(stray)) {
 						this.running = remove(first, partition, stray);
 						return;
@@ -104,11 +105,11 @@ final class StrayPeers {
 		return peers.stream().map(PeerInfo::node).collect(Collectors.toSet());
 	}
 
-	private CompletableFuture<Void> remove(RaftServer.Division first, int partition, String stray) {
+	private CompletableFuture<Void> remove(RaftStatus first, int partition, String stray) {
 		// This member may be behind: the leader of the first partition must say the same.
 		Member asked = this.view.leader(0).orElse(null);
 		CompletableFuture<Boolean> confirmed;
-		if (first.getInfo().isLeaderReady()) {
+		if (first.leaderReady()) {
 			confirmed = CompletableFuture.completedFuture(true);
 		}
 		else if (asked != null) {
@@ -122,7 +123,7 @@ final class StrayPeers {
 		ChangeRequest request = new ChangeRequest(NodeDescription.VERSION, this.config.cluster(), clusterId, stray,
 				null, false, true, partition, ChangeRequest.BY_ADDRESS);
 		return confirmed
-			.thenCompose((certain) -> (certain) ? this.changes.perform(request)
+			.thenCompose((certain) -> (certain) ? this.changer.perform(request)
 					: CompletableFuture.completedFuture(ChangeReply.again("it is a member")))
 			.handle((reply, failure) -> {
 				logger.info("Node '{}' is no member but takes part in partition {}: {}", stray, partition,

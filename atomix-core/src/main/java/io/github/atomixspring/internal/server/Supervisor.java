@@ -18,372 +18,206 @@ package io.github.atomixspring.internal.server;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeState;
-import io.github.atomixspring.internal.elastic.ElasticConfig;
-import io.github.atomixspring.internal.elastic.ElasticNode;
-import io.github.atomixspring.internal.peer.NodeClient;
+import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.StartFailures;
-import io.github.atomixspring.internal.port.OwnCertificate;
-import io.github.atomixspring.internal.raft.FileMonitor;
+import io.github.atomixspring.internal.raft.Consensus;
 import io.github.atomixspring.internal.raft.RaftGroups;
-import io.github.atomixspring.internal.raft.RaftNode;
-import io.github.atomixspring.internal.raft.RaftNodeFactory;
-import io.github.atomixspring.internal.raft.ReplicaEngine;
 import io.github.atomixspring.internal.runtime.BackOff;
-import io.github.atomixspring.internal.storage.Headroom;
-import io.github.atomixspring.internal.storage.StorageDirectory;
-import io.github.atomixspring.metrics.RaftMetrics;
+import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a member going from its start to its stop: brings it into a cluster, watches its
- * server, and rebuilds a server that can no longer take part. Ratis itself leaves such
- * servers half alive.
+ * Drives a member on a thread of its own, and replaces a Raft server that has failed,
+ * with back-off. Ratis would leave such a server half alive.
+ *
+ * @param <S> the type of the servers
  */
-final class Supervisor {
+public final class Supervisor<S extends Consensus> {
 
 	private static final Logger logger = LoggerFactory.getLogger(Supervisor.class);
 
-	private static final long TICK_MILLIS = 100;
+	private static final long TICK_INTERVAL = TimeUnit.MILLISECONDS.toNanos(100);
 
-	private static final long STOP_SECONDS = 10;
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(40);
 
-	private static final Duration CLOSING_PATIENCE = Duration.ofSeconds(40);
+	private final MemberConfig config;
 
-	private final ServerConfig config;
+	private final Supervised<S> member;
 
-	private final List<ReplicaEngine> engines;
-
-	private final StorageDirectory storage;
-
-	private final NodeClient client;
-
-	private final MemberView view;
-
-	private final Membership membership;
-
-	private final @Nullable ElasticNode elasticNode;
-
-	private final FeatureLevelUpgrader levels;
-
-	private final MemberChanges changes;
-
-	private final Backups backups;
-
-	private final Headroom headroom;
-
-	private final SpaceMonitor spaceWatch;
-
-	private final StallMonitor stallWatch;
-
-	private final FileMonitor fileWatch;
+	private final EventLoop loop;
 
 	private final ServerClosing closing;
 
-	private final RaftNodeFactory servers;
-
-	private final ScheduledExecutorService executor;
+	private final BackOff backOff;
 
 	private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
 
-	private final BackOff backOff = new BackOff(System::nanoTime);
+	private volatile @Nullable S server;
 
+	/**
+	 * Counts the starts, so that late failures of earlier servers are ignored.
+	 */
 	private volatile int generation;
 
-	private volatile boolean stopping;
+	private volatile boolean halted;
 
-	private Supervisor(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter,
-			StorageDirectory storage, RaftMetrics metrics, Headroom headroom) {
+	public Supervisor(MemberConfig config, Supervised<S> member) {
 		this.config = config;
-		this.engines = List.copyOf(engines);
-
-		this.storage = storage;
-		this.client = new NodeClient(config.self().id(), config.tls());
-		MemberList roster = new MemberList(config, storage);
-		this.headroom = headroom;
-		this.view = new MemberView(config, engines, storage, roster, this.client, headroom);
-		MemberContext context = new MemberContext(config, engines, storage, roster, this.client, this.view);
-		this.levels = new FeatureLevelUpgrader(context);
-		for (int partition = 0; partition < engines.size(); partition++) {
-			int number = partition;
-			engines.get(partition).foundedBy(() -> this.levels.prepare(number));
-		}
-		this.spaceWatch = new SpaceMonitor(headroom, this.view, new Polls(config, roster, this.client), this.levels);
-		this.changes = new MemberChanges(context, this.levels);
-		SplitClusterDetector claims = new SplitClusterDetector(config, System::nanoTime);
-		ElasticConfig elastic = config.elastic();
-		this.elasticNode = (elastic != null)
-				? new ElasticNode(config, elastic, engines.get(0), storage, this.client, this.levels::alone) : null;
-		this.membership = (this.elasticNode != null) ? new ElasticMembership(context, this.elasticNode)
-				: new FixedMembership(context, this.changes, claims);
-		BackupCalls calls = new BackupCalls(context, this.levels);
-		this.backups = new Backups(config, engines, calls);
-		this.stallWatch = new StallMonitor(config, this.view, this::stalled);
-		this.fileWatch = new FileMonitor(storage, engines.get(0).carryover());
-		this.closing = new ServerClosing(config.self().id());
-		PeerRequestHandler answers = new PeerRequestHandler(context, this.changes, this.levels, calls, claims,
-				this.elasticNode);
-		this.servers = new RaftNodeFactory(config, engines, storage, headroom, this.client, answers, filter, metrics);
-		this.executor = Executors.newSingleThreadScheduledExecutor((task) -> {
-			Thread thread = new Thread(task, "atomix-" + config.self().id() + "-supervisor");
-			thread.setDaemon(true);
-			return thread;
-		});
+		this.member = member;
+		this.loop = config.scheduler().newEventLoop("atomix-" + config.self().id() + "-supervisor");
+		this.closing = new ServerClosing(config.self().id(), config.scheduler());
+		this.backOff = new BackOff(config.scheduler()::nanoTime);
 	}
 
 	/**
-	 * Starts a member.
-	 * @param config its configuration
-	 * @param engines the state machine and the gateway of each partition
-	 * @param filter decides which messages reach it, or null if all do
-	 * @param metrics takes the metrics of its servers
-	 * @param headroom knows the room on its disk and in its heap
-	 * @return the supervisor of the running member, which may still have to be formed
-	 * @throws AtomixException if it cannot start; everything is closed then
+	 * Starts the first server on the calling thread, and begins to supervise it.
+	 * @throws AtomixException if the server cannot start
 	 */
-	static Supervisor start(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter,
-			RaftMetrics metrics, Headroom headroom) {
-		config.checkBindHost();
-		OwnCertificate.check(config);
-		StorageDirectory storage = StorageDirectory.open(config.directory(), config.cluster(), config.self().id(),
-				config.partitions());
-		Supervisor supervisor = new Supervisor(config, engines, filter, storage, metrics, headroom);
-		boolean started = false;
-		try {
-			config.checkPort();
-			supervisor.membership.start();
-			supervisor.startNode();
-			started = true;
-		}
-		finally {
-			if (!started) {
-				supervisor.closing.await(System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS));
-				supervisor.release();
-			}
-		}
-		supervisor.warnOfSize();
-		supervisor.stallWatch.start();
-		supervisor.executor.scheduleWithFixedDelay(supervisor::tick, 0, TICK_MILLIS, TimeUnit.MILLISECONDS);
-		return supervisor;
+	public void start() {
+		startServer();
+		this.loop.repeat(TICK_INTERVAL, this::tick);
 	}
 
-	/**
-	 * Returns what is known of the member.
-	 */
-	MemberView view() {
-		return this.view;
-	}
-
-	/**
-	 * Returns what adds and removes members.
-	 */
-	MemberChanges changes() {
-		return this.changes;
-	}
-
-	/**
-	 * Returns what raises the feature level.
-	 */
-	FeatureLevelUpgrader levels() {
-		return this.levels;
-	}
-
-	/**
-	 * Returns what writes backups and brings them back.
-	 */
-	Backups backups() {
-		return this.backups;
-	}
-
-	/**
-	 * Returns what takes part in a cluster with a registry.
-	 * @return that, or null if the members are fixed
-	 */
-	@Nullable ElasticNode elasticNode() {
-		return this.elasticNode;
-	}
-
-	private void warnOfSize() {
-		int size = this.config.voters().size();
-		if (size > 1 && size % 2 == 0) {
-			logger.warn("Cluster '{}' has {} members and tolerates the failure of {}, as it would with {}",
-					this.config.cluster(), size, (size - 1) / 2, size - 1);
-		}
-	}
-
-	private void startNode() {
+	private void startServer() {
 		int current = ++this.generation;
-		this.fileWatch.repairDirectory();
-		this.headroom.measure();
-		RaftGroups groups = this.membership.prepare();
-		RaftNode node;
+		RaftGroups groups = this.member.prepare();
+		S started;
 		try {
-			node = this.servers.start(groups, (reason, cause) -> failed(current, reason, cause));
+			started = this.member.start(groups, (reason, cause) -> failed(current, new Failure(reason, cause, 0)));
 		}
 		catch (IOException | RuntimeException ex) {
 			Failure reported = this.failure.getAndSet(null);
 			throw StartFailures.translate(ex, this.config, (reported != null) ? reported.reason() : null);
 		}
-		this.view.serves(node);
+		this.server = started;
 		try {
-			this.membership.started(node);
+			this.member.attach(started);
 		}
 		catch (RuntimeException | Error ex) {
-			this.view.serves(null);
-			this.closing.close(node::close);
+			closeServer();
 			throw ex;
 		}
 	}
 
-	private void failed(int source, String reason, @Nullable Throwable cause) {
-		failed(source, new Failure(reason, cause, 0));
-	}
-
-	private void stalled(RaftNode node, String reason) {
+	/**
+	 * Has a server replaced that makes no progress. Called by any thread.
+	 */
+	void stalled(S source, String reason) {
 		int current = this.generation;
-		if (this.view.node() == node) {
-			// Until then another member leads, if there is one.
+		if (this.server == source) {
+			// The pause gives the other members time to elect one of themselves.
 			failed(current, new Failure(reason, null, 3 * this.config.effectiveElectionTimeout().toMillis()));
 		}
 	}
 
+	// The caller may be a thread of the server, so closing is left to the next tick.
 	private void failed(int source, Failure found) {
-		if (this.stopping || source != this.generation || !this.failure.compareAndSet(null, found)) {
-			return;
+		if (!this.halted && source == this.generation && this.failure.compareAndSet(null, found)) {
+			this.member.report(NodeState.FAILED, found.reason());
 		}
-		// The next tick does the rest, off this thread.
-		this.view.set(NodeState.FAILED, found.reason());
 	}
 
 	private void tick() {
-		if (this.stopping) {
-			return;
-		}
 		try {
-			RaftNode node = this.view.node();
-			if (node == null) {
-				this.headroom.measure();
+			S current = this.server;
+			if (current == null) {
+				this.member.idle();
 			}
 			else if (this.failure.get() == null) {
-				String problem = node.problem();
-				String reason = (problem != null) ? null : reasonToStartAgain(node);
-				if (reason != null) {
-					startAgain(node, reason);
-				}
-				else if (problem == null) {
-					this.spaceWatch.check(node, this.engines.size());
-					this.membership.advance(node);
-					this.levels.advance();
-				}
-				else {
-					failed(this.generation, problem, null);
-				}
+				supervise(current);
 			}
 			if (this.failure.get() != null) {
 				recover();
 			}
 		}
 		catch (IOException | RuntimeException | Error ex) {
-			// Also for lack of memory: without this task nobody would look any more.
-			failed(this.generation, String.valueOf(ex), ex);
+			// An OutOfMemoryError also calls for a new server.
+			failed(this.generation, new Failure(String.valueOf(ex), ex, 0));
 		}
 	}
 
-	private @Nullable String reasonToStartAgain(RaftNode node) {
-		String reason = this.membership.reasonToStartAgain(node);
-		return (reason != null) ? reason : this.fileWatch.check(node);
+	private void supervise(S current) throws IOException {
+		String problem = current.problem();
+		if (problem != null) {
+			failed(this.generation, new Failure(problem, null, 0));
+			return;
+		}
+		String reason = this.member.reasonToRestart(current);
+		if (reason != null) {
+			restart(reason);
+		}
+		else {
+			this.member.advance(current);
+		}
 	}
 
 	/**
-	 * Closes a server that is to be started again. What follows is the same as after a
-	 * failure.
-	 * @param node the server
+	 * Closes a working server. The next one is started as after a failure, but without a
+	 * new pause.
 	 */
-	private void startAgain(RaftNode node, String reason) {
+	private void restart(String reason) {
 		String text = "The member " + reason + " and starts its server again";
 		this.failure.set(new Failure(text, null, 0));
-		this.view.set(NodeState.JOINING, text);
+		this.member.report(NodeState.JOINING, text);
 		logger.info("Node '{}' of cluster '{}' {} and starts its server again", this.config.self().id(),
 				this.config.cluster(), reason);
-		this.engines.forEach(ReplicaEngine::stop);
-		this.view.serves(null);
-		this.closing.close(node::close);
+		closeServer();
 	}
 
 	private void recover() {
-		RaftNode node = this.view.node();
 		Failure current = this.failure.get();
-		if (node != null && current != null) {
-			this.view.set(NodeState.FAILED, current.reason());
+		if (this.server != null && current != null) {
+			this.member.report(NodeState.FAILED, current.reason());
 			logger.error("Node '{}' no longer takes part in cluster '{}' and will be restarted in {} ms: {}",
 					this.config.self().id(), this.config.cluster(), this.backOff.failed(current.pauseMillis()),
 					current.reason(), current.cause());
-			this.engines.forEach(ReplicaEngine::stop);
-			this.view.serves(null);
-			this.closing.close(node::close);
+			closeServer();
 		}
-		String stuck = this.closing.problem(CLOSING_PATIENCE);
+		String stuck = this.closing.problem(CLOSE_TIMEOUT);
 		if (stuck != null && current != null) {
-			this.view.set(NodeState.FAILED, current.reason() + ". " + stuck);
+			this.member.report(NodeState.FAILED, current.reason() + ". " + stuck);
 		}
 		if (!this.closing.isDone() || !this.backOff.isOver()) {
 			return;
 		}
 		this.failure.set(null);
 		try {
-			startNode();
+			startServer();
 			logger.info("Node '{}' was restarted", this.config.self().id());
 		}
 		catch (RuntimeException | Error ex) {
 			String reason = (ex instanceof AtomixException) ? String.valueOf(ex.getMessage()) : ex.toString();
 			this.failure.set(new Failure(reason, ex, 0));
-			this.view.set(NodeState.FAILED, reason);
+			this.member.report(NodeState.FAILED, reason);
 			logger.error("Node '{}' cannot be restarted and will try again in {} ms: {}", this.config.self().id(),
 					this.backOff.failed(), reason);
 		}
 	}
 
 	/**
-	 * Stops the member: hands over the leadership, stops serving and closes the server.
-	 * Takes at most about ten seconds after it has left.
-	 * @param handOver how long the hand-over may take; zero for none
+	 * Ends the supervision without waiting. The server goes on running.
 	 */
-	void stop(Duration handOver) {
-		if (!handOver.isZero()) {
-			this.membership.leave();
-		}
-		long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(STOP_SECONDS);
-		this.stopping = true;
-		this.stallWatch.close();
-		this.executor.shutdown();
-		this.closing.await(CompletableFuture.runAsync(() -> awaitTermination(deadline)), deadline, "its supervision");
-		RaftNode node = this.view.node();
-		if (node != null) {
-			this.membership.mark(node);
-			this.closing.handOver(node, this.engines.size(), handOver);
-			this.engines.forEach(ReplicaEngine::stop);
-			this.view.serves(null);
-			this.closing.close(node::close);
-		}
-		this.closing.await(deadline);
-		release();
+	public void halt() {
+		this.halted = true;
+		this.loop.stop();
 	}
 
-	private void awaitTermination(long deadline) {
+	/**
+	 * Waits for the last tick after {@link #halt()}.
+	 * @param deadline the monotonic time until which to wait
+	 */
+	void awaitHalted(long deadline) {
 		try {
-			if (!this.executor.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-				logger.warn("Supervision of node '{}' does not end", this.config.self().id());
+			if (!this.loop.awaitTermination(deadline - this.config.scheduler().nanoTime())) {
+				logger.error("Node '{}' was stopped, but its supervision goes on closing in the background",
+						this.config.self().id());
 			}
 		}
 		catch (InterruptedException ex) {
@@ -391,26 +225,40 @@ final class Supervisor {
 		}
 	}
 
-	private void release() {
-		this.executor.shutdown();
-		this.membership.stopped();
-		this.client.close();
-		this.view.set(NodeState.STOPPED, null);
-		// The lock is kept until Ratis lets go of the files.
-		this.closing.whenDone(() -> {
-			this.storage.close();
-			this.membership.closed();
-		});
+	/**
+	 * Detaches the server, if there is one, and closes it in the background. Others may
+	 * only call this once the supervision has ended.
+	 */
+	public void closeServer() {
+		S current = this.server;
+		if (current != null) {
+			this.member.detach();
+			this.server = null;
+			this.closing.close(current::close);
+		}
 	}
 
 	/**
-	 * Why a server can no longer take part.
+	 * Waits until the last server is closed.
+	 * @param deadline the monotonic time until which to wait
+	 */
+	void awaitClosed(long deadline) {
+		this.closing.await(deadline);
+	}
+
+	/**
+	 * Runs a task once the last server is closed.
+	 */
+	public void whenClosed(Runnable task) {
+		this.closing.whenDone(task);
+	}
+
+	/**
+	 * Why a server must be replaced.
 	 *
-	 * @param cause the cause, or null
-	 * @param pauseMillis how long to wait at least before the next server
+	 * @param pauseMillis how long to wait at least before the next server starts
 	 */
 	private record Failure(String reason, @Nullable Throwable cause, long pauseMillis) {
-
 	}
 
 }

@@ -52,7 +52,7 @@ public final class Headroom implements FreeSpace {
 	 */
 	public Headroom(MemberConfig config, SpaceProbe space, HeapProbe heap) {
 		this.disk = new StorageGuard(config, space);
-		this.heap = new MemoryGuard(config, heap, System::nanoTime);
+		this.heap = new MemoryGuard(config, heap, config.scheduler()::nanoTime);
 	}
 
 	/**

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.ClusterMismatchException;
@@ -86,11 +87,14 @@ public final class StorageDirectory implements AutoCloseable {
 
 	private final Path path;
 
+	private final Supplier<UUID> uuids;
+
 	private FileChannel lockChannel;
 
 	private volatile NodeMetadata metadata;
 
-	private StorageDirectory(Path path, FileChannel lockChannel, NodeMetadata metadata) {
+	private StorageDirectory(Path path, FileChannel lockChannel, NodeMetadata metadata, Supplier<UUID> uuids) {
+		this.uuids = uuids;
 		this.path = path;
 		this.lockChannel = lockChannel;
 		this.metadata = metadata;
@@ -106,7 +110,7 @@ public final class StorageDirectory implements AutoCloseable {
 	 * @throws ClusterMismatchException if it belongs to another cluster or node, or has
 	 * another number of partitions
 	 */
-	public static StorageDirectory open(Path path, String cluster, String node, int partitions) {
+	public static StorageDirectory open(Path path, String cluster, String node, int partitions, Supplier<UUID> uuids) {
 		Path directory = path.toAbsolutePath().normalize();
 		FileChannel channel = null;
 		try {
@@ -115,7 +119,7 @@ public final class StorageDirectory implements AutoCloseable {
 			NodeMetadata metadata = read(directory);
 			if (metadata == null) {
 				checkEmpty(directory);
-				metadata = NodeMetadata.create(cluster, node, newPeer(node), partitions);
+				metadata = NodeMetadata.create(cluster, node, newPeer(node, uuids.get()), partitions);
 				write(directory, metadata);
 			}
 			check(directory, metadata, cluster, node);
@@ -124,7 +128,7 @@ public final class StorageDirectory implements AutoCloseable {
 				write(directory, metadata);
 			}
 			check(directory, metadata, partitions);
-			StorageDirectory result = new StorageDirectory(directory, channel, metadata);
+			StorageDirectory result = new StorageDirectory(directory, channel, metadata, uuids);
 			channel = null;
 			return result;
 		}
@@ -359,14 +363,12 @@ public final class StorageDirectory implements AutoCloseable {
 	 * @throws StorageException if the metadata cannot be written
 	 */
 	public synchronized void rebirth(int role) {
-		update(this.metadata.reborn(newPeer(this.metadata.node()), role));
+		update(this.metadata.reborn(newPeer(this.metadata.node(), this.uuids.get()), role));
 	}
 
-	private static String newPeer(String node) {
+	private static String newPeer(String node, UUID random) {
 		return PeerInfo.idOf(node,
-				HexFormat.of()
-					.toHexDigits(UUID.randomUUID().getMostSignificantBits())
-					.substring(0, INCARNATION_DIGITS));
+				HexFormat.of().toHexDigits(random.getMostSignificantBits()).substring(0, INCARNATION_DIGITS));
 	}
 
 	private static void closeQuietly(@Nullable FileChannel channel) {

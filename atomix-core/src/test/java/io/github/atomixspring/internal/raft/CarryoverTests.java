@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.raft;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.StorageException;
@@ -62,7 +63,7 @@ class CarryoverTests {
 
 	@BeforeEach
 	void open() {
-		this.storage = StorageDirectory.open(this.directory, "c", "n1", 1);
+		this.storage = StorageDirectory.open(this.directory, "c", "n1", 1, UUID::randomUUID);
 		this.storage.update(this.storage.metadata().with(GROUP, NodeMetadata.Phase.FORMED, List.of()).withStarted());
 		this.group = this.storage.groupDirectory(GROUP);
 	}

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.peer.NodeMetadata;
@@ -45,7 +46,7 @@ class GroupDirectoryTests {
 	private Path directory;
 
 	private StorageDirectory open() {
-		return StorageDirectory.open(this.directory.resolve("n1"), "c", "n1", 1);
+		return StorageDirectory.open(this.directory.resolve("n1"), "c", "n1", 1, UUID::randomUUID);
 	}
 
 	@Test

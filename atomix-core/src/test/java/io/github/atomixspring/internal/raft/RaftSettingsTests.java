@@ -24,7 +24,6 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.replication.ReplicationRpcType;
-import io.github.atomixspring.internal.server.RaftMetricRegistries;
 import io.github.atomixspring.internal.server.ServerConfig;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
@@ -145,7 +144,7 @@ class RaftSettingsTests {
 
 	@Test
 	void metricsAreProvidedByThisLibrary() {
-		assertThat(MetricRegistries.global()).isInstanceOf(RaftMetricRegistries.class);
+		assertThat(MetricRegistries.global()).isInstanceOf(MemberMetricRegistries.class);
 	}
 
 	private static void assertMillis(TimeDuration duration, long millis) {

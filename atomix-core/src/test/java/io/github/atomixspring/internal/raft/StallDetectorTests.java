@@ -19,9 +19,9 @@ package io.github.atomixspring.internal.raft;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.raft.DivisionProgress.Voter;
 import io.github.atomixspring.internal.raft.Stall.Remedy;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -128,9 +128,9 @@ class StallDetectorTests {
 
 	@Test
 	void candidateWithoutAnElectionEndsItsServer() {
-		DivisionProgress campaigning = new DivisionProgress(RaftPeerRole.CANDIDATE, true, 0, 10, 10, 10, List.of());
+		DivisionProgress campaigning = new DivisionProgress(Role.CANDIDATE, true, 0, 10, 10, 10, List.of());
 		assertThat(lookFor(60, campaigning)).isNull();
-		Stall stall = lookFor(3, new DivisionProgress(RaftPeerRole.CANDIDATE, false, 0, 10, 10, 10, List.of()));
+		Stall stall = lookFor(3, new DivisionProgress(Role.CANDIDATE, false, 0, 10, 10, 10, List.of()));
 		assertThat(stall).isNotNull();
 		assertThat(stall.remedy()).isEqualTo(Remedy.RESTART);
 	}
@@ -161,11 +161,11 @@ class StallDetectorTests {
 	}
 
 	private static DivisionProgress follower(long last, long flushed) {
-		return new DivisionProgress(RaftPeerRole.FOLLOWER, false, 0, last, flushed, flushed, List.of());
+		return new DivisionProgress(Role.FOLLOWER, false, 0, last, flushed, flushed, List.of());
 	}
 
 	private static DivisionProgress leader(long last, long flushed, long committed, Voter... others) {
-		return new DivisionProgress(RaftPeerRole.LEADER, false, 5, last, flushed, committed, List.of(others));
+		return new DivisionProgress(Role.LEADER, false, 5, last, flushed, committed, List.of(others));
 	}
 
 }

@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.Headroom;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Opens what is package-private of the engine to the tests of members.
@@ -130,6 +131,13 @@ public final class TestEngines {
 			}
 
 		};
+	}
+
+	/**
+	 * Returns the division of the first partition, or null if there is none.
+	 */
+	public static RaftServer.@Nullable Division division(@Nullable RaftNode server) {
+		return (server != null) ? server.division() : null;
 	}
 
 	/**

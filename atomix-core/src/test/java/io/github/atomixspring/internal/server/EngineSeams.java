@@ -127,12 +127,12 @@ public final class EngineSeams {
 	 * @param successor the member that is to lead
 	 */
 	public static CompletableFuture<RaftClientReply> transfer(RaftMember leader, RaftMember successor) {
-		RaftServer.Division division = Objects.requireNonNull(leader.division());
+		RaftServer.Division division = Objects.requireNonNull(TestMembers.division(leader));
 		try {
 			return division.getRaftServer()
 				.transferLeadershipAsync(new TransferLeadershipRequest(ClientId.randomId(), division.getId(),
 						division.getGroup().getGroupId(), CallId.getAndIncrement(),
-						Objects.requireNonNull(successor.division()).getId(), 5000));
+						Objects.requireNonNull(TestMembers.division(successor)).getId(), 5000));
 		}
 		catch (IOException ex) {
 			return CompletableFuture.failedFuture(ex);
@@ -145,7 +145,7 @@ public final class EngineSeams {
 	 * @return closes to let it go on
 	 */
 	public static Registration hold(RaftMember member) {
-		RaftServer.Division division = Objects.requireNonNull(member.division());
+		RaftServer.Division division = Objects.requireNonNull(TestMembers.division(member));
 		CountDownLatch held = new CountDownLatch(1);
 		CountDownLatch released = new CountDownLatch(1);
 		Thread holder = new Thread(() -> TestEngines.whenApplied(division, -1, new StateTask() {
@@ -173,7 +173,7 @@ public final class EngineSeams {
 	 * @param error what it fails with
 	 */
 	public static void failNext(RaftMember member, Error error) {
-		RaftServer.Division division = Objects.requireNonNull(member.division());
+		RaftServer.Division division = Objects.requireNonNull(TestMembers.division(member));
 		Thread caller = Thread.currentThread();
 		AtomicBoolean late = new AtomicBoolean(true);
 		while (late.getAndSet(false)) {

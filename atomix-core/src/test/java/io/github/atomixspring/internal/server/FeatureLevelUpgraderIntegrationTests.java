@@ -40,6 +40,7 @@ import io.github.atomixspring.internal.peer.JoinRequest;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.raft.TestEngines;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.testing.FreePorts;
 import io.github.atomixspring.testing.TestCluster;
@@ -197,7 +198,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		start("n3", NEWER);
 		awaitMember("n3");
 		RaftMember leader = leader();
-		RaftServer.Division division = Objects.requireNonNull(leader.division());
+		RaftServer.Division division = Objects.requireNonNull(TestMembers.division(leader));
 		List<RaftPeer> peers = new ArrayList<>(division.getRaftConf().getCurrentPeers());
 		// The node does not run, so it never catches up.
 		peers.add(RaftPeer.newBuilder().setId("n4@1").setAddress(this.members.get(3).address()).build());
@@ -213,7 +214,7 @@ class FeatureLevelUpgraderIntegrationTests {
 	@Test
 	void requestsInANewerProtocolAreRefusedWithBothVersions() {
 		String clusterId = Objects.requireNonNull(leader().status().clusterId());
-		try (NodeClient client = new NodeClient("n9", null)) {
+		try (NodeClient client = new NodeClient("n9", null, Scheduler.system("n9"))) {
 			assertThat(
 					client.join(this.members.get(0), new JoinRequest(2, "aging", clusterId, "n9", "n9@1", 0, 0, null))
 						.join())

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.server;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.UUID;
 
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.testing.FreePorts;
@@ -45,7 +46,7 @@ public final class Leftovers {
 			assertThat(threads(id)).as(() -> "threads of " + id + ":\n" + stacks(id)).isEmpty();
 			assertThat(FreePorts.isFree(cluster.config(id).self().port())).as("port is free").isTrue();
 		});
-		StorageDirectory.open(cluster.directory(id), cluster.config(id).cluster(), id, 1).close();
+		StorageDirectory.open(cluster.directory(id), cluster.config(id).cluster(), id, 1, UUID::randomUUID).close();
 	}
 
 	/**

@@ -27,6 +27,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.peer.DescribeRequest;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.testing.TestCluster;
 import org.junit.jupiter.api.Test;
 
@@ -52,7 +53,7 @@ class NodeClientIntegrationTests {
 			Member member = cluster.members().get(0);
 			DescribeRequest request = new DescribeRequest(NodeDescription.VERSION, "test",
 					cluster.status("n1").clusterId(), "n1", List.of(member.toString()));
-			NodeClient held = new NodeClient("held", null);
+			NodeClient held = new NodeClient("held", null, Scheduler.system("held"));
 			clients.add(held);
 			CompletableFuture<Void> answer = new CompletableFuture<>();
 			// Not here: an answer that has come already is taken by the one who asks.
@@ -64,7 +65,7 @@ class NodeClientIntegrationTests {
 			waits.await();
 			// More than there are threads to share.
 			for (int i = 0; i < 4 * Runtime.getRuntime().availableProcessors(); i++) {
-				NodeClient other = new NodeClient("other" + i, null);
+				NodeClient other = new NodeClient("other" + i, null, Scheduler.system("other" + i));
 				clients.add(other);
 				other.describe(member, request, TIMEOUT).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 			}

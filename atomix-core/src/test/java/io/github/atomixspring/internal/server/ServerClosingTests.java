@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.server;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.testing.LogWatch;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class ServerClosingTests {
 
 	@Test
 	void serverThatDoesNotCloseIsAProblemWhileItLastsAndIsLoggedOnce() {
-		ServerClosing closing = new ServerClosing("stuck");
+		ServerClosing closing = new ServerClosing("stuck", Scheduler.system("stuck"));
 		CompletableFuture<Void> closed = new CompletableFuture<>();
 		try (LogWatch log = new LogWatch()) {
 			closing.close(closed::join);

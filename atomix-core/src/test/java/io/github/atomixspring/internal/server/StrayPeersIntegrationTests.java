@@ -99,7 +99,7 @@ class StrayPeersIntegrationTests {
 
 	private static void removeFromTheFirst(TestCluster cluster, String leader, String node) throws Exception {
 		RaftServer.Division division = Objects.requireNonNull(TestMembers.division(cluster.member(leader)));
-		List<RaftPeer> others = PeerInfo.listOf(division.getRaftConf())
+		List<RaftPeer> others = RatisPeers.listOf(division.getRaftConf())
 			.stream()
 			.filter((peer) -> !peer.node().equals(node))
 			.map(RatisPeers::toRaftPeer)
@@ -117,7 +117,7 @@ class StrayPeersIntegrationTests {
 		String clusterId = Objects.requireNonNull(cluster.status(id).clusterId());
 		List<Set<String>> peers = new ArrayList<>();
 		for (int partition = 0; partition < PARTITIONS; partition++) {
-			peers.add(PeerInfo
+			peers.add(RatisPeers
 				.listOf(server.getDivision(RaftGroupId.valueOf(GroupIds.of(clusterId, partition))).getRaftConf())
 				.stream()
 				.map(PeerInfo::node)

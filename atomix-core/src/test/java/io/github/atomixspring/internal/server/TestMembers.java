@@ -111,7 +111,7 @@ public final class TestMembers {
 	 * @return the division, or null if there is none
 	 */
 	public static RaftServer.@Nullable Division division(RaftMember member) {
-		return member.division();
+		return TestEngines.division(member.server());
 	}
 
 	/**

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.FeatureLevel;
@@ -72,7 +73,7 @@ class ReleasedLogTests {
 	}
 
 	private static Path group(Path node, int partitions, int partition) {
-		try (StorageDirectory storage = StorageDirectory.open(node, "released", "n1", partitions)) {
+		try (StorageDirectory storage = StorageDirectory.open(node, "released", "n1", partitions, UUID::randomUUID)) {
 			return storage.groupDirectory(storage.metadata(), partition);
 		}
 	}

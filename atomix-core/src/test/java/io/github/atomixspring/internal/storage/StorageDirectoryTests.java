@@ -23,6 +23,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.ClusterMismatchException;
@@ -60,7 +61,7 @@ class StorageDirectoryTests {
 	}
 
 	private StorageDirectory open() {
-		return StorageDirectory.open(this.directory, "c", "n1", 1);
+		return StorageDirectory.open(this.directory, "c", "n1", 1, UUID::randomUUID);
 	}
 
 	@Test
@@ -262,7 +263,7 @@ class StorageDirectoryTests {
 	@EnabledOnOs(OS.LINUX)
 	void anInaccessibleDirectoryNamesTheUser() {
 		assertThatExceptionOfType(StorageException.class)
-			.isThrownBy(() -> StorageDirectory.open(Path.of("/proc/atomix"), "c", "n1", 1))
+			.isThrownBy(() -> StorageDirectory.open(Path.of("/proc/atomix"), "c", "n1", 1, UUID::randomUUID))
 			.withMessageContaining("/proc/atomix")
 			.withMessageContaining(System.getProperty("user.name"))
 			.satisfies((ex) -> assertThat(ex.remedy()).isNotBlank());
@@ -274,7 +275,7 @@ class StorageDirectoryTests {
 		open().close();
 		String[] parts = names.split(",");
 		assertThatExceptionOfType(ClusterMismatchException.class)
-			.isThrownBy(() -> StorageDirectory.open(this.directory, parts[0], parts[1], 1))
+			.isThrownBy(() -> StorageDirectory.open(this.directory, parts[0], parts[1], 1, UUID::randomUUID))
 			.withMessageContaining("belongs to cluster 'c', node 'n1', not to cluster '" + parts[0] + "'")
 			.satisfies((ex) -> assertThat(ex.directory()).isEqualTo(this.directory));
 		open().close();

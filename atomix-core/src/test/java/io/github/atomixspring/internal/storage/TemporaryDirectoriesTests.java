@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
@@ -38,9 +39,10 @@ class TemporaryDirectoriesTests {
 		Path fixed = parent.resolve("data");
 		Path killed = parent.resolve("atomix-temporary-1-1-killed");
 		Path starting = Files.createDirectory(parent.resolve("atomix-temporary-1-1-starting"));
-		Stream.of(own, fixed, killed).forEach((directory) -> StorageDirectory.open(directory, "shop", "a", 1).close());
+		Stream.of(own, fixed, killed)
+			.forEach((directory) -> StorageDirectory.open(directory, "shop", "a", 1, UUID::randomUUID).close());
 		try (StorageDirectory running = StorageDirectory.open(parent.resolve("atomix-temporary-1-1-running"), "shop",
-				"b", 1)) {
+				"b", 1, UUID::randomUUID)) {
 			TemporaryDirectories.deleteLeftovers(own);
 			assertThat(killed).doesNotExist();
 			assertThat(List.of(own, fixed, starting, running.path())).allMatch(Files::exists);

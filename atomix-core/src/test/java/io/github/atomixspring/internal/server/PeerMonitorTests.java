@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -31,6 +32,7 @@ import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.LongLivedHeap;
 import io.github.atomixspring.internal.storage.SpaceProbe;
@@ -43,9 +45,9 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Attendance}.
+ * Tests for {@link PeerMonitor}.
  */
-class AttendanceTests {
+class PeerMonitorTests {
 
 	private static final List<Member> MEMBERS = Stream.of("a", "b", "c", "d", "e")
 		.map((id) -> new Member(id, "127.0.0.1", 5000 + id.charAt(0)))
@@ -64,17 +66,18 @@ class AttendanceTests {
 
 	private NodeClient client;
 
-	private Attendance attendance;
+	private PeerMonitor monitor;
 
 	@BeforeEach
 	void prepare() {
 		ServerConfig config = ServerConfig.of("shop", "a", MEMBERS, this.directory);
-		this.storage = StorageDirectory.open(this.directory, "shop", "a", 1);
-		this.client = new NodeClient("a", null);
-		MemberList roster = new MemberList(config, this.storage);
-		MemberView view = new MemberView(config, List.of(), this.storage, roster, this.client,
+		this.storage = StorageDirectory.open(this.directory, "shop", "a", 1, UUID::randomUUID);
+		this.client = new NodeClient("a", null, Scheduler.system("a"));
+		MemberList memberList = new MemberList(config, this.storage);
+		MemberView view = new MemberView(config, List.of(), this.storage, memberList, this.client,
 				new Headroom(config, SpaceProbe.FILE_STORE, new LongLivedHeap()));
-		this.attendance = new Attendance("a", view, roster, (member, request) -> answer(member));
+		this.monitor = new PeerMonitor(memberList, view, (member, request, timeout) -> answer(member),
+				config.scheduler());
 	}
 
 	@AfterEach
@@ -85,14 +88,15 @@ class AttendanceTests {
 
 	@Test
 	void tellsHowManyMoreMayFail() {
-		assertThat(ask(Attendance.PATIENCE)).isNull();
+		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS)).isNull();
 		this.stopped.add("e");
-		assertThat(ask(Attendance.PATIENCE - 1)).as("a restart").isNull();
+		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS - 1)).as("a restart").isNull();
 		assertThat(ask(1)).startsWith("4 of 5 members run: only 1 may fail. No answer from [e]");
 		this.stopped.add("d");
-		assertThat(ask(Attendance.PATIENCE)).startsWith("3 of 5 members run: none may fail. No answer from [d, e]");
+		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS))
+			.startsWith("3 of 5 members run: none may fail. No answer from [d, e]");
 		this.stopped.add("c");
-		assertThat(ask(Attendance.PATIENCE)).startsWith("2 of 5 members run: too few to write anything");
+		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS)).startsWith("2 of 5 members run: too few to write anything");
 		this.stopped.clear();
 		assertThat(ask(1)).isNull();
 	}
@@ -100,17 +104,17 @@ class AttendanceTests {
 	@Test
 	void whoWasRemovedIsNotMissed() {
 		this.stopped.add("e");
-		ask(Attendance.PATIENCE);
+		ask(PeerMonitor.ABSENT_AFTER_CALLS);
 		List<PeerInfo> left = PEERS.subList(0, 4);
-		this.attendance.ask(left, "a@1");
-		assertThat(this.attendance.describe(left, "a@1")).isNull();
+		this.monitor.rollCall(left, "a@1");
+		assertThat(this.monitor.describeAbsences(left, "a@1")).isNull();
 	}
 
 	private String ask(int times) {
 		for (int i = 0; i < times; i++) {
-			this.attendance.ask(PEERS, "a@1");
+			this.monitor.rollCall(PEERS, "a@1");
 		}
-		return this.attendance.describe(PEERS, "a@1");
+		return this.monitor.describeAbsences(PEERS, "a@1");
 	}
 
 	private CompletableFuture<NodeDescription> answer(Member member) {
