@@ -26,7 +26,9 @@ import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
+import io.github.atomixspring.internal.elastic.AsyncRegistry;
 import io.github.atomixspring.internal.elastic.RegistryConnector;
+import io.github.atomixspring.internal.elastic.Startup;
 import io.github.atomixspring.internal.link.ClientConnector;
 import io.github.atomixspring.internal.link.KnownClusterId;
 import io.github.atomixspring.internal.link.Links;
@@ -107,7 +109,7 @@ public final class AtomixClient extends AbstractNode {
 		this.probe.start();
 		// There is none: the session finds a member by itself.
 		if (this.registry != null) {
-			this.registry.start();
+			Startup.await(this.registry.start());
 		}
 	}
 
@@ -203,8 +205,11 @@ public final class AtomixClient extends AbstractNode {
 			ClusterRegistry found = this.registry;
 			if (found != null) {
 				checkRegistry(!this.preferredMembers.isEmpty());
-				return new AtomixClient(session(node, Scheduler.system(node)),
-						new RegistryConnector(found, clusterName(), node, tlsForAnyHost()), tlsForAnyHost());
+				Scheduler scheduler = Scheduler.system(node);
+				return new AtomixClient(session(node, scheduler),
+						new RegistryConnector(found.toString(), () -> AsyncRegistry.of(found, node, scheduler),
+								clusterName(), node, new Links(node, 0, tlsForAnyHost()), scheduler),
+						tlsForAnyHost());
 			}
 			if (members().isEmpty()) {
 				throw new ClusterConfigurationException(

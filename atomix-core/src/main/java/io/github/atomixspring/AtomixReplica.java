@@ -678,7 +678,7 @@ public final class AtomixReplica extends AbstractNode {
 				return (members().isEmpty()) ? List.of(alone()) : members();
 			}
 			checkRegistry(this.single);
-			List<Member> own = List.of(OwnAddress.of(this.nodeId, this.options));
+			List<Member> own = List.of(OwnAddress.of(this.nodeId, this.options, Scheduler.system("builder")));
 			ServerConfig.checkHosts(own);
 			return own;
 		}

@@ -21,25 +21,29 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-import io.github.atomixspring.internal.runtime.LeaseClock;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.statemachine.ClusterBootstrap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For how long nobody can replace a group with a loss. Each write of the record renews
- * that: others count from after the write, and this counts from before it. May be used by
+ * The time during which no node may replace the Raft group by a lossy takeover. Each
+ * write of the record renews it. The writer counts the lease from before its write and
+ * readers count it from after the write, so the writer's lease ends first. May be used by
  * any thread.
  */
 final class ClusterLease {
 
 	/**
-	 * For clocks that tick at slightly different rates.
+	 * The safety margin, as a fraction of the lease, for clocks that tick at slightly
+	 * different rates.
 	 */
 	private static final int MARGIN_DIVISOR = 20;
 
-	private static final int RENEWALS = 15;
+	private static final int RENEWALS_PER_LEASE = 15;
 
 	private final RecordStore store;
+
+	private final Scheduler scheduler;
 
 	private final long length;
 
@@ -53,7 +57,8 @@ final class ClusterLease {
 	 * @param length how long it lasts
 	 * @param lastNumber the greatest number that the cluster is known to have given
 	 */
-	ClusterLease(RecordStore store, Duration length, LongSupplier lastNumber) {
+	ClusterLease(RecordStore store, Duration length, LongSupplier lastNumber, Scheduler scheduler) {
+		this.scheduler = scheduler;
 		this.store = store;
 		this.length = length.toMillis();
 		this.lastNumber = lastNumber;
@@ -73,19 +78,20 @@ final class ClusterLease {
 	 * Writes the record, and renews the lease of its group.
 	 * @param basis what was read
 	 * @param record what to write
-	 * @param proven whether this node has a {@link RegistryProof}, and so gives one to
-	 * those who read the write
+	 * @param proven whether this node has a {@link RegistryProof}; only then does the
+	 * write serve others as their proof
 	 * @return whether it was written
 	 */
 	CompletableFuture<Boolean> renew(RegistryView basis, ClusterRecord record, boolean proven) {
-		long sentAt = LeaseClock.SYSTEM.nanoTime();
+		long sentAt = this.scheduler.leaseTime();
 		// The last writer may have been configured with a longer lease.
-		return write(basis, record, Math.max(this.length, basis.leaseLeft()), proven).thenApply((written) -> {
-			if (written) {
-				extend(record.group(), sentAt, fullMillis());
-			}
-			return written;
-		});
+		return write(basis, record, Math.max(this.length, basis.leaseLeft(this.scheduler)), proven)
+			.thenApply((written) -> {
+				if (written) {
+					extend(record.group(), sentAt, fullMillis());
+				}
+				return written;
+			});
 	}
 
 	/**
@@ -105,18 +111,20 @@ final class ClusterLease {
 	}
 
 	/**
-	 * Returns a history whose numbers are above all that were given.
+	 * Returns the id of a new history, whose tokens and versions are greater than all
+	 * that the cluster has issued.
 	 * @param basis what was read
 	 */
 	long nextHistory(RegistryView basis) {
-		return Math.max(basis.clock(), ClusterBootstrap.historyAbove(this.lastNumber.getAsLong()));
+		return Math.max(basis.clock(this.scheduler), ClusterBootstrap.historyAbove(this.lastNumber.getAsLong()));
 	}
 
 	/**
-	 * Takes note of an answer that says how long the lease lasts.
+	 * Extends the lease with the remainder that the registry or another node has
+	 * reported.
 	 * @param group whose lease it is
-	 * @param askedAt when the question was sent, by the {@link LeaseClock}
-	 * @param millis what was left of it at some time after that
+	 * @param askedAt when the request was sent, by {@link Scheduler#leaseTime()}
+	 * @param millis the remainder of the lease at some time after that
 	 */
 	synchronized void extend(String group, long askedAt, long millis) {
 		long deadline = askedAt + TimeUnit.MILLISECONDS.toNanos(millis);
@@ -128,7 +136,7 @@ final class ClusterLease {
 	long remainingMillis(@Nullable String group) {
 		Grant current = this.grant;
 		return (current.group().equals(group))
-				? Math.max(0, TimeUnit.NANOSECONDS.toMillis(current.deadline() - LeaseClock.SYSTEM.nanoTime())) : 0;
+				? Math.max(0, TimeUnit.NANOSECONDS.toMillis(current.deadline() - this.scheduler.leaseTime())) : 0;
 	}
 
 	long fullMillis() {
@@ -138,10 +146,11 @@ final class ClusterLease {
 	/**
 	 * Returns whether it is time to renew the lease.
 	 * @param group whose lease it is
-	 * @param leader whether this node leads; others only do it if the leader does not
+	 * @param leader whether this node leads; other nodes renew later, and so only if the
+	 * leader does not
 	 */
 	boolean isDue(String group, boolean leader) {
-		return fullMillis() - remainingMillis(group) >= this.length / ((leader) ? RENEWALS : 2);
+		return fullMillis() - remainingMillis(group) >= this.length / ((leader) ? RENEWALS_PER_LEASE : 2);
 	}
 
 	private record Grant(String group, long deadline) {

@@ -30,19 +30,20 @@ import io.github.atomixspring.internal.peer.PeerInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the registry says of a cluster. A change of voters is written here before it goes
- * to the log, and is made final here after it is committed there: so whatever the cluster
- * has answered is on a majority of the voters before the change, or of those after it.
+ * The state of a cluster in the registry. A configuration change is announced here before
+ * it is appended to the log, and is finalized here after it is committed. So every
+ * committed entry is on a majority of the old voters or of the new voters.
  *
  * @param epoch the present epoch
  * @param revision grows with each change of the record
  * @param voters the voters, the oldest first; none when the last one has shut down
- * @param joining who is getting a vote, if anyone
- * @param leaving the peer that is losing its vote, if any
- * @param abandoned whether a person has said that the voters who do not answer are gone
- * @param former nodes that have lost their votes without leaving since a voter was last
- * added. They may still run and have a log, so others ask them before they begin with
- * less. Earlier releases drop this list when they write, which only loses that hint
+ * @param joining the node that is being added as a voter, if any
+ * @param leaving the peer that is being removed, if any
+ * @param abandoned whether an operator has forced a takeover
+ * @param former the voters that were removed without a graceful shutdown since a voter
+ * was last added. They may still run and have a log, so other nodes ask them before they
+ * start a new history with less data. Earlier releases drop this list when they write,
+ * which only loses that hint
  */
 record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable Voter joining, @Nullable String leaving,
 		boolean abandoned, @JsonInclude(Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY) List<Voter> former) {
@@ -67,7 +68,7 @@ record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable V
 	 * @param history the present one if nothing is lost, or else a later one
 	 */
 	ClusterRecord succeededBy(Voter survivor, String group, long history) {
-		// Those who outlived a dissolution have had their chance.
+		// After a dissolution, the former voters of the dissolved epoch are dropped.
 		List<Voter> losers = (this.voters.isEmpty()) ? List.of()
 				: Stream.concat(named().stream(), this.former.stream())
 					.filter((voter) -> !voter.address().equals(survivor.address()))
@@ -97,7 +98,8 @@ record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable V
 	ClusterRecord settled(List<PeerInfo> committed) {
 		List<Voter> all = new ArrayList<>(named());
 		all.removeIf((voter) -> !committed.contains(voter.toPeer()));
-		// Only if the registry has lost a write. Nothing says that these pause.
+		// The log only has unknown voters if the registry has lost a write. Their outage
+		// policy is unknown, so they are assumed not to pause.
 		committed.stream()
 			.filter((peer) -> !names(peer.id()))
 			.forEach((peer) -> all.add(new Voter(peer.id(), peer.address(), false)));
@@ -116,8 +118,8 @@ record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable V
 	}
 
 	/**
-	 * Returns all who may have a vote.
-	 * @return the voters, and who is joining
+	 * Returns all nodes that may be voters in the log.
+	 * @return the voters, and the node that is being added
 	 */
 	List<Voter> named() {
 		return Stream.concat(this.voters.stream(), Stream.ofNullable(this.joining)).toList();
@@ -151,7 +153,7 @@ record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable V
 	 * Returns the voters before the change that is under way.
 	 * @return their peers
 	 */
-	List<String> before() {
+	List<String> oldVoters() {
 		return this.voters.stream().map(Voter::peer).toList();
 	}
 
@@ -159,12 +161,12 @@ record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable V
 	 * Returns the voters after the change that is under way.
 	 * @return their peers
 	 */
-	List<String> after() {
+	List<String> newVoters() {
 		return named().stream().map(Voter::peer).filter((peer) -> !peer.equals(this.leaving)).toList();
 	}
 
 	boolean agreesWith(List<PeerInfo> committed) {
-		return before().equals(after()) && this.voters.size() == committed.size()
+		return oldVoters().equals(newVoters()) && this.voters.size() == committed.size()
 				&& committed.stream().allMatch((peer) -> names(peer.id()));
 	}
 
@@ -182,13 +184,15 @@ record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable V
 	}
 
 	/**
-	 * The life of one Raft group.
+	 * The lifetime of one Raft group, from a takeover or the start of the cluster to the
+	 * next takeover.
 	 *
 	 * @param number one more than that of the epoch before
 	 * @param group the id of the group. It is new, since Ratis would let former voters of
 	 * the same group depose the survivor
-	 * @param history when the last epoch began that has not inherited everything
-	 * @param lossy whether this one has not
+	 * @param history identifies the run of epochs without a loss of data between them; it
+	 * is the time at which the first of them began
+	 * @param lossy whether this epoch may lack writes of the one before
 	 */
 	record Epoch(long number, String group, long history, boolean lossy) {
 

@@ -63,8 +63,8 @@ public record ElasticConfig(ClusterRegistry registry, RegistryOptions options, D
 	/**
 	 * Returns the status of a node that does not run.
 	 */
-	public static RegistryStatus stopped(ClusterRegistry registry) {
-		return new RegistryStatus(registry.toString(), "The node is stopped", 0, 0, false, List.of(), List.of(), false,
+	public static RegistryStatus stopped(String registry) {
+		return new RegistryStatus(registry, "The node is stopped", 0, 0, false, List.of(), List.of(), false,
 				Duration.ZERO, false, 0, 0);
 	}
 

@@ -16,42 +16,37 @@
 
 package io.github.atomixspring.internal.elastic;
 
+import io.github.atomixspring.internal.peer.GossipClient;
 import io.github.atomixspring.internal.peer.MemberConfig;
-import io.github.atomixspring.internal.peer.NodeClient;
-import io.github.atomixspring.internal.raft.ReplicaEngine;
-import io.github.atomixspring.internal.storage.StorageDirectory;
+import io.github.atomixspring.internal.raft.LogStorage;
+import io.github.atomixspring.internal.raft.ServingEngine;
+import io.github.atomixspring.internal.runtime.Scheduler;
 
 /**
- * What the parts of a node with a registry share.
- *
- * @param member the configuration of the member
- * @param config how it takes part
- * @param neighbors the other nodes
- * @param superseded the log that it has kept from an earlier membership
- * @param mandate whether it may serve
- * @param proof whether its registry is that of the cluster
- * @param admission whether that of other nodes is
+ * The components that the parts of an {@link ElasticNode} share.
  */
-record ElasticContext(MemberConfig member, ElasticConfig config, ReplicaEngine engine, RegistryCalls calls,
-		RecordStore store, ClusterLease lease, GossipPeers neighbors, LocalLog log, SupersededLog superseded,
-		RegistryServingLease mandate, RegistryProof proof, RegistryAdmission admission) {
+record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine engine, RegistryCalls calls,
+		RecordStore store, ClusterLease lease, GossipPeers peers, LocalLog log, SupersededLog superseded,
+		RegistryServingLease servingLease, RegistryProof proof, RegistryAdmission admission) {
 
-	static ElasticContext of(MemberConfig member, ElasticConfig config, ReplicaEngine engine, StorageDirectory storage,
-			NodeClient client) {
-		RegistryCalls calls = new RegistryCalls(config.registry(), member.self().id());
-		RecordStore store = new RecordStore(calls, member.cluster().strip());
-		ClusterLease lease = new ClusterLease(store, config.options().lease(), engine::lastNumber);
-		AutomaticBackups backups = new AutomaticBackups(config.backupDirectory(), storage.path(), member.cluster(),
-				member.self().id());
-		SupersededLog superseded = new SupersededLog(member, storage.path(), backups);
+	static ElasticContext of(MemberConfig member, ElasticConfig config, ServingEngine engine, LogStorage storage,
+			AsyncRegistry registry, GossipClient client) {
+		Scheduler scheduler = member.scheduler();
+		RegistryCalls calls = new RegistryCalls(registry, member.self().id(), scheduler);
+		RecordStore store = new RecordStore(calls, member.cluster().strip(), scheduler);
+		ClusterLease lease = new ClusterLease(store, config.options().lease(), engine::lastNumber, scheduler);
+		SupersededLog superseded = new SupersededLog(member, storage);
 		LocalLog log = new LocalLog(member.self().address(), storage, engine, superseded);
-		String registry = config.registry().toString();
-		RegistryProof proof = new RegistryProof(store::reading, registry, (record) -> record.names(log.peer().id()),
-				System::nanoTime);
-		RegistryAdmission admission = new RegistryAdmission(member, registry, log::epoch);
+		RegistryProof proof = new RegistryProof(store::view, calls.registryName(),
+				(record) -> record.names(log.peer().id()), scheduler::nanoTime);
+		RegistryAdmission admission = new RegistryAdmission(member, calls.registryName(), log::epoch);
 		return new ElasticContext(member, config, engine, calls, store, lease,
-				new GossipPeers(client, lease, proof, member.effectiveElectionTimeout().toNanos()), log, superseded,
-				new RegistryServingLease(store, lease, log, admission, config.pauses()), proof, admission);
+				new GossipPeers(client, lease, proof, member.effectiveElectionTimeout().toNanos(), scheduler), log,
+				superseded, new RegistryServingLease(store, lease, log, admission, config.pauses()), proof, admission);
+	}
+
+	Scheduler scheduler() {
+		return this.member.scheduler();
 	}
 
 	String node() {
@@ -59,9 +54,8 @@ record ElasticContext(MemberConfig member, ElasticConfig config, ReplicaEngine e
 	}
 
 	/**
-	 * Returns a multiple of the election timeout, in which all patience is measured.
-	 * @param count how many
-	 * @return the nanoseconds
+	 * Returns a multiple of the election timeout, in nanoseconds. All waits of the
+	 * protocol scale with it.
 	 */
 	long electionTimeouts(int count) {
 		return count * this.member.effectiveElectionTimeout().toNanos();

@@ -22,8 +22,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,14 +31,15 @@ import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.peer.Gossip;
+import io.github.atomixspring.internal.peer.GossipClient;
 import io.github.atomixspring.internal.peer.MemberConfig;
-import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.raft.Consensus;
+import io.github.atomixspring.internal.raft.LogStorage;
 import io.github.atomixspring.internal.raft.RaftGroups;
-import io.github.atomixspring.internal.raft.ReplicaEngine;
+import io.github.atomixspring.internal.raft.ServingEngine;
+import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.LogThrottle;
-import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -49,25 +48,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A node with a registry from its start to its stop. Each step follows from what the
- * record and the other nodes say now, so that whatever fails is simply done again.
+ * Runs the elastic membership protocol for one node, from its start to its stop. Each
+ * step is derived from the current record and gossip, so a step that fails is simply
+ * repeated.
  * <p>
- * The thread that supervises the server takes the steps. A thread of its own keeps the
- * knowledge fresh and the lease renewed, also while that one waits for the disk.
+ * The supervisor thread takes the steps. A separate event loop gossips, reads the
+ * registry and renews the lease, so that these go on while the supervisor waits for the
+ * disk.
  */
 public final class ElasticNode implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(ElasticNode.class);
 
-	private static final long ROUND_MILLIS = 50;
+	private static final long ROUND_INTERVAL = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private static final int READS_PER_LEASE = 3;
 
-	private final ElasticContext parts;
+	private final ElasticContext context;
 
 	private final RecordStore store;
 
-	private final GossipPeers neighbors;
+	private final GossipPeers peers;
 
 	private final LocalLog log;
 
@@ -75,123 +76,122 @@ public final class ElasticNode implements AutoCloseable {
 
 	private final Takeover takeover;
 
-	private final ElasticStatusReporter standings;
+	private final ElasticStatusReporter statusReporter;
 
-	private final GracefulShutdown departure;
+	private final GracefulShutdown shutdown;
 
 	private final LeaderFinder finder;
 
-	private final ScheduledExecutorService executor;
+	private final EventLoop gossipLoop;
 
 	private final LeaderOutage leaderOutage = new LeaderOutage();
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+	private final LogThrottle warnings;
 
 	/**
-	 * When this peer was first seen to be more than a spare. The record has named it
-	 * before that.
+	 * When this peer was first seen to be a voter or to have log entries. The record
+	 * named it before that, so a later read that does not name it shows its removal.
 	 */
-	private volatile @Nullable Long involvedAt;
+	private volatile @Nullable Long voterSince;
 
 	/**
 	 * Creates a node that does nothing yet.
 	 * @param member the configuration of the member
 	 * @param config how it takes part
 	 * @param client asks other nodes
-	 * @param exclusion makes a change of voters unless the feature level is being raised
+	 * @param exclusion runs a configuration change, unless the feature level is being
+	 * raised
 	 */
-	public ElasticNode(MemberConfig member, ElasticConfig config, ReplicaEngine engine, StorageDirectory storage,
-			NodeClient client, Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
-		this.parts = ElasticContext.of(member, config, engine, storage, client);
-		this.store = this.parts.store();
-		this.neighbors = this.parts.neighbors();
-		this.log = this.parts.log();
-		this.changes = new VoterChanges(this.parts, exclusion);
-		this.takeover = new Takeover(this.parts);
-		this.standings = new ElasticStatusReporter(this.parts);
-		this.departure = new GracefulShutdown(this.parts);
-		this.finder = new LeaderFinder(this.parts);
-		this.executor = Executors.newSingleThreadScheduledExecutor((task) -> {
-			Thread thread = new Thread(task, "atomix-" + member.self().id() + "-gossip");
-			thread.setDaemon(true);
-			return thread;
-		});
-		engine.limitBy(this.parts.mandate());
+	public ElasticNode(MemberConfig member, ElasticConfig config, ServingEngine engine, LogStorage storage,
+			AsyncRegistry registry, GossipClient client,
+			Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
+		this.context = ElasticContext.of(member, config, engine, storage, registry, client);
+		this.store = this.context.store();
+		this.peers = this.context.peers();
+		this.log = this.context.log();
+		this.changes = new VoterChanges(this.context, exclusion);
+		this.takeover = new Takeover(this.context);
+		this.statusReporter = new ElasticStatusReporter(this.context);
+		this.shutdown = new GracefulShutdown(this.context);
+		this.finder = new LeaderFinder(this.context);
+		this.gossipLoop = member.scheduler().newEventLoop("atomix-" + member.self().id() + "-gossip");
+		this.warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), member.scheduler()::nanoTime);
+		engine.limitBy(this.context.servingLease());
 	}
 
 	/**
 	 * Reads the registry, and begins to talk to the nodes in it.
-	 * @throws RegistrySetupException if the registry cannot work
+	 * @return completes after the first read; fails with a {@link RegistrySetupException}
+	 * if the registry cannot work
 	 */
-	public void start() {
-		this.store.start();
-		this.executor.scheduleWithFixedDelay(this::round, 0, ROUND_MILLIS, TimeUnit.MILLISECONDS);
+	public CompletableFuture<Void> start() {
+		return this.store.start().thenRun(() -> this.gossipLoop.repeat(ROUND_INTERVAL, this::round));
 	}
 
 	private void round() {
 		try {
-			RegistryView reading = this.store.reading();
-			ClusterRecord record = (reading != null) ? reading.record() : null;
-			if (reading == null || record == null) {
-				this.store.refresh(this.parts.electionTimeouts(1));
+			RegistryView view = this.store.view();
+			ClusterRecord record = (view != null) ? view.record() : null;
+			if (view == null || record == null) {
+				this.store.refresh(this.context.electionTimeouts(1));
 				return;
 			}
 			Gossip self = describe(record);
-			this.neighbors.ask(record, self);
+			this.peers.ask(record, self);
 			Gossip leader = leader(record, self);
-			this.leaderOutage.observe(leader, reading.version());
+			this.leaderOutage.observe(leader, view.version());
 			if (leader != null) {
-				this.finder.led();
-				if (this.parts.proof().mayRenew(leader)) {
-					renew(reading, record, self);
+				this.finder.closeStaleLink();
+				if (this.context.proof().mayRenew(leader)) {
+					renew(view, record, self);
 				}
 			}
 			this.store.refresh(maxAge(record, self, leader));
 		}
 		catch (RuntimeException | Error ex) {
-			// Also for lack of memory: without this task the lease would end.
+			// Includes OutOfMemoryError: the lease ends unless the next round runs.
 			if (this.warnings.isDue("round")) {
-				logger.error("Node '{}' could not look at its cluster, and tries again", this.parts.node(), ex);
+				logger.error("Node '{}' could not look at its cluster, and tries again", this.context.node(), ex);
 			}
 		}
 	}
 
-	private void renew(RegistryView reading, ClusterRecord record, Gossip self) {
-		if (self.log().isOpenIn(record.group()) && this.store.isReady() && !this.parts.mandate().isSurrendered()
-				&& (this.parts.lease().isDue(record.group(), self.lead() != null)
-						|| (self.lead() != null && this.parts.admission().isWriteDue()))) {
-			this.parts.lease().renew(reading, record.withAbandoned(false), !self.lacksProof());
+	private void renew(RegistryView view, ClusterRecord record, Gossip self) {
+		if (self.log().isOpenIn(record.group()) && this.store.isReady() && !this.context.servingLease().isSurrendered()
+				&& (this.context.lease().isDue(record.group(), self.lead() != null)
+						|| (self.lead() != null && this.context.admission().isWriteDue()))) {
+			this.context.lease().renew(view, record.withAbandoned(false), !self.lacksProof());
 		}
 	}
 
 	private long maxAge(ClusterRecord record, Gossip self, @Nullable Gossip leader) {
 		if (leader != null && self.lacksProof()) {
-			return this.parts.proof().readInterval();
+			return this.context.proof().readInterval();
 		}
-		if (this.neighbors.answers().stream().anyMatch((node) -> node.revision() > record.revision())) {
-			return this.parts.electionTimeouts(1) / 5;
+		if (this.peers.answers().stream().anyMatch((node) -> node.revision() > record.revision())) {
+			return this.context.electionTimeouts(1) / 5;
 		}
 		boolean uncertain = leader == null || this.leaderOutage.problem() != null
-				|| (this.involvedAt != null && !record.names(self.peer().id()));
-		return (uncertain) ? this.parts.electionTimeouts(1)
-				: this.parts.config().options().lease().toNanos() / READS_PER_LEASE;
+				|| (this.voterSince != null && !record.names(self.peer().id()));
+		return (uncertain) ? this.context.electionTimeouts(1)
+				: this.context.config().options().lease().toNanos() / READS_PER_LEASE;
 	}
 
 	private Gossip describe(@Nullable ClusterRecord record) {
 		Gossip.Log state = this.log.describe();
-		boolean leaves = this.departure.hasBegun();
-		return new Gossip(this.parts.member().cluster(), this.log.peer(), (record != null) ? record.revision() : 0,
-				this.parts.engine().knownLevel(), this.parts.config().pauses(), leaves,
-				this.parts.calls().problem() == null, this.parts.lease().remainingMillis(state.group()), state,
-				(record != null) ? this.changes.lead(record, state, leaves) : null, this.parts.proof().claim(),
-				this.parts.superseded().end());
+		boolean leaves = this.shutdown.hasBegun();
+		return new Gossip(this.context.member().cluster(), this.log.peer(), (record != null) ? record.revision() : 0,
+				this.context.engine().knownLevel(), this.context.config().pauses(), leaves,
+				this.context.calls().problem() == null, this.context.lease().remainingMillis(state.group()), state,
+				(record != null) ? this.changes.lead(record, state, leaves) : null, this.context.proof().claim(),
+				this.context.superseded().end());
 	}
 
 	private @Nullable Gossip leader(@Nullable ClusterRecord record, Gossip self) {
 		if (self.lead() != null) {
 			return self;
 		}
-		return (record != null) ? this.neighbors.leader(record) : null;
+		return (record != null) ? this.peers.leader(record) : null;
 	}
 
 	/**
@@ -200,11 +200,12 @@ public final class ElasticNode implements AutoCloseable {
 	 * @return what this node says
 	 */
 	public Gossip answer(Gossip caller) {
-		// Addresses are reused: it may mean a node that is gone, or even be this one.
-		if (ClusterNames.areSame(caller.cluster(), this.parts.member().cluster())
+		// Addresses are reused, so the call may be meant for a node that is gone, or come
+		// from this node itself.
+		if (ClusterNames.areSame(caller.cluster(), this.context.member().cluster())
 				&& !caller.peer().address().equals(this.log.peer().address())) {
-			this.neighbors.calledBy(caller);
-			this.parts.admission().calledBy(caller);
+			this.peers.calledBy(caller);
+			this.context.admission().calledBy(caller);
 		}
 		return describe(this.store.record());
 	}
@@ -214,20 +215,20 @@ public final class ElasticNode implements AutoCloseable {
 	 * @return the group that it is to open, or none
 	 */
 	public @Nullable RaftGroups prepare() {
-		if (isOut(this.store.reading())) {
-			this.parts.mandate().setVoter(false);
+		if (isRemoved(this.store.view())) {
+			this.context.servingLease().setVoter(false);
 			this.log.supersede();
 			ClusterRecord record = Objects.requireNonNull(this.store.record());
-			this.parts.superseded().advance(record.epoch().history(), this.neighbors.leader(record) != null, false);
+			this.context.superseded().advance(record.epoch().history(), this.peers.leader(record) != null, false);
 			this.log.discard();
-			this.involvedAt = null;
+			this.voterSince = null;
 		}
 		return this.log.prepare();
 	}
 
 	public void started(Consensus node) {
 		this.log.serve(node);
-		this.takeover.led();
+		this.takeover.resetTimer();
 	}
 
 	/**
@@ -235,90 +236,91 @@ public final class ElasticNode implements AutoCloseable {
 	 * start its server again as another one.
 	 */
 	public boolean mustStartAgain() {
-		return !this.departure.hasBegun() && isOut(this.store.reading());
+		return !this.shutdown.hasBegun() && isRemoved(this.store.view());
 	}
 
-	private boolean isOut(@Nullable RegistryView reading) {
-		ClusterRecord record = (reading != null) ? reading.record() : null;
-		if (reading == null || record == null || this.log.epoch() == null || record.names(this.log.peer().id())) {
+	private boolean isRemoved(@Nullable RegistryView view) {
+		ClusterRecord record = (view != null) ? view.record() : null;
+		if (view == null || record == null || this.log.epoch() == null || record.names(this.log.peer().id())) {
 			return false;
 		}
-		Long since = this.involvedAt;
-		return !record.epoch().equals(this.log.epoch()) || (since != null && reading.askedAt() - since > 0);
+		Long since = this.voterSince;
+		return !record.epoch().equals(this.log.epoch()) || (since != null && view.askedAt() - since > 0);
 	}
 
 	/**
 	 * Takes the next step.
 	 * @param node the server
-	 * @return where this node stands
+	 * @return the status of this node
 	 * @throws IOException if the server can no longer take part
 	 */
 	public ElasticStatus advance(Consensus node) throws IOException {
-		RegistryView reading = this.store.reading();
-		ClusterRecord record = (reading != null) ? reading.record() : null;
+		RegistryView view = this.store.view();
+		ClusterRecord record = (view != null) ? view.record() : null;
 		boolean named = record != null && record.names(this.log.peer().id());
-		this.parts.mandate().setVoter(named);
+		this.context.servingLease().setVoter(named);
 		if (record != null && named && !record.epoch().equals(this.log.epoch())) {
 			this.takeover.begin(node, record.epoch());
 		}
 		Gossip self = describe(record);
-		if (this.involvedAt == null && (named || self.log().index() >= 0)) {
-			this.involvedAt = System.nanoTime();
+		if (this.voterSince == null && (named || self.log().index() >= 0)) {
+			this.voterSince = this.context.scheduler().nanoTime();
 		}
 		Gossip leader = leader(record, self);
 		TakeoverPolicy.Decision decision = null;
 		if (self.leaving() && !named) {
-			this.departure.withdraw(self, leader);
+			this.shutdown.endIfNotNeeded(self, leader);
 		}
-		else if (reading != null && !isOut(reading)) {
-			decision = step(node, reading, self, leader);
+		else if (view != null && !isRemoved(view)) {
+			decision = step(node, view, self, leader);
 		}
-		ElasticStatus standing = (record != null && leader != null) ? this.standings.led(record, self, leader)
-				: this.standings.leaderless(record, self, decision);
+		ElasticStatus status = (record != null && leader != null) ? this.statusReporter.withLeader(record, self, leader)
+				: this.statusReporter.withoutLeader(record, self, decision);
 		if (record != null) {
-			this.parts.superseded()
-				.advance(record.epoch().history(), leader != null, standing.state() == NodeState.RUNNING);
+			this.context.superseded()
+				.advance(record.epoch().history(), leader != null, status.state() == NodeState.RUNNING);
 		}
-		return standing;
+		return status;
 	}
 
-	private TakeoverPolicy.@Nullable Decision step(Consensus node, RegistryView reading, Gossip self,
+	private TakeoverPolicy.@Nullable Decision step(Consensus node, RegistryView view, Gossip self,
 			@Nullable Gossip leader) throws IOException {
-		if (this.parts.mandate().isSurrendered()) {
-			this.departure.dissolve(reading);
+		if (this.context.servingLease().isSurrendered()) {
+			this.shutdown.dissolve(view);
 			return null;
 		}
 		if (leader == null) {
-			return this.takeover.advance(node, reading, self);
+			return this.takeover.advance(node, view, self);
 		}
-		this.takeover.led();
+		this.takeover.resetTimer();
 		if (this.log.epoch() == null) {
-			// The leader only gives a vote to a node with a proof, whatever it offers.
-			if (this.parts.proof().mayRenew(leader)) {
-				this.log.offer(node, Objects.requireNonNull(reading.record()).epoch());
+			// An open log is harmless without a registry proof, since the leader only
+			// adds nodes that have one.
+			if (this.context.proof().mayRenew(leader)) {
+				this.log.openEmpty(node, Objects.requireNonNull(view.record()).epoch());
 			}
 		}
 		else if (self.lead() != null) {
-			this.changes.advance(node, reading, self);
+			this.changes.advance(node, view, self);
 		}
 		return null;
 	}
 
 	/**
-	 * Gives the vote of this node back, and waits for a bounded time until the cluster
-	 * can do without it. Another thread takes the steps meanwhile.
-	 * @return whether the cluster can do without it
-	 * @throws InterruptedException if the thread is interrupted
+	 * Begins the graceful shutdown, in which this node has itself removed from the
+	 * voters. The supervisor must go on taking steps meanwhile.
+	 * @return completes within a bounded time, with whether the cluster can do without
+	 * this node; canceling it ends the wait
 	 */
-	public boolean leave() throws InterruptedException {
-		this.departure.begin();
+	public CompletableFuture<Boolean> leave() {
+		this.shutdown.begin();
 		ClusterRecord record = this.store.record();
 		Gossip self = describe(record);
-		boolean alone = this.neighbors.answers().isEmpty() && this.parts.calls().problem() != null;
+		boolean alone = this.peers.answers().isEmpty() && this.context.calls().problem() != null;
 		if (alone || (self.log().stage() == Gossip.Log.CLOSED && !ElasticStatusReporter.isVoter(record, self))) {
-			this.departure.end();
+			this.shutdown.end();
 		}
-		return this.departure.await();
+		return this.shutdown.await();
 	}
 
 	/**
@@ -326,26 +328,26 @@ public final class ElasticNode implements AutoCloseable {
 	 * Its last server must be closed.
 	 */
 	public void saveLastCopy() {
-		this.departure.saveLastCopy();
+		this.shutdown.saveLastCopy();
 	}
 
 	/**
-	 * Writes down that the voters who do not answer are gone.
+	 * Records in the registry that an operator has declared the unreachable voters dead.
 	 * @return completes when it is written
 	 */
 	public CompletableFuture<Void> forceTakeover() {
-		RegistryView reading = this.store.reading();
-		ClusterRecord record = (reading != null) ? reading.record() : null;
+		RegistryView view = this.store.view();
+		ClusterRecord record = (view != null) ? view.record() : null;
 		Gossip leader = leader(record, describe(record));
-		if (reading == null || record == null || leader != null) {
+		if (view == null || record == null || leader != null) {
 			return CompletableFuture.failedFuture(new MembershipException("There is nothing to take over: "
 					+ ((leader != null) ? "node '" + leader.peer().node() + "' leads" : "no cluster is known")));
 		}
 		if (record.endsWithLease()) {
 			return CompletableFuture.completedFuture(null);
 		}
-		logger.warn("Node '{}' was told that the missing voters are gone", this.parts.node());
-		return this.parts.lease().write(reading, record.withAbandoned(true)).handle((written, failure) -> {
+		logger.warn("Node '{}' was told that the missing voters are gone", this.context.node());
+		return this.context.lease().write(view, record.withAbandoned(true)).handle((written, failure) -> {
 			if (failure != null) {
 				throw new UnknownOutcomeException("forced takeover", "The registry has not answered: ask again",
 						failure);
@@ -376,7 +378,7 @@ public final class ElasticNode implements AutoCloseable {
 				? lead.spares().stream().filter((peer) -> !record.names(peer)).map(PeerInfo::nodeOf).sorted().toList()
 				: List.of();
 		boolean voter = ElasticStatusReporter.isVoter(record, self);
-		return this.parts.calls()
+		return this.context.calls()
 			.status(record, spares, voter, Duration.ofMillis((voter) ? self.lease() : 0),
 					leader != null && ElasticStatusReporter.isPaused(leader), this.leaderOutage.problem());
 	}
@@ -386,13 +388,13 @@ public final class ElasticNode implements AutoCloseable {
 	 * @return the file, or null if it has written none
 	 */
 	public @Nullable Path lastBackup() {
-		return this.parts.superseded().lastBackup();
+		return this.context.superseded().lastBackup();
 	}
 
 	@Override
 	public void close() {
-		this.executor.shutdownNow();
-		this.parts.calls().close();
+		this.gossipLoop.stop();
+		this.context.calls().close();
 	}
 
 }

@@ -20,7 +20,7 @@ import io.github.atomixspring.cluster.NodeState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a node with a registry stands.
+ * The status of a node with a registry.
  *
  * @param problem what it waits for, if anything
  * @param voter whether it has a vote

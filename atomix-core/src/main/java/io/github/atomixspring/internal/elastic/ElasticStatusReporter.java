@@ -32,24 +32,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says where a node stands and what it waits for, also in the log. Used by one thread.
+ * Derives the status of a node, and logs a warning when it waits for one thing for long.
+ * Used by one thread.
  */
 final class ElasticStatusReporter {
 
 	private static final Logger logger = LoggerFactory.getLogger(ElasticStatusReporter.class);
 
 	/**
-	 * After how many units waiting for one thing is worth a warning.
+	 * After how many election timeouts an unchanged problem is logged.
 	 */
-	private static final int PATIENCE = 4;
+	private static final int WARNING_DELAY_TIMEOUTS = 4;
 
-	private final ElasticContext parts;
+	private final ElasticContext context;
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(30), System::nanoTime);
+	private final LogThrottle warnings;
 
 	/**
-	 * The peer as which this node has come to take part. It stays ready while voters and
-	 * leaders change.
+	 * The peer id under which this node has become ready. The node stays ready while
+	 * voters and leaders change.
 	 */
 	private @Nullable PeerInfo accepted;
 
@@ -59,33 +60,36 @@ final class ElasticStatusReporter {
 
 	private boolean warned;
 
-	ElasticStatusReporter(ElasticContext parts) {
-		this.parts = parts;
+	ElasticStatusReporter(ElasticContext context) {
+		this.context = context;
+		this.warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(30), context.scheduler()::nanoTime);
 	}
 
 	/**
-	 * Returns where a node stands whose cluster has a leader.
+	 * Returns the status of a node whose cluster has a leader.
 	 * @param self what this node says
 	 * @param leader what the leader says
 	 */
-	ElasticStatus led(ClusterRecord record, Gossip self, Gossip leader) {
+	ElasticStatus withLeader(ClusterRecord record, Gossip self, Gossip leader) {
 		Gossip.Lead lead = Objects.requireNonNull(leader.lead());
 		String peer = self.peer().id();
 		boolean voter = isVoter(record, self) && self.log().stage() == Gossip.Log.VOTING;
-		RaftStatus status = this.parts.log().status();
-		boolean applied = status != null && self.log().voters().contains(peer)
-				&& self.log().index() >= status.configurationIndex();
-		// A rolling update must not go on while no vote can be handed on.
+		RaftStatus raft = this.context.log().status();
+		boolean applied = raft != null && self.log().voters().contains(peer)
+				&& self.log().index() >= raft.configurationIndex();
+		// A spare is not ready while the leader cannot use the registry: a rolling update
+		// would stop voters that cannot be replaced.
 		boolean spare = lead.full() && lead.spares().contains(peer) && leader.connected();
 		if (!self.peer().equals(this.accepted) && ((voter && applied) || spare)) {
 			this.accepted = self.peer();
-			logger.info("Node '{}' at {} takes part in epoch {} of cluster '{}' as a {}", this.parts.node(),
+			logger.info("Node '{}' at {} takes part in epoch {} of cluster '{}' as a {}", this.context.node(),
 					self.peer().address(), record.epoch().number(), self.cluster(), (voter) ? "voter" : "spare");
 		}
 		boolean running = self.peer().equals(this.accepted);
-		String problem = (running) ? this.parts.superseded().problem() : "Waits to take part: " + ((leader.connected())
-				? obstacle(record, self, lead) : "the leader '" + leader.peer().node() + "' cannot use the registry");
-		boolean loading = self.lead() != null && status != null && !status.leaderReady();
+		String problem = (running) ? this.context.superseded().problem()
+				: "Waits to take part: " + ((leader.connected()) ? whyNotAdmitted(record, self, lead)
+						: "the leader '" + leader.peer().node() + "' cannot use the registry");
+		boolean loading = self.lead() != null && raft != null && !raft.leaderReady();
 		if (loading) {
 			problem = "Leads, and serves once it has applied its log";
 		}
@@ -102,10 +106,10 @@ final class ElasticStatusReporter {
 	}
 
 	static boolean isVoter(@Nullable ClusterRecord record, Gossip self) {
-		return record != null && record.before().contains(self.peer().id());
+		return record != null && record.oldVoters().contains(self.peer().id());
 	}
 
-	private String obstacle(ClusterRecord record, Gossip self, Gossip.Lead lead) {
+	private String whyNotAdmitted(ClusterRecord record, Gossip self, Gossip.Lead lead) {
 		if (record.names(self.peer().id()) || self.peer().id().equals(lead.newcomer())) {
 			return "it is being brought up to date";
 		}
@@ -117,8 +121,8 @@ final class ElasticStatusReporter {
 			return "the cluster has the feature level " + lead.level() + ", and this release knows " + self.level()
 					+ "; run a newer one";
 		}
-		if (record.named().stream().anyMatch((voter) -> voter.node().equals(this.parts.node()))) {
-			return "a voter has the id '" + this.parts.node() + "' (atomix.node.id). Unless that was this node before"
+		if (record.named().stream().anyMatch((voter) -> voter.node().equals(this.context.node()))) {
+			return "a voter has the id '" + this.context.node() + "' (atomix.node.id). Unless that was this node before"
 					+ " a restart, give each node an id of its own, or leave the id out";
 		}
 		return (lead.spares().contains(self.peer().id())) ? "the leader has yet to give it a vote"
@@ -127,17 +131,18 @@ final class ElasticStatusReporter {
 	}
 
 	/**
-	 * Returns where a node stands that knows no leader.
+	 * Returns the status of a node that knows no leader.
 	 * @param record the record, if one is known
 	 * @param self what this node says
 	 * @param decision what it does about it, if anything yet
 	 */
-	ElasticStatus leaderless(@Nullable ClusterRecord record, Gossip self, TakeoverPolicy.@Nullable Decision decision) {
+	ElasticStatus withoutLeader(@Nullable ClusterRecord record, Gossip self,
+			TakeoverPolicy.@Nullable Decision decision) {
 		boolean running = self.peer().equals(this.accepted);
 		String problem = (running) ? null : "Looks for cluster '" + self.cluster() + "'";
 		RegistryClaim claim = self.claim();
 		if (record != null && claim != null && claim.copy()) {
-			problem = onCopy(record, claim);
+			problem = describeCopy(record, claim);
 		}
 		else if (record != null && decision != null) {
 			problem = "There is no leader" + missing(record, self) + ". " + switch (decision) {
@@ -145,16 +150,17 @@ final class ElasticStatusReporter {
 						+ ((record.voters().isEmpty())
 								? " Its last voter has shut down, and sessions may still hold locks"
 								: " If it does not end, the cluster runs and this node cannot reach it");
-				case AWAIT_PERSON -> "The missing voters may still serve (atomix.registry.on-outage). Only if you know"
-						+ " that their processes are gone, use the operation force-takeover, which gives up what they"
-						+ " alone had";
+				case AWAIT_OPERATOR ->
+					"The missing voters may still serve (atomix.registry.on-outage). Only if you know"
+							+ " that their processes are gone, use the operation force-takeover, which gives up what they"
+							+ " alone had";
 				default -> "The nodes that are left elect one, or take over" + disconnected();
 			};
 		}
 		return report((running) ? NodeState.RUNNING : NodeState.FORMING, problem, isVoter(record, self), null);
 	}
 
-	private String onCopy(ClusterRecord record, RegistryClaim claim) {
+	private String describeCopy(ClusterRecord record, RegistryClaim claim) {
 		String problem = "Its registry (" + claim.registry()
 				+ ") is a copy, such as a restored dump: the cluster with the id " + claim.clusterId()
 				+ " and the voters " + record.members() + " runs, and writes to another one. This node"
@@ -162,13 +168,13 @@ final class ElasticStatusReporter {
 				+ ((record.endsWithLease()) ? "when the lease in the copy has ended"
 						: "after the operation force-takeover (atomix.registry.on-outage), which only changes the copy");
 		if (this.warnings.isDue(problem)) {
-			logger.warn("Node '{}': {}", this.parts.node(), problem);
+			logger.warn("Node '{}': {}", this.context.node(), problem);
 		}
 		return problem;
 	}
 
 	private String disconnected() {
-		List<String> nodes = this.parts.neighbors()
+		List<String> nodes = this.context.peers()
 			.answers()
 			.stream()
 			.filter((node) -> !node.connected() && node.hasData())
@@ -179,13 +185,13 @@ final class ElasticStatusReporter {
 	}
 
 	private String missing(ClusterRecord record, Gossip self) {
-		GossipPeers neighbors = this.parts.neighbors();
-		List<PeerInfo> answering = neighbors.answers().stream().map(Gossip::peer).toList();
+		GossipPeers peers = this.context.peers();
+		List<PeerInfo> answering = peers.answers().stream().map(Gossip::peer).toList();
 		List<String> missing = record.named()
 			.stream()
 			.filter((voter) -> !voter.toPeer().equals(self.peer()) && !answering.contains(voter.toPeer()))
 			.map((voter) -> voter.toMember()
-					+ Optional.ofNullable(neighbors.problem(voter.peer())).map((why) -> " (" + why + ")").orElse(""))
+					+ Optional.ofNullable(peers.problem(voter.peer())).map((why) -> " (" + why + ")").orElse(""))
 			.toList();
 		return (missing.isEmpty()) ? "" : ", and no answer from the voters " + missing;
 	}
@@ -193,20 +199,21 @@ final class ElasticStatusReporter {
 	private ElasticStatus report(NodeState state, @Nullable String problem, boolean voter, @Nullable String leader) {
 		if (!Objects.equals(problem, this.lastProblem)) {
 			this.lastProblem = problem;
-			this.since = System.nanoTime();
+			this.since = this.context.scheduler().nanoTime();
 		}
 		if (problem == null) {
 			if (this.warned && leader != null) {
 				this.warned = false;
-				logger.info("Node '{}' waits no more: '{}' leads", this.parts.node(), leader);
+				logger.info("Node '{}' waits no more: '{}' leads", this.context.node(), leader);
 			}
 			return new ElasticStatus(state, null, voter, leader);
 		}
-		String registry = this.parts.calls().problem();
+		String registry = this.context.calls().problem();
 		String text = (registry != null) ? problem + ". The registry cannot be used: " + registry : problem;
-		if (System.nanoTime() - this.since > this.parts.electionTimeouts(PATIENCE) && this.warnings.isDue(problem)) {
+		if (this.context.scheduler().nanoTime() - this.since > this.context.electionTimeouts(WARNING_DELAY_TIMEOUTS)
+				&& this.warnings.isDue(problem)) {
 			this.warned = true;
-			logger.warn("Node '{}': {}", this.parts.node(), text);
+			logger.warn("Node '{}': {}", this.context.node(), text);
 		}
 		return new ElasticStatus(state, text, voter, leader);
 	}

@@ -22,92 +22,101 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.link.PeerProblemException;
 import io.github.atomixspring.internal.peer.Gossip;
-import io.github.atomixspring.internal.peer.NodeClient;
+import io.github.atomixspring.internal.peer.GossipClient;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.runtime.LeaseClock;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other nodes how they are, again and again. Only answers count: a node that is
- * heard but cannot be reached is of no use. May be used by any thread.
+ * Polls other nodes by gossip, and keeps their latest answers. Only answers count, since
+ * a node that can call this one but cannot be called is unusable as a peer. May be used
+ * by any thread.
  */
 final class GossipPeers {
 
 	private static final Duration MIN_TIMEOUT = Duration.ofSeconds(2);
 
 	/**
-	 * After how many units a node is forgotten that no longer calls.
+	 * After how many election timeouts a node is forgotten that no longer calls.
 	 */
-	private static final int FORGET = 10;
+	private static final int FORGET_TIMEOUTS = 10;
 
-	private final NodeClient client;
+	private final GossipClient client;
+
+	private final Scheduler scheduler;
 
 	private final ClusterLease lease;
 
 	private final RegistryProof proof;
 
-	private final long unit;
+	private final long electionTimeout;
 
-	private final Map<String, Neighbor> all = new ConcurrentHashMap<>();
+	private final Map<String, KnownPeer> all = new ConcurrentSkipListMap<>();
 
 	private final StayingNodes staying = new StayingNodes(this::uptime);
 
-	private long lastRound = System.nanoTime();
+	private long lastRound;
 
 	private volatile long uptime;
 
 	/**
 	 * Creates an instance that knows nobody.
 	 * @param client asks others
-	 * @param lease learns what others know of it
+	 * @param lease is extended with the remainders that other nodes report
 	 * @param proof learns whether the voters write to the registry of this node
-	 * @param unit the election timeout in nanoseconds
+	 * @param electionTimeout the election timeout in nanoseconds
 	 */
-	GossipPeers(NodeClient client, ClusterLease lease, RegistryProof proof, long unit) {
+	GossipPeers(GossipClient client, ClusterLease lease, RegistryProof proof, long electionTimeout,
+			Scheduler scheduler) {
+		this.scheduler = scheduler;
+		this.lastRound = scheduler.nanoTime();
 		this.client = client;
 		this.lease = lease;
 		this.proof = proof;
-		this.unit = unit;
+		this.electionTimeout = electionTimeout;
 	}
 
 	/**
-	 * Asks those whose turn it is. All ask the voters. The leader also asks those who
-	 * call it. While there is none, all ask those, and the former voters. Used by one
-	 * thread.
+	 * Polls the nodes that are due. Every node polls the voters, and the leader also
+	 * polls the nodes that call it. Without a leader, every node polls its callers and
+	 * the former voters as well. Used by one thread.
 	 * @param self what this node says
 	 */
 	void ask(ClusterRecord record, Gossip self) {
-		long now = System.nanoTime();
-		this.uptime += Math.min(now - this.lastRound, this.unit / 2);
+		long now = this.scheduler.nanoTime();
+		this.uptime += Math.min(now - this.lastRound, this.electionTimeout / 2);
 		this.lastRound = now;
 		boolean leaderless = self.lead() == null && leader(record) == null;
 		record.othersWithLogs(self.peer())
 			.stream()
 			.filter((voter) -> leaderless || record.names(voter.peer()))
 			.forEach((voter) -> find(voter.toPeer()).wantedAt = this.uptime);
-		if (this.all.values().removeIf((neighbor) -> this.uptime - neighbor.wantedAt > FORGET * this.unit)) {
-			this.client.retain(this.all.values().stream().map((neighbor) -> neighbor.peer.address()).toList());
+		if (this.all.values()
+			.removeIf((other) -> this.uptime - other.wantedAt > FORGET_TIMEOUTS * this.electionTimeout)) {
+			this.client.retain(this.all.values().stream().map((other) -> other.peer.address()).toList());
 		}
 		boolean watchful = record.names(self.peer().id()) || leaderless;
-		for (Neighbor neighbor : this.all.values()) {
-			boolean named = record.names(neighbor.peer.id());
+		for (KnownPeer other : this.all.values()) {
+			boolean named = record.names(other.peer.id());
 			if (named || leaderless || self.lead() != null) {
-				neighbor.ask(self, record.group(), ((named && watchful) || leaderless) ? this.unit / 2 : this.unit);
+				other.ask(self, record.group(),
+						((named && watchful) || leaderless) ? this.electionTimeout / 2 : this.electionTimeout);
 			}
 			else {
-				neighbor.tried = false;
+				other.tried = false;
 			}
 		}
 	}
 
 	/**
-	 * Takes note of a node that has called, and asks it soon if it has news.
+	 * Records an incoming call, and polls the caller in the next round if its state has
+	 * changed.
 	 * @param caller what it has said
 	 */
 	void calledBy(Gossip caller) {
@@ -115,25 +124,25 @@ final class GossipPeers {
 			this.staying.forget(caller);
 			return;
 		}
-		Neighbor neighbor = find(caller.peer());
-		neighbor.wantedAt = this.uptime;
-		neighbor.calledAt = this.uptime;
+		KnownPeer other = find(caller.peer());
+		other.wantedAt = this.uptime;
+		other.calledAt = this.uptime;
 		this.staying.heard(caller);
-		Answer known = neighbor.answer;
+		Answer known = other.answer;
 		if (known == null || isNews(known.gossip(), caller)) {
-			neighbor.urgent = true;
+			other.urgent = true;
 		}
 	}
 
 	/**
-	 * Asks all with the next round.
+	 * Polls all nodes in the next round, whether or not they are due.
 	 */
-	void hurry() {
-		this.all.values().forEach((neighbor) -> neighbor.urgent = true);
+	void askAllSoon() {
+		this.all.values().forEach((other) -> other.urgent = true);
 	}
 
-	private Neighbor find(PeerInfo peer) {
-		return this.all.computeIfAbsent(peer.id(), (id) -> new Neighbor(peer));
+	private KnownPeer find(PeerInfo peer) {
+		return this.all.computeIfAbsent(peer.id(), (id) -> new KnownPeer(peer));
 	}
 
 	private static boolean isNews(Gossip before, Gossip now) {
@@ -143,15 +152,15 @@ final class GossipPeers {
 	}
 
 	/**
-	 * Returns what those say who answer.
-	 * @return their last answers, of the node that was met last first
+	 * Returns the answers that are still fresh.
+	 * @return the latest answer of each node, the most recently discovered node first
 	 */
 	List<Gossip> answers() {
-		long now = System.nanoTime();
+		long now = this.scheduler.nanoTime();
 		return this.all.values()
 			.stream()
-			.sorted(Comparator.<Neighbor>comparingLong((neighbor) -> neighbor.metAt).reversed())
-			.flatMap((neighbor) -> Stream.ofNullable(neighbor.answer))
+			.sorted(Comparator.<KnownPeer>comparingLong((other) -> other.metAt).reversed())
+			.flatMap((other) -> Stream.ofNullable(other.answer))
 			.filter((answer) -> now - answer.freshUntil() < 0)
 			.map(Answer::gossip)
 			.toList();
@@ -172,8 +181,8 @@ final class GossipPeers {
 	 * Returns whether a peer knew that this node is leaving when it last answered.
 	 */
 	boolean knowsOfLeaving(String peer) {
-		Neighbor neighbor = this.all.get(peer);
-		Answer answer = (neighbor != null) ? neighbor.answer : null;
+		KnownPeer other = this.all.get(peer);
+		Answer answer = (other != null) ? other.answer : null;
 		return answer != null && answer.question().leaving();
 	}
 
@@ -184,7 +193,7 @@ final class GossipPeers {
 	boolean awaitsFirstAnswers() {
 		return this.all.values()
 			.stream()
-			.anyMatch((neighbor) -> !neighbor.tried && this.uptime - neighbor.wantedAt < 2 * this.unit);
+			.anyMatch((other) -> !other.tried && this.uptime - other.wantedAt < 2 * this.electionTimeout);
 	}
 
 	/**
@@ -192,8 +201,8 @@ final class GossipPeers {
 	 * @return the nanoseconds of {@link #uptime()}
 	 */
 	long absence(String peer) {
-		Neighbor neighbor = this.all.get(peer);
-		Long since = (neighbor != null) ? neighbor.absentSince : null;
+		KnownPeer other = this.all.get(peer);
+		Long since = (other != null) ? other.absentSince : null;
 		return (since != null) ? this.uptime - since : 0;
 	}
 
@@ -202,8 +211,8 @@ final class GossipPeers {
 	 * @return the nanoseconds of {@link #uptime()}
 	 */
 	long silence(String peer) {
-		Neighbor neighbor = this.all.get(peer);
-		return (neighbor != null) ? this.uptime - neighbor.calledAt : 0;
+		KnownPeer other = this.all.get(peer);
+		return (other != null) ? this.uptime - other.calledAt : 0;
 	}
 
 	StayingNodes staying() {
@@ -215,22 +224,22 @@ final class GossipPeers {
 	 * @return the number
 	 */
 	int failures(String peer) {
-		Neighbor neighbor = this.all.get(peer);
-		return (neighbor != null) ? neighbor.failures.get() : 0;
+		KnownPeer other = this.all.get(peer);
+		return (other != null) ? other.failures.get() : 0;
 	}
 
 	/**
-	 * Returns why a peer does not answer, if a configuration is to blame.
+	 * Returns why a peer does not answer, if the cause is a wrong configuration.
 	 * @return the reason, or null
 	 */
 	@Nullable String problem(String peer) {
-		Neighbor neighbor = this.all.get(peer);
-		return (neighbor != null) ? neighbor.problem : null;
+		KnownPeer other = this.all.get(peer);
+		return (other != null) ? other.problem : null;
 	}
 
 	/**
-	 * Returns a time that stands still with this process, so that it does not take others
-	 * for dead when it wakes up.
+	 * Returns a clock that hardly advances while this process is frozen, so that the node
+	 * does not consider others dead when it resumes.
 	 * @return the nanoseconds
 	 */
 	long uptime() {
@@ -240,7 +249,7 @@ final class GossipPeers {
 	private record Answer(Gossip question, Gossip gossip, long freshUntil) {
 	}
 
-	private final class Neighbor {
+	private final class KnownPeer {
 
 		private final PeerInfo peer;
 
@@ -268,12 +277,12 @@ final class GossipPeers {
 
 		private long askedAt;
 
-		Neighbor(PeerInfo peer) {
+		KnownPeer(PeerInfo peer) {
 			this.peer = peer;
 		}
 
 		void ask(Gossip self, String group, long interval) {
-			long now = LeaseClock.SYSTEM.nanoTime();
+			long now = GossipPeers.this.scheduler.leaseTime();
 			boolean due = this.urgent || this.question == null || isNews(this.question, self)
 					|| now - this.askedAt >= interval;
 			if (!due || !this.call.isDone()) {
@@ -285,9 +294,9 @@ final class GossipPeers {
 			if (this.absentSince == null) {
 				this.absentSince = uptime();
 			}
-			long unit = GossipPeers.this.unit;
-			long sentAt = System.nanoTime();
-			Duration timeout = Duration.ofNanos(Math.max(MIN_TIMEOUT.toNanos(), 2 * unit));
+			long electionTimeout = GossipPeers.this.electionTimeout;
+			long sentAt = GossipPeers.this.scheduler.nanoTime();
+			Duration timeout = Duration.ofNanos(Math.max(MIN_TIMEOUT.toNanos(), 2 * electionTimeout));
 			this.call = GossipPeers.this.client.gossip(this.peer.address(), self, timeout)
 				.whenComplete((gossip, failure) -> {
 					this.problem = (failure instanceof PeerProblemException) ? failure.getMessage() : null;
@@ -311,7 +320,8 @@ final class GossipPeers {
 						this.absentSince = null;
 						GossipPeers.this.lease.extend(group, now, gossip.lease());
 					}
-					this.answer = new Answer(self, gossip, System.nanoTime() + interval + unit);
+					this.answer = new Answer(self, gossip,
+							GossipPeers.this.scheduler.nanoTime() + interval + electionTimeout);
 				})
 				.whenComplete((gossip, failure) -> this.tried = true);
 		}

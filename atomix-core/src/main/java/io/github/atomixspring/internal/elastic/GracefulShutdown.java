@@ -16,43 +16,50 @@
 
 package io.github.atomixspring.internal.elastic;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.peer.Gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The graceful shutdown of a node: how long it waits for the cluster to do without it,
- * and whether it takes the last copy of the data along. May be used by any thread.
+ * The graceful shutdown of a node: decides how long it waits to be removed from the
+ * voters, and whether it exits with the last copy of the data. May be used by any thread.
  */
 final class GracefulShutdown {
 
 	/**
 	 * How long a node waits, counted from when another one last needed its data.
 	 */
-	private static final long PATIENCE = TimeUnit.SECONDS.toNanos(20);
+	private static final long IDLE_TIMEOUT = TimeUnit.SECONDS.toNanos(20);
 
 	/**
-	 * For how many units a node may be silent and still count as waiting for the data.
+	 * For how many election timeouts a node may be silent and still count as waiting for
+	 * the data.
 	 */
-	private static final int IN_TOUCH = 4;
+	private static final int MAX_SILENCE_TIMEOUTS = 4;
 
-	private static final long POLL_MILLIS = 100;
+	private static final long POLL_INTERVAL = TimeUnit.MILLISECONDS.toNanos(100);
 
-	private final ElasticContext parts;
+	private final ElasticContext context;
 
-	private final CountDownLatch left = new CountDownLatch(1);
+	/**
+	 * Completes with whether the cluster can do without this node.
+	 */
+	private final CompletableFuture<Boolean> outcome = new CompletableFuture<>();
 
 	private volatile boolean begun;
 
-	private volatile boolean lastCopy;
+	/**
+	 * The staying nodes, if this node has left with what may be the last copy of the
+	 * data.
+	 */
+	private volatile List<String> leftWithoutData = List.of();
 
-	GracefulShutdown(ElasticContext parts) {
-		this.parts = parts;
+	GracefulShutdown(ElasticContext context) {
+		this.context = context;
 	}
 
 	void begin() {
@@ -64,95 +71,108 @@ final class GracefulShutdown {
 	}
 
 	/**
-	 * Ends the wait of a node that the record does not name, once the leader knows. A
-	 * spare that goes while it is given a vote holds up all changes for seconds.
+	 * Ends the wait of a node that is no voter, once the leader knows that it is leaving.
+	 * A spare that exits while it is being added would block all configuration changes
+	 * for seconds.
 	 * @param self what this node says
 	 * @param leader what the leader says, if there is one
 	 */
-	void withdraw(Gossip self, @Nullable Gossip leader) {
+	void endIfNotNeeded(Gossip self, @Nullable Gossip leader) {
 		Gossip.Lead lead = (leader != null) ? leader.lead() : null;
-		if (leader == null || lead == null || leader == self
-				|| (this.parts.neighbors().knowsOfLeaving(leader.peer().id())
-						&& !self.peer().id().equals(lead.newcomer())
-						&& !leader.log().voters().contains(self.peer().id()))) {
+		if (leader == null || lead == null || leader == self || (this.context.peers().knowsOfLeaving(leader.peer().id())
+				&& !self.peer().id().equals(lead.newcomer()) && !leader.log().voters().contains(self.peer().id()))) {
 			end();
 		}
 	}
 
 	/**
 	 * Writes that the cluster has no voters anymore.
-	 * @param reading what the registry says
+	 * @param view what the registry says
 	 */
-	void dissolve(RegistryView reading) {
-		if (this.parts.store().isReady()) {
-			ClusterRecord empty = Objects.requireNonNull(reading.record()).settled(List.of());
+	void dissolve(RegistryView view) {
+		if (this.context.store().isReady()) {
+			ClusterRecord empty = Objects.requireNonNull(view.record()).settled(List.of());
 			// The sessions of clients believe in their locks until the lease has ended.
-			if (this.parts.engine().statistics().sessions() > 0) {
-				this.parts.lease().write(reading, empty);
+			if (this.context.engine().statistics().sessions() > 0) {
+				this.context.lease().write(view, empty);
 			}
 			else {
-				this.parts.lease().release(reading, empty);
+				this.context.lease().release(view, empty);
 			}
 		}
 	}
 
 	/**
-	 * Ends the wait. The others are judged now, as they may soon exit themselves.
+	 * Ends the wait, since the cluster can do without this node.
 	 */
-	synchronized void end() {
-		if (this.left.getCount() > 0) {
-			ClusterRecord record = this.parts.store().record();
-			this.lastCopy = record != null && !this.parts.neighbors().staying().isEmpty() && !isHeldByOthers(record);
-			this.left.countDown();
+	void end() {
+		end(true);
+	}
+
+	// Whether the others have the data is decided now, as they may soon exit themselves.
+	private synchronized void end(boolean released) {
+		if (!this.outcome.isDone()) {
+			ClusterRecord record = this.context.store().record();
+			if (record != null && !isHeldByOthers(record)) {
+				this.leftWithoutData = this.context.peers().staying().all();
+			}
+			this.outcome.complete(released);
 		}
 	}
 
 	/**
-	 * Waits until the cluster can do without this node, or the time is up.
-	 * @throws InterruptedException if the thread is interrupted
+	 * Starts to wait until the cluster can do without this node, or the time is up.
+	 * @return completes with false if the time is up; canceling it ends the wait
 	 */
-	boolean await() throws InterruptedException {
-		Duration timeout = this.parts.config().leaveTimeout();
-		long start = System.nanoTime();
-		long neededAt = start;
-		try {
-			while (!this.left.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-				long now = System.nanoTime();
-				if (isNeeded()) {
-					neededAt = now;
-				}
-				if (now - start >= timeout.toNanos() || now - neededAt >= PATIENCE) {
-					return false;
-				}
-			}
-			return true;
-		}
-		finally {
-			end();
-		}
+	CompletableFuture<Boolean> await() {
+		long now = this.context.scheduler().nanoTime();
+		scheduleCheck(now, now);
+		CompletableFuture<Boolean> waiting = this.outcome.copy();
+		waiting.whenComplete((released, canceled) -> end(false));
+		return waiting;
 	}
 
-	// During a transfer the leader needs its followers, too, and cannot remove them.
+	private void scheduleCheck(long start, long lastNeededAt) {
+		if (this.outcome.isDone()) {
+			return;
+		}
+		this.context.scheduler().schedule(POLL_INTERVAL, () -> {
+			long now = this.context.scheduler().nanoTime();
+			long neededAt = (isNeeded()) ? now : lastNeededAt;
+			if (now - start >= this.context.config().leaveTimeout().toNanos() || now - neededAt >= IDLE_TIMEOUT) {
+				end(false);
+			}
+			scheduleCheck(start, neededAt);
+		});
+	}
+
+	// While a new voter catches up, the leader needs its followers for a majority and
+	// cannot remove them.
 	private boolean isNeeded() {
-		ClusterRecord record = this.parts.store().record();
+		ClusterRecord record = this.context.store().record();
 		return record != null
-				&& !this.parts.neighbors().staying().heardWithin(this.parts.electionTimeouts(IN_TOUCH)).isEmpty()
+				&& !this.context.peers()
+					.staying()
+					.heardWithin(this.context.electionTimeouts(MAX_SILENCE_TIMEOUTS))
+					.isEmpty()
 				&& (record.joining() != null
 						|| voters(record).stream().noneMatch((node) -> !node.leaving() && node.log().index() >= 0));
 	}
 
-	// Half of the voters have all that was committed. Those that leave only count if they
-	// have taken the vote of this node, and with it the duty to pass the data on.
+	// Any half of the voters has every committed entry. Voters that are leaving too only
+	// count once they have removed this node, since passing the data on is their task
+	// then.
 	private boolean isHeldByOthers(ClusterRecord record) {
-		boolean named = record.names(this.parts.log().peer().id());
+		boolean named = record.names(this.context.log().peer().id());
 		List<Gossip> holders = voters(record).stream().filter((node) -> !named || !node.leaving()).toList();
 		List<String> peers = holders.stream().map((node) -> node.peer().id()).toList();
-		return holders.stream().anyMatch((node) -> node.lead() != null) || (!peers.isEmpty()
-				&& Quorums.isHalf(peers, record.before()) && Quorums.isHalf(peers, record.after()));
+		return holders.stream().anyMatch((node) -> node.lead() != null)
+				|| (!peers.isEmpty() && Quorums.isAtLeastHalf(peers, record.oldVoters())
+						&& Quorums.isAtLeastHalf(peers, record.newVoters()));
 	}
 
 	private List<Gossip> voters(ClusterRecord record) {
-		return this.parts.neighbors()
+		return this.context.peers()
 			.answers()
 			.stream()
 			.filter((node) -> ElasticStatusReporter.isVoter(record, node) && record.group().equals(node.log().group()))
@@ -161,18 +181,19 @@ final class GracefulShutdown {
 
 	/**
 	 * Writes the state as a backup if it may exist nowhere else, when the last server is
-	 * closed. The last instance of an application writes none.
+	 * closed. The last instance of an application writes none, unless a node that never
+	 * announced its shutdown may still be running.
 	 */
 	void saveLastCopy() {
-		ClusterRecord record = this.parts.store().record();
+		ClusterRecord record = this.context.store().record();
 		if (!this.begun || record == null) {
 			return;
 		}
 		long history = record.epoch().history();
-		if (this.lastCopy || this.parts.mandate().history() != history) {
-			this.parts.log().supersede();
+		if (!this.leftWithoutData.isEmpty() || this.context.servingLease().history() != history) {
+			this.context.log().supersede();
 		}
-		this.parts.superseded().exit(history, this.lastCopy);
+		this.context.superseded().exit(history, this.leftWithoutData);
 	}
 
 }

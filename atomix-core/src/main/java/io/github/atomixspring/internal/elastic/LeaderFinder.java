@@ -25,28 +25,28 @@ import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the session of a node what the gossip knows of the leader. May be used by any
- * thread.
+ * Finds the leader for the session of a node, from gossip. May be used by any thread.
  */
 public final class LeaderFinder {
 
-	private final ElasticContext parts;
+	private final ElasticContext context;
 
 	private final AtomicReference<@Nullable Watched> watched = new AtomicReference<>();
 
-	LeaderFinder(ElasticContext parts) {
-		this.parts = parts;
+	LeaderFinder(ElasticContext context) {
+		this.context = context;
 	}
 
 	/**
-	 * Returns where the session should try next, and asks around for the time after that.
+	 * Returns where the session should try next, and polls the other nodes so that the
+	 * next attempt has fresh answers.
 	 * @return the address of another node that leads, or null
 	 */
 	public @Nullable String find() {
-		this.parts.neighbors().hurry();
-		ClusterRecord record = this.parts.store().record();
-		Gossip leader = (record != null && this.parts.proof().isProven(record.epoch()))
-				? this.parts.neighbors().leader(record) : null;
+		this.context.peers().askAllSoon();
+		ClusterRecord record = this.context.store().record();
+		Gossip leader = (record != null && this.context.proof().isProven(record.epoch()))
+				? this.context.peers().leader(record) : null;
 		return (leader != null) ? leader.peer().address() : null;
 	}
 
@@ -55,7 +55,7 @@ public final class LeaderFinder {
 	 * @return the claim, or null if no entry was read
 	 */
 	public @Nullable RegistryClaim claim() {
-		return this.parts.proof().claim();
+		return this.context.proof().claim();
 	}
 
 	/**
@@ -64,7 +64,7 @@ public final class LeaderFinder {
 	 * @return why the session must not use the member, or null if it may
 	 */
 	public @Nullable String objection(ServerFrame.Welcome welcome) {
-		return this.parts.proof().objection(welcome, this.parts.calls().problem() == null);
+		return this.context.proof().objection(welcome, this.context.calls().problem() == null);
 	}
 
 	/**
@@ -78,12 +78,13 @@ public final class LeaderFinder {
 	}
 
 	/**
-	 * This node leads, or one that answers.
+	 * Closes the watched link if its other end no longer answers gossip. To be called
+	 * while a leader is known.
 	 */
-	void led() {
+	void closeStaleLink() {
 		Watched current = this.watched.get();
 		if (current != null
-				&& this.parts.neighbors()
+				&& this.context.peers()
 					.answers()
 					.stream()
 					.noneMatch((node) -> node.peer().address().equals(current.address()))

@@ -22,29 +22,31 @@ import io.github.atomixspring.internal.peer.Gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a voter to which a leader should hand over, since Raft does not notice what is
- * wrong with it: it does not reach the registry, or the other nodes cannot connect to it.
+ * Chooses the target of a leadership transfer when the leader has a problem that Raft
+ * does not notice: it cannot use the registry, or the other nodes cannot connect to it.
  * Used by one thread.
  */
 final class LeaderHandover {
 
 	/**
-	 * After how many units a leader without the registry gives way to a voter with it. In
-	 * an outage of the registry itself the others have noticed by then.
+	 * After how many election timeouts a leader that cannot use the registry transfers
+	 * leadership to a voter that can. If the registry itself is down, the other voters
+	 * have noticed that by then.
 	 */
-	private static final int DISCONNECTION = 10;
+	private static final int REGISTRY_OUTAGE_TIMEOUTS = 10;
 
 	/**
-	 * After how many units without a call a voter is taken to be unable to call.
+	 * After how many election timeouts without a call a voter is considered unable to
+	 * connect.
 	 */
-	private static final int SILENCE = 4;
+	private static final int MAX_SILENCE_TIMEOUTS = 4;
 
-	private final ElasticContext parts;
+	private final ElasticContext context;
 
 	private @Nullable Long disconnectedSince;
 
-	LeaderHandover(ElasticContext parts) {
-		this.parts = parts;
+	LeaderHandover(ElasticContext context) {
+		this.context = context;
 	}
 
 	/**
@@ -53,28 +55,28 @@ final class LeaderHandover {
 	 * @return the voter, or null if this node should go on leading
 	 */
 	@Nullable Choice find(ClusterRecord record, Gossip self) {
-		GossipPeers neighbors = this.parts.neighbors();
-		List<Gossip> voters = neighbors.answers()
+		GossipPeers peers = this.context.peers();
+		List<Gossip> voters = peers.answers()
 			.stream()
 			.filter((other) -> ElasticStatusReporter.isVoter(record, other))
 			.toList();
 		List<String> unheard = voters.stream()
 			.map((other) -> other.peer().id())
-			.filter((peer) -> neighbors.silence(peer) > this.parts.electionTimeouts(SILENCE))
+			.filter((peer) -> peers.silence(peer) > this.context.electionTimeouts(MAX_SILENCE_TIMEOUTS))
 			.toList();
-		// Fewer could not elect one of them without calling this node.
-		if (!unheard.isEmpty() && Quorums.isMajority(unheard, record.before())) {
+		// Only a majority can elect another leader without connecting to this node.
+		if (!unheard.isEmpty() && Quorums.isMajority(unheard, record.oldVoters())) {
 			return new Choice(unheard.get(0), "since the other voters cannot connect to " + self.peer().address());
 		}
 		Gossip connected = voters.stream().filter(Gossip::connected).findFirst().orElse(null);
-		long now = neighbors.uptime();
+		long now = peers.uptime();
 		if (self.connected() || connected == null) {
 			this.disconnectedSince = null;
 		}
 		else if (this.disconnectedSince == null) {
 			this.disconnectedSince = now;
 		}
-		else if (now - this.disconnectedSince > this.parts.electionTimeouts(DISCONNECTION)) {
+		else if (now - this.disconnectedSince > this.context.electionTimeouts(REGISTRY_OUTAGE_TIMEOUTS)) {
 			this.disconnectedSince = null;
 			return new Choice(connected.peer().id(), "which reaches the registry");
 		}

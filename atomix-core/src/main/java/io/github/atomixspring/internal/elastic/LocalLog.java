@@ -17,75 +17,64 @@
 package io.github.atomixspring.internal.elastic;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 
 import io.github.atomixspring.internal.peer.Gossip;
-import io.github.atomixspring.internal.peer.JoinRequest;
-import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.raft.AppliedState;
-import io.github.atomixspring.internal.raft.Carryover;
 import io.github.atomixspring.internal.raft.Consensus;
 import io.github.atomixspring.internal.raft.LogPosition;
+import io.github.atomixspring.internal.raft.LogStorage;
 import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.RaftStatus;
-import io.github.atomixspring.internal.raft.ReplicaEngine;
-import io.github.atomixspring.internal.storage.DurableFiles;
-import io.github.atomixspring.internal.storage.StorageDirectory;
-import io.github.atomixspring.internal.storage.TemporaryDirectories;
+import io.github.atomixspring.internal.raft.ServingEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of this node through the epochs. One thread changes it, and any may look.
- * <p>
- * No other process ever opens its directory. So what is known here counts, and the
- * metadata on disk only follows.
+ * The Raft log of this node across epochs: opens it, seals it, and chooses the log with
+ * which a new epoch begins. One thread changes it, and any thread may read it.
  */
 final class LocalLog {
 
-	private static final String SEALED_DIRECTORY = "sealed";
-
 	private final String address;
 
-	private final StorageDirectory storage;
+	private final LogStorage storage;
 
-	private final ReplicaEngine engine;
-
-	private final Carryover carryover;
+	private final ServingEngine engine;
 
 	private final SupersededLog superseded;
 
 	private volatile State state = State.NONE;
 
+	/**
+	 * The server, while it has the log open.
+	 */
 	private volatile @Nullable Consensus server;
 
 	/**
-	 * The state machine of the log, also after its division is closed.
+	 * The state of the log in memory, also after its group is closed.
 	 */
-	private volatile @Nullable AppliedState machine;
+	private volatile @Nullable AppliedState applied;
 
-	LocalLog(String address, StorageDirectory storage, ReplicaEngine engine, SupersededLog superseded) {
+	LocalLog(String address, LogStorage storage, ServingEngine engine, SupersededLog superseded) {
 		this.address = address;
 		this.storage = storage;
 		this.engine = engine;
-		this.carryover = engine.carryover();
-		// The engine outlives a stop of the member, and the directory does not.
-		this.carryover.drop();
-		this.carryover.enable();
 		this.superseded = superseded;
 	}
 
 	PeerInfo peer() {
-		return new PeerInfo(this.storage.metadata().peer(), this.address);
+		return new PeerInfo(this.storage.peerId(), this.address);
 	}
 
 	ClusterRecord.@Nullable Epoch epoch() {
 		return this.state.epoch();
 	}
 
+	/**
+	 * Returns a fresh status of the Raft group, or null if none is open.
+	 */
 	@Nullable RaftStatus status() {
 		Consensus current = this.server;
 		RaftStatus status = (current != null) ? current.status(0) : null;
@@ -94,67 +83,56 @@ final class LocalLog {
 
 	/**
 	 * Prepares the directory for a server.
-	 * @return the group that it is to open, or none
+	 * @return the group that the server is to open, or null for none
 	 */
 	@Nullable RaftGroups prepare() {
 		State current = this.state;
 		ClusterRecord.Epoch epoch = (current.sealed() == null) ? current.epoch() : null;
-		NodeMetadata known = this.storage.metadata();
-		if (!Objects.equals(known.clusterId(), (epoch != null) ? epoch.group() : null)) {
-			NodeMetadata empty = NodeMetadata.create(known.cluster(), known.node(), known.peer(), 1);
-			this.storage.update(
-					(epoch != null) ? empty.with(epoch.group(), NodeMetadata.Phase.FORMED, current.founders()) : empty);
-		}
-		this.carryover.prepare(this.storage);
-		return (epoch != null) ? new RaftGroups(epoch.group(), 1, current.founders()) : null;
+		RaftGroups group = (epoch != null) ? new RaftGroups(epoch.group(), 1, current.founders()) : null;
+		this.storage.prepare(group);
+		return group;
 	}
 
 	/**
-	 * Lets the engine serve the division of a server, if it has one.
-	 * @param node the server
+	 * Lets the engine serve the group of a server, if it has one.
 	 */
 	void serve(Consensus node) {
 		boolean open = node.status(0) != null;
 		this.server = (open) ? node : null;
 		if (open) {
-			this.machine = node.state(0);
-			this.storage.update(this.storage.metadata().withStarted());
+			this.applied = node.state(0);
+			this.storage.opened();
 			node.serve(0);
 		}
 	}
 
 	/**
-	 * Opens an empty log that the leader can add to its group.
-	 * @param node the server
-	 * @param epoch the epoch of the group
-	 * @throws IOException if it cannot be opened
+	 * Opens an empty log, so that the leader can add this node to its group.
 	 */
-	void offer(Consensus node, ClusterRecord.Epoch epoch) throws IOException {
+	void openEmpty(Consensus node, ClusterRecord.Epoch epoch) throws IOException {
 		open(node, new State(epoch, List.of(), null));
 	}
 
 	/**
 	 * Begins an epoch as its only voter, with the newest log that this node has.
-	 * @param node the server
-	 * @return whether it has inherited a log
-	 * @throws IOException if it cannot be opened
+	 * @return whether the epoch has inherited a log
 	 */
 	boolean begin(Consensus node, ClusterRecord.Epoch epoch) throws IOException {
 		Gossip.Log sealed = this.state.sealed();
-		boolean inherits = sealed != null && sealed.index() >= 0;
-		if (epoch.lossy() && isSupersededLogNewer()) {
-			beginWithSupersededLog(node, epoch);
-			return true;
-		}
-		if (inherits) {
-			this.carryover.inherit(sealedDirectory(), this.storage.groupDirectory(epoch.group()), peer());
+		boolean fromSuperseded = epoch.lossy() && isSupersededLogNewer();
+		boolean fromSealed = !fromSuperseded && sealed != null && sealed.index() >= 0;
+		if (fromSealed) {
+			this.storage.inheritSealed(epoch.group(), peer());
 		}
 		else {
 			close(node);
-			delete();
+			this.storage.delete();
+		}
+		if (fromSuperseded) {
+			this.superseded.inherit(epoch.group(), peer());
 		}
 		open(node, new State(epoch, List.of(peer()), null));
-		return inherits;
+		return fromSealed || fromSuperseded;
 	}
 
 	private boolean isSupersededLogNewer() {
@@ -164,33 +142,23 @@ final class LocalLog {
 				Gossip.Position.of(Objects.requireNonNull(epoch()).history(), sealed.term(), sealed.index())) > 0);
 	}
 
-	private void beginWithSupersededLog(Consensus node, ClusterRecord.Epoch epoch) throws IOException {
-		close(node);
-		delete();
-		Path directory = this.storage.groupDirectory(epoch.group());
-		DurableFiles.createDirectories(Objects.requireNonNull(directory.getParent()));
-		this.superseded.moveTo(directory, peer());
-		open(node, new State(epoch, List.of(peer()), null));
-	}
-
 	private void open(Consensus node, State next) throws IOException {
 		this.state = next;
-		this.machine = null;
+		this.applied = null;
 		this.superseded.releaseState();
 		node.openGroups(Objects.requireNonNull(prepare()));
 		serve(node);
 	}
 
 	/**
-	 * Leaves the group for good, and keeps the log where no server finds it.
-	 * @param node the server
-	 * @throws IOException if that fails; it is not sealed then
+	 * Leaves the Raft group for good, and keeps the log for a takeover.
+	 * @throws IOException if that fails; the log is not sealed then
 	 */
 	void seal(Consensus node) throws IOException {
 		ClusterRecord.Epoch epoch = Objects.requireNonNull(epoch());
-		this.carryover.request();
+		this.storage.prepareSeal();
 		RaftStatus closed = close(node).get(0);
-		LogPosition end = this.carryover.seal(this.storage.groupDirectory(epoch.group()), sealedDirectory());
+		LogPosition end = this.storage.seal(epoch.group());
 		this.state = new State(epoch, List.of(), describe(closed, Gossip.Log.SEALED, end));
 	}
 
@@ -201,40 +169,28 @@ final class LocalLog {
 	}
 
 	/**
-	 * Sets the log aside as the superseded one, while no server runs.
+	 * Sets the log aside as the superseded log. No server may run.
 	 */
 	void supersede() {
-		this.carryover.writeBack();
 		State current = this.state;
 		ClusterRecord.Epoch epoch = current.epoch();
 		if (epoch != null) {
-			Path directory = (current.sealed() != null) ? sealedDirectory()
-					: this.storage.groupDirectory(epoch.group());
-			if (Files.exists(directory)) {
-				this.superseded.keep(directory, epoch.history(), this.machine);
+			LogStorage.ClosedLog log = this.storage.closedLog(epoch.group(), current.sealed() != null, this.applied);
+			if (log != null) {
+				this.superseded.keep(log, epoch.history());
 			}
 		}
-		this.machine = null;
+		this.applied = null;
 	}
 
 	/**
-	 * Deletes what was not set aside and becomes another peer, while no server runs.
+	 * Deletes what was not set aside, and takes a new peer id. No server may run.
 	 */
 	void discard() {
-		// First the log, since the disk may be full.
-		delete();
-		this.storage.rebirth(JoinRequest.AS_BEFORE);
+		// The log goes first, since the disk may be too full for the new id.
+		this.storage.delete();
+		this.storage.replacePeerId();
 		this.state = State.NONE;
-	}
-
-	private void delete() {
-		this.carryover.drop();
-		TemporaryDirectories.delete(sealedDirectory());
-		TemporaryDirectories.delete(this.storage.path().resolve(StorageDirectory.RAFT_DIRECTORY));
-	}
-
-	private Path sealedDirectory() {
-		return this.storage.path().resolve(SEALED_DIRECTORY);
 	}
 
 	Gossip.Log describe() {
@@ -247,7 +203,8 @@ final class LocalLog {
 			return new Gossip.Log(null, Gossip.Log.CLOSED, 0, -1, List.of(), List.of(), false);
 		}
 		boolean votes = open.lifecycle() == RaftStatus.Lifecycle.RUNNING;
-		// Only sealed logs are compared. The last entry would take the lock of this one.
+		// Only sealed logs are compared by their last entries. Reading that of an open
+		// log would wait for its lock.
 		return describe(open, (votes) ? Gossip.Log.VOTING : Gossip.Log.WAITING,
 				new LogPosition(0, open.appliedIndex()));
 	}

@@ -27,21 +27,20 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.RegistryOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the id and the address of a node that no list names.
+ * Chooses the id and the address of a node with a registry, unless they are configured.
  */
 public final class OwnAddress {
 
-	// Below the ports of outgoing connections, which could take it while the server is
-	// started again.
+	// Below the ephemeral ports: an outgoing connection could take the port while the
+	// server restarts.
 	private static final int MIN_PORT = 20_000;
 
 	private static final int MAX_PORT = 30_000;
@@ -59,15 +58,15 @@ public final class OwnAddress {
 	 * @param options its host and port, as far as they are given
 	 * @throws ClusterConfigurationException if others could not reach it
 	 */
-	public static Member of(@Nullable String id, RegistryOptions options) {
+	public static Member of(@Nullable String id, RegistryOptions options, Scheduler scheduler) {
 		String host = (options.host() != null) ? options.host().strip() : host();
 		if (host.matches("[0.:]+")) {
 			throw new ClusterConfigurationException("Other nodes cannot reach this one at '" + host
 					+ "' (atomix.registry.host): set an address of this machine, or leave it out");
 		}
-		String node = (id != null) ? id : id();
+		String node = (id != null) ? id : id(scheduler);
 		try {
-			return new Member(node, host, (options.port() != 0) ? options.port() : freePort());
+			return new Member(node, host, (options.port() != 0) ? options.port() : freePort(scheduler));
 		}
 		catch (IllegalArgumentException ex) {
 			throw new ClusterConfigurationException("There can be no node '" + node + "' (atomix.node.id) at '" + host
@@ -75,10 +74,10 @@ public final class OwnAddress {
 		}
 	}
 
-	private static String id() {
+	private static String id(Scheduler scheduler) {
 		String name = localHost().map(InetAddress::getHostName).orElse("node").replaceAll("\\..*|[^\\p{Alnum}-]", "");
 		return name.substring(0, Math.min(name.length(), MAX_NAME)) + "-"
-				+ UUID.randomUUID().toString().substring(0, 6);
+				+ scheduler.randomUuid().toString().substring(0, 6);
 	}
 
 	private static String host() {
@@ -122,9 +121,9 @@ public final class OwnAddress {
 		}
 	}
 
-	private static int freePort() {
+	private static int freePort(Scheduler scheduler) {
 		for (int attempt = 1;; attempt++) {
-			try (ServerSocket socket = new ServerSocket(ThreadLocalRandom.current().nextInt(MIN_PORT, MAX_PORT))) {
+			try (ServerSocket socket = new ServerSocket(scheduler.random().nextInt(MIN_PORT, MAX_PORT))) {
 				return socket.getLocalPort();
 			}
 			catch (IOException ex) {

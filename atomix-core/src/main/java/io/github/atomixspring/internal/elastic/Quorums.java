@@ -20,8 +20,8 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * Counts peers among voters. Each condition holds for no voters at all, as which the
- * missing half of a configuration counts that is no joint one.
+ * Counts peers among voters. Each condition holds for an empty list of voters, which
+ * stands for the old configuration when there is no joint consensus.
  */
 final class Quorums {
 
@@ -33,10 +33,10 @@ final class Quorums {
 	}
 
 	/**
-	 * Returns whether each majority has one of some peers in it.
+	 * Returns whether the peers intersect every majority of the voters.
 	 * @return whether the peers are at least half of the voters
 	 */
-	static boolean isHalf(Collection<String> peers, List<String> voters) {
+	static boolean isAtLeastHalf(Collection<String> peers, List<String> voters) {
 		return 2 * count(peers, voters) >= voters.size();
 	}
 

@@ -18,14 +18,12 @@ package io.github.atomixspring.internal.elastic;
 
 import java.time.Duration;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.registry.ClusterRegistry;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistrySetupException;
 import org.jspecify.annotations.Nullable;
@@ -33,25 +31,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and writes the record of a cluster, one call after the other, and knows the
- * latest. What it knows never goes back, even if the registry does. May be used by any
- * thread.
+ * Reads and writes the record of a cluster, one call at a time, and caches the latest
+ * version. The cached record never goes back to an earlier one, even if the registry
+ * does. May be used by any thread.
  */
 final class RecordStore {
 
 	private static final Logger logger = LoggerFactory.getLogger(RecordStore.class);
 
-	private static final long RETRY = TimeUnit.MILLISECONDS.toNanos(500);
+	private static final long RETRY_DELAY = TimeUnit.MILLISECONDS.toNanos(500);
 
 	/**
-	 * How old a reading may get while writes have a problem.
+	 * How old the cached record may get while writes fail.
 	 */
-	private static final long WRITE_PROBLEM_MAX_AGE = 2 * RETRY;
+	private static final long WRITE_PROBLEM_MAX_AGE = 2 * RETRY_DELAY;
 
 	/**
 	 * A node that has not repeated a write for this long no longer needs it.
 	 */
-	private static final long WRITER_IDLE = 4 * RETRY;
+	private static final long WRITER_IDLE_TIMEOUT = 4 * RETRY_DELAY;
 
 	private static final Duration MAX_AGE = Duration.ofDays(1);
 
@@ -59,39 +57,41 @@ final class RecordStore {
 
 	private final String cluster;
 
+	private final Scheduler scheduler;
+
 	private volatile CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
-	private volatile @Nullable RegistryView reading;
+	private volatile @Nullable RegistryView view;
 
 	private volatile @Nullable WriteAttempt lastWrite;
 
-	RecordStore(RegistryCalls calls, String cluster) {
+	RecordStore(RegistryCalls calls, String cluster, Scheduler scheduler) {
+		this.scheduler = scheduler;
 		this.calls = calls;
 		this.cluster = cluster;
 	}
 
 	/**
-	 * Reads the record for the first time, and waits for it.
-	 * @throws RegistrySetupException if it is of no use to try again
+	 * Reads the record for the first time.
+	 * @return completes when the read has ended; fails only with a
+	 * {@link RegistrySetupException}, which no retry can resolve
 	 */
-	void start() {
-		try {
-			enqueue(this::read).join();
-		}
-		catch (CompletionException ex) {
-			// Any other failure is in the log and the status, and is tried again.
-			if (ex.getCause() instanceof RegistrySetupException setup) {
+	CompletableFuture<Void> start() {
+		return enqueue(this::read).exceptionally((failure) -> {
+			// Any other failure shows in the log and the status, and is retried.
+			if (AtomixException.unwrap(failure) instanceof RegistrySetupException setup) {
 				throw setup;
 			}
-		}
+			return null;
+		});
 	}
 
-	@Nullable RegistryView reading() {
-		return this.reading;
+	@Nullable RegistryView view() {
+		return this.view;
 	}
 
 	@Nullable ClusterRecord record() {
-		RegistryView known = this.reading;
+		RegistryView known = this.view;
 		return (known != null) ? known.record() : null;
 	}
 
@@ -109,35 +109,36 @@ final class RecordStore {
 	 * @param maxAge the age in nanoseconds
 	 */
 	synchronized void refresh(long maxAge) {
-		if (!this.last.isDone() || this.calls.hasFailedWithin(RETRY)) {
+		if (!this.last.isDone() || this.calls.hasFailedWithin(RETRY_DELAY)) {
 			return;
 		}
-		RegistryView known = this.reading;
+		RegistryView known = this.view;
 		long limit = (this.calls.hasWriteProblem()) ? Math.min(maxAge, WRITE_PROBLEM_MAX_AGE) : maxAge;
 		if (known == null || this.calls.hasLastCallFailed()) {
 			enqueue(this::read);
 		}
-		else if (!probe(known) && System.nanoTime() - known.askedAt() >= limit) {
+		else if (!probe(known) && this.scheduler.nanoTime() - known.askedAt() >= limit) {
 			enqueue(this::read);
 		}
 	}
 
 	/**
-	 * Ends the problem of a write on a node that has nothing more to write, such as a
-	 * follower that stood in for its leader. The entry must have changed, which shows
-	 * that the registry takes writes. Whether it takes those of this node shows in a
-	 * compare-and-set with the version from before: a real write would extend the lease.
-	 * @param known the latest reading
+	 * Clears the problem of a failed write on a node that has nothing more to write, such
+	 * as a follower that renewed the lease for its leader. A changed entry shows that the
+	 * registry accepts writes. A compare-and-set with the outdated version then shows
+	 * whether it accepts those of this node; a real write would extend the lease.
+	 * @param known the cached record
 	 * @return whether a call was begun
 	 */
 	private boolean probe(RegistryView known) {
 		WriteAttempt attempt = this.lastWrite;
 		RecordText text = known.text();
 		if (!this.calls.hasWriteProblem() || attempt == null || text == null || known.version() == null
-				|| known.version().equals(attempt.version()) || known.askedAt() - attempt.endedAt() < WRITER_IDLE) {
+				|| known.version().equals(attempt.version())
+				|| known.askedAt() - attempt.endedAt() < WRITER_IDLE_TIMEOUT) {
 			return false;
 		}
-		enqueue(() -> remember(this.calls.probe(compareAndSet(attempt.version(), text)), known.version()));
+		enqueue(() -> remember(this.calls.probe(this.cluster, attempt.version(), text.content()), known.version()));
 		return true;
 	}
 
@@ -149,25 +150,21 @@ final class RecordStore {
 	 */
 	CompletableFuture<Boolean> write(RegistryView basis, RecordText text) {
 		return enqueue(() -> {
-			long askedAt = System.nanoTime();
-			return remember(this.calls.write(compareAndSet(basis.version(), text)), basis.version())
+			long askedAt = this.scheduler.nanoTime();
+			return remember(this.calls.write(this.cluster, basis.version(), text.content()), basis.version())
 				.thenCompose((version) -> {
 					if (version.isEmpty()) {
 						return read().thenApply((done) -> false);
 					}
-					this.reading = new RegistryView(text, version.get(), askedAt, System.nanoTime());
+					this.view = new RegistryView(text, version.get(), askedAt, this.scheduler.nanoTime());
 					return CompletableFuture.completedFuture(true);
 				});
 		});
 	}
 
-	private Function<ClusterRegistry, Optional<String>> compareAndSet(@Nullable String expectedVersion,
-			RecordText text) {
-		return (registry) -> Optional.ofNullable(registry.compareAndSet(this.cluster, expectedVersion, text.content()));
-	}
-
 	private <T> CompletableFuture<T> remember(CompletableFuture<T> write, @Nullable String version) {
-		return write.whenComplete((answer, failure) -> this.lastWrite = new WriteAttempt(version, System.nanoTime()));
+		return write
+			.whenComplete((answer, failure) -> this.lastWrite = new WriteAttempt(version, this.scheduler.nanoTime()));
 	}
 
 	private synchronized <T> CompletableFuture<T> enqueue(Supplier<CompletableFuture<T>> call) {
@@ -177,13 +174,13 @@ final class RecordStore {
 	}
 
 	private CompletableFuture<Void> read() {
-		return this.calls.read(this::read).thenAccept((found) -> this.reading = merge(this.reading, found));
+		long askedAt = this.scheduler.nanoTime();
+		return this.calls.read(this.cluster, (entry) -> parse(entry, askedAt))
+			.thenAccept((found) -> this.view = merge(this.view, found));
 	}
 
-	private RegistryView read(ClusterRegistry registry) {
-		long askedAt = System.nanoTime();
-		RegistryEntry entry = registry.read(this.cluster);
-		long now = System.nanoTime();
+	private RegistryView parse(@Nullable RegistryEntry entry, long askedAt) {
+		long now = this.scheduler.nanoTime();
 		if (entry == null) {
 			return new RegistryView(null, null, askedAt, now);
 		}
@@ -200,17 +197,18 @@ final class RecordStore {
 		ClusterRecord now = found.record();
 		boolean lost = before != null && (now == null || now.precedes(before));
 		if (Objects.equals(known.version(), found.version()) && (lost || Objects.equals(known.text(), found.text()))) {
-			return new RegistryView(known.text(), known.version(), found.askedAt(), known.writtenBy());
+			return new RegistryView(known.text(), known.version(), found.askedAt(), known.writtenAt());
 		}
 		if (lost) {
 			logger.warn("The registry has lost the latest entry of cluster '{}', which its voters write again. A node"
 					+ " that starts meanwhile may replace the cluster: never delete or restore the entry while"
 					+ " nodes run", this.cluster);
-			return new RegistryView(known.text(), found.version(), found.askedAt(), System.nanoTime());
+			return new RegistryView(known.text(), found.version(), found.askedAt(), this.scheduler.nanoTime());
 		}
-		// If it seems older than the last reading, the clock of the registry has jumped.
-		return (found.writtenBy() - known.askedAt() >= 0) ? found
-				: new RegistryView(found.text(), found.version(), found.askedAt(), System.nanoTime());
+		// If the new version seems older than the previous read, the clock of the
+		// registry has jumped.
+		return (found.writtenAt() - known.askedAt() >= 0) ? found
+				: new RegistryView(found.text(), found.version(), found.askedAt(), this.scheduler.nanoTime());
 	}
 
 	/**

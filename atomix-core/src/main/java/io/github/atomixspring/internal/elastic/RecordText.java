@@ -31,8 +31,9 @@ import tools.jackson.databind.json.JsonMapper;
  * {@code format} changes with anything that an older one must not ignore or drop.
  *
  * @param format the version of the format
- * @param clock milliseconds that are never behind the clock of any writer so far, nor
- * behind the numbers that the cluster has given; the next history begins above it
+ * @param clock a hybrid logical clock in milliseconds, which is never behind the wall
+ * clock of any writer so far, nor behind the tokens that the cluster has issued; the next
+ * history begins above it
  * @param lease for how many milliseconds after this was written the cluster may serve
  * @param unproven true if the writer had no {@link RegistryProof}, or else absent. It
  * only describes this write, so a release that does not know it may drop it

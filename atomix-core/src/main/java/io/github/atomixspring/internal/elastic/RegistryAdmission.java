@@ -51,14 +51,16 @@ final class RegistryAdmission {
 
 	private final AtomicBoolean requested = new AtomicBoolean();
 
-	private final Interval writes = new Interval(MIN_WRITE_INTERVAL, System::nanoTime);
+	private final Interval writes;
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+	private final LogThrottle warnings;
 
 	RegistryAdmission(MemberConfig member, String registry, Supplier<ClusterRecord.@Nullable Epoch> epoch) {
 		this.member = member;
 		this.registry = registry;
 		this.epoch = epoch;
+		this.writes = new Interval(MIN_WRITE_INTERVAL, member.scheduler()::nanoTime);
+		this.warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), member.scheduler()::nanoTime);
 	}
 
 	/**
@@ -84,7 +86,8 @@ final class RegistryAdmission {
 	}
 
 	/**
-	 * Takes note of a node that gossips with this one.
+	 * Schedules a write if the caller waits for its proof, and warns of a caller that
+	 * reads a copy of the registry.
 	 * @param caller what it says
 	 */
 	void calledBy(Gossip caller) {

@@ -20,10 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -31,8 +28,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.registry.ClusterRegistry;
+import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistryException;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +38,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls a registry so that nobody blocks on it, and keeps track of whether it works. A
- * registry that is read-only, locked or full still answers reads, so only a write ends
- * the problem of a write.
+ * Calls a registry with a timeout, and tracks whether it works. A registry that is
+ * read-only, locked or full still answers reads, so only a successful write clears the
+ * problem of a failed write.
  */
 final class RegistryCalls implements AutoCloseable {
 
@@ -50,16 +48,11 @@ final class RegistryCalls implements AutoCloseable {
 
 	private static final long TIMEOUT_SECONDS = 5;
 
-	/**
-	 * Calls that were given up are not interrupted, which some databases do not survive.
-	 */
-	private static final int MAX_THREADS = 16;
-
-	private final ClusterRegistry registry;
+	private final AsyncRegistry registry;
 
 	private final String node;
 
-	private final ExecutorService executor;
+	private final Scheduler scheduler;
 
 	private final AtomicLong calls = new AtomicLong();
 
@@ -73,51 +66,51 @@ final class RegistryCalls implements AutoCloseable {
 
 	private volatile long failedAt;
 
-	RegistryCalls(ClusterRegistry registry, String node) {
+	private volatile boolean closed;
+
+	RegistryCalls(AsyncRegistry registry, String node, Scheduler scheduler) {
 		this.registry = registry;
 		this.node = node;
-		this.executor = new ThreadPoolExecutor(0, MAX_THREADS, 1, TimeUnit.MINUTES, new SynchronousQueue<>(),
-				(task) -> {
-					Thread thread = new Thread(task, "atomix-" + node + "-registry");
-					thread.setDaemon(true);
-					return thread;
-				});
-	}
-
-	<T> CompletableFuture<T> read(Function<ClusterRegistry, T> read) {
-		return call(read, false, (answer) -> false);
+		this.scheduler = scheduler;
 	}
 
 	/**
-	 * Calls a compare-and-set.
-	 * @param write the call, which returns the new version if it has written
-	 * @return the new version, or nothing if the entry had another one than expected
+	 * Reads the entry of a cluster.
+	 * @param parser converts the entry; if it throws, the call counts as failed
 	 */
-	CompletableFuture<Optional<String>> write(Function<ClusterRegistry, Optional<String>> write) {
-		return call(write, true, Optional::isPresent);
+	<T> CompletableFuture<T> read(String cluster, Function<@Nullable RegistryEntry, T> parser) {
+		return track(this.registry.read(cluster).thenApply(parser), false, (answer) -> false);
 	}
 
 	/**
-	 * Calls a compare-and-set that expects an outdated version. Any answer ends the
-	 * problem of a write.
-	 * @param write the call
-	 * @return completes with its answer
+	 * Writes the entry of a cluster by compare-and-set.
+	 * @return the new version, or nothing if the entry had another version than expected
 	 */
-	CompletableFuture<Optional<String>> probe(Function<ClusterRegistry, Optional<String>> write) {
-		return call(write, true, (answer) -> true);
+	CompletableFuture<Optional<String>> write(String cluster, @Nullable String expectedVersion, String content) {
+		return track(compareAndSet(cluster, expectedVersion, content), true, Optional::isPresent);
 	}
 
-	private <T> CompletableFuture<T> call(Function<ClusterRegistry, T> call, boolean write,
-			Predicate<T> showsWritable) {
+	/**
+	 * Finds out whether the registry accepts writes, with a compare-and-set that cannot
+	 * succeed. Any answer clears the problem of an earlier write.
+	 */
+	CompletableFuture<Optional<String>> probe(String cluster, @Nullable String outdatedVersion, String content) {
+		return track(compareAndSet(cluster, outdatedVersion, content), true, (answer) -> true);
+	}
+
+	private CompletableFuture<Optional<String>> compareAndSet(String cluster, @Nullable String expectedVersion,
+			String content) {
+		return this.registry.compareAndSet(cluster, expectedVersion, content).thenApply(Optional::ofNullable);
+	}
+
+	private <T> CompletableFuture<T> track(CompletableFuture<T> call, boolean write, Predicate<T> showsWritable) {
 		this.calls.incrementAndGet();
-		return CompletableFuture.completedFuture(this.registry)
-			.thenApplyAsync(call, this.executor)
-			.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+		return this.scheduler.orTimeout(call, TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS))
 			.whenComplete((answer, failure) -> {
 				if (failure == null) {
 					answered(showsWritable.test(answer));
 				}
-				else if (!this.executor.isShutdown()) {
+				else if (!this.closed) {
 					failed(AtomixException.unwrap(failure), write);
 				}
 			});
@@ -144,13 +137,17 @@ final class RegistryCalls implements AutoCloseable {
 			logger.warn("Node '{}' cannot use its registry ({}): {}", this.node, this.registry, text);
 			logger.debug("The call of the registry has failed", failure);
 		}
-		this.failedAt = System.nanoTime();
+		this.failedAt = this.scheduler.nanoTime();
 		this.failures.incrementAndGet();
 		this.lastCallFailed = true;
 		if (write) {
 			this.writeProblem = text;
 		}
 		this.problem = text;
+	}
+
+	String registryName() {
+		return this.registry.toString();
 	}
 
 	boolean hasLastCallFailed() {
@@ -162,7 +159,7 @@ final class RegistryCalls implements AutoCloseable {
 	}
 
 	boolean hasFailedWithin(long nanos) {
-		return this.failures.get() > 0 && System.nanoTime() - this.failedAt < nanos;
+		return this.failures.get() > 0 && this.scheduler.nanoTime() - this.failedAt < nanos;
 	}
 
 	/**
@@ -186,7 +183,8 @@ final class RegistryCalls implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.executor.shutdown();
+		this.closed = true;
+		this.registry.close();
 	}
 
 }

@@ -18,17 +18,18 @@ package io.github.atomixspring.internal.elastic;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
-import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.link.Connector;
+import io.github.atomixspring.internal.link.Dialer;
 import io.github.atomixspring.internal.link.Link;
 import io.github.atomixspring.internal.link.LinkHandler;
-import io.github.atomixspring.internal.link.Links;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
@@ -42,13 +43,17 @@ public final class RegistryConnector implements Connector {
 
 	private static final long MAX_AGE = TimeUnit.MILLISECONDS.toNanos(500);
 
-	private final ClusterRegistry registry;
+	private final String registryName;
+
+	private final Supplier<AsyncRegistry> registries;
 
 	private final String cluster;
 
 	private final String node;
 
-	private final Links links;
+	private final Dialer links;
+
+	private final Scheduler scheduler;
 
 	private volatile @Nullable Source source;
 
@@ -60,29 +65,37 @@ public final class RegistryConnector implements Connector {
 
 	private int next;
 
-	public RegistryConnector(ClusterRegistry registry, String cluster, String node, @Nullable TlsConfig tls) {
-		this.registry = registry;
+	/**
+	 * Creates a connector that has yet to be started.
+	 * @param registries opens the registry, once for each start
+	 */
+	public RegistryConnector(String registryName, Supplier<AsyncRegistry> registries, String cluster, String node,
+			Dialer links, Scheduler scheduler) {
+		this.registryName = registryName;
+		this.registries = registries;
 		this.cluster = cluster.strip();
 		this.node = node;
-		this.links = new Links(node, 0, tls);
+		this.links = links;
+		this.scheduler = scheduler;
 	}
 
 	/**
 	 * Reads the registry for the first time.
-	 * @throws RegistrySetupException if the registry cannot work
+	 * @return completes when the read has ended; fails with a
+	 * {@link RegistrySetupException} if the registry cannot work
 	 */
-	public void start() {
-		RegistryCalls calls = new RegistryCalls(this.registry, this.node);
-		RecordStore store = new RecordStore(calls, this.cluster);
-		try {
-			store.start();
-		}
-		catch (RuntimeException ex) {
-			calls.close();
-			throw ex;
-		}
-		this.source = new Source(calls, store,
-				new RegistryProof(store::reading, this.registry.toString(), (record) -> false, System::nanoTime));
+	public CompletableFuture<Void> start() {
+		RegistryCalls calls = new RegistryCalls(this.registries.get(), this.node, this.scheduler);
+		RecordStore store = new RecordStore(calls, this.cluster, this.scheduler);
+		return store.start().whenComplete((read, failure) -> {
+			if (failure != null) {
+				calls.close();
+			}
+			else {
+				this.source = new Source(calls, store,
+						new RegistryProof(store::view, this.registryName, (record) -> false, this.scheduler::nanoTime));
+			}
+		});
 	}
 
 	@Override
@@ -138,10 +151,8 @@ public final class RegistryConnector implements Connector {
 		}
 		if (this.addresses.isEmpty()) {
 			String problem = current.calls().problem();
-			throw new UnavailableException(
-					(problem != null) ? "the registry cannot be used: " + problem
-							: "the registry (" + this.registry + ") has no member of cluster '" + this.cluster + "'",
-					null);
+			throw new UnavailableException((problem != null) ? "the registry cannot be used: " + problem
+					: "the registry (" + this.registryName + ") has no member of cluster '" + this.cluster + "'", null);
 		}
 		this.next = (this.next + 1) % this.addresses.size();
 		return this.addresses.get(this.next);
@@ -169,7 +180,7 @@ public final class RegistryConnector implements Connector {
 	public RegistryStatus status() {
 		Source current = this.source;
 		if (current == null) {
-			return ElasticConfig.stopped(this.registry);
+			return ElasticConfig.stopped(this.registryName);
 		}
 		// Nothing else would end an old problem while the link lasts.
 		current.store().refresh(TimeUnit.SECONDS.toNanos(10));

@@ -41,12 +41,12 @@ final class RegistryProof {
 	private static final long MAX_READ_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
 	/**
-	 * The cluster must have renewed its lease for this part of a lease, several times,
-	 * before an entry that has not changed counts as a copy.
+	 * An unchanged entry counts as a copy once the cluster has gone on renewing its lease
+	 * for this fraction of a lease, which covers several renewals.
 	 */
 	private static final int COPY_DIVISOR = 5;
 
-	private final Supplier<@Nullable RegistryView> readings;
+	private final Supplier<@Nullable RegistryView> views;
 
 	private final String registry;
 
@@ -54,7 +54,7 @@ final class RegistryProof {
 
 	private final LongSupplier nanoClock;
 
-	private @Nullable RegistryView reading;
+	private @Nullable RegistryView view;
 
 	/**
 	 * When the present text of the entry was first seen.
@@ -64,27 +64,28 @@ final class RegistryProof {
 	private long provenHistory;
 
 	/**
-	 * When a voter first told of a renewal that the present text does not show.
+	 * When a voter first reported a renewal of the lease that the cached entry does not
+	 * show.
 	 */
 	private @Nullable Long missedAt;
 
 	/**
 	 * Creates a proof that has seen nothing.
-	 * @param readings the latest reading of the registry
+	 * @param views supplies the cached entry of the registry
 	 * @param registry the name of the registry
 	 * @param namesThisNode whether a record names this process as a voter
-	 * @param nanoClock the clock of the readings
+	 * @param nanoClock the clock of {@link RegistryView}
 	 */
-	RegistryProof(Supplier<@Nullable RegistryView> readings, String registry, Predicate<ClusterRecord> namesThisNode,
+	RegistryProof(Supplier<@Nullable RegistryView> views, String registry, Predicate<ClusterRecord> namesThisNode,
 			LongSupplier nanoClock) {
-		this.readings = readings;
+		this.views = views;
 		this.registry = registry;
 		this.namesThisNode = namesThisNode;
 		this.nanoClock = nanoClock;
 	}
 
 	/**
-	 * Returns what this node can say about its registry, as of the latest reading.
+	 * Returns what this node can say about its registry, as of the latest read.
 	 * @return the claim, or null if no entry was read
 	 */
 	synchronized @Nullable RegistryClaim claim() {
@@ -95,7 +96,7 @@ final class RegistryProof {
 		ClusterRecord.Epoch epoch = text.cluster().epoch();
 		boolean proven = epoch.history() == this.provenHistory;
 		boolean copy = !proven && this.missedAt != null
-				&& Objects.requireNonNull(this.reading).askedAt() - this.missedAt > 0;
+				&& Objects.requireNonNull(this.view).askedAt() - this.missedAt > 0;
 		return new RegistryClaim(this.registry, epoch.group(), epoch.history(), text.clock(), proven, copy);
 	}
 
@@ -127,9 +128,9 @@ final class RegistryProof {
 	}
 
 	private @Nullable RecordText observe() {
-		RecordText before = (this.reading != null) ? this.reading.text() : null;
-		this.reading = this.readings.get();
-		RecordText text = (this.reading != null) ? this.reading.text() : null;
+		RecordText before = (this.view != null) ? this.view.text() : null;
+		this.view = this.views.get();
+		RecordText text = (this.view != null) ? this.view.text() : null;
 		if (text != null && !text.equals(before)) {
 			this.seenAt = this.nanoClock.getAsLong();
 			this.missedAt = null;
@@ -140,9 +141,9 @@ final class RegistryProof {
 		return text;
 	}
 
-	// The entry of a copy changes, too: when a later dump is restored, which is further
-	// apart than the writes of a cluster that runs, when a takeover is forced, and when a
-	// node without a proof renews the lease.
+	// The entry in a copy can change too: when a later dump is restored (its clock is
+	// then more than a lease ahead), when a takeover is forced, and when a node without a
+	// proof renews the lease.
 	private static boolean isWriteOfCluster(RecordText before, RecordText after) {
 		long millis = after.clock() - before.clock();
 		return before.cluster().epoch().history() == after.cluster().epoch().history() && millis > 0
@@ -166,8 +167,8 @@ final class RegistryProof {
 	}
 
 	/**
-	 * Takes note of the answer of another node. If it is a voter whose lease comes from a
-	 * write that the next reading does not show, this registry is a copy.
+	 * Examines the answer of another node. If that is a voter whose lease comes from a
+	 * write that the next read does not show, this registry is a copy.
 	 * @param askedAt when the question was sent
 	 */
 	synchronized void heard(Gossip answer, long askedAt) {

@@ -53,7 +53,7 @@ final class RegistryServingLease implements ServingLease {
 	}
 
 	/**
-	 * Ends the mandate for good.
+	 * Stops serving for good, before the cluster is dissolved.
 	 */
 	void surrender() {
 		this.surrendered = true;
@@ -80,7 +80,8 @@ final class RegistryServingLease implements ServingLease {
 		if (!this.voter || this.surrendered || record == null || !record.epoch().equals(this.log.epoch())) {
 			return 0;
 		}
-		// Who does not pause is replaced a whole lease after a person has seen it gone.
+		// With OutagePolicy.CONTINUE, only an operator can replace the cluster, one lease
+		// after forcing it.
 		return (this.pauses) ? this.lease.remainingMillis(record.group()) : this.lease.fullMillis();
 	}
 

@@ -18,18 +18,19 @@ package io.github.atomixspring.internal.elastic;
 
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a node has last learned from the registry. Times are those of
- * {@link System#nanoTime()}.
+ * {@link Scheduler#nanoTime()}.
  *
  * @param text the latest text that is known, or null if there has never been one
  * @param version the version that a write must expect
  * @param askedAt when the call began
- * @param writtenBy when that version was written at the latest
+ * @param writtenAt the latest time at which that version can have been written
  */
-record RegistryView(@Nullable RecordText text, @Nullable String version, long askedAt, long writtenBy) {
+record RegistryView(@Nullable RecordText text, @Nullable String version, long askedAt, long writtenAt) {
 
 	@Nullable ClusterRecord record() {
 		return (this.text != null) ? this.text.cluster() : null;
@@ -39,20 +40,20 @@ record RegistryView(@Nullable RecordText text, @Nullable String version, long as
 	 * Returns for how long the cluster may still serve, unless it has written again.
 	 * @return the milliseconds at most; negative if the lease has ended so long ago
 	 */
-	long leaseLeft() {
-		return (this.text != null) ? this.text.lease() - age() : 0;
+	long leaseLeft(Scheduler scheduler) {
+		return (this.text != null) ? this.text.lease() - age(scheduler) : 0;
 	}
 
 	/**
 	 * Returns the {@linkplain RecordText#clock() clock} for the next write.
 	 * @return the milliseconds
 	 */
-	long clock() {
-		return Math.max(System.currentTimeMillis(), (this.text != null) ? this.text.clock() + age() + 1 : 1);
+	long clock(Scheduler scheduler) {
+		return Math.max(scheduler.wallMillis(), (this.text != null) ? this.text.clock() + age(scheduler) + 1 : 1);
 	}
 
-	private long age() {
-		return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - this.writtenBy);
+	private long age(Scheduler scheduler) {
+		return TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime() - this.writtenAt);
 	}
 
 }

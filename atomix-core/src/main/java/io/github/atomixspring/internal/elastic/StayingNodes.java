@@ -16,9 +16,9 @@
 
 package io.github.atomixspring.internal.elastic;
 
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -31,13 +31,13 @@ import io.github.atomixspring.internal.peer.Gossip;
  */
 final class StayingNodes {
 
-	private static final long MEMORY = TimeUnit.HOURS.toNanos(1);
+	private static final long RETENTION = TimeUnit.HOURS.toNanos(1);
 
 	private static final int MAX_NODES = 1000;
 
 	private final LongSupplier clock;
 
-	private final Map<String, Heard> nodes = new HashMap<>();
+	private final Map<String, Heard> nodes = new TreeMap<>();
 
 	StayingNodes(LongSupplier clock) {
 		this.clock = clock;
@@ -51,7 +51,7 @@ final class StayingNodes {
 		long now = this.clock.getAsLong();
 		Heard before = this.nodes.get(node.peer().node());
 		if (before == null) {
-			this.nodes.values().removeIf((heard) -> now - heard.at() > MEMORY);
+			this.nodes.values().removeIf((heard) -> now - heard.at() > RETENTION);
 			if (this.nodes.size() >= MAX_NODES) {
 				this.nodes.values().removeIf(Heard::leaving);
 			}
@@ -85,12 +85,11 @@ final class StayingNodes {
 			.stream()
 			.filter((node) -> !node.getValue().leaving() && now - node.getValue().at() <= nanos)
 			.map(Map.Entry::getKey)
-			.sorted()
 			.toList();
 	}
 
-	boolean isEmpty() {
-		return heardWithin(MEMORY).isEmpty();
+	List<String> all() {
+		return heardWithin(RETENTION);
 	}
 
 	private record Heard(String peer, boolean leaving, long at) {

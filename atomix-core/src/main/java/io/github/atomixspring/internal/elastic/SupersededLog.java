@@ -17,33 +17,29 @@
 package io.github.atomixspring.internal.elastic;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.raft.AppliedState;
-import io.github.atomixspring.internal.raft.GroupDirectory;
 import io.github.atomixspring.internal.raft.LogPosition;
-import io.github.atomixspring.internal.raft.LogReplay;
+import io.github.atomixspring.internal.raft.LogStorage;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
-import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The log that a node had when the cluster went on without it. The node keeps it until it
- * takes part again, since those who went on may be lost before that. If the cluster has
- * begun another history, it first writes the state as a backup. One thread at a time
- * changes it, and any may look.
+ * The log that a node had when it was removed from the voters or lost a takeover. The
+ * node keeps it until it has joined again, since the remaining voters may be lost before
+ * that. If the cluster has begun a new history, the node first writes its state as a
+ * backup. One thread at a time changes it, and any thread may read it.
  */
 final class SupersededLog {
 
@@ -53,37 +49,33 @@ final class SupersededLog {
 
 	private final MemberConfig member;
 
-	private final Path directory;
-
-	private final AutomaticBackups backups;
+	private final LogStorage storage;
 
 	private volatile @Nullable Kept kept;
 
 	private volatile @Nullable String problem;
 
+	private volatile @Nullable Path lastBackup;
+
 	private boolean saved;
 
-	private @Nullable AppliedState machine;
+	private Interval attempts;
 
-	private Interval attempts = attempts();
-
-	SupersededLog(MemberConfig member, Path storage, AutomaticBackups backups) {
+	SupersededLog(MemberConfig member, LogStorage storage) {
 		this.member = member;
-		this.directory = storage.resolve("superseded");
-		this.backups = backups;
+		this.storage = storage;
+		this.attempts = attempts(member);
 	}
 
-	private static Interval attempts() {
-		return new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+	private static Interval attempts(MemberConfig member) {
+		return new Interval(TimeUnit.MINUTES.toNanos(1), member.scheduler()::nanoTime);
 	}
 
 	/**
-	 * Takes a log that no server has open, unless the one that is kept is newer.
-	 * @param log its directory, which is moved
-	 * @param closed its state machine, if that is still in memory
+	 * Sets a log aside, unless the one that is already kept is newer.
 	 * @throws StorageException if it cannot be moved
 	 */
-	void keep(Path log, long history, @Nullable AppliedState closed) {
+	void keep(LogStorage.ClosedLog log, long history) {
 		Gossip.Position end = endOf(log, history);
 		Kept before = this.kept;
 		if (Gossip.Position.NONE.equals(end) || (before != null && before.end() != null && before.history() == history
@@ -91,38 +83,21 @@ final class SupersededLog {
 			return;
 		}
 		if (before != null && before.history() != history) {
-			save(NEW_HISTORY);
+			save(before, NEW_HISTORY);
 		}
 		delete();
-		try {
-			Files.move(log, this.directory);
-		}
-		catch (IOException ex) {
-			throw new StorageException(log, "cannot be moved (" + ex + ")", "Check its disk", ex);
-		}
-		this.kept = new Kept(history, end, leavesRoom());
-		this.machine = closed;
+		log.setAside();
+		this.kept = new Kept(log, history, end, log.leavesRoom());
 	}
 
-	private Gossip.@Nullable Position endOf(Path log, long history) {
+	private Gossip.@Nullable Position endOf(LogStorage.ClosedLog log, long history) {
 		try {
-			LogPosition end = new GroupDirectory(log).end();
-			return Gossip.Position.of(history, end.term(), end.index());
+			LogPosition last = log.last();
+			return Gossip.Position.of(history, last.term(), last.index());
 		}
 		catch (IOException | StorageException ex) {
 			logger.warn("Node '{}' cannot go on from its former log: {}", this.member.self().id(), ex.toString());
 			return null;
-		}
-	}
-
-	private boolean leavesRoom() {
-		try (Stream<Path> files = Files.walk(this.directory)) {
-			long size = files.mapToLong((file) -> file.toFile().length()).sum();
-			return Files.getFileStore(this.directory).getUsableSpace() - size > this.member.minFreeSpace();
-		}
-		catch (IOException | UncheckedIOException ex) {
-			logger.debug("The room beside {} is not known", this.directory, ex);
-			return false;
 		}
 	}
 
@@ -141,7 +116,7 @@ final class SupersededLog {
 		}
 		boolean continued = current.history() == history;
 		if (!continued && !this.saved && this.attempts.isDue()) {
-			save(NEW_HISTORY);
+			save(current, NEW_HISTORY);
 		}
 		// Without room for both logs, the node would never get the new one.
 		if (led && (ready || !current.leavesRoom()) && (continued || this.saved)) {
@@ -152,32 +127,36 @@ final class SupersededLog {
 	/**
 	 * Writes the backup before the node exits, if it is needed.
 	 * @param history the history of the cluster
-	 * @param lastCopy whether nodes stay, none of which is known to have the data
+	 * @param waiting the nodes that have not announced a shutdown, if none of them is
+	 * known to have the data; otherwise none
 	 */
-	void exit(long history, boolean lastCopy) {
+	void exit(long history, List<String> waiting) {
 		Kept current = this.kept;
 		if (current != null && current.history() != history) {
-			save(NEW_HISTORY);
+			save(current, NEW_HISTORY);
 		}
-		else if (current != null && lastCopy) {
-			save("it has to exit, and no node that stays is known to have all of its data");
+		else if (current != null && !waiting.isEmpty()) {
+			save(current, "it has to exit, and no node that stays is known to have all of its data. The nodes "
+					+ waiting
+					+ " have not announced a shutdown, and may be cut off or still need the data; if they are gone"
+					+ " for good and the cluster was meant to end, the backup can be deleted");
 		}
 	}
 
-	private void save(String reason) {
+	private void save(Kept current, String reason) {
 		if (this.saved) {
 			return;
 		}
-		AppliedState closed = this.machine;
-		releaseState();
 		String node = this.member.self().id();
 		try {
-			ReplicatedState state = LogReplay.stateAtEnd(this.directory, closed);
+			ReplicatedState state = current.log().replay();
 			if (state.primitiveCount() > 0) {
+				Path file = this.storage.writeBackup(state, Instant.ofEpochMilli(this.member.scheduler().wallMillis()));
+				this.lastBackup = file;
 				logger.error("Node '{}' of cluster '{}' has written its state to {}, since {}. Copy this file to a"
 						+ " safe place before this node is stopped. If data is missing, restore it by force"
 						+ " (see 'Automatic backups' in the manual), which replaces what the cluster has by then", node,
-						this.member.cluster(), this.backups.write(state, Instant.now()), reason);
+						this.member.cluster(), file, reason);
 			}
 			this.saved = true;
 			this.problem = null;
@@ -190,31 +169,34 @@ final class SupersededLog {
 	}
 
 	/**
-	 * Lets go of the state in memory, which has to make room for a new one.
+	 * Frees the state in memory, to make room for the state of a new log.
 	 */
 	void releaseState() {
-		this.machine = null;
+		Kept current = this.kept;
+		if (current != null) {
+			current.log().releaseState();
+		}
 	}
 
 	/**
-	 * Gives the log away, so that an epoch can begin with it.
-	 * @param target its new directory
+	 * Makes the log that of a new epoch.
 	 * @param founder the only voter of that epoch
 	 * @throws IOException if it cannot be moved
 	 */
-	void moveTo(Path target, PeerInfo founder) throws IOException {
-		new GroupDirectory(this.directory).setOnlyVoter(founder);
-		Files.move(this.directory, target);
+	void inherit(String group, PeerInfo founder) throws IOException {
+		Objects.requireNonNull(this.kept).log().inherit(group, founder);
 		delete();
 	}
 
 	private void delete() {
+		Kept current = this.kept;
 		this.kept = null;
 		this.problem = null;
 		this.saved = false;
-		this.attempts = attempts();
-		releaseState();
-		TemporaryDirectories.delete(this.directory);
+		this.attempts = attempts(this.member);
+		if (current != null) {
+			current.log().delete();
+		}
 	}
 
 	/**
@@ -231,7 +213,7 @@ final class SupersededLog {
 	}
 
 	@Nullable Path lastBackup() {
-		return this.backups.last();
+		return this.lastBackup;
 	}
 
 	/**
@@ -240,7 +222,7 @@ final class SupersededLog {
 	 * @param end its end, or null if it is damaged
 	 * @param leavesRoom whether the disk has room for another one of its size
 	 */
-	private record Kept(long history, Gossip.@Nullable Position end, boolean leavesRoom) {
+	private record Kept(LogStorage.ClosedLog log, long history, Gossip.@Nullable Position end, boolean leavesRoom) {
 	}
 
 }

@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.elastic;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.peer.Gossip;
@@ -31,41 +30,46 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a node does while its cluster has no leader: it follows the
+ * Carries out, while the cluster has no leader, the decisions of the
  * {@link TakeoverPolicy}. Used by one thread.
  * <p>
- * A write whose answer is lost needs no care. A log never opens again once it is sealed,
- * so that the write is right whenever it arrives, and the node learns of it by reading.
+ * A registry write whose answer is lost needs no handling. A sealed log never reopens in
+ * its group, so the write is correct whenever it arrives, and the node learns of it from
+ * its next read.
  */
 final class Takeover {
 
 	private static final Logger logger = LoggerFactory.getLogger(Takeover.class);
 
 	/**
-	 * For how many units nothing is done about a missing leader.
+	 * For how many election timeouts a node waits for a leader before it considers a
+	 * takeover.
 	 */
-	private static final int PATIENCE = 3;
+	private static final int TAKEOVER_DELAY_TIMEOUTS = 3;
 
 	/**
-	 * After how many units a majority is not expected to elect one anymore.
+	 * After how many election timeouts even a reachable majority is no longer expected to
+	 * elect a leader.
 	 */
-	private static final int STUCK = 15;
+	private static final int ELECTION_STUCK_TIMEOUTS = 15;
 
 	/**
-	 * How often a node without data calls each voter in vain before it gives up all data.
-	 * The first calls of a process that is starting may be too slow.
+	 * How many calls of each voter must fail before a node without data starts an empty
+	 * cluster. The first calls of a process that is starting may be too slow.
 	 */
-	private static final int CALLS = 5;
+	private static final int MIN_FAILED_CALLS = 5;
 
 	/**
-	 * For how many units an empty node waits for a former voter that has answered with
-	 * data. That one answers nobody while it restarts its server.
+	 * For how many election timeouts an empty node waits for a former voter that has
+	 * answered with data. Such a node does not answer while it restarts its server.
 	 */
-	private static final int RESTART = 10;
+	private static final int RESTART_TIMEOUTS = 10;
 
-	private final ElasticContext parts;
+	private static final long MIN_VIEW_MAX_AGE = TimeUnit.SECONDS.toNanos(3);
 
-	private long ledAt;
+	private final ElasticContext context;
+
+	private long leaderSeenAt;
 
 	private @Nullable Long formerVoterHeardAt;
 
@@ -78,79 +82,81 @@ final class Takeover {
 	 */
 	private boolean followsShutdown;
 
-	Takeover(ElasticContext parts) {
-		this.parts = parts;
+	Takeover(ElasticContext context) {
+		this.context = context;
 	}
 
 	/**
-	 * There is a leader, or this node has only just begun to look for one.
+	 * Restarts the wait for a leader, because there is one or because the server has just
+	 * started.
 	 */
-	void led() {
-		this.ledAt = this.parts.neighbors().uptime();
+	void resetTimer() {
+		this.leaderSeenAt = this.context.peers().uptime();
 		this.announced = null;
 	}
 
 	/**
 	 * Takes the next step.
 	 * @param node the server
-	 * @param reading what the registry says
+	 * @param view what the registry says
 	 * @param self what this node says
 	 * @return the decision, or null if it is too early for one
 	 * @throws IOException if the log cannot be sealed
 	 */
-	TakeoverPolicy.@Nullable Decision advance(Consensus node, RegistryView reading, Gossip self) throws IOException {
-		ClusterRecord record = reading.record();
-		TakeoverPolicy.Decision decision = (record != null) ? decide(reading, record, self)
+	TakeoverPolicy.@Nullable Decision advance(Consensus node, RegistryView view, Gossip self) throws IOException {
+		ClusterRecord record = view.record();
+		TakeoverPolicy.Decision decision = (record != null) ? decide(view, record, self)
 				: TakeoverPolicy.Decision.START_OVER;
 		if (decision != this.announced) {
-			// The status is to say so first: on a slow machine what follows takes long.
+			// The status reports the decision first, since carrying it out can take long.
 			this.announced = decision;
 			return decision;
 		}
-		// Without the registry a sealed log leads nowhere, and the others may come back.
-		if (!this.parts.store().isReady() || System.nanoTime() - reading.askedAt() > maxAge()) {
+		// Sealing is final and a takeover needs the registry, so without it the node
+		// keeps waiting for the other voters.
+		if (!this.context.store().isReady() || this.context.scheduler().nanoTime() - view.askedAt() > maxAge()) {
 			return decision;
 		}
 		if (decision == TakeoverPolicy.Decision.SEAL) {
 			logger.warn("Node '{}' finds no leader in cluster '{}', and seals its log for a takeover",
-					this.parts.node(), this.parts.member().cluster());
-			this.parts.log().seal(node);
+					this.context.node(), this.context.member().cluster());
+			this.context.log().seal(node);
 		}
 		else if (decision == TakeoverPolicy.Decision.TAKE_OVER) {
-			claim(reading, self, Objects.requireNonNull(record).epoch().history());
+			claim(view, self, Objects.requireNonNull(record).epoch().history());
 		}
 		else if (decision == TakeoverPolicy.Decision.START_OVER) {
-			claim(reading, self, this.parts.lease().nextHistory(reading));
+			claim(view, self, this.context.lease().nextHistory(view));
 		}
 		return decision;
 	}
 
 	private long maxAge() {
-		return Math.max(this.parts.electionTimeouts(PATIENCE), TimeUnit.SECONDS.toNanos(PATIENCE));
+		return Math.max(this.context.electionTimeouts(TAKEOVER_DELAY_TIMEOUTS), MIN_VIEW_MAX_AGE);
 	}
 
-	private TakeoverPolicy.@Nullable Decision decide(RegistryView reading, ClusterRecord record, Gossip self) {
+	private TakeoverPolicy.@Nullable Decision decide(RegistryView view, ClusterRecord record, Gossip self) {
 		if (!record.epoch().equals(this.epoch)) {
 			this.epoch = record.epoch();
-			led();
+			resetTimer();
 		}
-		List<Gossip> others = this.parts.neighbors()
+		List<Gossip> others = this.context.peers()
 			.answers()
 			.stream()
 			.filter((node) -> belongsTo(record, node))
 			.toList();
-		long now = this.parts.neighbors().uptime();
+		long now = this.context.peers().uptime();
 		if (others.stream().anyMatch((node) -> !record.names(node.peer().id()) && node.hasData() && !node.leaving())) {
 			this.formerVoterHeardAt = now;
 		}
-		long leaderless = now - this.ledAt;
-		if (leaderless < this.parts.electionTimeouts(PATIENCE) && !record.voters().isEmpty()) {
+		long leaderless = now - this.leaderSeenAt;
+		if (leaderless < this.context.electionTimeouts(TAKEOVER_DELAY_TIMEOUTS) && !record.voters().isEmpty()) {
 			return null;
 		}
-		TakeoverPolicy.Decision decision = TakeoverPolicy.decide(record, self, others, isExpired(reading, record, self),
-				leaderless >= this.parts.electionTimeouts(STUCK));
+		TakeoverPolicy.Decision decision = TakeoverPolicy.decide(record, self, others, isExpired(view, record, self),
+				leaderless >= this.context.electionTimeouts(ELECTION_STUCK_TIMEOUTS));
 		boolean awaitsData = this.formerVoterHeardAt != null
-				&& now - this.formerVoterHeardAt < this.parts.electionTimeouts(RESTART);
+				&& now - this.formerVoterHeardAt < this.context.electionTimeouts(RESTART_TIMEOUTS);
 		return (decision == TakeoverPolicy.Decision.START_OVER && awaitsData && !self.hasData())
 				? TakeoverPolicy.Decision.AWAIT_OTHERS : decision;
 	}
@@ -162,52 +168,53 @@ final class Takeover {
 				|| (!claim.copy() && claim.history() == record.epoch().history());
 	}
 
-	// Those go first who lose less: a voter, then a node with another log, then an empty
-	// one; and after an outage of the registry the cluster that has paused for it.
-	private boolean isExpired(RegistryView reading, ClusterRecord record, Gossip self) {
+	// The node that loses least goes first: a voter, then a node with an older log, then
+	// an empty node. After an outage of the registry, a paused cluster gets time to renew
+	// its lease.
+	private boolean isExpired(RegistryView view, ClusterRecord record, Gossip self) {
 		boolean empty = !self.hasData();
 		if (record.voters().isEmpty()) {
-			boolean released = isReleased(reading);
-			return hasEnded(reading, (empty && !released) ? this.parts.electionTimeouts(PATIENCE) : 0)
-					&& (!empty || hasTriedAll(record, self, (released) ? 1 : CALLS));
+			boolean released = isReleased(view);
+			return hasEnded(view, (empty && !released) ? this.context.electionTimeouts(TAKEOVER_DELAY_TIMEOUTS) : 0)
+					&& (!empty || hasTriedAll(record, self, (released) ? 1 : MIN_FAILED_CALLS));
 		}
 		boolean voter = ElasticStatusReporter.isVoter(record, self);
-		if (!voter && !hasTriedAll(record, self, (empty) ? CALLS : 1)) {
+		if (!voter && !hasTriedAll(record, self, (empty) ? MIN_FAILED_CALLS : 1)) {
 			return false;
 		}
-		long delay = (voter) ? 0 : this.parts.electionTimeouts((empty) ? PATIENCE : 1);
-		return hasEnded(reading, delay)
-				&& !this.parts.calls().hasFailedWithin(this.parts.config().options().lease().toNanos() / 2 + delay);
+		long delay = (voter) ? 0 : this.context.electionTimeouts((empty) ? TAKEOVER_DELAY_TIMEOUTS : 1);
+		return hasEnded(view, delay)
+				&& !this.context.calls().hasFailedWithin(this.context.config().options().lease().toNanos() / 2 + delay);
 	}
 
 	// Without a lease no session was open, so no other node is waiting.
-	private static boolean isReleased(RegistryView reading) {
-		return Objects.requireNonNull(reading.text()).lease() == 0;
+	private static boolean isReleased(RegistryView view) {
+		return Objects.requireNonNull(view.text()).lease() == 0;
 	}
 
-	private static boolean hasEnded(RegistryView reading, long nanosAgo) {
-		return TimeUnit.MILLISECONDS.toNanos(reading.leaseLeft()) + nanosAgo <= 0;
+	private boolean hasEnded(RegistryView view, long nanosAgo) {
+		return TimeUnit.MILLISECONDS.toNanos(view.leaseLeft(this.context.scheduler())) + nanosAgo <= 0;
 	}
 
 	private boolean hasTriedAll(ClusterRecord record, Gossip self, int calls) {
-		GossipPeers neighbors = this.parts.neighbors();
-		List<PeerInfo> answering = neighbors.answers().stream().map(Gossip::peer).toList();
+		GossipPeers peers = this.context.peers();
+		List<PeerInfo> answering = peers.answers().stream().map(Gossip::peer).toList();
 		return record.othersWithLogs(self.peer())
 			.stream()
 			.filter((other) -> !answering.contains(other.toPeer()))
-			.allMatch((other) -> neighbors.failures(other.peer()) >= calls);
+			.allMatch((other) -> peers.failures(other.peer()) >= calls);
 	}
 
-	private void claim(RegistryView reading, Gossip self, long history) {
-		ClusterRecord record = reading.record();
-		this.followsShutdown = record != null && record.voters().isEmpty() && isReleased(reading);
-		if (record != null && this.parts.proof().isCopy()) {
+	private void claim(RegistryView view, Gossip self, long history) {
+		ClusterRecord record = view.record();
+		this.followsShutdown = record != null && record.voters().isEmpty() && isReleased(view);
+		if (record != null && this.context.proof().isCopy()) {
 			// Its voters belong to the original, and must not be kept as former ones.
 			record = record.settled(List.of());
 		}
-		String group = UUID.randomUUID().toString();
-		this.parts.lease()
-			.write(reading, (record != null) ? record.succeededBy(Voter.of(self), group, history)
+		String group = this.context.scheduler().randomUuid().toString();
+		this.context.lease()
+			.write(view, (record != null) ? record.succeededBy(Voter.of(self), group, history)
 					: ClusterRecord.first(Voter.of(self), group, history));
 	}
 
@@ -217,9 +224,9 @@ final class Takeover {
 	 * @throws IOException if the log cannot be opened
 	 */
 	void begin(Consensus node, ClusterRecord.Epoch begun) throws IOException {
-		boolean inherits = this.parts.log().begin(node, begun);
-		String text = "Node '" + this.parts.node() + "' begins epoch " + begun.number() + " of cluster '"
-				+ this.parts.member().cluster() + "'";
+		boolean inherits = this.context.log().begin(node, begun);
+		String text = "Node '" + this.context.node() + "' begins epoch " + begun.number() + " of cluster '"
+				+ this.context.member().cluster() + "'";
 		if (!begun.lossy()) {
 			logger.info("{}{}", text, (inherits) ? " with all that the one before has answered" : "");
 		}

@@ -29,12 +29,14 @@ import io.github.atomixspring.internal.peer.Gossip;
  * <p>
  * Once half of the voters have sealed their logs, the others can commit nothing, and the
  * most advanced of the sealed logs has all that was committed. Its owner goes on without
- * waiting for the lease. Fewer have to wait until the others must have paused. Then the
- * newest log of all nodes that answer wins, be it a sealed or a superseded one.
+ * waiting for the lease. Fewer than half have to wait until the lease has ended, so that
+ * the others have stopped serving. Then the newest log of all nodes that answer wins, be
+ * it a sealed or a superseded one.
  */
 final class TakeoverPolicy {
 
-	private static final Comparator<Gossip> ADVANCE = Comparator.<Gossip>comparingLong((node) -> node.log().term())
+	private static final Comparator<Gossip> MOST_UP_TO_DATE = Comparator
+		.<Gossip>comparingLong((node) -> node.log().term())
 		.thenComparingLong((node) -> node.log().index())
 		.thenComparing((node) -> node.peer().id());
 
@@ -50,35 +52,36 @@ final class TakeoverPolicy {
 	 */
 	static Decision decide(ClusterRecord record, Gossip self, Collection<Gossip> others, boolean expired,
 			boolean stuck) {
-		List<Gossip> left = Stream.concat(Stream.of(self), others.stream())
+		List<Gossip> reachable = Stream.concat(Stream.of(self), others.stream())
 			.filter((node) -> record.names(node.peer().id()))
 			.toList();
-		boolean over = expired && record.endsWithLease();
-		Decision awaitEnd = (record.endsWithLease()) ? Decision.AWAIT_LEASE : Decision.AWAIT_PERSON;
-		if (!over && (left.isEmpty() || !hasHalf(record, left))) {
+		boolean leaseEnded = expired && record.endsWithLease();
+		Decision awaitEnd = (record.endsWithLease()) ? Decision.AWAIT_LEASE : Decision.AWAIT_OPERATOR;
+		if (!leaseEnded && (reachable.isEmpty() || !hasHalf(record, reachable))) {
 			return awaitEnd;
 		}
-		List<Gossip> sealed = at(Gossip.Log.SEALED, record, left);
-		if (self.leaving() && holdsBack(record, left, others, sealed.contains(self))) {
+		List<Gossip> sealed = at(Gossip.Log.SEALED, record, reachable);
+		if (self.leaving() && abstains(record, reachable, others, sealed.contains(self))) {
 			return Decision.AWAIT_OTHERS;
 		}
-		if (left.contains(self)) {
-			List<String> voting = peers(at(Gossip.Log.VOTING, record, left));
-			if (!stuck && Quorums.isMajority(voting, record.before()) && Quorums.isMajority(voting, record.after())) {
+		if (reachable.contains(self)) {
+			List<String> voting = peers(at(Gossip.Log.VOTING, record, reachable));
+			if (!stuck && Quorums.isMajority(voting, record.oldVoters())
+					&& Quorums.isMajority(voting, record.newVoters())) {
 				return Decision.AWAIT_OTHERS;
 			}
 			if (!sealed.contains(self)) {
 				return Decision.SEAL;
 			}
 		}
-		Gossip best = sealed.stream().max(ADVANCE).orElse(null);
+		Gossip best = sealed.stream().max(MOST_UP_TO_DATE).orElse(null);
 		if (best != null && hasEverything(record, sealed, best)) {
 			return (best.equals(self)) ? Decision.TAKE_OVER : Decision.AWAIT_OTHERS;
 		}
-		if (sealed.size() < left.size()) {
+		if (sealed.size() < reachable.size()) {
 			return Decision.AWAIT_OTHERS;
 		}
-		if (!over) {
+		if (!leaseEnded) {
 			return (self.equals(best)) ? awaitEnd : Decision.AWAIT_OTHERS;
 		}
 		Comparator<Gossip> rank = rank(record);
@@ -88,36 +91,38 @@ final class TakeoverPolicy {
 
 	// A node that is leaving only takes over to pass the data on to one that stays. If it
 	// just exits, a voter that is frozen or cut off can still take over without a loss.
-	private static boolean holdsBack(ClusterRecord record, List<Gossip> left, Collection<Gossip> others,
+	private static boolean abstains(ClusterRecord record, List<Gossip> reachable, Collection<Gossip> others,
 			boolean sealed) {
-		List<Gossip> staying = left.stream().filter((node) -> !node.leaving()).toList();
+		List<Gossip> staying = reachable.stream().filter((node) -> !node.leaving()).toList();
 		return others.stream().allMatch(Gossip::leaving) || (!sealed && !staying.isEmpty() && hasHalf(record, staying));
 	}
 
 	// The log has other voters than the record if the registry has lost a write.
 	private static boolean hasEverything(ClusterRecord record, List<Gossip> sealed, Gossip best) {
-		return hasHalf(record, sealed) && Quorums.isHalf(peers(sealed), best.log().voters())
-				&& Quorums.isHalf(peers(sealed), best.log().formerVoters());
+		return hasHalf(record, sealed) && Quorums.isAtLeastHalf(peers(sealed), best.log().voters())
+				&& Quorums.isAtLeastHalf(peers(sealed), best.log().formerVoters());
 	}
 
 	private static boolean hasHalf(ClusterRecord record, List<Gossip> nodes) {
-		return Quorums.isHalf(peers(nodes), record.before())
-				&& (Quorums.isHalf(peers(nodes), record.after()) || excludeAddition(record, nodes));
+		return Quorums.isAtLeastHalf(peers(nodes), record.oldVoters())
+				&& (Quorums.isAtLeastHalf(peers(nodes), record.newVoters()) || rulesOutAddition(record, nodes));
 	}
 
 	// A newcomer only gets its vote once a majority of the present voters has stored the
 	// joint configuration, or has elected a leader that has it: Ratis lets such a leader
-	// go straight to the new one. Half of them that have done neither rule it out.
-	private static boolean excludeAddition(ClusterRecord record, List<Gossip> nodes) {
+	// go straight to the new one. If half of the voters have done neither, the addition
+	// cannot have happened.
+	private static boolean rulesOutAddition(ClusterRecord record, List<Gossip> nodes) {
 		List<Gossip> unaware = nodes.stream()
 			.filter((node) -> record.group().equals(node.log().group()) && node.log().upToTerm())
 			.filter((node) -> node.log().formerVoters().isEmpty()
-					&& Set.copyOf(node.log().voters()).equals(Set.copyOf(record.before())))
+					&& Set.copyOf(node.log().voters()).equals(Set.copyOf(record.oldVoters())))
 			.toList();
-		return record.joining() != null && Quorums.isHalf(peers(unaware), record.before());
+		return record.joining() != null && Quorums.isAtLeastHalf(peers(unaware), record.oldVoters());
 	}
 
-	// Of equal nodes outside the record, which may not know each other, the first wins.
+	// Nodes outside the record may not know each other, so they have no tie-breaker: the
+	// first write to the registry wins.
 	private static Comparator<Gossip> rank(ClusterRecord record) {
 		return Comparator.<Gossip, Gossip.Position>comparing((node) -> newestLog(record, node))
 			.thenComparing((node) -> (record.names(node.peer().id())) ? node.peer().id() : "");
@@ -126,7 +131,7 @@ final class TakeoverPolicy {
 	private static Gossip.Position newestLog(ClusterRecord record, Gossip node) {
 		Gossip.Log log = node.log();
 		if (record.isFormer(node.peer().id()) && log.index() >= 0) {
-			// It has yet to learn that it is out, and to say where its log ends.
+			// The node has yet to learn of its removal, and to report where its log ends.
 			return Gossip.Position.of(0, 0, log.index());
 		}
 		Gossip.Position sealed = (log.isAt(Gossip.Log.SEALED, record.group()))
@@ -159,12 +164,12 @@ final class TakeoverPolicy {
 		AWAIT_LEASE,
 
 		/**
-		 * Wait until a person says that the missing voters are gone.
+		 * Wait until an operator forces a takeover.
 		 */
-		AWAIT_PERSON,
+		AWAIT_OPERATOR,
 
 		/**
-		 * Leave the group for good, and say how far the log goes.
+		 * Leave the Raft group for good, and report the last entry of the log.
 		 */
 		SEAL,
 

@@ -23,7 +23,7 @@ import io.github.atomixspring.internal.peer.PeerInfo;
 /**
  * A voter in the record of a cluster.
  *
- * @param peer its id in the consensus, which no other process ever has
+ * @param peer its Raft peer id, which no other process ever has
  * @param address its host and port
  * @param pauses whether it serves nothing without a lease
  */

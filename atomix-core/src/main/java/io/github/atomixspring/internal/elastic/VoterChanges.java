@@ -39,45 +39,47 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the leader does to have the right voters, in the log and in the record. One thread
- * advances it, and any may look.
+ * The leader's configuration changes, which it applies to the log and to the record. One
+ * thread advances it, and any thread may read it.
  */
 final class VoterChanges {
 
 	private static final Logger logger = LoggerFactory.getLogger(VoterChanges.class);
 
 	/**
-	 * After how many units a voter that does not answer is dead.
+	 * After how many election timeouts a voter that does not answer is considered dead.
 	 */
-	private static final int DEATH = 4;
+	private static final int DEAD_VOTER_TIMEOUTS = 4;
 
 	/**
-	 * For how many units the last voter waits for a staying node that has fallen silent,
-	 * before it dissolves the cluster.
+	 * For how many election timeouts the last voter waits for a staying node that has
+	 * fallen silent, before it dissolves the cluster.
 	 */
-	private static final int RETURN = 15;
+	private static final int DISSOLVE_DELAY_TIMEOUTS = 15;
 
-	private final ElasticContext parts;
+	private final ElasticContext context;
 
 	private final Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion;
 
-	private final LeaderHandover betterLeader;
+	private final LeaderHandover leaderHandover;
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(10), System::nanoTime);
+	private final LogThrottle warnings;
 
 	private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
 
 	private volatile @Nullable String newcomer;
 
 	/**
-	 * The peer with which the last step has failed, which others are preferred to.
+	 * The peer with which the last step failed. Other peers are tried first.
 	 */
 	private volatile @Nullable String failed;
 
-	VoterChanges(ElasticContext parts, Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
-		this.parts = parts;
+	VoterChanges(ElasticContext context,
+			Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
+		this.context = context;
+		this.warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(10), context.scheduler()::nanoTime);
 		this.exclusion = exclusion;
-		this.betterLeader = new LeaderHandover(parts);
+		this.leaderHandover = new LeaderHandover(context);
 	}
 
 	/**
@@ -87,7 +89,7 @@ final class VoterChanges {
 	 * @return that, or null if it does not lead, or no majority answers
 	 */
 	Gossip.@Nullable Lead lead(ClusterRecord record, Gossip.Log log, boolean leaving) {
-		RaftStatus status = this.parts.log().status();
+		RaftStatus status = this.context.log().status();
 		if (status == null || !status.isLeader() || !log.isOpenIn(record.group())) {
 			return null;
 		}
@@ -97,23 +99,27 @@ final class VoterChanges {
 				|| !Quorums.isMajority(present.keySet(), log.formerVoters())) {
 			return null;
 		}
-		long staying = record.before().stream().filter((peer) -> present.get(peer) == VoterPlan.State.STAYING).count();
-		return new Gossip.Lead(status.term(), this.parts.engine().level(),
-				staying >= this.parts.config().options().voters(), this.newcomer, List.copyOf(spares(record).keySet()));
+		long staying = record.oldVoters()
+			.stream()
+			.filter((peer) -> present.get(peer) == VoterPlan.State.STAYING)
+			.count();
+		return new Gossip.Lead(status.term(), this.context.engine().level(),
+				staying >= this.context.config().options().voters(), this.newcomer,
+				List.copyOf(spares(record).keySet()));
 	}
 
 	private Map<String, VoterPlan.State> states(ClusterRecord record, boolean leaving) {
-		GossipPeers neighbors = this.parts.neighbors();
+		GossipPeers peers = this.context.peers();
 		Map<String, VoterPlan.State> states = new LinkedHashMap<>();
 		for (Voter voter : record.named()) {
-			states.put(voter.peer(), (neighbors.absence(voter.peer()) >= this.parts.electionTimeouts(DEATH))
+			states.put(voter.peer(), (peers.absence(voter.peer()) >= this.context.electionTimeouts(DEAD_VOTER_TIMEOUTS))
 					? VoterPlan.State.DEAD : VoterPlan.State.SILENT);
 		}
-		neighbors.answers()
+		peers.answers()
 			.stream()
 			.filter((node) -> node.log().isOpenIn(record.group()))
 			.forEach((node) -> states.replace(node.peer().id(), state(node.leaving())));
-		states.replace(this.parts.log().peer().id(), state(leaving));
+		states.replace(this.context.log().peer().id(), state(leaving));
 		return states;
 	}
 
@@ -123,11 +129,11 @@ final class VoterChanges {
 
 	private Map<String, Voter> spares(ClusterRecord record) {
 		Map<String, Voter> spares = new LinkedHashMap<>();
-		this.parts.neighbors()
+		this.context.peers()
 			.answers()
 			.stream()
 			.filter((node) -> node.log().isAt(Gossip.Log.WAITING, record.group()) && node.log().index() < 0)
-			.filter((node) -> !node.leaving() && !node.lacksProof() && node.level() >= this.parts.engine().level())
+			.filter((node) -> !node.leaving() && !node.lacksProof() && node.level() >= this.context.engine().level())
 			.filter((node) -> record.named().stream().noneMatch((voter) -> voter.node().equals(node.peer().node())))
 			.sorted(Comparator.comparing((node) -> node.peer().id().equals(this.failed)))
 			.forEach((node) -> spares.put(node.peer().id(), Voter.of(node)));
@@ -137,23 +143,23 @@ final class VoterChanges {
 	/**
 	 * Begins the next step, unless one is under way.
 	 * @param node the server, which leads
-	 * @param reading what the registry says
+	 * @param view what the registry says
 	 * @param self what this node says
 	 */
-	void advance(Consensus node, RegistryView reading, Gossip self) {
-		RaftStatus status = this.parts.log().status();
-		giveWayToBetterLeader(node, Objects.requireNonNull(reading.record()), self);
-		if (!this.pending.isDone() || !this.parts.store().isReady() || status == null) {
+	void advance(Consensus node, RegistryView view, Gossip self) {
+		RaftStatus status = this.context.log().status();
+		transferLeadershipIfNeeded(node, Objects.requireNonNull(view.record()), self);
+		if (!this.pending.isDone() || !this.context.store().isReady() || status == null) {
 			return;
 		}
-		Attempt attempt = new Attempt(node, status, reading);
+		Attempt attempt = new Attempt(node, status, view);
 		if (!status.leaderReady() || !status.isSettled()) {
 			return;
 		}
 		ClusterRecord record = attempt.record;
 		List<PeerInfo> committed = status.peers();
 		if (!record.agreesWith(committed)) {
-			follow(attempt.write(record.settled(committed)), "write the voters to the registry", this.failed);
+			track(attempt.write(record.settled(committed)), "write the voters to the registry", this.failed);
 			return;
 		}
 		this.newcomer = null;
@@ -163,43 +169,47 @@ final class VoterChanges {
 		}
 		Map<String, Voter> spares = spares(record);
 		VoterPlan.Step step = VoterPlan.next(self.peer().id(), states, List.copyOf(spares.keySet()),
-				this.parts.config().options().voters());
-		// A new leader has yet to ask the spares, which are to come before anyone goes.
-		if (step == null || (step.action() != VoterPlan.Action.ADD && this.parts.neighbors().awaitsFirstAnswers())) {
+				this.context.config().options().voters());
+		// A new leader first polls the spares, since they should be added before a voter
+		// is removed.
+		if (step == null || (step.action() != VoterPlan.Action.ADD && this.context.peers().awaitsFirstAnswers())) {
 			return;
 		}
 		switch (step.action()) {
 			case ADD -> add(attempt, Objects.requireNonNull(spares.get(step.peer())));
 			case REMOVE -> remove(attempt, step.peer(), states.get(step.peer()) == VoterPlan.State.DEAD);
-			case HAND_OVER -> handOver(node, step.peer());
+			case TRANSFER_LEADERSHIP -> handOver(node, step.peer());
 			case DISSOLVE -> dissolveUnlessAwaited();
 		}
 	}
 
-	private void giveWayToBetterLeader(Consensus node, ClusterRecord record, Gossip self) {
-		LeaderHandover.Choice better = this.betterLeader.find(record, self);
+	private void transferLeadershipIfNeeded(Consensus node, ClusterRecord record, Gossip self) {
+		LeaderHandover.Choice better = this.leaderHandover.find(record, self);
 		if (better != null && this.pending.isDone()) {
-			logger.warn("Node '{}' hands the leadership over to '{}', {}", this.parts.node(),
+			logger.warn("Node '{}' hands the leadership over to '{}', {}", this.context.node(),
 					PeerInfo.nodeOf(better.peer()), better.reason());
 			handOver(node, better.peer());
 		}
 	}
 
-	// Ratis only waits until a voter has the log, and nobody would serve while it applies
-	// that.
+	// Ratis transfers leadership as soon as the target has the log, and no node would
+	// serve while the target applies it.
 	private void markLoading(Map<String, VoterPlan.State> states, RaftStatus status) {
 		long joined = status.configurationIndex();
-		for (Gossip node : this.parts.neighbors().answers()) {
+		for (Gossip node : this.context.peers().answers()) {
 			if (node.log().index() < joined
 					&& states.replace(node.peer().id(), VoterPlan.State.STAYING, VoterPlan.State.LOADING)) {
-				this.parts.neighbors().hurry();
+				this.context.peers().askAllSoon();
 			}
 		}
 	}
 
 	private void dissolveUnlessAwaited() {
-		if (this.parts.neighbors().staying().heardWithin(this.parts.electionTimeouts(RETURN)).isEmpty()) {
-			this.parts.mandate().surrender();
+		if (this.context.peers()
+			.staying()
+			.heardWithin(this.context.electionTimeouts(DISSOLVE_DELAY_TIMEOUTS))
+			.isEmpty()) {
+			this.context.servingLease().surrender();
 		}
 	}
 
@@ -207,8 +217,8 @@ final class VoterChanges {
 		this.newcomer = spare.peer();
 		// The feature level may have been raised since the spare was chosen.
 		BooleanSupplier fit = () -> spares(attempt.record).containsKey(spare.peer());
-		follow(attempt.change(attempt.record.adding(spare), fit, () -> {
-			logger.info("Node '{}' gives a vote to {}", this.parts.node(), spare.toMember());
+		track(attempt.change(attempt.record.adding(spare), fit, () -> {
+			logger.info("Node '{}' gives a vote to {}", this.context.node(), spare.toMember());
 			return attempt.node.addPeer(0, spare.toPeer());
 		}), "give a vote to '" + spare.node() + "'", spare.peer());
 	}
@@ -216,60 +226,59 @@ final class VoterChanges {
 	private void remove(Attempt attempt, String peer, boolean dead) {
 		String name = PeerInfo.nodeOf(peer);
 		ClusterRecord announcement = (dead) ? attempt.record.removingSilent(peer) : attempt.record.removing(peer);
-		follow(attempt.change(announcement, () -> true, () -> {
+		track(attempt.change(announcement, () -> true, () -> {
 			if (dead) {
-				logger.warn("Node '{}' takes the vote of '{}', which does not answer", this.parts.node(), name);
+				logger.warn("Node '{}' takes the vote of '{}', which does not answer", this.context.node(), name);
 			}
 			else {
-				logger.info("Node '{}' takes the vote of '{}' back", this.parts.node(), name);
+				logger.info("Node '{}' takes the vote of '{}' back", this.context.node(), name);
 			}
 			return attempt.node.removePeer(0, name);
 		}), "take the vote of '" + name + "'", peer);
 	}
 
 	private void handOver(Consensus node, String peer) {
-		long millis = TimeUnit.NANOSECONDS.toMillis(this.parts.electionTimeouts(2));
-		follow(node.transferLeadership(0, (peer.equals(this.failed)) ? null : peer, millis), "hand the leadership over",
+		long millis = TimeUnit.NANOSECONDS.toMillis(this.context.electionTimeouts(2));
+		track(node.transferLeadership(0, (peer.equals(this.failed)) ? null : peer, millis), "hand the leadership over",
 				peer);
 	}
 
-	private void follow(CompletableFuture<?> step, String what, @Nullable String peer) {
+	private void track(CompletableFuture<?> step, String what, @Nullable String peer) {
 		this.pending = step.thenApply((done) -> true).exceptionallyCompose((failure) -> {
 			this.failed = peer;
 			if (this.warnings.isDue("change")) {
-				logger.warn("Node '{}' could not {}, and tries again: {}", this.parts.node(), what,
+				logger.warn("Node '{}' could not {}, and tries again: {}", this.context.node(), what,
 						AtomixException.unwrap(failure).toString());
 			}
-			return new CompletableFuture<Boolean>().completeOnTimeout(false, this.parts.electionTimeouts(1) / 2,
-					TimeUnit.NANOSECONDS);
+			return this.context.scheduler().delay(this.context.electionTimeouts(1) / 2).thenApply((elapsed) -> false);
 		});
 	}
 
 	/**
-	 * A step within one term, on the basis of one reading.
+	 * A step within one term, based on one read of the registry.
 	 */
 	private final class Attempt {
 
 		private final Consensus node;
 
-		private final RaftStatus begin;
+		private final RaftStatus status;
 
-		private final RegistryView reading;
+		private final RegistryView view;
 
 		private final ClusterRecord record;
 
-		Attempt(Consensus node, RaftStatus status, RegistryView reading) {
+		Attempt(Consensus node, RaftStatus status, RegistryView view) {
 			this.node = node;
-			this.begin = status;
-			this.reading = reading;
-			this.record = Objects.requireNonNull(reading.record());
+			this.status = status;
+			this.view = view;
+			this.record = Objects.requireNonNull(view.record());
 		}
 
-		// A leadership that is confirmed after the reading shows that no later leader
-		// had written before it. One that writes afterward makes this write fail.
+		// Confirming leadership after the read shows that no later leader wrote before
+		// the read. If one writes after it, this compare-and-set fails.
 		CompletableFuture<Boolean> write(ClusterRecord next) {
 			return this.node.confirmLeadership(0)
-				.thenCompose((confirmed) -> (isInTerm()) ? VoterChanges.this.parts.lease().write(this.reading, next)
+				.thenCompose((confirmed) -> (isInTerm()) ? VoterChanges.this.context.lease().write(this.view, next)
 						: CompletableFuture.completedFuture(false));
 		}
 
@@ -279,7 +288,8 @@ final class VoterChanges {
 				if (!precondition.getAsBoolean()) {
 					return CompletableFuture.completedFuture(null);
 				}
-				// A leader in between may have withdrawn the announcement.
+				// If the term has changed, another leader may have withdrawn the
+				// announcement.
 				return write(announcement).thenCompose(
 						(written) -> (written && isInTerm()) ? change.get() : CompletableFuture.completedFuture(null));
 			});
@@ -287,7 +297,7 @@ final class VoterChanges {
 
 		private boolean isInTerm() {
 			RaftStatus now = this.node.status(0);
-			return now != null && now.group().equals(this.begin.group()) && now.term() == this.begin.term();
+			return now != null && now.group().equals(this.status.group()) && now.term() == this.status.term();
 		}
 
 	}

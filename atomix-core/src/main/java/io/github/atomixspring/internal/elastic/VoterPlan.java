@@ -23,7 +23,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what the leader does next about the voters. Each step gives or takes one vote.
+ * Chooses the leader's next configuration change. Each change adds or removes one voter.
  */
 final class VoterPlan {
 
@@ -43,20 +43,21 @@ final class VoterPlan {
 		List<String> leaving = those(voters, State.LEAVING);
 		boolean leaderLeaves = leaving.remove(leader);
 		int loading = those(voters, State.LOADING).size();
-		// The dead go before anyone comes: each of two voters has everything, whereas
-		// three of four would all be needed.
+		// Dead voters are removed before any is added: each of two voters has every
+		// committed entry, whereas of four voters all three live ones would be needed.
 		List<String> dead = those(voters, State.DEAD);
 		if (!dead.isEmpty()) {
-			// If no other node stays, one that only seems dead is the last hope.
+			// If no other node stays, the silent voter is kept: it may only be frozen,
+			// and would then be the last holder of the data.
 			return (staying.size() + loading + spares.size() > 0) ? new Step(Action.REMOVE, dead.get(0)) : null;
 		}
 		if (voters.containsValue(State.SILENT)) {
 			return null;
 		}
 		if (leaderLeaves && !staying.isEmpty()) {
-			// To the oldest, and before a spare comes: cold processes prolong the
-			// election.
-			return new Step(Action.HAND_OVER, staying.get(0));
+			// To the oldest voter, and before a spare is added: processes that have just
+			// started slow the election down.
+			return new Step(Action.TRANSFER_LEADERSHIP, staying.get(0));
 		}
 		if (staying.size() + loading < wanted && voters.size() <= wanted && !spares.isEmpty()) {
 			return (loading == 0) ? new Step(Action.ADD, spares.get(0)) : null;
@@ -78,8 +79,8 @@ final class VoterPlan {
 	}
 
 	/**
-	 * What the leader sees of a voter. One that stays silent for long is dead. To a
-	 * leader that leaves, a staying voter is loading until it has applied its log.
+	 * The leader's view of a voter. A voter that stays silent for long is dead. For a
+	 * leader that is leaving, a staying voter is loading until it has applied its log.
 	 */
 	enum State {
 
@@ -92,14 +93,14 @@ final class VoterPlan {
 	 */
 	enum Action {
 
-		ADD, REMOVE, HAND_OVER, DISSOLVE
+		ADD, REMOVE, TRANSFER_LEADERSHIP, DISSOLVE
 
 	}
 
 	/**
 	 * A step.
 	 *
-	 * @param peer with whom
+	 * @param peer the peer that the action concerns
 	 */
 	record Step(Action action, String peer) {
 	}

@@ -15,8 +15,10 @@
  */
 
 /**
- * Clusters whose members come and go: how they are made, grow, shrink and are taken over,
- * with a registry as the arbiter. Internal.
+ * Clusters with a registry, whose members come and go: bootstrap, configuration changes,
+ * the cluster lease and takeovers. The package only decides. Raft, files, sockets and
+ * time are behind interfaces, so that the simulator in the tests runs it unchanged.
+ * Internal.
  */
 @NullMarked
 package io.github.atomixspring.internal.elastic;

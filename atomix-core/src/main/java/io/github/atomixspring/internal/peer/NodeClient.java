@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * that was cut off would stay dead long after the network is whole again. Answers come on
  * one thread.
  */
-public final class NodeClient implements AutoCloseable, TermClient {
+public final class NodeClient implements AutoCloseable, TermClient, GossipClient {
 
 	private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(10);
 
@@ -165,12 +165,7 @@ public final class NodeClient implements AutoCloseable, TermClient {
 				timeout);
 	}
 
-	/**
-	 * Tells a node with a registry how this one is, and asks it the same.
-	 * @param self how this one is
-	 * @param timeout how long to wait
-	 * @return its answer
-	 */
+	@Override
 	public CompletableFuture<Gossip> gossip(String address, Gossip self, Duration timeout) {
 		try {
 			return call(address, NodeService.GOSSIP, NodeService.GOSSIP_MESSAGE.encode(self),
@@ -182,10 +177,7 @@ public final class NodeClient implements AutoCloseable, TermClient {
 		}
 	}
 
-	/**
-	 * Closes the connections to nodes that are gone.
-	 * @param addresses the addresses of those that are not
-	 */
+	@Override
 	public void retain(Collection<String> addresses) {
 		this.connections.forEach((address, connection) -> {
 			if (!addresses.contains(address) && this.connections.remove(address, connection)) {

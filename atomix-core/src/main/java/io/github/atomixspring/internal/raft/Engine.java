@@ -16,21 +16,14 @@
 
 package io.github.atomixspring.internal.raft;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongFunction;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.internal.gateway.DivisionListener;
-import io.github.atomixspring.internal.gateway.Gateway;
-import io.github.atomixspring.internal.gateway.GatewayInfo;
 import io.github.atomixspring.internal.gateway.PartitionBackups;
 import io.github.atomixspring.internal.gateway.RaftLogAccess;
-import io.github.atomixspring.internal.gateway.ServingLease;
-import io.github.atomixspring.internal.link.LinkAcceptor;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.CapturedState;
@@ -39,7 +32,6 @@ import io.github.atomixspring.internal.peer.RestoreProgress;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.statemachine.ClusterBootstrap;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.SnapshotCounts;
@@ -52,21 +44,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state machine and the gateway of a member.
  */
-public class Engine implements ReplicaEngine, GatewayInfo {
-
-	/**
-	 * How long links wait for the end of an election: a quarter of what a session waits
-	 * for a member by default.
-	 */
-	private static final Duration LEADER_WAIT = Duration.ofMillis(500);
-
-	private final String cluster;
-
-	private final String node;
-
-	private final Scheduler scheduler;
-
-	private final Gateway gateway;
+public class Engine extends AbstractEngine implements ReplicaEngine {
 
 	private final PartitionBackups backups;
 
@@ -74,27 +52,13 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 
 	private final Carryover carryover = new Carryover();
 
-	private volatile Supplier<CompletableFuture<Integer>> founders = () -> CompletableFuture
-		.completedFuture(FeatureLevel.BASE);
-
-	/**
-	 * The feature level that all founders of the cluster know and are ready for.
-	 */
-	private volatile int founderLevel = FeatureLevel.BASE;
-
 	private volatile @Nullable RatisStateMachine stateMachine;
 
 	private volatile @Nullable DivisionLog log;
 
-	private final int partitions;
-
-	private final int known;
-
 	private volatile @Nullable Headroom headroom;
 
 	private volatile String clusterId = "";
-
-	private volatile ServingLease mandate = ServingLease.UNLIMITED;
 
 	/**
 	 * Creates the engine of one of several partitions with the software of some time.
@@ -104,13 +68,8 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	 * @param known the greatest feature level that the software knows
 	 */
 	Engine(String cluster, String node, int partitions, int known, Scheduler scheduler) {
-		this.scheduler = scheduler;
-		this.known = known;
-		this.cluster = cluster;
-		this.node = node;
-		this.partitions = partitions;
-		this.gateway = new Gateway(this, scheduler, LEADER_WAIT);
-		this.backups = new PartitionBackups(this, this.gateway);
+		super(cluster, node, partitions, known, scheduler);
+		this.backups = new PartitionBackups(this, gateway());
 	}
 
 	/**
@@ -127,8 +86,8 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 
 	@Override
 	public StateMachine newStateMachine(FailureListener failures, Headroom headroom) {
-		RatisStateMachine created = create(new SnapshotStore(this.node, headroom, this.snapshotCounts), this.gateway,
-				failures, this.known);
+		RatisStateMachine created = create(new SnapshotStore(node(), headroom, this.snapshotCounts), gateway(),
+				failures, knownLevel());
 		created.use(this.carryover);
 		this.headroom = headroom;
 		this.stateMachine = created;
@@ -150,7 +109,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 		RatisStateMachine served = (RatisStateMachine) division.getStateMachine();
 		served.started();
 		this.clusterId = newClusterId;
-		this.log = new DivisionLog(division, served, check, this.scheduler);
+		this.log = new DivisionLog(division, served, check, scheduler());
 		resumeServing();
 	}
 
@@ -163,25 +122,20 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	public void stop() {
 		// First, so that no link waits here for a leader.
 		this.log = null;
-		this.gateway.notLeading();
+		gateway().notLeading();
 	}
 
 	@Override
 	public void close() {
 		stop();
-		this.gateway.close();
-	}
-
-	@Override
-	public LinkAcceptor acceptor() {
-		return this.gateway;
+		gateway().close();
 	}
 
 	@Override
 	public LocalReader localReader() {
 		return (minIndex, session, query) -> {
 			RatisStateMachine current = this.stateMachine;
-			return (current != null && this.log != null && this.mandate.isValid())
+			return (current != null && this.log != null && servingLease().isValid())
 					? current.read(minIndex, session, query)
 					: CompletableFuture.failedFuture(new UnavailableException("This member is not running", null));
 		};
@@ -189,12 +143,7 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 
 	@Override
 	public CompletableFuture<Long> verify() {
-		return this.scheduler.orTimeout(this.gateway.verify(), TimeUnit.SECONDS.toNanos(5));
-	}
-
-	@Override
-	public int knownLevel() {
-		return this.known;
+		return scheduler().orTimeout(gateway().verify(), TimeUnit.SECONDS.toNanos(5));
 	}
 
 	@Override
@@ -212,15 +161,15 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	@Override
 	public CompletableFuture<Integer> raise(int next) {
 		CompletableFuture<@Nullable String> holdouts = (next == FeatureLevel.RENEWAL)
-				? this.gateway.legacyClients().prepareRaise() : CompletableFuture.completedFuture(null);
+				? gateway().legacyClients().prepareRaise() : CompletableFuture.completedFuture(null);
 		return holdouts.thenCompose(
 				(found) -> (found != null) ? CompletableFuture.failedFuture(new UnavailableException(found, null))
-						: this.gateway.append(new LogEntry.Raise(next), Integer.BYTES, ReplicatedState::level));
+						: gateway().append(new LogEntry.Raise(next), Integer.BYTES, ReplicatedState::level));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable String> findOldClients() {
-		return (level() + 1 == FeatureLevel.RENEWAL) ? this.gateway.legacyClients().findHoldouts()
+		return (level() + 1 == FeatureLevel.RENEWAL) ? gateway().legacyClients().findHoldouts()
 				: CompletableFuture.completedFuture(null);
 	}
 
@@ -261,28 +210,12 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 
 	@Override
 	public ReplicaStatistics statistics() {
-		return new ReplicaStatistics(this.gateway.statistics(), this.snapshotCounts.statistics(),
-				this.gateway.sessions());
-	}
-
-	@Override
-	public String cluster() {
-		return this.cluster;
+		return new ReplicaStatistics(gateway().statistics(), this.snapshotCounts.statistics(), gateway().sessions());
 	}
 
 	@Override
 	public String clusterId() {
 		return this.clusterId;
-	}
-
-	@Override
-	public String node() {
-		return this.node;
-	}
-
-	@Override
-	public int partitions() {
-		return this.partitions;
 	}
 
 	@Override
@@ -318,31 +251,6 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	}
 
 	@Override
-	public @Nullable LongFunction<LogEntry.Item> bootstrapItem(ReplicatedState state) {
-		long history = this.mandate.history();
-		if (history != 0) {
-			return ClusterBootstrap.ofHistory(state, history, this.founderLevel);
-		}
-		// Software that knows less than this began without.
-		return (this.known > FeatureLevel.RESTORE)
-				? ClusterBootstrap.next(state, this.scheduler.wallMillis(), this.founderLevel) : null;
-	}
-
-	@Override
-	public void foundedBy(Supplier<CompletableFuture<Integer>> newFounders) {
-		this.founders = newFounders;
-	}
-
-	@Override
-	public CompletableFuture<Void> prepareBootstrap() {
-		return this.founders.get().handle((level, failure) -> {
-			// An older one is raised as after an upgrade.
-			this.founderLevel = (failure != null) ? FeatureLevel.BASE : level;
-			return null;
-		});
-	}
-
-	@Override
 	public void resumeServing() {
 		RatisStateMachine current = this.stateMachine;
 		DivisionLog served = this.log;
@@ -352,24 +260,9 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 			current.notifyLeaderReady();
 			if (!served.isReady()) {
 				// The leadership was lost in between, perhaps before the gateway began.
-				this.gateway.notLeading();
+				gateway().notLeading();
 			}
 		}
-	}
-
-	@Override
-	public void limitBy(ServingLease newMandate) {
-		this.mandate = newMandate;
-	}
-
-	@Override
-	public ServingLease servingLease() {
-		return this.mandate;
-	}
-
-	@Override
-	public boolean isPaused() {
-		return !this.mandate.isValid() && isLeading();
 	}
 
 	@Override
@@ -382,11 +275,6 @@ public class Engine implements ReplicaEngine, GatewayInfo {
 	public boolean isLeading() {
 		DivisionLog current = this.log;
 		return current != null && current.isLeading();
-	}
-
-	@Override
-	public @Nullable String remoteLeader() {
-		return isLeading() ? null : leaderAddress();
 	}
 
 }

@@ -22,22 +22,26 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.StorageException;
+import io.github.atomixspring.internal.elastic.AsyncRegistry;
 import io.github.atomixspring.internal.elastic.ElasticConfig;
 import io.github.atomixspring.internal.elastic.ElasticNode;
 import io.github.atomixspring.internal.elastic.ElasticStatus;
 import io.github.atomixspring.internal.elastic.LeaderFinder;
+import io.github.atomixspring.internal.elastic.Startup;
 import io.github.atomixspring.internal.peer.ChangeReply;
 import io.github.atomixspring.internal.peer.ChangeRequest;
 import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.JoinReply;
 import io.github.atomixspring.internal.peer.JoinRequest;
 import io.github.atomixspring.internal.peer.ReturnRequest;
+import io.github.atomixspring.internal.raft.DirectoryLogStorage;
 import io.github.atomixspring.internal.raft.FormerPeers;
 import io.github.atomixspring.internal.raft.PeerReconnector;
 import io.github.atomixspring.internal.raft.RaftGroups;
@@ -87,8 +91,10 @@ final class ElasticMembership implements Membership {
 	ElasticMembership(MemberContext context, ElasticConfig elastic, FeatureLevelUpgrader levels) {
 		this.context = context;
 		this.self = context.config().self().id();
-		this.elasticNode = new ElasticNode(context.config(), elastic, context.engines().get(0), context.storage(),
-				context.client(), levels::alone);
+		this.elasticNode = new ElasticNode(context.config(), elastic, context.engines().get(0),
+				new DirectoryLogStorage(context.config(), context.storage(), context.engines().get(0).carryover(),
+						elastic.backupDirectory()),
+				AsyncRegistry.of(elastic.registry(), this.self, context.scheduler()), context.client(), levels::alone);
 		this.peers = new PeerReconnector(this.self, context.client(), context.scheduler());
 		this.verifications = new DigestChecks(context);
 		this.formerPeers = new FormerPeers(this.self);
@@ -100,7 +106,7 @@ final class ElasticMembership implements Membership {
 	@Override
 	public void start() {
 		TemporaryDirectories.deleteLeftovers(this.context.storage().path());
-		this.elasticNode.start();
+		Startup.await(this.elasticNode.start());
 	}
 
 	@Override
@@ -150,8 +156,9 @@ final class ElasticMembership implements Membership {
 	@Override
 	public void leave() {
 		long start = this.context.scheduler().nanoTime();
+		CompletableFuture<Boolean> left = this.elasticNode.leave();
 		try {
-			if (!this.elasticNode.leave()) {
+			if (!left.get()) {
 				String problem = this.elasticNode.status().problem();
 				logger.warn(
 						"Node '{}' could not give its vote back within {} s (atomix.registry.leave-timeout),"
@@ -162,7 +169,11 @@ final class ElasticMembership implements Membership {
 			}
 		}
 		catch (InterruptedException ex) {
+			left.cancel(false);
 			Thread.currentThread().interrupt();
+		}
+		catch (ExecutionException ex) {
+			throw new IllegalStateException("The shutdown has failed", ex);
 		}
 	}
 

@@ -37,6 +37,7 @@ import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.elastic.ElasticConfig;
 import io.github.atomixspring.internal.link.Connector;
+import io.github.atomixspring.internal.link.Links;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.raft.Engine;
 import io.github.atomixspring.internal.raft.RaftNode;
@@ -370,8 +371,8 @@ public final class RaftMember implements AutoCloseable {
 	 */
 	public Connector connector(int partition) {
 		return new ReplicaConnector(this.engines.get(partition),
-				() -> membership().flatMap(MembershipRequests::leaderFinder), this.config.self().id(), partition,
-				this.config.tls());
+				() -> membership().flatMap(MembershipRequests::leaderFinder),
+				new Links(this.config.self().id(), partition, this.config.tls()));
 	}
 
 	/**
@@ -381,7 +382,7 @@ public final class RaftMember implements AutoCloseable {
 	public Optional<RegistryStatus> registryStatus() {
 		return membership().flatMap(MembershipRequests::registryStatus)
 			.or(() -> Optional.ofNullable(this.config.elastic())
-				.map((elastic) -> ElasticConfig.stopped(elastic.registry())));
+				.map((elastic) -> ElasticConfig.stopped(elastic.registry().toString())));
 	}
 
 	/**

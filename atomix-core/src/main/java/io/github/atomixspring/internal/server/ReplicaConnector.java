@@ -20,37 +20,35 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.elastic.LeaderFinder;
 import io.github.atomixspring.internal.link.Connector;
+import io.github.atomixspring.internal.link.Dialer;
 import io.github.atomixspring.internal.link.KnownClusterId;
 import io.github.atomixspring.internal.link.Link;
 import io.github.atomixspring.internal.link.LinkHandler;
-import io.github.atomixspring.internal.link.Links;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.raft.ReplicaEngine;
+import io.github.atomixspring.internal.raft.ServingEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Links the session of a member: in process while this member leads, else to the leader
  * as this member knows it.
  */
-class ReplicaConnector implements Connector {
+public class ReplicaConnector implements Connector {
 
-	private final ReplicaEngine engine;
+	private final ServingEngine engine;
 
 	private final Supplier<Optional<LeaderFinder>> finder;
 
-	private final Links links;
+	private final Dialer links;
 
 	private volatile @Nullable String hint;
 
-	ReplicaConnector(ReplicaEngine engine, Supplier<Optional<LeaderFinder>> finder, String node, int partition,
-			@Nullable TlsConfig tls) {
+	public ReplicaConnector(ServingEngine engine, Supplier<Optional<LeaderFinder>> finder, Dialer links) {
 		this.engine = engine;
 		this.finder = finder;
-		this.links = new Links(node, partition, tls);
+		this.links = links;
 	}
 
 	@Override

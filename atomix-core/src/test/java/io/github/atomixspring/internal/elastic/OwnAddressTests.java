@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.RegistryOptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,14 +56,15 @@ class OwnAddressTests {
 	@Test
 	void nodesOnOneMachineHaveDifferentIds() {
 		RegistryOptions options = RegistryOptions.defaults().withHost("127.0.0.1");
-		assertThat(OwnAddress.of(null, options).id()).isNotEqualTo(OwnAddress.of(null, options).id());
+		assertThat(OwnAddress.of(null, options, Scheduler.system("a")).id())
+			.isNotEqualTo(OwnAddress.of(null, options, Scheduler.system("a")).id());
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0.0.0.0", "::", "", "http://shop" })
 	void aHostThatNobodyReachesIsRefused(String host) {
 		assertThatExceptionOfType(ClusterConfigurationException.class)
-			.isThrownBy(() -> OwnAddress.of("a", RegistryOptions.defaults().withHost(host)))
+			.isThrownBy(() -> OwnAddress.of("a", RegistryOptions.defaults().withHost(host), Scheduler.system("a")))
 			.withMessageContaining("'" + host + "' (atomix.registry.host)");
 	}
 

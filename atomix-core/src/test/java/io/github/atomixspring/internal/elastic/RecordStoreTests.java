@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.elastic;
 import java.time.Duration;
 import java.util.Objects;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistrySetupException;
 import org.junit.jupiter.api.AfterEach;
@@ -27,7 +28,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link RecordStore} and {@link ClusterLease}.
@@ -38,11 +38,14 @@ class RecordStoreTests {
 
 	private final MemoryRegistry registry = new MemoryRegistry();
 
-	private final RegistryCalls calls = new RegistryCalls(this.registry, "a");
+	private final Scheduler scheduler = Scheduler.system("a");
 
-	private final RecordStore store = new RecordStore(this.calls, "shop");
+	private final RegistryCalls calls = new RegistryCalls(AsyncRegistry.of(this.registry, "a", this.scheduler), "a",
+			this.scheduler);
 
-	private final ClusterLease lease = new ClusterLease(this.store, Duration.ofMinutes(10), () -> 0);
+	private final RecordStore store = new RecordStore(this.calls, "shop", this.scheduler);
+
+	private final ClusterLease lease = new ClusterLease(this.store, Duration.ofMinutes(10), () -> 0, this.scheduler);
 
 	private final ClusterRecord record = Sketches.record("a +b!");
 
@@ -71,28 +74,31 @@ class RecordStoreTests {
 			""")
 	void aTextThatCannotBeReadFailsTheStart(String content, String message) {
 		this.registry.entry = new RegistryEntry("v", content, Duration.ZERO);
-		assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(this.store::start)
+		assertThat(this.store.start()).failsWithin(Duration.ofMinutes(1))
+			.withThrowableThat()
+			.havingCause()
+			.isInstanceOf(RegistrySetupException.class)
 			.withMessageContainingAll("'shop'", message);
 	}
 
 	@Test
 	void aRegistryThatIsAwayDoesNotFailTheStart() {
 		this.registry.away = true;
-		this.store.start();
+		this.store.start().join();
 		assertThat(this.calls.problem()).isEqualTo("Connection refused");
 		assertThat(this.store.isReady()).isFalse();
 	}
 
 	@Test
 	void theAgeOfTheRegistryCountsAtTheStart() {
-		assertThat(read("v", this.record, 0, Duration.ofHours(2)).leaseLeft()).isNegative();
+		assertThat(read("v", this.record, 0, Duration.ofHours(2)).leaseLeft(this.scheduler)).isNegative();
 	}
 
 	@Test
 	void aJumpOfTheClockOfTheRegistryEndsNoLease() {
 		read("v", this.record, 0, Duration.ZERO);
-		assertThat(read("v", this.record, 0, Duration.ofHours(2)).leaseLeft()).isPositive();
-		assertThat(read("w", this.record, 0, Duration.ofHours(2)).leaseLeft()).isPositive();
+		assertThat(read("v", this.record, 0, Duration.ofHours(2)).leaseLeft(this.scheduler)).isPositive();
+		assertThat(read("w", this.record, 0, Duration.ofHours(2)).leaseLeft(this.scheduler)).isPositive();
 	}
 
 	@Test
@@ -100,7 +106,7 @@ class RecordStoreTests {
 		read("w", this.record, 0, Duration.ZERO);
 		RegistryView reading = read("v", Sketches.record("a"), 0, Duration.ofHours(2));
 		assertThat(reading.record()).isEqualTo(this.record);
-		assertThat(reading.leaseLeft()).isPositive();
+		assertThat(reading.leaseLeft(this.scheduler)).isPositive();
 		assertThat(this.lease.write(reading, this.record).join()).isTrue();
 	}
 
@@ -116,7 +122,7 @@ class RecordStoreTests {
 	@Test
 	void aShorterLeaseDoesNotCutTheOneOfTheLastWriter() {
 		this.lease.write(read("v", this.record, 0, Duration.ZERO), this.record).join();
-		assertThat(reading().leaseLeft()).isGreaterThan(HOUR / 2);
+		assertThat(reading().leaseLeft(this.scheduler)).isGreaterThan(HOUR / 2);
 		assertThat(this.lease.remainingMillis(Sketches.GROUP)).isBetween(1L, HOUR / 6);
 		assertThat(this.lease.remainingMillis("another")).isZero();
 	}
@@ -126,18 +132,20 @@ class RecordStoreTests {
 		long ahead = System.currentTimeMillis() + 100 * HOUR;
 		RegistryView reading = read("v", this.record, ahead, Duration.ofHours(2));
 		assertThat(this.lease.nextHistory(reading)).isGreaterThan(ahead + 2 * HOUR);
-		new ClusterLease(this.store, Duration.ofMinutes(1), () -> 2 * ahead * 1024).write(reading, this.record).join();
+		new ClusterLease(this.store, Duration.ofMinutes(1), () -> 2 * ahead * 1024, this.scheduler)
+			.write(reading, this.record)
+			.join();
 		assertThat(this.lease.nextHistory(reading())).isGreaterThan(2 * ahead);
 	}
 
 	private RegistryView read(String version, ClusterRecord stored, long clock, Duration age) {
 		this.registry.entry = new RegistryEntry(version, new RecordText(1, clock, HOUR, stored).content(), age);
-		this.store.start();
+		this.store.start().join();
 		return reading();
 	}
 
 	private RegistryView reading() {
-		return Objects.requireNonNull(this.store.reading());
+		return Objects.requireNonNull(this.store.view());
 	}
 
 }

@@ -135,12 +135,11 @@ class TakeoverModelTests {
 				: names(world.after() & ~world.before(), " +") + names(world.before() & ~world.after(), " -");
 		ClusterRecord record = Sketches.record(names(world.before(), " ") + change);
 		List<Gossip> nodes = IntStream.range(0, NODES)
-			.mapToObj((other) -> Sketches.node("n" + other,
-					new Gossip.Log(Sketches.GROUP,
-							(has(world.sealed(), other) || flaw == Flaw.OTHERS_NOT_SEALED) ? Gossip.Log.SEALED
-									: Gossip.Log.VOTING,
-							1, (has(world.upToDate(), other) && flaw != Flaw.LOGS_NOT_COMPARED) ? 2 : 1,
-							record.before(), List.of(), !has(world.involved(), other) || flaw == Flaw.VOTES_IGNORED)))
+			.mapToObj((other) -> Sketches.node("n" + other, new Gossip.Log(Sketches.GROUP,
+					(has(world.sealed(), other) || flaw == Flaw.OTHERS_NOT_SEALED) ? Gossip.Log.SEALED
+							: Gossip.Log.VOTING,
+					1, (has(world.upToDate(), other) && flaw != Flaw.LOGS_NOT_COMPARED) ? 2 : 1, record.oldVoters(),
+					List.of(), !has(world.involved(), other) || flaw == Flaw.VOTES_IGNORED)))
 			.toList();
 		return subsets((world.before() | world.after()) & ~(1 << node)).stream()
 			.anyMatch((heard) -> TakeoverPolicy.decide(record, nodes.get(node),

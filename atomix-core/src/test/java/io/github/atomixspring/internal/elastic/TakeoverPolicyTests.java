@@ -45,7 +45,7 @@ class TakeoverPolicyTests {
 			a b c     | a:1:7       | expired           | START_OVER
 			a b c     | a:1:7 b     | expired           | AWAIT_OTHERS
 			a b c     | b a:1:7     |                   | SEAL
-			a b c!    | a           | expired           | AWAIT_PERSON
+			a b c!    | a           | expired           | AWAIT_OPERATOR
 			a b c!    | a           | abandoned         | AWAIT_LEASE
 			a b c!    | a:1:7       | abandoned expired | START_OVER
 			a b       | a           |                   | SEAL
@@ -65,7 +65,7 @@ class TakeoverPolicyTests {
 			a b c     | x           |                   | AWAIT_LEASE
 			a b c     | x           | expired           | START_OVER
 			a b c     | x a         | expired           | AWAIT_OTHERS
-			a b c!    | x           | expired           | AWAIT_PERSON
+			a b c!    | x           | expired           | AWAIT_OPERATOR
 			''        | x           |                   | AWAIT_LEASE
 			''        | x           | expired           | START_OVER
 			a b       | a-          | stuck expired     | AWAIT_OTHERS
@@ -132,7 +132,7 @@ class TakeoverPolicyTests {
 			Gossip node = node(sketch.replace("?", ""), record);
 			Gossip.Log log = node.log();
 			return Sketches.node(node.peer().id(), new Gossip.Log(log.group(), log.stage(), log.term(), log.index(),
-					record.before(), List.of(), true));
+					record.oldVoters(), List.of(), true));
 		}
 		String[] parts = sketch.split("[:=]");
 		if (sketch.contains("=")) {

@@ -44,8 +44,8 @@ class VoterPlanTests {
 			STAYING LEAVING STAYING         | x   | 3 | ADD x
 			STAYING LEAVING STAYING         |     | 3 | REMOVE b
 			STAYING LEAVING LEAVING STAYING | x   | 3 | REMOVE b
-			LEAVING STAYING STAYING         | x   | 3 | HAND_OVER b
-			LEAVING LEAVING STAYING         |     | 3 | HAND_OVER c
+			LEAVING STAYING STAYING         | x   | 3 | TRANSFER_LEADERSHIP b
+			LEAVING LEAVING STAYING         |     | 3 | TRANSFER_LEADERSHIP c
 			LEAVING LEAVING                 |     | 3 | REMOVE b
 			LEAVING                         | x   | 3 | ADD x
 			LEAVING                         |     | 3 | DISSOLVE a
@@ -55,7 +55,7 @@ class VoterPlanTests {
 			LEAVING LEAVING LEAVING LOADING |     | 3 | REMOVE b
 			LEAVING LOADING                 |     | 3 |
 			LEAVING LOADING                 | x   | 3 |
-			LEAVING LOADING STAYING         |     | 3 | HAND_OVER c
+			LEAVING LOADING STAYING         |     | 3 | TRANSFER_LEADERSHIP c
 			""")
 	void decides(String states, @Nullable String spares, int wanted, @Nullable String expected) {
 		Map<String, VoterPlan.State> voters = new LinkedHashMap<>();

@@ -21,6 +21,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.testing.LogWatch;
 import org.junit.jupiter.api.AfterEach;
@@ -42,9 +43,12 @@ class WriteProblemTests {
 
 	private final ReadOnlyRegistry registry = new ReadOnlyRegistry(this.shared);
 
-	private final RegistryCalls calls = new RegistryCalls(this.registry, "writer");
+	private final Scheduler scheduler = Scheduler.system("writer");
 
-	private final RecordStore store = new RecordStore(this.calls, "shop");
+	private final RegistryCalls calls = new RegistryCalls(AsyncRegistry.of(this.registry, "writer", this.scheduler),
+			"writer", this.scheduler);
+
+	private final RecordStore store = new RecordStore(this.calls, "shop", this.scheduler);
 
 	private final RecordText text = new RecordText(RecordText.FORMAT, 1, 30_000, Sketches.record("a"));
 
@@ -53,7 +57,7 @@ class WriteProblemTests {
 	@BeforeEach
 	void failOneWrite() {
 		writeAsAnotherNode();
-		this.store.start();
+		this.store.start().join();
 		this.registry.readOnly = true;
 		assertThat(write()).failsWithin(TIMEOUT);
 	}
@@ -113,7 +117,7 @@ class WriteProblemTests {
 	}
 
 	private CompletableFuture<Boolean> write() {
-		return this.store.write(Objects.requireNonNull(this.store.reading()), this.text);
+		return this.store.write(Objects.requireNonNull(this.store.view()), this.text);
 	}
 
 	private RegistryEntry writeAsAnotherNode() {

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.elastic;
+package io.github.atomixspring.internal.raft;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,8 +67,6 @@ final class AutomaticBackups {
 
 	private final String suffix;
 
-	private volatile @Nullable Path last;
-
 	/**
 	 * Creates an instance that touches no file yet.
 	 * @param configured the directory for the backups, or null
@@ -83,7 +81,7 @@ final class AutomaticBackups {
 		this.suffix = "-" + namePart(node) + ".backup";
 	}
 
-	// Pods differ at the end of their names.
+	// Keeps the end of a long name, since that is where the names of pods differ.
 	private static String namePart(String text) {
 		String plain = text.strip().replaceAll("[^A-Za-z0-9_-]", "_");
 		return plain.substring(Math.max(0, plain.length() - MAX_NAME_PART));
@@ -109,7 +107,7 @@ final class AutomaticBackups {
 		return write(state, besideTemporaryDirectory(), name);
 	}
 
-	// Other users can create files there, too.
+	// The directory is shared with other users, who could have prepared the path.
 	private Path besideTemporaryDirectory() throws IOException {
 		UserPrincipal user = Files.getOwner(this.temporary);
 		Path directory = this.temporary.resolveSibling("atomix-backups-" + namePart(user.getName()));
@@ -124,7 +122,6 @@ final class AutomaticBackups {
 		DurableFiles.createDirectories(directory);
 		Path file = directory.resolve(name).toAbsolutePath();
 		BackupFile.write(file, List.of(new CapturedState(state.capture(), state.level(), 0)));
-		this.last = file;
 		deleteOldest(directory, name);
 		return file;
 	}
@@ -146,10 +143,6 @@ final class AutomaticBackups {
 		catch (IOException ex) {
 			logger.warn("Old backups in {} cannot be deleted: {}", directory, ex.toString());
 		}
-	}
-
-	@Nullable Path last() {
-		return this.last;
 	}
 
 }

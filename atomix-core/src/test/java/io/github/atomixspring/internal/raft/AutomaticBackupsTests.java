@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.elastic;
+package io.github.atomixspring.internal.raft;
 
 import java.io.IOException;
 import java.nio.file.Files;
