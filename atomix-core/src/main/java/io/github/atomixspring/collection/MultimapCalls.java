@@ -62,7 +62,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	private static final byte[] NOTHING = new byte[0];
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final EventFeed<KeyedListener<MultimapListener<K, V>>> feed;
 
@@ -76,12 +76,12 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	/**
 	 * Creates the operations.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 * @param feed the listeners
 	 */
-	MultimapCalls(OperationChannel lane, EventFeed<KeyedListener<MultimapListener<K, V>>> feed, Encoding<K> keys,
+	MultimapCalls(OperationChannel operations, EventFeed<KeyedListener<MultimapListener<K, V>>> feed, Encoding<K> keys,
 			Encoding<V> values, MultimapOptions<K, V> options) {
-		this.lane = lane;
+		this.operations = operations;
 		this.feed = feed;
 		this.keys = keys;
 		this.values = values;
@@ -114,7 +114,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	}
 
 	private CompletableFuture<Boolean> put(K key, V value, long timeToLive) {
-		return this.lane.expose(put(encodeKey(key), List.of(encodeValue(value)), timeToLive));
+		return this.operations.expose(put(encodeKey(key), List.of(encodeValue(value)), timeToLive));
 	}
 
 	@Override
@@ -128,12 +128,12 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	}
 
 	private CompletableFuture<Boolean> putAll(K key, Collection<? extends V> added, long timeToLive) {
-		return this.lane.expose(putAll(encodeKey(key), parts(added), timeToLive));
+		return this.operations.expose(putAll(encodeKey(key), parts(added), timeToLive));
 	}
 
 	private List<List<EncodedKey>> parts(Collection<? extends V> added) {
 		Objects.requireNonNull(added, "'values' must not be null");
-		return Parts.ofKeys(added, this.values);
+		return Chunks.ofKeys(added, this.values);
 	}
 
 	private CompletableFuture<Boolean> putAll(EncodedKey key, List<List<EncodedKey>> parts, long timeToLive) {
@@ -145,19 +145,20 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	}
 
 	private CompletableFuture<Boolean> put(EncodedKey key, List<EncodedKey> added, long timeToLive) {
-		return this.lane.flag(about(key, added, (ofKey, ofValues) -> new MultimapMessages.Put(this.lane.id(), ofKey,
-				ofValues, timeToLive, this.natural)));
+		return this.operations
+			.flag(about(key, added, (ofKey, ofValues) -> new MultimapMessages.Put(this.operations.id(), ofKey, ofValues,
+					timeToLive, this.natural)));
 	}
 
 	private KeyedCommand about(EncodedKey key, List<EncodedKey> ofKey,
 			BiFunction<byte[], List<byte[]>, Command> command) {
-		return KeyedCommand.of(this.lane.id(), List.of(key), ofKey,
+		return KeyedCommand.of(this.operations.id(), List.of(key), ofKey,
 				(bytes, values) -> command.apply(bytes.get(0), values));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> remove(K key, V value) {
-		return this.lane.expose(remove(encodeKey(key), encodeValue(value)));
+		return this.operations.expose(remove(encodeKey(key), encodeValue(value)));
 	}
 
 	/**
@@ -170,8 +171,8 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	}
 
 	private CompletableFuture<Boolean> remove(EncodedKey key, EncodedKey value) {
-		return this.lane.flag(about(key, List.of(value),
-				(ofKey, ofValues) -> new MultimapMessages.Remove(this.lane.id(), ofKey, ofValues.get(0))));
+		return this.operations.flag(about(key, List.of(value),
+				(ofKey, ofValues) -> new MultimapMessages.Remove(this.operations.id(), ofKey, ofValues.get(0))));
 	}
 
 	@Override
@@ -192,7 +193,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	private CompletableFuture<List<V>> replace(K key, Collection<? extends V> added, long timeToLive) {
 		EncodedKey encoded = encodeKey(key);
 		List<List<EncodedKey>> parts = parts(added);
-		return this.lane
+		return this.operations
 			.expose(replace(encoded, parts.isEmpty() ? List.of() : parts.get(0), timeToLive, new ArrayList<>())
 				.thenCompose((removed) -> (parts.size() <= 1) ? CompletableFuture.completedFuture(removed)
 						: putAll(encoded, parts.subList(1, parts.size()), timeToLive).thenApply((any) -> removed))
@@ -210,8 +211,9 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	}
 
 	private CompletableFuture<Result.Values> replacePart(EncodedKey key, List<EncodedKey> added, long timeToLive) {
-		return this.lane.submit(about(key, added, (ofKey, ofValues) -> new MultimapMessages.Replace(this.lane.id(),
-				ofKey, ofValues, timeToLive, this.natural)), Result.Values.class);
+		return this.operations
+			.submit(about(key, added, (ofKey, ofValues) -> new MultimapMessages.Replace(this.operations.id(), ofKey,
+					ofValues, timeToLive, this.natural)), Result.Values.class);
 	}
 
 	/**
@@ -226,8 +228,9 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<Void> clear() {
-		return this.lane.expose(this.lane.submit(new MultimapMessages.Clear(this.lane.id()), Result.Done.class)
-			.thenApply((done) -> null));
+		return this.operations
+			.expose(this.operations.submit(new MultimapMessages.Clear(this.operations.id()), Result.Done.class)
+				.thenApply((done) -> null));
 	}
 
 	@Override
@@ -237,8 +240,8 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<List<V>> get(K key, ReadConsistency consistency) {
-		return this.lane.expose(find(encodeKey(key).forms(), (form) -> get(new KeyValue(form.bytes(), NOTHING, 0),
-				spellings(form, null), consistency, new ArrayList<>()), (found) -> !found.isEmpty()));
+		return this.operations.expose(find(encodeKey(key).forms(), (form) -> get(new KeyValue(form.bytes(), NOTHING, 0),
+				keyForms(form, null), consistency, new ArrayList<>()), (found) -> !found.isEmpty()));
 	}
 
 	/**
@@ -263,35 +266,35 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 		return answer;
 	}
 
-	private CompletableFuture<List<V>> get(KeyValue after, @Nullable KeyForms spellings, ReadConsistency howFresh,
+	private CompletableFuture<List<V>> get(KeyValue after, @Nullable KeyForms keyForms, ReadConsistency howFresh,
 			List<V> found) {
-		return this.lane
-			.entries(new MultimapMessages.Page(this.lane.id(), after, true, PAGE_VALUES, spellings), howFresh)
+		return this.operations
+			.entries(new MultimapMessages.Page(this.operations.id(), after, true, PAGE_VALUES, keyForms), howFresh)
 			.thenCompose((page) -> {
 				page.forEach((entry) -> found.add(this.values.decodeKey(entry.value())));
 				long bytes = page.stream().mapToLong((entry) -> entry.key().length + entry.value().length).sum();
-				return (bytes < Parts.BYTES) ? CompletableFuture.completedFuture(found)
+				return (bytes < Chunks.BYTES) ? CompletableFuture.completedFuture(found)
 						: get(page.get(page.size() - 1), null, howFresh, found);
 			});
 	}
 
 	@Override
 	public CompletableFuture<Integer> size() {
-		return this.lane.expose(count(null));
+		return this.operations.expose(count(null));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> isEmpty() {
-		return this.lane.expose(count(null).thenApply((size) -> size == 0));
+		return this.operations.expose(count(null).thenApply((size) -> size == 0));
 	}
 
 	@Override
 	public CompletableFuture<Integer> size(K key) {
-		return this.lane.expose(find(encodeKey(key).forms(), this::count, (size) -> size > 0));
+		return this.operations.expose(find(encodeKey(key).forms(), this::count, (size) -> size > 0));
 	}
 
 	private CompletableFuture<Integer> count(@Nullable KeyForm key) {
-		return this.lane.size(new MultimapMessages.Size(this.lane.id(), bytes(key), spellings(key, null)),
+		return this.operations.size(new MultimapMessages.Size(this.operations.id(), bytes(key), keyForms(key, null)),
 				this.consistency);
 	}
 
@@ -317,12 +320,12 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	}
 
 	private <F> CompletableFuture<Boolean> anyOf(List<F> forms, Function<F, CompletableFuture<Boolean>> question) {
-		return this.lane.expose(find(forms, question, Boolean::booleanValue));
+		return this.operations.expose(find(forms, question, Boolean::booleanValue));
 	}
 
 	private CompletableFuture<Boolean> contains(@Nullable KeyForm key, @Nullable KeyForm value) {
-		return this.lane.flag(
-				new MultimapMessages.Contains(this.lane.id(), bytes(key), bytes(value), spellings(key, value)),
+		return this.operations.flag(
+				new MultimapMessages.Contains(this.operations.id(), bytes(key), bytes(value), keyForms(key, value)),
 				this.consistency);
 	}
 
@@ -330,30 +333,30 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 		return (form != null) ? form.bytes() : null;
 	}
 
-	private static @Nullable KeyForms spellings(@Nullable KeyForm key, @Nullable KeyForm value) {
+	private static @Nullable KeyForms keyForms(@Nullable KeyForm key, @Nullable KeyForm value) {
 		KeyForm any = KeyForm.exact(NOTHING);
 		return KeyForms.of(List.of((key != null) ? key : any, (value != null) ? value : any));
 	}
 
 	CompletableFuture<List<KeyValue>> entriesAfter(@Nullable KeyValue after) {
-		return this.lane.entries(new MultimapMessages.Page(this.lane.id(), after, false, PAGE_ENTRIES),
+		return this.operations.entries(new MultimapMessages.Page(this.operations.id(), after, false, PAGE_ENTRIES),
 				this.consistency);
 	}
 
 	CompletableFuture<List<KeyValue>> keysAfter(@Nullable KeyValue after) {
-		return this.lane.entries(
-				new MultimapMessages.Keys(this.lane.id(), (after != null) ? after.key() : null, PAGE_ENTRIES),
+		return this.operations.entries(
+				new MultimapMessages.Keys(this.operations.id(), (after != null) ? after.key() : null, PAGE_ENTRIES),
 				this.consistency);
 	}
 
 	@Override
 	public CompletableFuture<Registration> addListener(MultimapListener<K, V> listener) {
-		return this.lane.expose(this.lane.listen(this.feed, new KeyedListener<>(listener, null)));
+		return this.operations.expose(this.operations.listen(this.feed, new KeyedListener<>(listener, null)));
 	}
 
 	@Override
 	public CompletableFuture<Registration> addListener(K key, MultimapListener<K, V> listener) {
-		return this.lane.expose(this.lane.listen(this.feed, new KeyedListener<>(listener, encodeKey(key))));
+		return this.operations.expose(this.operations.listen(this.feed, new KeyedListener<>(listener, encodeKey(key))));
 	}
 
 }

@@ -63,8 +63,8 @@ final class MultimapProxy<K, V> extends AbstractPrimitive implements Distributed
 		this.keys = new Encoding<>(options.keyCodec(), "a key of the multimap '" + name + "'", session);
 		// Each is there once: they are found like the elements of a set.
 		this.values = new Encoding<>(options.valueCodec(), "a value of the multimap '" + name + "'", session);
-		this.calls = new MultimapCalls<>(lane().blocking(), this.feed, this.keys, this.values, options);
-		this.async = new MultimapCalls<>(lane().forUsers(), this.feed, this.keys, this.values, options);
+		this.calls = new MultimapCalls<>(operations().blocking(), this.feed, this.keys, this.values, options);
+		this.async = new MultimapCalls<>(operations().forUsers(), this.feed, this.keys, this.values, options);
 	}
 
 	@Override

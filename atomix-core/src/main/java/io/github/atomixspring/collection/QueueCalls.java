@@ -47,7 +47,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	private static final int PAGE_ELEMENTS = 500;
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final EventFeed<QueueListener<E>> feed;
 
@@ -59,13 +59,13 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	/**
 	 * Creates the operations.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 * @param waits the operations that wait
 	 * @param encoding the encoding of the elements
 	 */
-	QueueCalls(OperationChannel lane, EventFeed<QueueListener<E>> feed, QueueWaitLists waits, Encoding<E> encoding,
-			QueueOptions<E> options) {
-		this.lane = lane;
+	QueueCalls(OperationChannel operations, EventFeed<QueueListener<E>> feed, QueueWaitLists waits,
+			Encoding<E> encoding, QueueOptions<E> options) {
+		this.operations = operations;
 		this.feed = feed;
 		this.waits = waits;
 		this.encoding = encoding;
@@ -105,11 +105,12 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	 * @return whether it was added
 	 */
 	CompletableFuture<Boolean> offer(byte[] element) {
-		return this.lane.expose(offer(List.of(element)));
+		return this.operations.expose(offer(List.of(element)));
 	}
 
 	private CompletableFuture<Boolean> offer(List<byte[]> elements) {
-		return this.lane.flag(new QueueMessages.Offer(this.lane.id(), elements, Configurations.queue(this.options)));
+		return this.operations
+			.flag(new QueueMessages.Offer(this.operations.id(), elements, Configurations.queue(this.options)));
 	}
 
 	@Override
@@ -125,7 +126,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	public CompletableFuture<Void> put(E element) {
 		byte[] encoded = encode(element);
 		if (!isBounded()) {
-			return this.lane.expose(offer(List.of(encoded)).thenApply((added) -> null));
+			return this.operations.expose(offer(List.of(encoded)).thenApply((added) -> null));
 		}
 		return this.waits.exposePut(this.waits.put(encoded), (put) -> null);
 	}
@@ -133,19 +134,19 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	@Override
 	public CompletableFuture<Boolean> addAll(Collection<? extends E> elements) {
 		CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
-		List<List<byte[]>> parts = Parts.of(elements, this.encoding);
+		List<List<byte[]>> parts = Chunks.of(elements, this.encoding);
 		if (parts.size() == 1) {
-			return this.lane.expose(offer(parts.get(0)));
+			return this.operations.expose(offer(parts.get(0)));
 		}
 		for (List<byte[]> part : parts) {
 			all = all.thenCompose((added) -> added ? offer(part) : CompletableFuture.completedFuture(false));
 		}
-		return this.lane.expose(all);
+		return this.operations.expose(all);
 	}
 
 	@Override
 	public CompletableFuture<@Nullable E> poll() {
-		return this.lane.expose(remove(1)
+		return this.operations.expose(remove(1)
 			.thenApply((result) -> result.values().isEmpty() ? null : decodeTaken(result.values().get(0))));
 	}
 
@@ -167,7 +168,7 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	@Override
 	public CompletableFuture<List<E>> drain(int limit) {
 		List<byte[]> drained = new ArrayList<>();
-		return this.lane.expose(drain(limit, drained).thenApply((end) -> Encoding.returned(drained,
+		return this.operations.expose(drain(limit, drained).thenApply((end) -> Encoding.returned(drained,
 				() -> drained.stream().map(this.encoding::decode).collect(Collectors.toList()))));
 	}
 
@@ -199,13 +200,13 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	 * @return the elements, and whether there are more that did not fit into the answer
 	 */
 	CompletableFuture<Result.Values> remove(int limit) {
-		return this.lane.submit(new QueueMessages.Poll(this.lane.id(), limit), Result.Values.class);
+		return this.operations.submit(new QueueMessages.Poll(this.operations.id(), limit), Result.Values.class);
 	}
 
 	@Override
 	public CompletableFuture<Boolean> remove(E element) {
 		byte[] encoded = encode(element);
-		return this.lane.expose(this.lane.flag(new QueueMessages.RemoveFirst(this.lane.id(), encoded))
+		return this.operations.expose(this.operations.flag(new QueueMessages.RemoveFirst(this.operations.id(), encoded))
 			.thenCompose((removed) -> (removed || this.encoding.isExact()) ? CompletableFuture.completedFuture(removed)
 					: removeAlike(encoded, null)));
 	}
@@ -229,18 +230,19 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	 * @return whether one of them was still there
 	 */
 	CompletableFuture<Boolean> removeAt(List<Long> positions) {
-		return this.lane.flag(new QueueMessages.RemoveAt(this.lane.id(), positions));
+		return this.operations.flag(new QueueMessages.RemoveAt(this.operations.id(), positions));
 	}
 
 	@Override
 	public CompletableFuture<Void> clear() {
-		return this.lane.expose(
-				this.lane.submit(new QueueMessages.Clear(this.lane.id()), Result.Done.class).thenApply((done) -> null));
+		return this.operations
+			.expose(this.operations.submit(new QueueMessages.Clear(this.operations.id()), Result.Done.class)
+				.thenApply((done) -> null));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> contains(E element) {
-		return this.lane.expose(contains(List.of(encode(element))));
+		return this.operations.expose(contains(List.of(encode(element))));
 	}
 
 	/**
@@ -249,14 +251,15 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	 */
 	CompletableFuture<Boolean> containsAll(Collection<? extends E> elements) {
 		CompletableFuture<Boolean> all = CompletableFuture.completedFuture(true);
-		for (List<byte[]> part : Parts.of(elements, this.encoding)) {
+		for (List<byte[]> part : Chunks.of(elements, this.encoding)) {
 			all = all.thenCombine(contains(part), Boolean::logicalAnd);
 		}
 		return all;
 	}
 
 	private CompletableFuture<Boolean> contains(List<byte[]> elements) {
-		return this.lane.flag(new QueueMessages.Contains(this.lane.id(), elements), this.options.readConsistency())
+		return this.operations
+			.flag(new QueueMessages.Contains(this.operations.id(), elements), this.options.readConsistency())
 			.thenCompose((found) -> (found || this.encoding.isExact()) ? CompletableFuture.completedFuture(found)
 					: containsAlike(elements, null));
 	}
@@ -273,27 +276,27 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 
 	@Override
 	public CompletableFuture<Integer> size() {
-		return this.lane.expose(count());
+		return this.operations.expose(count());
 	}
 
 	@Override
 	public CompletableFuture<Boolean> isEmpty() {
-		return this.lane.expose(count().thenApply((size) -> size == 0));
+		return this.operations.expose(count().thenApply((size) -> size == 0));
 	}
 
 	private CompletableFuture<Integer> count() {
-		return this.lane.size(new QueueMessages.Size(this.lane.id()), this.options.readConsistency());
+		return this.operations.size(new QueueMessages.Size(this.operations.id()), this.options.readConsistency());
 	}
 
 	@Override
 	public CompletableFuture<@Nullable E> peek() {
-		return this.lane
+		return this.operations
 			.expose(page(0, 1).thenApply((page) -> page.isEmpty() ? null : this.encoding.decode(page.get(0).value())));
 	}
 
 	@Override
 	public CompletableFuture<Registration> addListener(QueueListener<E> listener) {
-		return this.lane.expose(this.lane.listen(this.feed, listener));
+		return this.operations.expose(this.operations.listen(this.feed, listener));
 	}
 
 	/**
@@ -306,7 +309,8 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	}
 
 	private CompletableFuture<List<KeyValue>> page(long after, int limit) {
-		return this.lane.entries(new QueueMessages.Page(this.lane.id(), after, limit), this.options.readConsistency());
+		return this.operations.entries(new QueueMessages.Page(this.operations.id(), after, limit),
+				this.options.readConsistency());
 	}
 
 }

@@ -67,9 +67,9 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	QueueProxy(PrimitiveSession session, String name, QueueOptions<E> options, Runnable onClose) {
 		super(session, PrimitiveType.QUEUE, name, Configurations.queue(options), onClose);
 		this.encoding = new Encoding<>(options.codec(), "an element of the queue '" + name + "'", session);
-		this.waits = new QueueWaitLists(session, id(), mailbox(), lane(), Configurations.queue(options));
-		this.calls = new QueueCalls<>(lane(), this.feed, this.waits, this.encoding, options);
-		this.async = new QueueCalls<>(lane().forUsers(), this.feed, this.waits, this.encoding, options);
+		this.waits = new QueueWaitLists(session, id(), mailbox(), operations(), Configurations.queue(options));
+		this.calls = new QueueCalls<>(operations(), this.feed, this.waits, this.encoding, options);
+		this.async = new QueueCalls<>(operations().forUsers(), this.feed, this.waits, this.encoding, options);
 	}
 
 	@Override

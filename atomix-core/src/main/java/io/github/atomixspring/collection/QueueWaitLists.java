@@ -29,7 +29,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
-import io.github.atomixspring.internal.proxy.Cleanup;
+import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
@@ -57,7 +57,7 @@ final class QueueWaitLists {
 
 	private final List<Setting> settings;
 
-	private final Cleanup cleanup;
+	private final RetryingCleanup cleanup;
 
 	private final WaitList<byte[]> takes;
 
@@ -83,7 +83,7 @@ final class QueueWaitLists {
 		this.mailbox = mailbox;
 		this.gate = gate;
 		this.settings = settings;
-		this.cleanup = new Cleanup(session, mailbox);
+		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.takes = new WaitList<>(session, id, mailbox, new TakeProtocol());
 		this.puts = new WaitList<>(session, id, mailbox, new PutProtocol());
 	}

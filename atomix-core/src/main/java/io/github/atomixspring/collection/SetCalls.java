@@ -53,7 +53,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	private static final int PAGE_ELEMENTS = 500;
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final EventFeed<SetListener<E>> feed;
 
@@ -65,11 +65,11 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	/**
 	 * Creates the operations.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 * @param encoding the encoding of the elements
 	 */
-	SetCalls(OperationChannel lane, EventFeed<SetListener<E>> feed, Encoding<E> encoding, SetOptions<E> options) {
-		this.lane = lane;
+	SetCalls(OperationChannel operations, EventFeed<SetListener<E>> feed, Encoding<E> encoding, SetOptions<E> options) {
+		this.operations = operations;
 		this.feed = feed;
 		this.encoding = encoding;
 		this.defaultTimeToLive = Configurations.millis(options.timeToLive());
@@ -78,12 +78,13 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	@Override
 	public CompletableFuture<Boolean> add(E element) {
-		return this.lane.expose(addPart(List.of(encode(element)), this.defaultTimeToLive));
+		return this.operations.expose(addPart(List.of(encode(element)), this.defaultTimeToLive));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> add(E element, Duration timeToLive) {
-		return this.lane.expose(addPart(List.of(encode(element)), Durations.positiveMillis(timeToLive, "timeToLive")));
+		return this.operations
+			.expose(addPart(List.of(encode(element)), Durations.positiveMillis(timeToLive, "timeToLive")));
 	}
 
 	@Override
@@ -97,22 +98,22 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Boolean> addAll(Collection<? extends E> elements, long timeToLive) {
-		return inParts(Parts.ofKeys(elements, this.encoding), (part) -> addPart(part, timeToLive), false,
+		return inParts(Chunks.ofKeys(elements, this.encoding), (part) -> addPart(part, timeToLive), false,
 				Boolean::logicalOr);
 	}
 
 	private CompletableFuture<Boolean> addPart(List<EncodedKey> part, long timeToLive) {
-		return flag(part, (bytes) -> new SetMessages.Add(this.lane.id(), bytes, timeToLive));
+		return flag(part, (bytes) -> new SetMessages.Add(this.operations.id(), bytes, timeToLive));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> remove(E element) {
-		return this.lane.expose(removePart(List.of(encode(element))));
+		return this.operations.expose(removePart(List.of(encode(element))));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> removeAll(Collection<? extends E> elements) {
-		return inParts(Parts.ofKeys(present(elements), this.encoding), this::removePart, false, Boolean::logicalOr);
+		return inParts(Chunks.ofKeys(present(elements), this.encoding), this::removePart, false, Boolean::logicalOr);
 	}
 
 	/**
@@ -125,17 +126,17 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Boolean> removePart(List<EncodedKey> part) {
-		return flag(part, (bytes) -> new SetMessages.Remove(this.lane.id(), bytes));
+		return flag(part, (bytes) -> new SetMessages.Remove(this.operations.id(), bytes));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> retainAll(Collection<? extends E> elements) {
-		List<List<EncodedKey>> parts = Parts.ofKeys(present(elements), this.encoding);
+		List<List<EncodedKey>> parts = Chunks.ofKeys(present(elements), this.encoding);
 		if (parts.size() <= 1) {
-			return this.lane.expose(retainPart(parts.isEmpty() ? List.of() : parts.get(0)));
+			return this.operations.expose(retainPart(parts.isEmpty() ? List.of() : parts.get(0)));
 		}
 		Set<ByteBuffer> retained = ConcurrentHashMap.newKeySet();
-		return this.lane.expose(CompletableFuture.allOf(
+		return this.operations.expose(CompletableFuture.allOf(
 				parts.stream().map((part) -> collectStored(forms(part), retained)).toArray(CompletableFuture<?>[]::new))
 			.thenCompose((collected) -> retain(retained, null, false)));
 	}
@@ -153,12 +154,13 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Result.Entries> fetch(List<KeyForm> forms, ReadConsistency howFresh) {
-		return this.lane.query(new SetMessages.Get(this.lane.id(), KeyForms.bytes(forms), KeyForms.of(forms)), howFresh,
+		return this.operations.query(
+				new SetMessages.Get(this.operations.id(), KeyForms.bytes(forms), KeyForms.of(forms)), howFresh,
 				Result.Entries.class);
 	}
 
 	private CompletableFuture<Boolean> retainPart(List<EncodedKey> part) {
-		return flag(part, (bytes) -> new SetMessages.Retain(this.lane.id(), bytes));
+		return flag(part, (bytes) -> new SetMessages.Retain(this.operations.id(), bytes));
 	}
 
 	private CompletableFuture<Boolean> retain(Set<ByteBuffer> retained, @Nullable KeyValue after, boolean changed) {
@@ -183,7 +185,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	@Override
 	public CompletableFuture<Void> clear() {
-		return this.lane.expose(retainPart(List.of()).thenApply((removed) -> null));
+		return this.operations.expose(retainPart(List.of()).thenApply((removed) -> null));
 	}
 
 	@Override
@@ -193,19 +195,20 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	@Override
 	public CompletableFuture<Boolean> contains(E element, ReadConsistency consistency) {
-		return this.lane.expose(containsPart(List.of(encode(element)), consistency));
+		return this.operations.expose(containsPart(List.of(encode(element)), consistency));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> containsAll(Collection<? extends E> elements) {
-		return inParts(Parts.ofKeys(elements, this.encoding), (part) -> containsPart(part, this.consistency), true,
+		return inParts(Chunks.ofKeys(elements, this.encoding), (part) -> containsPart(part, this.consistency), true,
 				Boolean::logicalAnd);
 	}
 
 	private CompletableFuture<Boolean> containsPart(List<EncodedKey> part, ReadConsistency howFresh) {
 		List<KeyForm> forms = forms(part);
 		if (forms.size() == part.size()) {
-			return this.lane.flag(new SetMessages.Contains(this.lane.id(), KeyForms.bytes(forms), KeyForms.of(forms)),
+			return this.operations.flag(
+					new SetMessages.Contains(this.operations.id(), KeyForms.bytes(forms), KeyForms.of(forms)),
 					howFresh);
 		}
 		return fetch(forms, howFresh).thenApply(
@@ -214,21 +217,21 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 
 	@Override
 	public CompletableFuture<Integer> size() {
-		return this.lane.expose(count());
+		return this.operations.expose(count());
 	}
 
 	@Override
 	public CompletableFuture<Boolean> isEmpty() {
-		return this.lane.expose(count().thenApply((size) -> size == 0));
+		return this.operations.expose(count().thenApply((size) -> size == 0));
 	}
 
 	private CompletableFuture<Integer> count() {
-		return this.lane.size(new SetMessages.Size(this.lane.id()), this.consistency);
+		return this.operations.size(new SetMessages.Size(this.operations.id()), this.consistency);
 	}
 
 	@Override
 	public CompletableFuture<Registration> addListener(SetListener<E> listener) {
-		return this.lane.expose(this.lane.listen(this.feed, listener));
+		return this.operations.expose(this.operations.listen(this.feed, listener));
 	}
 
 	/**
@@ -241,8 +244,9 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<List<KeyValue>> page(@Nullable KeyValue after, ReadConsistency howFresh) {
-		return this.lane.entries(
-				new SetMessages.Page(this.lane.id(), (after != null) ? after.key() : null, PAGE_ELEMENTS), howFresh);
+		return this.operations.entries(
+				new SetMessages.Page(this.operations.id(), (after != null) ? after.key() : null, PAGE_ELEMENTS),
+				howFresh);
 	}
 
 	/**
@@ -252,9 +256,9 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	 */
 	Command unconditional(byte[] element, byte @Nullable [] presence, long timeToLive) {
 		return (presence != null)
-				? new SetMessages.Add(this.lane.id(), List.of(element),
+				? new SetMessages.Add(this.operations.id(), List.of(element),
 						(timeToLive != 0) ? timeToLive : this.defaultTimeToLive)
-				: new SetMessages.Remove(this.lane.id(), List.of(element));
+				: new SetMessages.Remove(this.operations.id(), List.of(element));
 	}
 
 	private EncodedKey encode(E element) {
@@ -263,7 +267,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Boolean> flag(List<EncodedKey> part, Function<List<byte[]>, Command> command) {
-		return this.lane.flag(KeyedCommand.of(this.lane.id(), part, command));
+		return this.operations.flag(KeyedCommand.of(this.operations.id(), part, command));
 	}
 
 	private CompletableFuture<Boolean> inParts(List<List<EncodedKey>> parts,
@@ -273,7 +277,7 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 		for (List<EncodedKey> part : parts) {
 			all = all.thenCombine(operation.apply(part), combination);
 		}
-		return this.lane.expose(all);
+		return this.operations.expose(all);
 	}
 
 }

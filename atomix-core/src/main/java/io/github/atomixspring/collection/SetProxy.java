@@ -62,8 +62,8 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 	SetProxy(PrimitiveSession session, String name, SetOptions<E> options, Runnable onClose) {
 		super(session, PrimitiveType.SET, name, Configurations.timeToLive(options.timeToLive()), onClose);
 		this.encoding = new Encoding<>(options.codec(), "an element of the set '" + name + "'", session);
-		this.calls = new SetCalls<>(lane().blocking(), this.feed, this.encoding, options);
-		this.async = new SetCalls<>(lane().forUsers(), this.feed, this.encoding, options);
+		this.calls = new SetCalls<>(operations().blocking(), this.feed, this.encoding, options);
+		this.async = new SetCalls<>(operations().forUsers(), this.feed, this.encoding, options);
 	}
 
 	/**

@@ -27,7 +27,7 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.Cleanup;
+import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
@@ -58,7 +58,7 @@ final class Candidacies {
 
 	private final SerialExecutor mailbox;
 
-	private final Cleanup cleanup;
+	private final RetryingCleanup cleanup;
 
 	private final Runnable onEntered;
 
@@ -74,7 +74,7 @@ final class Candidacies {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
-		this.cleanup = new Cleanup(session, mailbox);
+		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.onEntered = onEntered;
 	}
 
@@ -151,7 +151,7 @@ final class Candidacies {
 				if (this.candidacies.get(candidacy.name()) != candidacy || !candidacy.isCurrent(attempt)) {
 					return;
 				}
-				if (!candidacy.hasCallers() || isOwnPast(result)) {
+				if (!candidacy.hasCallers() || isFromOwnEarlierSession(result)) {
 					sendLater(candidacy, attempt);
 				}
 				else {
@@ -162,7 +162,7 @@ final class Candidacies {
 			}));
 	}
 
-	private boolean isOwnPast(@Nullable Result result) {
+	private boolean isFromOwnEarlierSession(@Nullable Result result) {
 		return result instanceof Result.Sessions sessions && sessions.sessions()
 			.stream()
 			.anyMatch((other) -> other.id() != this.session.id() && other.node().equals(this.session.node()));
@@ -273,7 +273,7 @@ final class Candidacies {
 	/**
 	 * Called in the mailbox when a session was opened.
 	 */
-	void comeBack() {
+	void campaignAgain() {
 		this.candidacies.values().forEach((candidacy) -> {
 			if (!candidacy.isEntered()) {
 				send(candidacy);

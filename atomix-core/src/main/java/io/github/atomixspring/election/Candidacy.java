@@ -22,7 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * The wish of this node that a candidate takes part. Touched in the mailbox only.
+ * A candidate that this node keeps in an election, across its sessions. Touched in the
+ * mailbox only.
  */
 final class Candidacy {
 

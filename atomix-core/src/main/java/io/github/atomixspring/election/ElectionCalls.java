@@ -28,57 +28,57 @@ import io.github.atomixspring.primitive.Registration;
  */
 final class ElectionCalls implements AsyncDistributedLeaderElection {
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final ElectionProxy election;
 
 	/**
 	 * Creates the operations.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 * @param election the election, which has its state in a mailbox
 	 */
-	ElectionCalls(OperationChannel lane, ElectionProxy election) {
-		this.lane = lane;
+	ElectionCalls(OperationChannel operations, ElectionProxy election) {
+		this.operations = operations;
 		this.election = election;
 	}
 
 	@Override
 	public CompletableFuture<Leadership> campaign(String candidate) {
-		return this.lane.expose(this.election.enter(candidate));
+		return this.operations.expose(this.election.enter(candidate));
 	}
 
 	@Override
 	public CompletableFuture<Void> resign(String candidate) {
-		return this.lane.expose(this.election.leave(candidate));
+		return this.operations.expose(this.election.leave(candidate));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> anoint(String candidate) {
-		return order(new ElectionMessages.Anoint(this.lane.id(), ElectionProxy.check(candidate)));
+		return order(new ElectionMessages.Anoint(this.operations.id(), ElectionProxy.check(candidate)));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> promote(String candidate) {
-		return order(new ElectionMessages.Promote(this.lane.id(), ElectionProxy.check(candidate)));
+		return order(new ElectionMessages.Promote(this.operations.id(), ElectionProxy.check(candidate)));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> evict(String candidate) {
-		return order(new ElectionMessages.Evict(this.lane.id(), ElectionProxy.check(candidate)));
+		return order(new ElectionMessages.Evict(this.operations.id(), ElectionProxy.check(candidate)));
 	}
 
 	@Override
 	public CompletableFuture<Leadership> leadership() {
-		return this.lane.expose(this.election.read());
+		return this.operations.expose(this.election.read());
 	}
 
 	@Override
 	public CompletableFuture<Registration> observe(LeadershipObserver observer) {
-		return this.lane.expose(this.election.register(observer));
+		return this.operations.expose(this.election.register(observer));
 	}
 
 	private CompletableFuture<Boolean> order(Command command) {
-		return this.lane.expose(this.lane.flag(command));
+		return this.operations.expose(this.operations.flag(command));
 	}
 
 }

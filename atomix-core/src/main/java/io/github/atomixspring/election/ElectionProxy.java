@@ -55,7 +55,7 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 
 	private final Candidacies candidacies;
 
-	private final EventFeed<Observation> feed;
+	private final EventFeed<ObserverState> feed;
 
 	private final ElectionCalls calls;
 
@@ -85,8 +85,8 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 		super(session, PrimitiveType.ELECTION, name, onClose);
 		this.candidacies = new Candidacies(session, id(), mailbox(), this::entered);
 		this.feed = new EventFeed<>(session, id(), mailbox(), this::resync);
-		this.calls = new ElectionCalls(lane(), this);
-		this.async = new ElectionCalls(lane().forUsers(), this);
+		this.calls = new ElectionCalls(operations(), this);
+		this.async = new ElectionCalls(operations().forUsers(), this);
 	}
 
 	@Override
@@ -152,7 +152,7 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 		if (isClosed()) {
 			return CompletableFuture.failedFuture(closedException());
 		}
-		return this.feed.add(new Observation(observer), this::closedException).thenApply((registration) -> {
+		return this.feed.add(new ObserverState(observer), this::closedException).thenApply((registration) -> {
 			mailbox().execute(this::readIfNeeded);
 			return registration;
 		});
@@ -211,7 +211,7 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	 * Reads the leadership.
 	 */
 	CompletableFuture<Leadership> read() {
-		return lane()
+		return operations()
 			.query(new ElectionMessages.Info(id()), ReadConsistency.LINEARIZABLE, ElectionMessages.Leadership.class)
 			.thenApply(Leaderships::of);
 	}
@@ -255,7 +255,7 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 		switch (state) {
 			case CONNECTED -> {
 				this.sessionId = id;
-				this.candidacies.comeBack();
+				this.candidacies.campaignAgain();
 				this.feed.onState(state);
 				if (this.stale) {
 					readIfNeeded();
@@ -279,7 +279,7 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 		this.events++;
 		this.known = null;
 		ElectionMessages.Leadership old = this.last;
-		for (ListenerSet.Entry<Observation> entry : this.feed.listeners().entries()) {
+		for (ListenerSet.Entry<ObserverState> entry : this.feed.listeners().entries()) {
 			if (entry.listener().doubt() && old != null) {
 				tell(entry, LeadershipEvent.Type.SUSPENDED, isOwn(old) ? Leaderships.leaderless(old) : present(old));
 			}
@@ -310,7 +310,7 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	private void readIfNeeded() {
 		forgetUnlessWanted();
 		boolean wanted = !this.candidacies.isEmpty() && (this.known == null || this.stale);
-		for (ListenerSet.Entry<Observation> entry : this.feed.listeners().entries()) {
+		for (ListenerSet.Entry<ObserverState> entry : this.feed.listeners().entries()) {
 			wanted |= !entry.listener().isCurrent();
 		}
 		if (!wanted || this.reading || isClosed()) {
@@ -350,7 +350,7 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 			return;
 		}
 		Leadership presented = present(leadership);
-		for (ListenerSet.Entry<Observation> entry : this.feed.listeners().entries()) {
+		for (ListenerSet.Entry<ObserverState> entry : this.feed.listeners().entries()) {
 			if (!same || !entry.listener().isCurrent()) {
 				tell(entry, entry.listener().known(), presented);
 			}
@@ -370,9 +370,9 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 		return leadership.leaderSession() != 0 && leadership.leaderSession() == this.sessionId;
 	}
 
-	private void tell(ListenerSet.Entry<Observation> entry, LeadershipEvent.Type type, Leadership leadership) {
+	private void tell(ListenerSet.Entry<ObserverState> entry, LeadershipEvent.Type type, Leadership leadership) {
 		LeadershipEvent event = new LeadershipEvent(name(), type, leadership);
-		Consumer<Observation> call = (observation) -> observation.observer().onEvent(event);
+		Consumer<ObserverState> call = (observation) -> observation.observer().onEvent(event);
 		if (entry.listener().isNews(type, leadership)) {
 			entry.call(call);
 		}

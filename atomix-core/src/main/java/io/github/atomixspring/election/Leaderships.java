@@ -19,7 +19,7 @@ package io.github.atomixspring.election;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 
 /**
- * Makes what users see of what the cluster tells.
+ * Converts the messages of the cluster into the {@link Leadership} of the API.
  */
 final class Leaderships {
 

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class GroupCalls implements AsyncDistributedGroup {
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final GroupProxy group;
 
@@ -43,12 +43,12 @@ final class GroupCalls implements AsyncDistributedGroup {
 
 	/**
 	 * Creates the operations.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 * @param group the group, which has its state in a mailbox
 	 * @param watch the view that is kept by events
 	 */
-	GroupCalls(OperationChannel lane, GroupProxy group, GroupWatch watch, GroupOptions options) {
-		this.lane = lane;
+	GroupCalls(OperationChannel operations, GroupProxy group, GroupWatch watch, GroupOptions options) {
+		this.operations = operations;
 		this.group = group;
 		this.watch = watch;
 		this.consistency = options.readConsistency();
@@ -61,7 +61,7 @@ final class GroupCalls implements AsyncDistributedGroup {
 
 	@Override
 	public CompletableFuture<LocalGroupMember> join(Map<String, String> metadata) {
-		return join(this.lane.session().scheduler().randomUuid().toString(), false, metadata);
+		return join(this.operations.session().scheduler().randomUuid().toString(), false, metadata);
 	}
 
 	@Override
@@ -77,8 +77,8 @@ final class GroupCalls implements AsyncDistributedGroup {
 	private CompletableFuture<LocalGroupMember> join(String id, boolean persistent, Map<String, String> metadata) {
 		Objects.requireNonNull(metadata, "'metadata' must not be null");
 		Map<String, String> copy = Map.copyOf(metadata);
-		return this.lane
-			.expose(this.lane.pass(this.watch::begin).thenCompose((nothing) -> this.group.enter(id, persistent, copy)));
+		return this.operations.expose(this.operations.pass(this.watch::begin)
+			.thenCompose((nothing) -> this.group.enter(id, persistent, copy)));
 	}
 
 	@Override
@@ -88,23 +88,24 @@ final class GroupCalls implements AsyncDistributedGroup {
 
 	@Override
 	public CompletableFuture<List<GroupMember>> members(ReadConsistency consistency) {
-		return this.lane.expose(read(null, consistency).thenApply(Members::of));
+		return this.operations.expose(read(null, consistency).thenApply(Members::of));
 	}
 
 	@Override
 	public CompletableFuture<Optional<GroupMember>> member(String id) {
-		return this.lane.expose(read(Members.check(id), this.consistency)
+		return this.operations.expose(read(Members.check(id), this.consistency)
 			.thenApply((state) -> state.members().stream().findFirst().map(Members::of)));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> remove(String id) {
-		return this.lane.expose(this.lane.flag(new GroupMessages.Remove(this.lane.id(), Members.check(id))));
+		return this.operations
+			.expose(this.operations.flag(new GroupMessages.Remove(this.operations.id(), Members.check(id))));
 	}
 
 	@Override
 	public CompletableFuture<Optional<GroupMember>> leader() {
-		return this.lane.expose(read(null, this.consistency).thenApply((state) -> {
+		return this.operations.expose(read(null, this.consistency).thenApply((state) -> {
 			String leader = state.leader().member();
 			return state.members().stream().filter((member) -> member.id().equals(leader)).findFirst().map(Members::of);
 		}));
@@ -113,40 +114,42 @@ final class GroupCalls implements AsyncDistributedGroup {
 	@Override
 	public CompletableFuture<GroupLeadership> leadership() {
 		// One member that cannot be there: the leadership is part of every answer.
-		return this.lane.expose(read("", this.consistency).thenApply(Members::leadership));
+		return this.operations.expose(read("", this.consistency).thenApply(Members::leadership));
 	}
 
 	private CompletableFuture<GroupMessages.State> read(@Nullable String member, ReadConsistency consistency) {
-		return this.lane.query(new GroupMessages.Info(this.lane.id(), member), consistency, GroupMessages.State.class);
+		return this.operations.query(new GroupMessages.Info(this.operations.id(), member), consistency,
+				GroupMessages.State.class);
 	}
 
 	@Override
 	public CompletableFuture<GroupPartitions> partitions(int partitions, int replicas) {
 		PartitionTable.check(partitions, replicas);
-		PartitionsProxy opened = new PartitionsProxy(this.lane.id().name(), partitions, replicas, this.lane.session());
-		return this.lane.expose(this.lane.pass(() -> this.watch.addViewer(opened::accept))
+		PartitionsProxy opened = new PartitionsProxy(this.operations.id().name(), partitions, replicas,
+				this.operations.session());
+		return this.operations.expose(this.operations.pass(() -> this.watch.addViewer(opened::accept))
 			.thenCompose(opened::opened)
 			.thenApply((nothing) -> opened));
 	}
 
 	@Override
 	public CompletableFuture<GroupView> view() {
-		return this.lane.expose((this.watch.isLoaded() && !this.group.isClosed())
+		return this.operations.expose((this.watch.isLoaded() && !this.group.isClosed())
 				? CompletableFuture.completedFuture(this.watch.known().view())
-				: this.lane.pass(this.watch::begin).thenApply((nothing) -> this.watch.known().view()));
+				: this.operations.pass(this.watch::begin).thenApply((nothing) -> this.watch.known().view()));
 	}
 
 	@Override
 	public CompletableFuture<Registration> addListener(GroupListener listener) {
 		Objects.requireNonNull(listener, "'listener' must not be null");
-		return this.lane.expose(this.lane.pass(() -> this.watch.add(listener)));
+		return this.operations.expose(this.operations.pass(() -> this.watch.add(listener)));
 	}
 
 	@Override
 	public CompletableFuture<Registration> addLeaderListener(GroupLeaderListener listener) {
 		Objects.requireNonNull(listener, "'listener' must not be null");
-		return this.lane
-			.expose(this.lane.pass(this.watch::begin).thenCompose((nothing) -> this.group.listen(listener)));
+		return this.operations
+			.expose(this.operations.pass(this.watch::begin).thenCompose((nothing) -> this.group.listen(listener)));
 	}
 
 }

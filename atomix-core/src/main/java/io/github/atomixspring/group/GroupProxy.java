@@ -61,11 +61,11 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 	GroupProxy(PrimitiveSession session, String name, GroupOptions options, Runnable onClose) {
 		super(session, PrimitiveType.GROUP, name, configuration(options), onClose);
 		this.watch = new GroupWatch(session, id(), mailbox(), this, this::closedException);
-		this.members = new LocalMembers(session, id(), mailbox(), lane(), this.watch, this::leadershipChanged);
+		this.members = new LocalMembers(session, id(), mailbox(), operations(), this.watch, this::leadershipChanged);
 		this.sender = new GroupSender(session, id(), mailbox());
 		this.leaderListeners = new LeaderListeners(session, name);
-		this.calls = new GroupCalls(lane(), this, this.watch, options);
-		this.async = new GroupCalls(lane().forUsers(), this, this.watch, options);
+		this.calls = new GroupCalls(operations(), this, this.watch, options);
+		this.async = new GroupCalls(operations().forUsers(), this, this.watch, options);
 	}
 
 	private static List<Setting> configuration(GroupOptions options) {
@@ -174,7 +174,7 @@ final class GroupProxy extends AbstractPrimitive implements DistributedGroup, Gr
 		Objects.requireNonNull(channel, "'channel' must not be null");
 		Objects.requireNonNull(options, "'options' must not be null");
 		checkOpen();
-		return new ProducerProxy<>(lane(), this.sender, channel, options);
+		return new ProducerProxy<>(operations(), this.sender, channel, options);
 	}
 
 	@Override

@@ -25,8 +25,8 @@ import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The wish of this node to be a member. All but what is volatile is touched in the
- * mailbox only.
+ * A member that this node keeps in a group, across its sessions. All but what is volatile
+ * is touched in the mailbox only.
  */
 final class JoinedMember implements LocalGroupMember {
 

@@ -32,7 +32,7 @@ import io.github.atomixspring.internal.protocol.GroupMessages.Joined;
 import io.github.atomixspring.internal.protocol.GroupMessages.Member;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.Cleanup;
+import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
@@ -70,7 +70,7 @@ final class LocalMembers {
 
 	private final Runnable onEntered;
 
-	private final Cleanup cleanup;
+	private final RetryingCleanup cleanup;
 
 	private final Map<String, JoinedMember> members = new LinkedHashMap<>();
 
@@ -93,7 +93,7 @@ final class LocalMembers {
 		this.gate = gate;
 		this.watch = watch;
 		this.onEntered = onEntered;
-		this.cleanup = new Cleanup(session, mailbox);
+		this.cleanup = new RetryingCleanup(session, mailbox);
 	}
 
 	boolean contains(String member) {

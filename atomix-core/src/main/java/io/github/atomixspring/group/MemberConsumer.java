@@ -22,8 +22,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.GroupMessages.Outcome;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.proxy.Cleanup;
 import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +56,7 @@ final class MemberConsumer<T, R> {
 
 	private final SerialExecutor mailbox;
 
-	private final Cleanup cleanup;
+	private final RetryingCleanup cleanup;
 
 	private final Executor executor;
 
@@ -77,7 +77,7 @@ final class MemberConsumer<T, R> {
 	 * @param session the session of the node
 	 */
 	MemberConsumer(PrimitiveId group, String member, GroupChannel<T, R> channel, GroupMessageHandler<T, R> handler,
-			SerialExecutor mailbox, Cleanup cleanup, PrimitiveSession session) {
+			SerialExecutor mailbox, RetryingCleanup cleanup, PrimitiveSession session) {
 		this.group = group;
 		this.member = member;
 		this.channel = channel.name();

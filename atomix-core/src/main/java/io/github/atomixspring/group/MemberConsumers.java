@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.proxy.Cleanup;
+import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
@@ -42,7 +42,7 @@ final class MemberConsumers {
 
 	private final SerialExecutor mailbox;
 
-	private final Cleanup cleanup;
+	private final RetryingCleanup cleanup;
 
 	private final String member;
 
@@ -58,7 +58,7 @@ final class MemberConsumers {
 		this.session = session;
 		this.group = group;
 		this.mailbox = mailbox;
-		this.cleanup = new Cleanup(session, mailbox);
+		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.member = member;
 	}
 

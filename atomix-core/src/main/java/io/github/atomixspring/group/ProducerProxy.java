@@ -37,7 +37,7 @@ import io.github.atomixspring.internal.proxy.Wait;
  */
 final class ProducerProxy<T, R> implements GroupProducer<T, R> {
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final GroupSender sender;
 
@@ -51,22 +51,23 @@ final class ProducerProxy<T, R> implements GroupProducer<T, R> {
 
 	/**
 	 * Creates a producer.
-	 * @param lane the way of the group to the cluster
+	 * @param operations the way of the group to the cluster
 	 * @param sender sends messages
 	 */
-	ProducerProxy(OperationChannel lane, GroupSender sender, GroupChannel<T, R> channel, ProducerOptions options) {
-		this.lane = lane;
+	ProducerProxy(OperationChannel operations, GroupSender sender, GroupChannel<T, R> channel,
+			ProducerOptions options) {
+		this.operations = operations;
 		this.sender = sender;
 		this.channel = channel.name();
 		this.options = options;
-		String where = "channel '" + this.channel + "' of the group '" + lane.id().name() + "'";
-		this.messages = new Encoding<>(channel.messageCodec(), "a message of the " + where, lane.session());
-		this.replies = new Encoding<>(channel.replyCodec(), "a reply of the " + where, lane.session());
+		String where = "channel '" + this.channel + "' of the group '" + operations.id().name() + "'";
+		this.messages = new Encoding<>(channel.messageCodec(), "a message of the " + where, operations.session());
+		this.replies = new Encoding<>(channel.replyCodec(), "a reply of the " + where, operations.session());
 	}
 
 	@Override
 	public GroupReplies<R> send(T message) {
-		return replies(this.lane.session().await(submit(message, new CompletableFuture<>())));
+		return replies(this.operations.session().await(submit(message, new CompletableFuture<>())));
 	}
 
 	@Override
@@ -77,7 +78,7 @@ final class ProducerProxy<T, R> implements GroupProducer<T, R> {
 	private CompletableFuture<GroupReplies<R>> sendAsync(T message) {
 		CompletableFuture<Wait<Sent>> wait = new CompletableFuture<>();
 		// Decoded behind the exposed future: codecs are code of users.
-		CompletableFuture<GroupReplies<R>> exposed = this.lane.session()
+		CompletableFuture<GroupReplies<R>> exposed = this.operations.session()
 			.expose(submit(message, wait))
 			.thenApply(this::replies);
 		exposed.whenComplete((replies, ex) -> {
@@ -91,9 +92,9 @@ final class ProducerProxy<T, R> implements GroupProducer<T, R> {
 	private CompletableFuture<Sent> submit(T message, CompletableFuture<Wait<Sent>> started) {
 		byte[] content = this.messages.encode(Objects.requireNonNull(message, "'message' must not be null"));
 		if (this.options.execution() == Execution.ASYNC) {
-			return this.lane.pass(() -> this.sender.send(this.channel, this.options, content));
+			return this.operations.pass(() -> this.sender.send(this.channel, this.options, content));
 		}
-		return this.lane.pass(() -> {
+		return this.operations.pass(() -> {
 			Wait<Sent> wait = this.sender.begin(this.channel, this.options, content);
 			started.complete(wait);
 			return wait.outcome();
@@ -120,7 +121,8 @@ final class ProducerProxy<T, R> implements GroupProducer<T, R> {
 				&& this.options.execution() == Execution.REQUEST_REPLY;
 		if (!failed.isEmpty() && !partly) {
 			throw new MessageFailedException("A message of the channel '" + this.channel + "' of the group '"
-					+ this.lane.id().name() + "' failed at " + failed + ": they are gone or could not do it", failed);
+					+ this.operations.id().name() + "' failed at " + failed + ": they are gone or could not do it",
+					failed);
 		}
 		return new GroupReplies<>(replied, acknowledged, failed);
 	}

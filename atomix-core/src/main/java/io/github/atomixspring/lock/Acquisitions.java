@@ -29,7 +29,7 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.Cleanup;
+import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
@@ -52,7 +52,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	private static final int LEASE_MARGIN = 20;
 
-	private static final int QUESTIONS_PER_LEASE = 4;
+	private static final int CHECKS_PER_LEASE = 4;
 
 	private static final long MIN_PAUSE = 100;
 
@@ -62,7 +62,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 
 	private final SerialExecutor mailbox;
 
-	private final Cleanup cleanup;
+	private final RetryingCleanup cleanup;
 
 	private final WaitList<Grant> waits;
 
@@ -95,7 +95,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
-		this.cleanup = new Cleanup(session, mailbox);
+		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.waits = new WaitList<>(session, id, mailbox, this);
 		this.clock = clock;
 		this.lossHandler = lossHandler;
@@ -143,7 +143,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		Lease lease = this.leases.get(number);
 		if (lease != null) {
 			lease.notGrantedBefore(sent);
-			long pause = Math.max(lease.millis() / QUESTIONS_PER_LEASE, MIN_PAUSE);
+			long pause = Math.max(lease.millis() / CHECKS_PER_LEASE, MIN_PAUSE);
 			lease.timer(this.session.schedule(Duration.ofMillis(pause),
 					() -> this.mailbox.execute(() -> this.waits.ask(number))));
 		}

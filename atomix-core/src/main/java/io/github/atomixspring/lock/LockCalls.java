@@ -34,17 +34,17 @@ import io.github.atomixspring.primitive.ReadConsistency;
  */
 final class LockCalls implements AsyncDistributedLock {
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final LockProxy lock;
 
 	/**
 	 * Creates the operations.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 * @param lock the lock, which has the acquisitions
 	 */
-	LockCalls(OperationChannel lane, LockProxy lock) {
-		this.lane = lane;
+	LockCalls(OperationChannel operations, LockProxy lock) {
+		this.operations = operations;
 		this.lock = lock;
 	}
 
@@ -106,14 +106,15 @@ final class LockCalls implements AsyncDistributedLock {
 	}
 
 	private <T> CompletableFuture<T> info(Function<LockMessages.State, T> part) {
-		return this.lane.expose(this.lane
-			.query(new LockMessages.Info(this.lane.id()), ReadConsistency.LINEARIZABLE, LockMessages.State.class)
+		return this.operations.expose(this.operations
+			.query(new LockMessages.Info(this.operations.id()), ReadConsistency.LINEARIZABLE, LockMessages.State.class)
 			.thenApply(part));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> forceUnlock(long fencingToken) {
-		return this.lane.expose(this.lane.flag(new LockMessages.ForceRelease(this.lane.id(), fencingToken)));
+		return this.operations
+			.expose(this.operations.flag(new LockMessages.ForceRelease(this.operations.id(), fencingToken)));
 	}
 
 }

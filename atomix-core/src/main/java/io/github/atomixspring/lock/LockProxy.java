@@ -64,8 +64,8 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 		this.listeners = new ListenerSet<>(session, "lock '" + name + "'");
 		this.acquisitions = new Acquisitions(session, id(), mailbox(), clock,
 				(grant) -> this.listeners.forEach((listener) -> listener.onLost(name, grant.token())));
-		this.calls = new LockCalls(lane(), this);
-		this.async = new LockCalls(lane().forUsers(), this);
+		this.calls = new LockCalls(operations(), this);
+		this.async = new LockCalls(operations().forUsers(), this);
 	}
 
 	@Override

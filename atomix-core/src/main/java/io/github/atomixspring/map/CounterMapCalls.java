@@ -41,18 +41,18 @@ import org.jspecify.annotations.Nullable;
  */
 final class CounterMapCalls<K> implements AsyncDistributedCounterMap<K> {
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final MapCalls<K, Long> map;
 
 	/**
 	 * Creates the operations.
 	 * @param map the operations of a map
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 */
-	CounterMapCalls(MapCalls<K, Long> map, OperationChannel lane) {
-		this.lane = lane;
-		this.map = new MapCalls<>(map, lane);
+	CounterMapCalls(MapCalls<K, Long> map, OperationChannel operations) {
+		this.operations = operations;
+		this.map = new MapCalls<>(map, operations);
 	}
 
 	@Override
@@ -62,7 +62,7 @@ final class CounterMapCalls<K> implements AsyncDistributedCounterMap<K> {
 
 	@Override
 	public CompletableFuture<Long> get(K key, ReadConsistency consistency) {
-		return this.lane
+		return this.operations
 			.expose(this.map.read(key, consistency).thenApply((found) -> found.map(Versioned::value).orElse(0L)));
 	}
 
@@ -92,7 +92,7 @@ final class CounterMapCalls<K> implements AsyncDistributedCounterMap<K> {
 	}
 
 	private CompletableFuture<Long> old(CompletableFuture<Updated> outcome) {
-		return this.lane.expose(outcome.thenApply((written) -> orZero(this.map.old(written))));
+		return this.operations.expose(outcome.thenApply((written) -> orZero(this.map.old(written))));
 	}
 
 	@Override
@@ -102,26 +102,27 @@ final class CounterMapCalls<K> implements AsyncDistributedCounterMap<K> {
 
 	@Override
 	public CompletableFuture<Boolean> replace(K key, long oldValue, long newValue) {
-		return count(key, (bytes) -> new CounterMapMessages.CompareAndSet(this.lane.id(), bytes, oldValue, newValue),
+		return count(key,
+				(bytes) -> new CounterMapMessages.CompareAndSet(this.operations.id(), bytes, oldValue, newValue),
 				LongMessages.Updated::updated);
 	}
 
 	@Override
 	public CompletableFuture<Long> addAndGet(K key, long delta) {
-		return count(key, (bytes) -> new CounterMapMessages.Add(this.lane.id(), bytes, delta),
+		return count(key, (bytes) -> new CounterMapMessages.Add(this.operations.id(), bytes, delta),
 				LongMessages.Updated::value);
 	}
 
 	@Override
 	public CompletableFuture<Long> getAndAdd(K key, long delta) {
-		return count(key, (bytes) -> new CounterMapMessages.Add(this.lane.id(), bytes, delta),
+		return count(key, (bytes) -> new CounterMapMessages.Add(this.operations.id(), bytes, delta),
 				LongMessages.Updated::old);
 	}
 
 	private <R> CompletableFuture<R> count(K key, Function<byte[], Command> command,
 			Function<LongMessages.Updated, R> result) {
-		return this.lane.expose(this.lane
-			.submit(KeyedCommand.of(this.lane.id(), this.map.encodeKey(key), command), LongMessages.Updated.class)
+		return this.operations.expose(this.operations
+			.submit(KeyedCommand.of(this.operations.id(), this.map.encodeKey(key), command), LongMessages.Updated.class)
 			.thenApply(result));
 	}
 

@@ -54,12 +54,12 @@ final class CounterMapProxy<K> extends AbstractPrimitive implements DistributedC
 	 */
 	CounterMapProxy(PrimitiveSession session, String name, CounterMapOptions<K> options, Runnable onClose) {
 		super(session, PrimitiveType.COUNTER_MAP, name, onClose);
-		this.map = new MapCalls<>(lane(), this.feed,
+		this.map = new MapCalls<>(operations(), this.feed,
 				new Encoding<>(options.keyCodec(), "a key of the map '" + name + "'", session),
 				new Encoding<>(CountCodec.INSTANCE, "a value of the map '" + name + "'", session), null,
 				MapOptions.of(options.keyCodec(), CountCodec.INSTANCE).withReadConsistency(options.readConsistency()));
-		this.calls = new CounterMapCalls<>(this.map, lane().blocking());
-		this.async = new CounterMapCalls<>(this.map, lane().forUsers());
+		this.calls = new CounterMapCalls<>(this.map, operations().blocking());
+		this.async = new CounterMapCalls<>(this.map, operations().forUsers());
 	}
 
 	@Override

@@ -76,7 +76,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	private static final int ENTRY_OVERHEAD = 16;
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final EventFeed<KeyedListener<MapListener<K, V>>> feed;
 
@@ -92,13 +92,13 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	/**
 	 * Creates the operations.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 * @param feed the listeners
 	 * @param caching the near cache, or null if there is none
 	 */
-	MapCalls(OperationChannel lane, EventFeed<KeyedListener<MapListener<K, V>>> feed, Encoding<K> keys,
+	MapCalls(OperationChannel operations, EventFeed<KeyedListener<MapListener<K, V>>> feed, Encoding<K> keys,
 			Encoding<V> values, @Nullable NearCaching<K> caching, MapOptions<K, V> options) {
-		this.lane = lane;
+		this.operations = operations;
 		this.feed = feed;
 		this.keys = keys;
 		this.values = values;
@@ -108,12 +108,12 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	/**
-	 * Creates the operations of the same map for another lane.
+	 * Creates the operations of the same map for another channel.
 	 * @param calls the operations that there are
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 */
-	MapCalls(MapCalls<K, V> calls, OperationChannel lane) {
-		this.lane = lane;
+	MapCalls(MapCalls<K, V> calls, OperationChannel operations) {
+		this.operations = operations;
 		this.feed = calls.feed;
 		this.keys = calls.keys;
 		this.values = calls.values;
@@ -133,13 +133,14 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	/**
-	 * Returns the lane for a query. A near cache that could not be filled before is now.
+	 * Returns the channel for a query. A near cache that could not be filled before is
+	 * now.
 	 */
 	final OperationChannel reading() {
 		if (this.caching != null) {
 			this.caching.start();
 		}
-		return this.lane;
+		return this.operations;
 	}
 
 	final Encoding<K> keys() {
@@ -210,8 +211,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	private CompletableFuture<Result.Entries> fetch(List<KeyForm> forms, ReadConsistency howFresh) {
-		return reading().query(new MapMessages.Get(this.lane.id(), KeyForms.bytes(forms), KeyForms.of(forms)), howFresh,
-				Result.Entries.class);
+		return reading().query(new MapMessages.Get(this.operations.id(), KeyForms.bytes(forms), KeyForms.of(forms)),
+				howFresh, Result.Entries.class);
 	}
 
 	/**
@@ -231,7 +232,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	@Override
 	public CompletableFuture<@Nullable V> get(K key, ReadConsistency consistency) {
-		return this.lane.expose(read(key, consistency).thenApply((found) -> found.map(Versioned::value).orElse(null)));
+		return this.operations
+			.expose(read(key, consistency).thenApply((found) -> found.map(Versioned::value).orElse(null)));
 	}
 
 	@Override
@@ -241,7 +243,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	@Override
 	public CompletableFuture<Optional<Versioned<V>>> getVersioned(K key, ReadConsistency consistency) {
-		return this.lane.expose(read(key, consistency));
+		return this.operations.expose(read(key, consistency));
 	}
 
 	@Override
@@ -253,12 +255,12 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	public CompletableFuture<Map<K, V>> getAll(Collection<? extends K> keys, ReadConsistency consistency) {
 		Objects.requireNonNull(keys, "'keys' must not be null");
 		Objects.requireNonNull(consistency, "'consistency' must not be null");
-		return this.lane.expose(new KeyedRead(consistency, keys).next(0));
+		return this.operations.expose(new KeyedRead(consistency, keys).next(0));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> containsKey(K key) {
-		return this.lane.expose(find(key, this.consistency).thenApply(Optional::isPresent));
+		return this.operations.expose(find(key, this.consistency).thenApply(Optional::isPresent));
 	}
 
 	/**
@@ -274,9 +276,10 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	@Override
 	public CompletableFuture<Boolean> containsValue(V value) {
 		byte[] encoded = encodeValue(value);
-		return this.lane.expose(reading().flag(new MapMessages.ContainsValue(this.lane.id(), encoded), this.consistency)
-			.thenCompose((found) -> (found || this.values.isExact()) ? CompletableFuture.completedFuture(found)
-					: containsAlike(expect(value), null)));
+		return this.operations
+			.expose(reading().flag(new MapMessages.ContainsValue(this.operations.id(), encoded), this.consistency)
+				.thenCompose((found) -> (found || this.values.isExact()) ? CompletableFuture.completedFuture(found)
+						: containsAlike(expect(value), null)));
 	}
 
 	private CompletableFuture<Boolean> containsAlike(ExpectedValue value, byte @Nullable [] after) {
@@ -289,16 +292,16 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	@Override
 	public CompletableFuture<Integer> size() {
-		return this.lane.expose(count());
+		return this.operations.expose(count());
 	}
 
 	@Override
 	public CompletableFuture<Boolean> isEmpty() {
-		return this.lane.expose(count().thenApply((size) -> size == 0));
+		return this.operations.expose(count().thenApply((size) -> size == 0));
 	}
 
 	private CompletableFuture<Integer> count() {
-		return reading().size(new MapMessages.Size(this.lane.id()), this.consistency);
+		return reading().size(new MapMessages.Size(this.operations.id()), this.consistency);
 	}
 
 	/**
@@ -308,7 +311,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	 * @return the encoded entries; none after the last page
 	 */
 	final CompletableFuture<List<KeyValue>> page(byte @Nullable [] after, ReadConsistency howFresh) {
-		return reading().entries(new MapMessages.Page(this.lane.id(), after, PAGE_ENTRIES), howFresh);
+		return reading().entries(new MapMessages.Page(this.operations.id(), after, PAGE_ENTRIES), howFresh);
 	}
 
 	@Override
@@ -337,7 +340,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	private CompletableFuture<@Nullable V> exposeOld(CompletableFuture<Updated> outcome) {
-		return this.lane.expose(outcome.thenApply(this::old));
+		return this.operations.expose(outcome.thenApply(this::old));
 	}
 
 	@Override
@@ -351,7 +354,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	private CompletableFuture<@Nullable V> exposeReplaced(CompletableFuture<Updated> outcome) {
-		return this.lane.expose(outcome.thenApply((replaced) -> replaced.updated() ? old(replaced) : null));
+		return this.operations.expose(outcome.thenApply((replaced) -> replaced.updated() ? old(replaced) : null));
 	}
 
 	@Override
@@ -370,7 +373,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	private CompletableFuture<Boolean> exposeUpdated(CompletableFuture<Updated> outcome) {
-		return this.lane.expose(outcome.thenApply(Updated::updated));
+		return this.operations.expose(outcome.thenApply(Updated::updated));
 	}
 
 	/**
@@ -451,12 +454,13 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	private CompletableFuture<Updated> update(EncodedKey key, byte @Nullable [] value, long timeToLive,
 			Condition condition) {
-		return this.lane.submit(KeyedCommand.of(this.lane.id(), key, (bytes) -> new MapMessages.Update(this.lane.id(),
-				bytes, value, timeToLive, condition, condition.kind() <= Condition.PRESENT)), Updated.class);
+		return this.operations
+			.submit(KeyedCommand.of(this.operations.id(), key, (bytes) -> new MapMessages.Update(this.operations.id(),
+					bytes, value, timeToLive, condition, condition.kind() <= Condition.PRESENT)), Updated.class);
 	}
 
 	final Command unconditional(byte[] key, byte @Nullable [] value, long timeToLive) {
-		return new MapMessages.Update(this.lane.id(), key, value,
+		return new MapMessages.Update(this.operations.id(), key, value,
 				(timeToLive != 0) ? timeToLive : this.defaultTimeToLive, Condition.always(), false);
 	}
 
@@ -490,12 +494,11 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 			}
 			parts.get(parts.size() - 1).add(key, value);
 		}
-		return this.lane
-			.expose(allOf(parts.stream()
-				.map((part) -> this.lane.submit(KeyedCommand.of(this.lane.id(), part.keys(),
-						(keyBytes) -> new MapMessages.PutAll(this.lane.id(), part.entries(keyBytes), timeToLive)),
-						Result.Done.class))
-				.toList()));
+		return this.operations.expose(allOf(parts.stream()
+			.map((part) -> this.operations.submit(KeyedCommand.of(this.operations.id(), part.keys(),
+					(keyBytes) -> new MapMessages.PutAll(this.operations.id(), part.entries(keyBytes), timeToLive)),
+					Result.Done.class))
+			.toList()));
 	}
 
 	/**
@@ -507,19 +510,17 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		return (parts.size() <= 1) ? all : all.exceptionallyCompose((failure) -> {
 			Throwable cause = AtomixException.unwrap(failure);
 			boolean none = parts.stream().allMatch((part) -> part.isCompletedExceptionally());
-			return CompletableFuture
-				.failedFuture(
-						(none && !(cause instanceof UnknownOutcomeException)) ? cause
-								: new UnknownOutcomeException("putAll", "Of the " + parts.size()
-										+ " parts of a putAll on '" + this.lane.id().name() + "' not all were written",
-										cause));
+			return CompletableFuture.failedFuture((none && !(cause instanceof UnknownOutcomeException)) ? cause
+					: new UnknownOutcomeException("putAll", "Of the " + parts.size() + " parts of a putAll on '"
+							+ this.operations.id().name() + "' not all were written", cause));
 		});
 	}
 
 	@Override
 	public CompletableFuture<Void> clear() {
-		return this.lane.expose(
-				this.lane.submit(new MapMessages.Clear(this.lane.id()), Result.Done.class).thenApply((done) -> null));
+		return this.operations
+			.expose(this.operations.submit(new MapMessages.Clear(this.operations.id()), Result.Done.class)
+				.thenApply((done) -> null));
 	}
 
 	@Override
@@ -547,8 +548,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	private CompletableFuture<@Nullable V> update(K key, MapFunction<V> function) {
 		EncodedKey encoded = encodeKey(key);
-		Executor executor = this.lane.session().callbackExecutor();
-		return this.lane.expose(read(key, ReadConsistency.LINEARIZABLE).thenComposeAsync((old) -> update(encoded,
+		Executor executor = this.operations.session().callbackExecutor();
+		return this.operations.expose(read(key, ReadConsistency.LINEARIZABLE).thenComposeAsync((old) -> update(encoded,
 				old.map(Versioned::value).orElse(null), old.map(Versioned::version).orElse(0L), function, executor),
 				executor));
 	}
@@ -566,12 +567,12 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	@Override
 	public CompletableFuture<Registration> addListener(MapListener<K, V> listener) {
-		return this.lane.expose(this.lane.listen(this.feed, new KeyedListener<>(listener, null)));
+		return this.operations.expose(this.operations.listen(this.feed, new KeyedListener<>(listener, null)));
 	}
 
 	@Override
 	public CompletableFuture<Registration> addListener(K key, MapListener<K, V> listener) {
-		return this.lane.expose(this.lane.listen(this.feed, new KeyedListener<>(listener, encodeKey(key))));
+		return this.operations.expose(this.operations.listen(this.feed, new KeyedListener<>(listener, encodeKey(key))));
 	}
 
 	/**
@@ -584,7 +585,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 			case Event.EntryChanged.EXPIRED -> MapEvent.Type.EXPIRED;
 			default -> MapEvent.Type.REMOVED;
 		};
-		return new MapEvent<>(this.lane.id().name(), type, this.keys.decodeKey(changed.key()),
+		return new MapEvent<>(this.operations.id().name(), type, this.keys.decodeKey(changed.key()),
 				this.values.decodeNullable(changed.old()), this.values.decodeNullable(changed.value()),
 				changed.version());
 	}

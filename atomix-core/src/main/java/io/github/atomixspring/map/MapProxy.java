@@ -84,8 +84,8 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 		this.keys = new Encoding<>(options.keyCodec(), "a key of the map '" + name + "'", session);
 		this.values = new Encoding<>(options.valueCodec(), "a value of the map '" + name + "'", session);
 		this.caching = (options.nearCacheEntries() > 0) ? newCaching(options) : null;
-		this.calls = new MapCalls<>(lane().blocking(), this.feed, this.keys, this.values, this.caching, options);
-		this.async = new MapCalls<>(this.calls, lane().forUsers());
+		this.calls = new MapCalls<>(operations().blocking(), this.feed, this.keys, this.values, this.caching, options);
+		this.async = new MapCalls<>(this.calls, operations().forUsers());
 		this.views = new MapViews<>(this, this.calls);
 	}
 
@@ -98,7 +98,7 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 		NearCache<K> cache = new NearCache<>(this.keys, Codecs.isExact(options.keyCodec()), options.nearCacheEntries(),
 				session()::isCaughtUp);
 		return new NearCaching<>(cache,
-				new CacheLoader(cache, (after) -> lane()
+				new CacheLoader(cache, (after) -> operations()
 					.entries(new MapMessages.Page(id(), after, MapCalls.PAGE_ENTRIES), ReadConsistency.LINEARIZABLE),
 						session(), mailbox()),
 				this::keep);
@@ -113,7 +113,7 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 	}
 
 	private CompletableFuture<Void> keep(Runnable keeper) {
-		return lane().pass(() -> {
+		return operations().pass(() -> {
 			mailbox().execute(() -> this.feed.keep(keeper));
 			return CompletableFuture.completedFuture(null);
 		});

@@ -40,56 +40,56 @@ import org.jspecify.annotations.Nullable;
  */
 final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistributedNavigableMap<K, V> {
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	/**
 	 * Creates the operations.
 	 * @param calls the operations of the same map for the blocking API
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 */
-	NavigableMapCalls(MapCalls<K, V> calls, OperationChannel lane) {
-		super(calls, lane);
-		this.lane = lane;
+	NavigableMapCalls(MapCalls<K, V> calls, OperationChannel operations) {
+		super(calls, operations);
+		this.operations = operations;
 	}
 
 	@Override
 	public CompletableFuture<Map.@Nullable Entry<K, V>> firstEntry() {
-		return this.lane.expose(edge(Range.ALL, false));
+		return this.operations.expose(edge(Range.ALL, false));
 	}
 
 	@Override
 	public CompletableFuture<Map.@Nullable Entry<K, V>> lastEntry() {
-		return this.lane.expose(edge(Range.ALL, true));
+		return this.operations.expose(edge(Range.ALL, true));
 	}
 
 	@Override
 	public CompletableFuture<Map.@Nullable Entry<K, V>> lowerEntry(K key) {
-		return this.lane.expose(near(Range.ALL, key, false, true));
+		return this.operations.expose(near(Range.ALL, key, false, true));
 	}
 
 	@Override
 	public CompletableFuture<Map.@Nullable Entry<K, V>> floorEntry(K key) {
-		return this.lane.expose(near(Range.ALL, key, true, true));
+		return this.operations.expose(near(Range.ALL, key, true, true));
 	}
 
 	@Override
 	public CompletableFuture<Map.@Nullable Entry<K, V>> ceilingEntry(K key) {
-		return this.lane.expose(near(Range.ALL, key, true, false));
+		return this.operations.expose(near(Range.ALL, key, true, false));
 	}
 
 	@Override
 	public CompletableFuture<Map.@Nullable Entry<K, V>> higherEntry(K key) {
-		return this.lane.expose(near(Range.ALL, key, false, false));
+		return this.operations.expose(near(Range.ALL, key, false, false));
 	}
 
 	@Override
 	public CompletableFuture<Map.@Nullable Entry<K, V>> pollFirstEntry() {
-		return this.lane.expose(poll(Range.ALL, false));
+		return this.operations.expose(poll(Range.ALL, false));
 	}
 
 	@Override
 	public CompletableFuture<Map.@Nullable Entry<K, V>> pollLastEntry() {
-		return this.lane.expose(poll(Range.ALL, true));
+		return this.operations.expose(poll(Range.ALL, true));
 	}
 
 	/**
@@ -133,12 +133,12 @@ final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistr
 	}
 
 	private CompletableFuture<List<KeyValue>> page(Range range, boolean descending, int limit) {
-		return reading().entries(new NavigableMapMessages.RangePage(this.lane.id(), range, descending, limit),
+		return reading().entries(new NavigableMapMessages.RangePage(this.operations.id(), range, descending, limit),
 				consistency());
 	}
 
 	CompletableFuture<Integer> size(Range range) {
-		return reading().size(new NavigableMapMessages.RangeSize(this.lane.id(), range), consistency());
+		return reading().size(new NavigableMapMessages.RangeSize(this.operations.id(), range), consistency());
 	}
 
 	/**
@@ -146,7 +146,8 @@ final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistr
 	 * @return the entry, or null if the range is empty
 	 */
 	CompletableFuture<Map.@Nullable Entry<K, V>> poll(Range range, boolean last) {
-		return this.lane.submit(new NavigableMapMessages.Poll(this.lane.id(), range, last), Result.Entries.class)
+		return this.operations
+			.submit(new NavigableMapMessages.Poll(this.operations.id(), range, last), Result.Entries.class)
 			.thenApply(Result.Entries::entries)
 			.thenApply((removed) -> Encoding.returned(
 					removed.stream().flatMap((entry) -> Stream.of(entry.key(), entry.value())).toList(),
@@ -154,7 +155,8 @@ final class NavigableMapCalls<K, V> extends MapCalls<K, V> implements AsyncDistr
 	}
 
 	CompletableFuture<Result.Done> clear(Range range) {
-		return this.lane.submit(new NavigableMapMessages.ClearRange(this.lane.id(), range), Result.Done.class);
+		return this.operations.submit(new NavigableMapMessages.ClearRange(this.operations.id(), range),
+				Result.Done.class);
 	}
 
 	private Map.@Nullable Entry<K, V> first(List<KeyValue> entries) {

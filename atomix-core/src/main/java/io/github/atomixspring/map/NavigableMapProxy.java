@@ -51,8 +51,8 @@ final class NavigableMapProxy<K, V> extends MapProxy<K, V> implements Distribute
 			Runnable onClose) {
 		super(session, PrimitiveType.NAVIGABLE_MAP, name, options, onClose);
 		this.order = keyCodec.comparator();
-		this.all = new RangeView<>(this, new NavigableMapCalls<>(calls(), lane().blocking()), Range.ALL, false);
-		this.async = new NavigableMapCalls<>(calls(), lane().forUsers());
+		this.all = new RangeView<>(this, new NavigableMapCalls<>(calls(), operations().blocking()), Range.ALL, false);
+		this.async = new NavigableMapCalls<>(calls(), operations().forUsers());
 	}
 
 	/**

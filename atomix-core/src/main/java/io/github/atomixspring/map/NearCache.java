@@ -208,8 +208,8 @@ final class NearCache<K> {
 			return present;
 		}
 		if (present == null && !this.contents.overflown && id instanceof ByteBuffer key
-				&& this.keys.isSpelledOtherwise(key.array())) {
-			// From now on, a key that is not here may be here in another spelling.
+				&& this.keys.hasOtherForms(key.array())) {
+			// From now on, a key that is not here may be here in another form.
 			this.contents.overflow();
 		}
 		Cell cell = new Cell(value, version);
@@ -389,7 +389,7 @@ final class NearCache<K> {
 		private final Map<Object, Cell> cells = new ConcurrentHashMap<>();
 
 		/**
-		 * The spellings in which keys of this node were found.
+		 * The forms in which keys of this node were found.
 		 */
 		private final Map<Object, Object> storedAs = new ConcurrentHashMap<>();
 

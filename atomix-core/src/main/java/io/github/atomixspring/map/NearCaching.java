@@ -24,8 +24,8 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.session.SessionState;
 
 /**
- * Keeps a near cache fed: what is missed empties it at once, and it is loaded again when
- * events come again.
+ * Keeps a near cache up to date: a missed event empties it at once, and it is loaded
+ * again when events come again.
  *
  * @param <K> the type of the keys
  */

@@ -46,7 +46,7 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 
 	private static final int PAGE_ENTRIES = 500;
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final EventFeed<PathListener<V>> feed;
 
@@ -56,11 +56,11 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 
 	/**
 	 * Creates the operations.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 */
-	TreeCalls(OperationChannel lane, EventFeed<PathListener<V>> feed, NodeValueCodec<V> values,
+	TreeCalls(OperationChannel operations, EventFeed<PathListener<V>> feed, NodeValueCodec<V> values,
 			TreeOptions<V> options) {
-		this.lane = lane;
+		this.operations = operations;
 		this.feed = feed;
 		this.values = values;
 		this.consistency = options.readConsistency();
@@ -99,8 +99,9 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 	@Override
 	public CompletableFuture<Optional<TreeNode<V>>> get(String path, ReadConsistency consistency) {
 		Objects.requireNonNull(consistency, "'consistency' must not be null");
-		return this.lane.expose(this.lane.entries(new TreeMessages.Get(this.lane.id(), node(path)), consistency)
-			.thenApply((entries) -> entries.stream().findFirst().map(this::toNode)));
+		return this.operations
+			.expose(this.operations.entries(new TreeMessages.Get(this.operations.id(), node(path)), consistency)
+				.thenApply((entries) -> entries.stream().findFirst().map(this::toNode)));
 	}
 
 	@Override
@@ -111,18 +112,18 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 	@Override
 	public CompletableFuture<Map<String, TreeNode<V>>> getChildren(String path, ReadConsistency consistency) {
 		Objects.requireNonNull(consistency, "'consistency' must not be null");
-		return this.lane.expose(children(nodeOrRoot(path), null, consistency, new LinkedHashMap<>()));
+		return this.operations.expose(children(nodeOrRoot(path), null, consistency, new LinkedHashMap<>()));
 	}
 
 	private CompletableFuture<Map<String, TreeNode<V>>> children(String path, @Nullable String after,
 			ReadConsistency consistency, Map<String, TreeNode<V>> found) {
-		return this.lane
-			.query(new TreeMessages.Children(this.lane.id(), path, after, PAGE_ENTRIES), consistency,
+		return this.operations
+			.query(new TreeMessages.Children(this.operations.id(), path, after, PAGE_ENTRIES), consistency,
 					TreeMessages.Listing.class)
 			.thenCompose((listing) -> {
 				if (!listing.exists()) {
 					throw new NoSuchPathException(
-							"There is no node " + path + " in the tree '" + this.lane.id().name() + "'");
+							"There is no node " + path + " in the tree '" + this.operations.id().name() + "'");
 				}
 				List<KeyValue> children = listing.children();
 				if (children.isEmpty()) {
@@ -184,7 +185,7 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 
 	private CompletableFuture<Boolean> replace(String path, @Nullable V oldValue, @Nullable V newValue,
 			long timeToLive) {
-		return this.lane.expose(this.values.expect(oldValue)
+		return this.operations.expose(this.values.expect(oldValue)
 			.write((condition) -> update(path, newValue, timeToLive, condition, false)
 				.thenApply((outcome) -> new Result.Updated(outcome.status() == Outcome.DONE, outcome.old(),
 						outcome.oldVersion(), outcome.version())))
@@ -208,8 +209,8 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 
 	private CompletableFuture<Outcome> update(String path, @Nullable V value, long timeToLive, Condition condition,
 			boolean recursive) {
-		return this.lane
-			.submit(new TreeMessages.Update(this.lane.id(), node(path), this.values.encode(value), timeToLive,
+		return this.operations
+			.submit(new TreeMessages.Update(this.operations.id(), node(path), this.values.encode(value), timeToLive,
 					condition, recursive), Outcome.class)
 			.thenApply((outcome) -> checked(path, outcome));
 	}
@@ -225,26 +226,27 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 	}
 
 	private CompletableFuture<Outcome> remove(String path, Condition condition) {
-		return this.lane.submit(new TreeMessages.Remove(this.lane.id(), node(path), condition), Outcome.class)
+		return this.operations
+			.submit(new TreeMessages.Remove(this.operations.id(), node(path), condition), Outcome.class)
 			.thenApply((outcome) -> checked(path, outcome));
 	}
 
 	private Outcome checked(String path, Outcome outcome) {
 		return switch (outcome.status()) {
-			case Outcome.NO_PARENT -> throw new NoSuchPathException(
-					"The node " + path + " of the tree '" + this.lane.id().name() + "' has no parent: create it first");
+			case Outcome.NO_PARENT -> throw new NoSuchPathException("The node " + path + " of the tree '"
+					+ this.operations.id().name() + "' has no parent: create it first");
 			case Outcome.HAS_CHILDREN -> throw new NodeHasChildrenException("The node " + path + " of the tree '"
-					+ this.lane.id().name() + "' has children: remove them first");
+					+ this.operations.id().name() + "' has children: remove them first");
 			default -> outcome;
 		};
 	}
 
 	private CompletableFuture<Boolean> isDone(CompletableFuture<Outcome> outcome) {
-		return this.lane.expose(outcome.thenApply((done) -> done.status() == Outcome.DONE));
+		return this.operations.expose(outcome.thenApply((done) -> done.status() == Outcome.DONE));
 	}
 
 	private CompletableFuture<Optional<TreeNode<V>>> old(String path, CompletableFuture<Outcome> unconditional) {
-		return this.lane.expose(unconditional.thenApply((outcome) -> {
+		return this.operations.expose(unconditional.thenApply((outcome) -> {
 			byte[] old = outcome.old();
 			return (old != null) ? Optional.of(new TreeNode<>(path,
 					Encoding.returned(List.of(old), () -> this.values.decode(old)), outcome.oldVersion()))
@@ -260,7 +262,8 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 	@Override
 	public CompletableFuture<Registration> addListener(String path, TreeListener<V> listener) {
 		Objects.requireNonNull(listener, "'listener' must not be null");
-		return this.lane.expose(this.lane.listen(this.feed, new PathListener<>(nodeOrRoot(path), listener)));
+		return this.operations
+			.expose(this.operations.listen(this.feed, new PathListener<>(nodeOrRoot(path), listener)));
 	}
 
 	/**

@@ -53,8 +53,8 @@ final class TreeProxy<V> extends AbstractPrimitive implements DistributedTree<V>
 	TreeProxy(PrimitiveSession session, String name, TreeOptions<V> options, Runnable onClose) {
 		super(session, PrimitiveType.TREE, name, onClose);
 		this.values = new NodeValueCodec<>(options.valueCodec(), name, session);
-		this.calls = new TreeCalls<>(lane().blocking(), this.feed, this.values, options);
-		this.async = new TreeCalls<>(lane().forUsers(), this.feed, this.values, options);
+		this.calls = new TreeCalls<>(operations().blocking(), this.feed, this.values, options);
+		this.async = new TreeCalls<>(operations().forUsers(), this.feed, this.values, options);
 	}
 
 	@Override

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Delivery {
 
-	private final Intake intake;
+	private final LocalConsumer localConsumer;
 
 	private final Assignment assignment;
 
@@ -44,10 +44,10 @@ final class Delivery {
 
 	private volatile boolean revoked;
 
-	private volatile @Nullable UnknownOutcomeException doubt;
+	private volatile @Nullable UnknownOutcomeException markOutcomeUnknown;
 
-	Delivery(Intake intake, Assignment assignment, byte[] content, long session) {
-		this.intake = intake;
+	Delivery(LocalConsumer localConsumer, Assignment assignment, byte[] content, long session) {
+		this.localConsumer = localConsumer;
 		this.assignment = assignment;
 		this.content = content;
 		this.session = session;
@@ -68,7 +68,7 @@ final class Delivery {
 	 */
 	CompletableFuture<Boolean> settle(Command command, Duration delay) {
 		if (this.settling.compareAndSet(false, true)) {
-			this.intake.settle(this, command, delay);
+			this.localConsumer.settle(this, command, delay);
 		}
 		return this.settled;
 	}
@@ -82,7 +82,7 @@ final class Delivery {
 	 * @return whether it is surely held
 	 */
 	boolean isHeld() {
-		return !this.revoked && !this.settled.isDone() && this.intake.isLive(this.session);
+		return !this.revoked && !this.settled.isDone() && this.localConsumer.isLive(this.session);
 	}
 
 	void revoke() {
@@ -94,12 +94,12 @@ final class Delivery {
 	 * Takes note that the command may have taken effect although its answer was lost.
 	 * @param unknown the exception that says so
 	 */
-	void doubt(UnknownOutcomeException unknown) {
-		this.doubt = unknown;
+	void markOutcomeUnknown(UnknownOutcomeException unknown) {
+		this.markOutcomeUnknown = unknown;
 	}
 
 	void settled(boolean taken) {
-		UnknownOutcomeException unknown = this.doubt;
+		UnknownOutcomeException unknown = this.markOutcomeUnknown;
 		if (!taken && unknown != null) {
 			// It is not in force any more: perhaps because the lost command ended it.
 			this.settled.completeExceptionally(unknown);

@@ -55,7 +55,7 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 
 	private final Requests<Reply> requests;
 
-	private final Intakes intakes;
+	private final LocalConsumers localConsumers;
 
 	private final AsyncDistributedMessageBus async = new AsyncFace();
 
@@ -68,7 +68,7 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 		super(session, PrimitiveType.MESSAGE_BUS, name, onClose);
 		this.requests = new Requests<>(session, id(), mailbox(), session::submit,
 				(receipt) -> new Reply(receipt.status(), null));
-		this.intakes = new Intakes(session, id(), mailbox(), session::submit);
+		this.localConsumers = new LocalConsumers(session, id(), mailbox(), session::submit);
 	}
 
 	@Override
@@ -96,7 +96,7 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 			return CompletableFuture.failedFuture(closedException());
 		}
 		Encoding<M> encoding = new Encoding<>(messageCodec, describe(consumer, "a message"), session());
-		return this.intakes.add((number) -> new DeliveryMessages.Consume(id(), number, consumer, 1),
+		return this.localConsumers.add((number) -> new DeliveryMessages.Consume(id(), number, consumer, 1),
 				session().newSerialExecutor(), (delivery) -> handle(consumer, delivery, encoding, encoder, handler));
 	}
 
@@ -198,16 +198,16 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 	@Override
 	protected void handle(Event event) {
 		if (event instanceof DeliveryMessages.Assigned assigned) {
-			this.intakes.onAssigned(assigned);
+			this.localConsumers.onAssigned(assigned);
 		}
 		else if (event instanceof Replied replied) {
 			this.requests.ended(replied.request(), new Reply(replied.status(), replied.content()));
 		}
 		else if (event instanceof Event.Destroyed) {
-			this.intakes.restart();
+			this.localConsumers.restart();
 		}
 		else if (event instanceof Event.Resync) {
-			this.intakes.resync();
+			this.localConsumers.resync();
 			this.requests.resync();
 		}
 	}
@@ -215,13 +215,13 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 	@Override
 	protected void handle(long id, SessionState state) {
 		this.requests.onState(state);
-		this.intakes.onState(id, state);
+		this.localConsumers.onState(id, state);
 	}
 
 	@Override
 	protected void onClosed(PrimitiveClosedException reason) {
 		this.requests.close(reason);
-		this.intakes.close(reason);
+		this.localConsumers.close(reason);
 	}
 
 	/**

@@ -50,7 +50,7 @@ final class Requests<E> {
 
 	private final PrimitiveId id;
 
-	private final Function<Command, CompletableFuture<Result>> lane;
+	private final Function<Command, CompletableFuture<Result>> operations;
 
 	private final WaitList<E> waits;
 
@@ -58,14 +58,14 @@ final class Requests<E> {
 	 * Creates an empty instance.
 	 * @param session the session of the node
 	 * @param mailbox the mailbox of the primitive
-	 * @param lane submits the commands of requests
+	 * @param operations submits the commands of requests
 	 * @param end returns the end of which a receipt tells that is not awaited
 	 */
 	Requests(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox,
-			Function<Command, CompletableFuture<Result>> lane, Function<Receipt, E> end) {
+			Function<Command, CompletableFuture<Result>> operations, Function<Receipt, E> end) {
 		this.session = session;
 		this.id = id;
-		this.lane = lane;
+		this.operations = operations;
 		this.waits = new WaitList<>(session, id, mailbox, new WaitList.Protocol<>() {
 
 			@Override
@@ -236,7 +236,7 @@ final class Requests<E> {
 			Requests<E> requests = Requests.this;
 			CompletableFuture<Result> first = this.asked;
 			if (first == null) {
-				first = requests.lane.apply(this.command.apply(number));
+				first = requests.operations.apply(this.command.apply(number));
 				this.asked = first;
 				return first;
 			}

@@ -58,7 +58,7 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	private final Requests<Integer> requests;
 
-	private final Intakes intakes;
+	private final LocalConsumers localConsumers;
 
 	private final AsyncDistributedTaskQueue<T> async = new AsyncFace();
 
@@ -72,11 +72,11 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 				List.of(new Setting(TaskMessages.CAPACITY, Long.toString(options.capacity()))), onClose);
 		this.encoding = new Encoding<>(options.codec(), "a task of the queue '" + name + "'", session);
 		this.requests = new Requests<>(session, id(), mailbox(), this::pass, Receipt::status);
-		this.intakes = new Intakes(session, id(), mailbox(), this::pass);
+		this.localConsumers = new LocalConsumers(session, id(), mailbox(), this::pass);
 	}
 
 	private CompletableFuture<Result> pass(Command command) {
-		return lane().submit(command, Result.class);
+		return operations().submit(command, Result.class);
 	}
 
 	@Override
@@ -109,7 +109,7 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	}
 
 	private CompletableFuture<Receipt> submitBytes(byte[] task) {
-		return lane().submit(new TaskMessages.Submit(id(), 0, false, task), Receipt.class);
+		return operations().submit(new TaskMessages.Submit(id(), 0, false, task), Receipt.class);
 	}
 
 	/**
@@ -145,7 +145,8 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 		if (isClosed()) {
 			return CompletableFuture.failedFuture(closedException());
 		}
-		return this.intakes.add((number) -> new DeliveryMessages.Consume(id(), number, "", options.parallelism()),
+		return this.localConsumers.add(
+				(number) -> new DeliveryMessages.Consume(id(), number, "", options.parallelism()),
 				session().callbackExecutor(), (delivery) -> handle(delivery, options.acknowledgement(), handler));
 	}
 
@@ -169,22 +170,22 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 				task.fail();
 			}
 			else if (acknowledgement == Acknowledgement.AUTOMATIC) {
-				HandedTask.complete(delivery, id());
+				DeliveredTask.complete(delivery, id());
 			}
 		}
 	}
 
 	private Task<T> read(Delivery delivery) {
 		try {
-			return new HandedTask<>(session(), id(), delivery, this.encoding.decode(delivery.content()));
+			return new DeliveredTask<>(session(), id(), delivery, this.encoding.decode(delivery.content()));
 		}
 		catch (CodecException ex) {
-			return new HandedUnreadableTask<>(session(), id(), delivery, ex);
+			return new DeliveredUnreadableTask<>(session(), id(), delivery, ex);
 		}
 		catch (Error ex) {
 			// For instance a class that this release does not have, or has in another
 			// form.
-			return new HandedUnreadableTask<>(session(), id(), delivery,
+			return new DeliveredUnreadableTask<>(session(), id(), delivery,
 					new CodecException("Cannot decode a task of the queue '" + name() + "': " + ex, ex));
 		}
 	}
@@ -207,7 +208,7 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	}
 
 	private CompletableFuture<TaskQueueStatistics> count() {
-		return lane().query(new TaskMessages.Count(id()), ReadConsistency.LINEARIZABLE, TaskMessages.Counts.class)
+		return operations().query(new TaskMessages.Count(id()), ReadConsistency.LINEARIZABLE, TaskMessages.Counts.class)
 			.thenApply((counts) -> new TaskQueueStatistics(counts.pending(), counts.running(), counts.completed(),
 					counts.consumers()));
 	}
@@ -227,18 +228,18 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	@Override
 	protected void handle(Event event) {
 		if (event instanceof DeliveryMessages.Assigned assigned) {
-			this.intakes.onAssigned(assigned);
+			this.localConsumers.onAssigned(assigned);
 		}
 		else if (event instanceof ReceiptMessages.Ended ended) {
 			this.requests.ended(ended.request(), ended.status());
 		}
 		else if (event instanceof Event.Destroyed) {
 			recreate();
-			this.intakes.restart();
+			this.localConsumers.restart();
 		}
 		else if (event instanceof Event.Resync) {
 			recreate();
-			this.intakes.resync();
+			this.localConsumers.resync();
 			this.requests.resync();
 		}
 	}
@@ -246,13 +247,13 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	@Override
 	protected void handle(long id, SessionState state) {
 		this.requests.onState(state);
-		this.intakes.onState(id, state);
+		this.localConsumers.onState(id, state);
 	}
 
 	@Override
 	protected void onClosed(PrimitiveClosedException reason) {
 		this.requests.close(reason);
-		this.intakes.close(reason);
+		this.localConsumers.close(reason);
 	}
 
 	/**

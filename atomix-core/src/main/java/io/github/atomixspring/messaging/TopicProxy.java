@@ -116,7 +116,7 @@ final class TopicProxy<T> extends AbstractPrimitive implements DistributedTopic<
 	}
 
 	private CompletableFuture<Receipt> submitMessage(T message) {
-		return lane().submit(new TopicMessages.Publish(id(), 0, false, encode(message)), Receipt.class);
+		return operations().submit(new TopicMessages.Publish(id(), 0, false, encode(message)), Receipt.class);
 	}
 
 	private LongFunction<Command> request(T message) {

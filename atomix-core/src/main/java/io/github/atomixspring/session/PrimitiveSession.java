@@ -80,7 +80,7 @@ public interface PrimitiveSession extends Session {
 	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}, or 0 below
 	 * that level
 	 */
-	long renewal();
+	long keyRenewalVersion();
 
 	/**
 	 * Asks a query. A linearizable query sees all commands submitted before by this

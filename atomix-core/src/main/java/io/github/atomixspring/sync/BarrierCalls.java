@@ -35,17 +35,17 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
  */
 final class BarrierCalls implements AsyncDistributedCyclicBarrier {
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final BarrierProxy barrier;
 
 	/**
 	 * Creates the operations.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 * @param barrier where parties arrive
 	 */
-	BarrierCalls(OperationChannel lane, BarrierProxy barrier) {
-		this.lane = lane;
+	BarrierCalls(OperationChannel operations, BarrierProxy barrier) {
+		this.operations = operations;
 		this.barrier = barrier;
 	}
 
@@ -60,14 +60,14 @@ final class BarrierCalls implements AsyncDistributedCyclicBarrier {
 		return expose(this.barrier.begin(timeout));
 	}
 
-	private CompletableFuture<Integer> expose(Wait<Passage> wait) {
+	private CompletableFuture<Integer> expose(Wait<BarrierOutcome> wait) {
 		CompletableFuture<Integer> exposed = new CompletableFuture<>();
-		wait.outcome().whenComplete((passage, ex) -> this.lane.session().callbackExecutor().execute(() -> {
+		wait.outcome().whenComplete((barrierOutcome, ex) -> this.operations.session().callbackExecutor().execute(() -> {
 			if (ex != null) {
 				exposed.completeExceptionally(ex);
 			}
 			else {
-				complete(exposed, passage.orElse(Passage.UNKNOWN));
+				complete(exposed, barrierOutcome.orElse(BarrierOutcome.UNKNOWN));
 			}
 		}));
 		exposed.whenComplete((index, ex) -> {
@@ -78,13 +78,13 @@ final class BarrierCalls implements AsyncDistributedCyclicBarrier {
 		return exposed;
 	}
 
-	private void complete(CompletableFuture<Integer> exposed, Passage passage) {
-		if (passage.end() == Passage.End.LEFT) {
+	private void complete(CompletableFuture<Integer> exposed, BarrierOutcome barrierOutcome) {
+		if (barrierOutcome.end() == BarrierOutcome.End.LEFT) {
 			exposed.completeExceptionally(new TimeoutException("Not all parties arrived at the " + this.barrier));
 			return;
 		}
 		try {
-			exposed.complete(passage.requirePassed(this.barrier));
+			exposed.complete(barrierOutcome.requirePassed(this.barrier));
 		}
 		catch (BrokenBarrierException | UnknownOutcomeException ex) {
 			exposed.completeExceptionally(ex);
@@ -93,8 +93,9 @@ final class BarrierCalls implements AsyncDistributedCyclicBarrier {
 
 	@Override
 	public CompletableFuture<Void> reset() {
-		return this.lane.expose(this.lane.submit(new BarrierMessages.Reset(this.lane.id()), Result.Done.class)
-			.thenApply((done) -> null));
+		return this.operations
+			.expose(this.operations.submit(new BarrierMessages.Reset(this.operations.id()), Result.Done.class)
+				.thenApply((done) -> null));
 	}
 
 	@Override
@@ -108,9 +109,9 @@ final class BarrierCalls implements AsyncDistributedCyclicBarrier {
 	}
 
 	private <T> CompletableFuture<T> info(Function<BarrierMessages.State, T> part) {
-		return this.lane.expose(
-				this.lane
-					.query(new BarrierMessages.Info(this.lane.id(), 0, 0), ReadConsistency.LINEARIZABLE,
+		return this.operations.expose(
+				this.operations
+					.query(new BarrierMessages.Info(this.operations.id(), 0, 0), ReadConsistency.LINEARIZABLE,
 							BarrierMessages.State.class)
 					.thenApply(part));
 	}

@@ -30,8 +30,8 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
-import io.github.atomixspring.internal.proxy.Cleanup;
 import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -49,13 +49,14 @@ import org.jspecify.annotations.Nullable;
  * others pass. So the wait goes on until the cluster has answered, and the event of a
  * trip comes before that answer.
  */
-final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicBarrier, WaitList.Protocol<Passage> {
+final class BarrierProxy extends AbstractPrimitive
+		implements DistributedCyclicBarrier, WaitList.Protocol<BarrierOutcome> {
 
 	private final int parties;
 
-	private final Cleanup cleanup;
+	private final RetryingCleanup cleanup;
 
-	private final WaitList<Passage> waits;
+	private final WaitList<BarrierOutcome> waits;
 
 	private final BarrierCalls calls;
 
@@ -71,17 +72,17 @@ final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicB
 		super(session, PrimitiveType.CYCLIC_BARRIER, name,
 				List.of(new Setting(Setting.PARTIES, Integer.toString(parties))), onClose);
 		this.parties = parties;
-		this.cleanup = new Cleanup(session, mailbox());
+		this.cleanup = new RetryingCleanup(session, mailbox());
 		this.waits = new WaitList<>(session, id(), mailbox(), this);
-		this.calls = new BarrierCalls(lane(), this);
-		this.async = new BarrierCalls(lane().forUsers(), this);
+		this.calls = new BarrierCalls(operations(), this);
+		this.async = new BarrierCalls(operations().forUsers(), this);
 	}
 
 	/**
 	 * Arrives at the barrier.
-	 * @return the wait; one that leaves ends with {@link Passage#LEFT}
+	 * @return the wait; one that leaves ends with {@link BarrierOutcome#LEFT}
 	 */
-	Wait<Passage> begin() {
+	Wait<BarrierOutcome> begin() {
 		return this.waits.begin(new Arrival());
 	}
 
@@ -89,11 +90,11 @@ final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicB
 	 * Arrives at the barrier and leaves it after a time.
 	 * @param timeout the time
 	 */
-	Wait<Passage> begin(Duration timeout) {
+	Wait<BarrierOutcome> begin(Duration timeout) {
 		Duration limit = timeout.isNegative() ? Duration.ZERO : Durations.bounded(timeout);
-		Wait<Passage> wait = begin();
+		Wait<BarrierOutcome> wait = begin();
 		Registration timer = session().schedule(limit, () -> leave(wait));
-		wait.outcome().whenComplete((passage, ex) -> timer.close());
+		wait.outcome().whenComplete((barrierOutcome, ex) -> timer.close());
 		return wait;
 	}
 
@@ -101,22 +102,22 @@ final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicB
 	 * Leaves the barrier unless it trips before that.
 	 * @param wait the wait, which ends then
 	 */
-	void leave(Wait<Passage> wait) {
+	void leave(Wait<BarrierOutcome> wait) {
 		mailbox().execute(() -> {
 			if (!wait.outcome().isDone()) {
 				// The same way as the arrival, so that it cannot come before it.
-				lane().submit(withdrawal(wait.number()), () -> true)
+				operations().submit(withdrawal(wait.number()), () -> true)
 					.whenComplete((result, ex) -> mailbox().execute(() -> left(wait, result)));
 			}
 		});
 	}
 
-	private void left(Wait<Passage> wait, @Nullable Result result) {
+	private void left(Wait<BarrierOutcome> wait, @Nullable Result result) {
 		if (result instanceof Result.Flag flag && flag.value()) {
-			this.waits.granted(wait.number(), Passage.LEFT);
+			this.waits.granted(wait.number(), BarrierOutcome.LEFT);
 		}
 		else {
-			this.waits.withdraw(wait, Passage.unknown(this));
+			this.waits.withdraw(wait, BarrierOutcome.unknown(this));
 		}
 	}
 
@@ -128,27 +129,27 @@ final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicB
 	@Override
 	public int await(Duration timeout) throws InterruptedException, BrokenBarrierException, TimeoutException {
 		Objects.requireNonNull(timeout, "'timeout' must not be null");
-		Passage passage = await(begin(timeout));
-		if (passage.end() == Passage.End.LEFT) {
+		BarrierOutcome barrierOutcome = await(begin(timeout));
+		if (barrierOutcome.end() == BarrierOutcome.End.LEFT) {
 			throw new TimeoutException("Not all parties arrived at the " + this + " within " + timeout);
 		}
-		return passage.requirePassed(this);
+		return barrierOutcome.requirePassed(this);
 	}
 
-	private Passage await(Wait<Passage> wait) throws InterruptedException {
+	private BarrierOutcome await(Wait<BarrierOutcome> wait) throws InterruptedException {
 		try {
-			return session().awaitInterruptibly(wait.outcome()).orElse(Passage.UNKNOWN);
+			return session().awaitInterruptibly(wait.outcome()).orElse(BarrierOutcome.UNKNOWN);
 		}
 		catch (InterruptedException ex) {
 			leave(wait);
 			boolean left = false;
 			try {
-				Passage passage = session().await(wait.outcome()).orElse(Passage.UNKNOWN);
-				left = passage.end() == Passage.End.LEFT;
+				BarrierOutcome barrierOutcome = session().await(wait.outcome()).orElse(BarrierOutcome.UNKNOWN);
+				left = barrierOutcome.end() == BarrierOutcome.End.LEFT;
 				if (left) {
 					throw ex;
 				}
-				return passage;
+				return barrierOutcome;
 			}
 			finally {
 				if (!left) {
@@ -185,14 +186,14 @@ final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicB
 	}
 
 	@Override
-	public WaitList.Answer<Passage> answer(Result result) {
+	public WaitList.Answer<BarrierOutcome> answer(Result result) {
 		if (result instanceof BarrierMessages.State state) {
-			return state.known() ? WaitList.Answer.queued() : WaitList.Answer.granted(Passage.UNKNOWN);
+			return state.known() ? WaitList.Answer.queued() : WaitList.Answer.granted(BarrierOutcome.UNKNOWN);
 		}
 		return switch (((BarrierMessages.Reply) result).status()) {
 			case BarrierMessages.Reply.WAITING -> WaitList.Answer.queued();
-			case BarrierMessages.Reply.TRIPPED -> WaitList.Answer.granted(Passage.LAST);
-			default -> WaitList.Answer.granted(Passage.BROKEN);
+			case BarrierMessages.Reply.TRIPPED -> WaitList.Answer.granted(BarrierOutcome.LAST);
+			default -> WaitList.Answer.granted(BarrierOutcome.BROKEN);
 		};
 	}
 
@@ -203,12 +204,12 @@ final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicB
 
 	@Override
 	public Throwable lost() {
-		return Passage.unknown(this);
+		return BarrierOutcome.unknown(this);
 	}
 
 	@Override
-	public void granted(long number, Passage grant) {
-		if (grant.end() == Passage.End.UNKNOWN) {
+	public void granted(long number, BarrierOutcome grant) {
+		if (grant.end() == BarrierOutcome.End.UNKNOWN) {
 			this.cleanup.submit(withdrawal(number));
 		}
 	}
@@ -216,8 +217,8 @@ final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicB
 	@Override
 	protected void handle(Event event) {
 		if (event instanceof BarrierMessages.Ended ended) {
-			this.waits.granted(ended.arrival(),
-					new Passage(ended.broken() ? Passage.End.BROKEN : Passage.End.PASSED, ended.index()));
+			this.waits.granted(ended.arrival(), new BarrierOutcome(
+					ended.broken() ? BarrierOutcome.End.BROKEN : BarrierOutcome.End.PASSED, ended.index()));
 		}
 		else if (event instanceof Event.Resync) {
 			this.waits.resync();
@@ -245,11 +246,11 @@ final class BarrierProxy extends AbstractPrimitive implements DistributedCyclicB
 		public CompletableFuture<Result> apply(long number) {
 			if (!this.arrived) {
 				this.arrived = true;
-				return lane().submit(new BarrierMessages.Arrive(id(), number),
+				return operations().submit(new BarrierMessages.Arrive(id(), number),
 						() -> BarrierProxy.this.waits.isWanted(number));
 			}
-			return lane().query(new BarrierMessages.Info(id(), session().id(), number), ReadConsistency.LINEARIZABLE,
-					Result.class);
+			return operations().query(new BarrierMessages.Info(id(), session().id(), number),
+					ReadConsistency.LINEARIZABLE, Result.class);
 		}
 
 	}

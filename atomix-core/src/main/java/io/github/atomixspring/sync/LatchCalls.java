@@ -34,22 +34,22 @@ import io.github.atomixspring.primitive.ReadConsistency;
  */
 final class LatchCalls implements AsyncDistributedCountDownLatch {
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final WaitList<Boolean> waits;
 
 	/**
 	 * Creates the operations.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 * @param waits who waits for the latch to open
 	 */
-	LatchCalls(OperationChannel lane, WaitList<Boolean> waits) {
-		this.lane = lane;
+	LatchCalls(OperationChannel operations, WaitList<Boolean> waits) {
+		this.operations = operations;
 		this.waits = waits;
 	}
 
 	Wait<Boolean> begin() {
-		return this.waits.begin(this.lane, (number) -> new LatchMessages.Await(this.lane.id(), number));
+		return this.waits.begin(this.operations, (number) -> new LatchMessages.Await(this.operations.id(), number));
 	}
 
 	Wait<Boolean> begin(Duration timeout) {
@@ -71,22 +71,24 @@ final class LatchCalls implements AsyncDistributedCountDownLatch {
 	@Override
 	public CompletableFuture<Boolean> await(Duration timeout) {
 		return isWorthWaiting(timeout) ? this.waits.expose(begin(timeout), Optional::isPresent)
-				: this.lane.expose(count().thenApply((left) -> left == 0));
+				: this.operations.expose(count().thenApply((left) -> left == 0));
 	}
 
 	@Override
 	public CompletableFuture<Void> countDown() {
-		return this.lane.expose(this.lane.submit(new LatchMessages.CountDown(this.lane.id()), Result.Number.class)
-			.thenApply((left) -> null));
+		return this.operations
+			.expose(this.operations.submit(new LatchMessages.CountDown(this.operations.id()), Result.Number.class)
+				.thenApply((left) -> null));
 	}
 
 	@Override
 	public CompletableFuture<Long> getCount() {
-		return this.lane.expose(count());
+		return this.operations.expose(count());
 	}
 
 	private CompletableFuture<Long> count() {
-		return this.lane.query(new LatchMessages.Get(this.lane.id()), ReadConsistency.LINEARIZABLE, Result.Number.class)
+		return this.operations
+			.query(new LatchMessages.Get(this.operations.id()), ReadConsistency.LINEARIZABLE, Result.Number.class)
 			.thenApply(Result.Number::value);
 	}
 

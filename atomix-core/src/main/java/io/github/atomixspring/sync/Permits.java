@@ -32,9 +32,9 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.SemaphoreMessages;
 import io.github.atomixspring.internal.protocol.SemaphoreMessages.Portion;
-import io.github.atomixspring.internal.proxy.Cleanup;
 import io.github.atomixspring.internal.proxy.CreationGate;
 import io.github.atomixspring.internal.proxy.Durations;
+import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.proxy.Wait;
 import io.github.atomixspring.internal.proxy.WaitList;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The acquisitions of one node at one semaphore and what they hold, in a mailbox.
  */
-final class Permits implements WaitList.Protocol<Holding> {
+final class Permits implements WaitList.Protocol<PermitGrant> {
 
 	/**
 	 * So many fit into a command.
@@ -62,13 +62,13 @@ final class Permits implements WaitList.Protocol<Holding> {
 
 	private final WaitList.Gate gate;
 
-	private final Cleanup cleanup;
+	private final RetryingCleanup cleanup;
 
-	private final WaitList<Holding> waits;
+	private final WaitList<PermitGrant> waits;
 
 	private final IntConsumer lossHandler;
 
-	private final Map<Long, Holding> held = new ConcurrentSkipListMap<>();
+	private final Map<Long, PermitGrant> held = new ConcurrentSkipListMap<>();
 
 	private final ThreadPermits ofThreads = new ThreadPermits();
 
@@ -91,7 +91,7 @@ final class Permits implements WaitList.Protocol<Holding> {
 		this.id = id;
 		this.mailbox = mailbox;
 		this.gate = gate;
-		this.cleanup = new Cleanup(session, mailbox);
+		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.waits = new WaitList<>(session, id, mailbox, this);
 		this.lossHandler = lossHandler;
 	}
@@ -106,7 +106,7 @@ final class Permits implements WaitList.Protocol<Holding> {
 		}
 	}
 
-	WaitList<Holding> waits() {
+	WaitList<PermitGrant> waits() {
 		return this.waits;
 	}
 
@@ -116,7 +116,7 @@ final class Permits implements WaitList.Protocol<Holding> {
 	 * @param queue whether it waits
 	 * @return the acquisition
 	 */
-	Wait<Holding> begin(int permits, boolean queue) {
+	Wait<PermitGrant> begin(int permits, boolean queue) {
 		return this.waits.begin(this.gate, (number) -> new SemaphoreMessages.Acquire(this.id, number, permits, queue));
 	}
 
@@ -126,9 +126,9 @@ final class Permits implements WaitList.Protocol<Holding> {
 	 * @param timeout the time; without any it does not wait
 	 * @return the acquisition
 	 */
-	Wait<Holding> begin(int permits, Duration timeout) {
+	Wait<PermitGrant> begin(int permits, Duration timeout) {
 		boolean queue = !timeout.isNegative() && !timeout.isZero();
-		Wait<Holding> acquisition = begin(permits, queue);
+		Wait<PermitGrant> acquisition = begin(permits, queue);
 		if (queue) {
 			this.waits.limit(acquisition, Durations.bounded(timeout));
 		}
@@ -137,12 +137,12 @@ final class Permits implements WaitList.Protocol<Holding> {
 
 	/**
 	 * Lets a thread release what was acquired for it.
-	 * @param holding what was acquired
+	 * @param grant what was acquired
 	 */
-	void assign(Holding holding, Thread thread) {
+	void assign(PermitGrant grant, Thread thread) {
 		this.mailbox.execute(() -> {
-			holding.owner(thread);
-			this.ofThreads.add(holding);
+			grant.owner(thread);
+			this.ofThreads.add(grant);
 		});
 	}
 
@@ -169,22 +169,22 @@ final class Permits implements WaitList.Protocol<Holding> {
 
 	/**
 	 * Releases what belongs to a handle.
-	 * @param holding what it holds
+	 * @param grant what it holds
 	 * @return completes when the cluster has done so
 	 */
-	CompletableFuture<Void> release(Holding holding) {
+	CompletableFuture<Void> release(PermitGrant grant) {
 		CompletableFuture<Void> released = new CompletableFuture<>();
 		this.mailbox.execute(() -> {
-			if (holding.left() == 0) {
+			if (grant.left() == 0) {
 				released.completeExceptionally(new NotPermitHolderException(
 						"Semaphore '" + this.id.name() + "': the permits of this handle were released before"));
 			}
-			else if (holding.isLost()) {
-				released.completeExceptionally(lost(holding.left(), holding.loss()));
+			else if (grant.isLost()) {
+				released.completeExceptionally(lost(grant.left(), grant.loss()));
 			}
 			else {
 				Released parts = new Released();
-				parts.add(holding, holding.left());
+				parts.add(grant, grant.left());
 				relay(parts.submit(), released);
 			}
 		});
@@ -204,12 +204,11 @@ final class Permits implements WaitList.Protocol<Holding> {
 
 	/**
 	 * Returns whether this node can vouch for what an acquisition holds.
-	 * @param holding what it holds
+	 * @param grant what it holds
 	 * @return whether it is surely held
 	 */
-	boolean isHeld(Holding holding) {
-		return holding.left() != 0 && !holding.isLost() && this.session.isLive()
-				&& this.session.id() == holding.session();
+	boolean isHeld(PermitGrant grant) {
+		return grant.left() != 0 && !grant.isLost() && this.session.isLive() && this.session.id() == grant.session();
 	}
 
 	/**
@@ -217,7 +216,7 @@ final class Permits implements WaitList.Protocol<Holding> {
 	 * @return the number of permits
 	 */
 	int heldPermits() {
-		long permits = this.held.values().stream().filter(this::isHeld).mapToLong(Holding::left).sum();
+		long permits = this.held.values().stream().filter(this::isHeld).mapToLong(PermitGrant::left).sum();
 		return (int) Math.min(Integer.MAX_VALUE, permits);
 	}
 
@@ -227,11 +226,11 @@ final class Permits implements WaitList.Protocol<Holding> {
 	}
 
 	@Override
-	public WaitList.Answer<Holding> answer(Result result) {
+	public WaitList.Answer<PermitGrant> answer(Result result) {
 		SemaphoreMessages.Reply reply = (SemaphoreMessages.Reply) result;
 		return switch (reply.status()) {
 			case SemaphoreMessages.Reply.GRANTED ->
-				WaitList.Answer.granted(new Holding(reply.permits(), reply.token()));
+				WaitList.Answer.granted(new PermitGrant(reply.permits(), reply.token()));
 			case SemaphoreMessages.Reply.QUEUED -> WaitList.Answer.queued();
 			default -> WaitList.Answer.refused();
 		};
@@ -248,20 +247,20 @@ final class Permits implements WaitList.Protocol<Holding> {
 	}
 
 	@Override
-	public void granted(long number, Holding grant) {
+	public void granted(long number, PermitGrant grant) {
 		grant.granted(number, this.sessionId);
 		this.held.put(number, grant);
 	}
 
 	@Override
-	public void returned(long number, Holding grant) {
+	public void returned(long number, PermitGrant grant) {
 		this.held.remove(number);
 		grant.take(grant.left());
 	}
 
 	@Override
-	public void overtaken(long number, @Nullable Holding grant) {
-		Holding own = this.held.get(number);
+	public void overtaken(long number, @Nullable PermitGrant grant) {
+		PermitGrant own = this.held.get(number);
 		if (own == null) {
 			this.cleanup.submit(withdrawal(number));
 		}
@@ -275,7 +274,7 @@ final class Permits implements WaitList.Protocol<Holding> {
 	 */
 	void onEvent(Event event) {
 		if (event instanceof SemaphoreMessages.Granted granted) {
-			this.waits.granted(granted.acquisition(), new Holding(granted.permits(), granted.token()));
+			this.waits.granted(granted.acquisition(), new PermitGrant(granted.permits(), granted.token()));
 		}
 		else if (event instanceof Event.Destroyed) {
 			loseAll("the semaphore was destroyed", false);
@@ -288,7 +287,7 @@ final class Permits implements WaitList.Protocol<Holding> {
 	}
 
 	private void verify() {
-		List<Holding> uncertain = List.copyOf(this.held.values());
+		List<PermitGrant> uncertain = List.copyOf(this.held.values());
 		if (uncertain.isEmpty()) {
 			return;
 		}
@@ -296,9 +295,9 @@ final class Permits implements WaitList.Protocol<Holding> {
 			.whenComplete((result, ex) -> this.mailbox.execute(() -> {
 				Set<Long> confirmed = (result instanceof SemaphoreMessages.State state) ? new HashSet<>(state.held())
 						: Set.of();
-				for (Holding holding : uncertain) {
-					if (this.held.containsKey(holding.number()) && !confirmed.contains(holding.number())) {
-						lose(holding, "events were missed and the cluster did not confirm them", true);
+				for (PermitGrant grant : uncertain) {
+					if (this.held.containsKey(grant.number()) && !confirmed.contains(grant.number())) {
+						lose(grant, "events were missed and the cluster did not confirm them", true);
 					}
 				}
 			}));
@@ -318,19 +317,19 @@ final class Permits implements WaitList.Protocol<Holding> {
 	}
 
 	private void loseAll(String reason, boolean giveBack) {
-		List.copyOf(this.held.values()).forEach((holding) -> lose(holding, reason, giveBack));
+		List.copyOf(this.held.values()).forEach((grant) -> lose(grant, reason, giveBack));
 	}
 
-	private void lose(Holding holding, String reason, boolean giveBack) {
-		this.held.remove(holding.number());
-		holding.lose(reason);
-		if (holding.owner() != null) {
-			this.ofThreads.lost(holding);
+	private void lose(PermitGrant grant, String reason, boolean giveBack) {
+		this.held.remove(grant.number());
+		grant.lose(reason);
+		if (grant.owner() != null) {
+			this.ofThreads.lost(grant);
 		}
 		if (giveBack) {
-			this.cleanup.submit(withdrawal(holding.number()));
+			this.cleanup.submit(withdrawal(grant.number()));
 		}
-		this.lossHandler.accept(holding.left());
+		this.lossHandler.accept(grant.left());
 	}
 
 	/**
@@ -339,9 +338,9 @@ final class Permits implements WaitList.Protocol<Holding> {
 	 */
 	void close(PrimitiveClosedException reason) {
 		this.waits.close(reason);
-		for (Holding holding : List.copyOf(this.held.values())) {
-			this.cleanup.submit(withdrawal(holding.number()));
-			returned(holding.number(), holding);
+		for (PermitGrant grant : List.copyOf(this.held.values())) {
+			this.cleanup.submit(withdrawal(grant.number()));
+			returned(grant.number(), grant);
 		}
 		this.ofThreads.clear();
 	}
@@ -359,17 +358,17 @@ final class Permits implements WaitList.Protocol<Holding> {
 
 		private String loss = "";
 
-		void add(Holding holding, int permits) {
-			holding.take(permits);
-			if (holding.isLost()) {
+		void add(PermitGrant grant, int permits) {
+			grant.take(permits);
+			if (grant.isLost()) {
 				this.lost += permits;
-				this.loss = holding.loss();
+				this.loss = grant.loss();
 				return;
 			}
-			this.portions.add(new Portion(holding.number(), permits));
+			this.portions.add(new Portion(grant.number(), permits));
 			this.expected += permits;
-			if (holding.left() == 0) {
-				Permits.this.held.remove(holding.number());
+			if (grant.left() == 0) {
+				Permits.this.held.remove(grant.number());
 			}
 		}
 

@@ -36,17 +36,17 @@ final class SemaphoreCalls implements AsyncDistributedSemaphore {
 
 	private static final String PERMITS = "permits";
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final Permits permits;
 
 	/**
 	 * Creates the operations.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 * @param permits the acquisitions and what they hold
 	 */
-	SemaphoreCalls(OperationChannel lane, Permits permits) {
-		this.lane = lane;
+	SemaphoreCalls(OperationChannel operations, Permits permits) {
+		this.operations = operations;
 		this.permits = permits;
 	}
 
@@ -72,7 +72,7 @@ final class SemaphoreCalls implements AsyncDistributedSemaphore {
 	@Override
 	public CompletableFuture<PermitHandle> acquire(int permits) {
 		return this.permits.waits()
-			.expose(this.permits.begin(check(permits, 1, PERMITS), true), (holding) -> handle(holding.orElseThrow()));
+			.expose(this.permits.begin(check(permits, 1, PERMITS), true), (grant) -> handle(grant.orElseThrow()));
 	}
 
 	@Override
@@ -101,12 +101,12 @@ final class SemaphoreCalls implements AsyncDistributedSemaphore {
 		return expose(this.permits.begin(0, false));
 	}
 
-	private CompletableFuture<Optional<PermitHandle>> expose(Wait<Holding> acquisition) {
-		return this.permits.waits().expose(acquisition, (holding) -> holding.map(this::handle));
+	private CompletableFuture<Optional<PermitHandle>> expose(Wait<PermitGrant> acquisition) {
+		return this.permits.waits().expose(acquisition, (grant) -> grant.map(this::handle));
 	}
 
-	private PermitHandle handle(Holding holding) {
-		return new HoldingHandle(this.lane, this.permits, holding);
+	private PermitHandle handle(PermitGrant grant) {
+		return new PermitGrantHandle(this.operations, this.permits, grant);
 	}
 
 	@Override
@@ -120,9 +120,9 @@ final class SemaphoreCalls implements AsyncDistributedSemaphore {
 	}
 
 	private CompletableFuture<Integer> resize(int change) {
-		return this.lane
-			.expose(this.lane.submit(new SemaphoreMessages.Resize(this.lane.id(), change), Result.Number.class)
-				.thenApply((total) -> (int) total.value()));
+		return this.operations.expose(
+				this.operations.submit(new SemaphoreMessages.Resize(this.operations.id(), change), Result.Number.class)
+					.thenApply((total) -> (int) total.value()));
 	}
 
 	@Override
@@ -141,9 +141,9 @@ final class SemaphoreCalls implements AsyncDistributedSemaphore {
 	}
 
 	private CompletableFuture<Integer> info(ToIntFunction<SemaphoreMessages.State> number) {
-		return this.lane.expose(
-				this.lane
-					.query(new SemaphoreMessages.Info(this.lane.id(), 0), ReadConsistency.LINEARIZABLE,
+		return this.operations.expose(
+				this.operations
+					.query(new SemaphoreMessages.Info(this.operations.id(), 0), ReadConsistency.LINEARIZABLE,
 							SemaphoreMessages.State.class)
 					.thenApply(number::applyAsInt));
 	}

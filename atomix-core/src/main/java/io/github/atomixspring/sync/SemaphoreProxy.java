@@ -55,10 +55,10 @@ final class SemaphoreProxy extends AbstractPrimitive implements DistributedSemap
 		super(session, PrimitiveType.SEMAPHORE, name, List.of(new Setting(Setting.PERMITS, Integer.toString(permits))),
 				onClose);
 		this.listeners = new ListenerSet<>(session, "semaphore '" + name + "'");
-		this.permits = new Permits(session, id(), mailbox(), lane(),
+		this.permits = new Permits(session, id(), mailbox(), operations(),
 				(lost) -> this.listeners.forEach((listener) -> listener.onLost(name, lost)));
-		this.calls = new SemaphoreCalls(lane(), this.permits);
-		this.async = new SemaphoreCalls(lane().forUsers(), this.permits);
+		this.calls = new SemaphoreCalls(operations(), this.permits);
+		this.async = new SemaphoreCalls(operations().forUsers(), this.permits);
 	}
 
 	@Override
@@ -122,7 +122,7 @@ final class SemaphoreProxy extends AbstractPrimitive implements DistributedSemap
 		return permits;
 	}
 
-	private Optional<Holding> await(Wait<Holding> acquisition) {
+	private Optional<PermitGrant> await(Wait<PermitGrant> acquisition) {
 		try {
 			return assign(await(acquisition.outcome()));
 		}
@@ -132,7 +132,7 @@ final class SemaphoreProxy extends AbstractPrimitive implements DistributedSemap
 		}
 	}
 
-	private Optional<Holding> awaitInterruptibly(Wait<Holding> acquisition) throws InterruptedException {
+	private Optional<PermitGrant> awaitInterruptibly(Wait<PermitGrant> acquisition) throws InterruptedException {
 		try {
 			return assign(session().awaitInterruptibly(acquisition.outcome()));
 		}
@@ -142,9 +142,9 @@ final class SemaphoreProxy extends AbstractPrimitive implements DistributedSemap
 		}
 	}
 
-	private Optional<Holding> assign(Optional<Holding> holding) {
-		holding.ifPresent((acquired) -> this.permits.assign(acquired, Thread.currentThread()));
-		return holding;
+	private Optional<PermitGrant> assign(Optional<PermitGrant> grant) {
+		grant.ifPresent((acquired) -> this.permits.assign(acquired, Thread.currentThread()));
+		return grant;
 	}
 
 	@Override
@@ -161,7 +161,7 @@ final class SemaphoreProxy extends AbstractPrimitive implements DistributedSemap
 	@Override
 	public int drainPermits() {
 		checkOpen();
-		return await(this.permits.begin(0, false)).map(Holding::permits).orElse(0);
+		return await(this.permits.begin(0, false)).map(PermitGrant::permits).orElse(0);
 	}
 
 	@Override

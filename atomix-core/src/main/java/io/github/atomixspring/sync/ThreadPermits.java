@@ -31,34 +31,34 @@ import java.util.function.ObjIntConsumer;
  */
 final class ThreadPermits {
 
-	private final Map<Thread, Deque<Holding>> holdings = new LinkedHashMap<>();
+	private final Map<Thread, Deque<PermitGrant>> grants = new LinkedHashMap<>();
 
 	private long permits;
 
 	/**
 	 * Adds what a thread acquired.
-	 * @param holding what it holds
+	 * @param grant what it holds
 	 */
-	void add(Holding holding) {
-		Deque<Holding> own = this.holdings.computeIfAbsent(Objects.requireNonNull(holding.owner()),
+	void add(PermitGrant grant) {
+		Deque<PermitGrant> own = this.grants.computeIfAbsent(Objects.requireNonNull(grant.owner()),
 				(thread) -> new ArrayDeque<>());
-		own.addLast(holding);
-		this.permits += holding.left();
-		if (holding.isLost()) {
-			lost(holding);
+		own.addLast(grant);
+		this.permits += grant.left();
+		if (grant.isLost()) {
+			lost(grant);
 		}
 	}
 
 	/**
 	 * Takes note of a loss. Of a thread that never releases only the last loss is kept.
-	 * @param holding what was lost
+	 * @param grant what was lost
 	 */
-	void lost(Holding holding) {
-		Deque<Holding> own = this.holdings.get(holding.owner());
-		if (own != null && own.contains(holding)) {
-			for (Iterator<Holding> iterator = own.iterator(); iterator.hasNext();) {
-				Holding other = iterator.next();
-				if (other != holding && other.isLost()) {
+	void lost(PermitGrant grant) {
+		Deque<PermitGrant> own = this.grants.get(grant.owner());
+		if (own != null && own.contains(grant)) {
+			for (Iterator<PermitGrant> iterator = own.iterator(); iterator.hasNext();) {
+				PermitGrant other = iterator.next();
+				if (other != grant && other.isLost()) {
 					iterator.remove();
 					this.permits -= other.left();
 				}
@@ -80,19 +80,19 @@ final class ThreadPermits {
 	 * @param action called with each holding, from which nothing was taken yet, and how
 	 * much to take
 	 */
-	void take(int count, Thread thread, ObjIntConsumer<Holding> action) {
-		Deque<Holding> own = this.holdings.get(thread);
+	void take(int count, Thread thread, ObjIntConsumer<PermitGrant> action) {
+		Deque<PermitGrant> own = this.grants.get(thread);
 		int rest = (own != null) ? take(own, count, action) : count;
-		for (Deque<Holding> others : this.holdings.values()) {
+		for (Deque<PermitGrant> others : this.grants.values()) {
 			rest = take(others, rest, action);
 		}
-		this.holdings.values().removeIf(Deque::isEmpty);
+		this.grants.values().removeIf(Deque::isEmpty);
 	}
 
-	private int take(Deque<Holding> from, int count, ObjIntConsumer<Holding> action) {
+	private int take(Deque<PermitGrant> from, int count, ObjIntConsumer<PermitGrant> action) {
 		int rest = count;
 		while (rest > 0 && !from.isEmpty()) {
-			Holding last = from.getLast();
+			PermitGrant last = from.getLast();
 			int taken = Math.min(rest, last.left());
 			action.accept(last, taken);
 			this.permits -= taken;
@@ -105,7 +105,7 @@ final class ThreadPermits {
 	}
 
 	void clear() {
-		this.holdings.clear();
+		this.grants.clear();
 		this.permits = 0;
 	}
 

@@ -36,24 +36,25 @@ import io.github.atomixspring.value.DistributedValue;
 import io.github.atomixspring.value.Values;
 
 /**
- * The {@link Transaction} that fills a {@link Buffer}. Each primitive has one view in it.
+ * The {@link Transaction} that fills a {@link TransactionBuffer}. Each primitive has one
+ * view in it.
  */
 @SuppressWarnings("deprecation")
 final class BufferedTransaction implements Transaction {
 
-	private final Route route;
+	private final TransactionRouter router;
 
-	private final Buffer buffer;
+	private final TransactionBuffer buffer;
 
 	private final Map<PrimitiveId, Object> views = new LinkedHashMap<>();
 
 	/**
 	 * Creates a transaction.
-	 * @param route finds where it is committed
+	 * @param router finds where it is committed
 	 * @param buffer what it fills
 	 */
-	BufferedTransaction(Route route, Buffer buffer) {
-		this.route = route;
+	BufferedTransaction(TransactionRouter router, TransactionBuffer buffer) {
+		this.router = router;
 		this.buffer = buffer;
 	}
 
@@ -87,7 +88,7 @@ final class BufferedTransaction implements Transaction {
 	@SuppressWarnings("unchecked")
 	private <W> W view(Participant participant, Function<Participant, W> factory) {
 		this.buffer.checkActive();
-		PrimitiveSession session = this.route.takeIn(participant.id());
+		PrimitiveSession session = this.router.include(participant.id());
 		if (participant.session() != session) {
 			throw new IllegalArgumentException("'" + participant.id().name() + "' is a primitive of the node '"
 					+ participant.session().node() + "', the transaction is one of '" + session.node() + "'");
@@ -114,12 +115,12 @@ final class BufferedTransaction implements Transaction {
 		require(election, term, "term");
 	}
 
-	private void require(DistributedPrimitive claim, long number, String parameter) {
+	private void require(DistributedPrimitive guard, long number, String parameter) {
 		if (number <= 0) {
 			throw new IllegalArgumentException("'" + parameter + "' must be positive, not " + number);
 		}
-		PrimitiveId id = PrimitiveId.of(claim.type(), claim.name());
-		this.route.takeIn(id);
+		PrimitiveId id = PrimitiveId.of(guard.type(), guard.name());
+		this.router.include(id);
 		this.buffer.require(id, number);
 	}
 

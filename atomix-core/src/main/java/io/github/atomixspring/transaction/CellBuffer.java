@@ -48,7 +48,7 @@ final class CellBuffer<K, V> {
 
 	private final TransactionalCells<K, V> cells;
 
-	private final Buffer buffer;
+	private final TransactionBuffer buffer;
 
 	/**
 	 * What was there, by the bytes of its key.
@@ -56,7 +56,7 @@ final class CellBuffer<K, V> {
 	private final Map<ByteBuffer, Optional<KeyValue>> read = new HashMap<>();
 
 	/**
-	 * The values that are to be written, by the shortest spellings of their keys.
+	 * The values that are to be written, by the shortest forms of their keys.
 	 */
 	private final Map<ByteBuffer, Optional<byte[]>> written = new HashMap<>();
 
@@ -65,7 +65,7 @@ final class CellBuffer<K, V> {
 	 * @param cells the cells on the cluster
 	 * @param buffer the buffer of the transaction
 	 */
-	CellBuffer(TransactionalCells<K, V> cells, Buffer buffer) {
+	CellBuffer(TransactionalCells<K, V> cells, TransactionBuffer buffer) {
 		this.cells = cells;
 		this.buffer = buffer;
 	}
@@ -97,7 +97,7 @@ final class CellBuffer<K, V> {
 	}
 
 	private static ByteBuffer identify(EncodedKey key) {
-		return ByteBuffer.wrap(key.spelling().shortest());
+		return ByteBuffer.wrap(key.present().shortest());
 	}
 
 	private EncodedKey encode(K key) {

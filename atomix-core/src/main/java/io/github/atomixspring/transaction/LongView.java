@@ -38,7 +38,7 @@ final class LongView implements TransactionalLong {
 
 	private final Participant number;
 
-	private final Buffer buffer;
+	private final TransactionBuffer buffer;
 
 	private @Nullable Long base;
 
@@ -52,7 +52,7 @@ final class LongView implements TransactionalLong {
 	 * Creates a view.
 	 * @param buffer the buffer of the transaction
 	 */
-	LongView(Participant number, Buffer buffer) {
+	LongView(Participant number, TransactionBuffer buffer) {
 		this.number = number;
 		this.buffer = buffer;
 	}

@@ -80,17 +80,17 @@ final class SessionTransactions implements TransactionService {
 	}
 
 	private <T> TransactionResult<T> attempt(Function<? super Transaction, ? extends @Nullable T> function) {
-		Buffer buffer = new Buffer();
-		Route route = new Route(this.sessions);
+		TransactionBuffer buffer = new TransactionBuffer();
+		TransactionRouter router = new TransactionRouter(this.sessions);
 		T value;
 		try {
-			value = function.apply(new BufferedTransaction(route, buffer));
+			value = function.apply(new BufferedTransaction(router, buffer));
 		}
 		catch (AtomixException ex) {
 			throw ex;
 		}
 		catch (RuntimeException ex) {
-			TransactionResult<T> inconsistent = inconsistency(route, buffer, ex);
+			TransactionResult<T> inconsistent = inconsistency(router, buffer, ex);
 			if (inconsistent != null) {
 				return inconsistent;
 			}
@@ -100,17 +100,17 @@ final class SessionTransactions implements TransactionService {
 			buffer.end();
 		}
 		KeyedCommand commit = buffer.toCommit();
-		return (commit != null) ? result(commit(route, commit), value)
+		return (commit != null) ? result(commit(router, commit), value)
 				: new TransactionResult<>(Status.COMMITTED, value, null);
 	}
 
-	private static <T> @Nullable TransactionResult<T> inconsistency(Route route, Buffer buffer,
+	private static <T> @Nullable TransactionResult<T> inconsistency(TransactionRouter router, TransactionBuffer buffer,
 			RuntimeException failure) {
 		// The function may have failed because what it read did not belong together.
 		KeyedCommand reads = buffer.toReadOnly();
 		if (reads != null) {
 			try {
-				Outcome outcome = commit(route, reads);
+				Outcome outcome = commit(router, reads);
 				return (outcome.status() != Outcome.COMMITTED) ? result(outcome, null) : null;
 			}
 			catch (AtomixException ex) {
@@ -120,8 +120,8 @@ final class SessionTransactions implements TransactionService {
 		return null;
 	}
 
-	private static Outcome commit(Route route, KeyedCommand commit) {
-		PrimitiveSession session = route.session();
+	private static Outcome commit(TransactionRouter router, KeyedCommand commit) {
+		PrimitiveSession session = router.session();
 		try {
 			return (Outcome) session.await(session.submit(commit.command(), commit.renewed()));
 		}

@@ -40,7 +40,7 @@ import io.github.atomixspring.primitive.Registration;
  */
 final class LongCalls implements AsyncDistributedLong {
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final EventFeed<LongListener> feed;
 
@@ -48,10 +48,10 @@ final class LongCalls implements AsyncDistributedLong {
 
 	/**
 	 * Creates the operations.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 */
-	LongCalls(OperationChannel lane, EventFeed<LongListener> feed, LongOptions options) {
-		this.lane = lane;
+	LongCalls(OperationChannel operations, EventFeed<LongListener> feed, LongOptions options) {
+		this.operations = operations;
 		this.feed = feed;
 		this.consistency = options.readConsistency();
 	}
@@ -63,11 +63,11 @@ final class LongCalls implements AsyncDistributedLong {
 
 	@Override
 	public CompletableFuture<Long> get(ReadConsistency consistency) {
-		return this.lane.expose(read(consistency));
+		return this.operations.expose(read(consistency));
 	}
 
 	private CompletableFuture<Long> read(ReadConsistency consistency) {
-		return this.lane.query(new LongMessages.Get(this.lane.id()), consistency, Result.Number.class)
+		return this.operations.query(new LongMessages.Get(this.operations.id()), consistency, Result.Number.class)
 			.thenApply(Result.Number::value);
 	}
 
@@ -87,12 +87,12 @@ final class LongCalls implements AsyncDistributedLong {
 	}
 
 	private <R> CompletableFuture<R> set(long value, long timeToLive, Function<Updated, R> result) {
-		return submit(new LongMessages.Set(this.lane.id(), value, timeToLive), result);
+		return submit(new LongMessages.Set(this.operations.id(), value, timeToLive), result);
 	}
 
 	@Override
 	public CompletableFuture<Boolean> compareAndSet(long expected, long value) {
-		return this.lane.expose(replace(expected, value).thenApply(Updated::updated));
+		return this.operations.expose(replace(expected, value).thenApply(Updated::updated));
 	}
 
 	/**
@@ -102,21 +102,22 @@ final class LongCalls implements AsyncDistributedLong {
 	 * @return the outcome
 	 */
 	CompletableFuture<Updated> replace(long expected, long value) {
-		return this.lane.submit(new LongMessages.CompareAndSet(this.lane.id(), expected, value), Updated.class);
+		return this.operations.submit(new LongMessages.CompareAndSet(this.operations.id(), expected, value),
+				Updated.class);
 	}
 
 	@Override
 	public CompletableFuture<Long> addAndGet(long delta) {
-		return submit(new LongMessages.Add(this.lane.id(), delta), Updated::value);
+		return submit(new LongMessages.Add(this.operations.id(), delta), Updated::value);
 	}
 
 	@Override
 	public CompletableFuture<Long> getAndAdd(long delta) {
-		return submit(new LongMessages.Add(this.lane.id(), delta), Updated::old);
+		return submit(new LongMessages.Add(this.operations.id(), delta), Updated::old);
 	}
 
 	private <R> CompletableFuture<R> submit(Command command, Function<Updated, R> result) {
-		return this.lane.expose(this.lane.submit(command, Updated.class).thenApply(result));
+		return this.operations.expose(this.operations.submit(command, Updated.class).thenApply(result));
 	}
 
 	@Override
@@ -143,8 +144,8 @@ final class LongCalls implements AsyncDistributedLong {
 
 	private CompletableFuture<Long> update(LongUnaryOperator function, Function<Updated, Long> result) {
 		Objects.requireNonNull(function, "'function' must not be null");
-		Executor executor = this.lane.session().callbackExecutor();
-		return this.lane.expose(
+		Executor executor = this.operations.session().callbackExecutor();
+		return this.operations.expose(
 				read(ReadConsistency.LINEARIZABLE).thenComposeAsync((old) -> update(old, function, executor), executor)
 					.thenApply(result));
 	}
@@ -156,7 +157,7 @@ final class LongCalls implements AsyncDistributedLong {
 
 	@Override
 	public CompletableFuture<Registration> addListener(LongListener listener) {
-		return this.lane.expose(this.lane.listen(this.feed, listener));
+		return this.operations.expose(this.operations.listen(this.feed, listener));
 	}
 
 }

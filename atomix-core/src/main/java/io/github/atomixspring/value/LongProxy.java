@@ -49,8 +49,8 @@ final class LongProxy extends AbstractPrimitive implements DistributedLong {
 	 */
 	LongProxy(PrimitiveSession session, String name, LongOptions options, Runnable onClose) {
 		super(session, PrimitiveType.LONG, name, onClose);
-		this.calls = new LongCalls(lane().blocking(), this.feed, options);
-		this.async = new LongCalls(lane().forUsers(), this.feed, options);
+		this.calls = new LongCalls(operations().blocking(), this.feed, options);
+		this.async = new LongCalls(operations().forUsers(), this.feed, options);
 	}
 
 	/**

@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueCalls<V> implements AsyncDistributedValue<V> {
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final EventFeed<ValueListener<V>> feed;
 
@@ -56,11 +56,12 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 
 	/**
 	 * Creates the operations.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 * @param encoding the encoding of the value
 	 */
-	ValueCalls(OperationChannel lane, EventFeed<ValueListener<V>> feed, Encoding<V> encoding, ValueOptions<V> options) {
-		this.lane = lane;
+	ValueCalls(OperationChannel operations, EventFeed<ValueListener<V>> feed, Encoding<V> encoding,
+			ValueOptions<V> options) {
+		this.operations = operations;
 		this.feed = feed;
 		this.encoding = encoding;
 		this.consistency = options.readConsistency();
@@ -73,7 +74,7 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 
 	@Override
 	public CompletableFuture<@Nullable V> get(ReadConsistency consistency) {
-		return this.lane.expose(read(consistency).thenApply((found) -> found.map(Versioned::value).orElse(null)));
+		return this.operations.expose(read(consistency).thenApply((found) -> found.map(Versioned::value).orElse(null)));
 	}
 
 	@Override
@@ -83,11 +84,11 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 
 	@Override
 	public CompletableFuture<Optional<Versioned<V>>> getVersioned(ReadConsistency consistency) {
-		return this.lane.expose(read(consistency));
+		return this.operations.expose(read(consistency));
 	}
 
 	private CompletableFuture<Optional<Versioned<V>>> read(ReadConsistency consistency) {
-		return this.lane.entries(new ValueMessages.Get(this.lane.id()), consistency)
+		return this.operations.entries(new ValueMessages.Get(this.operations.id()), consistency)
 			.thenApply((entries) -> entries.stream().findFirst().map(this::decode));
 	}
 
@@ -124,7 +125,7 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 
 	private CompletableFuture<Boolean> replace(@Nullable V expected, @Nullable V value, long timeToLive) {
 		byte[] encoded = this.encoding.encodeNullable(value);
-		return this.lane.expose(this.encoding.expect(expected)
+		return this.operations.expose(this.encoding.expect(expected)
 			.write((condition) -> write(encoded, timeToLive, condition))
 			.thenApply(Updated::updated));
 	}
@@ -136,7 +137,8 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 
 	private <R> CompletableFuture<R> write(@Nullable V value, long timeToLive, Condition condition,
 			Function<Updated, R> result) {
-		return this.lane.expose(write(this.encoding.encodeNullable(value), timeToLive, condition).thenApply(result));
+		return this.operations
+			.expose(write(this.encoding.encodeNullable(value), timeToLive, condition).thenApply(result));
 	}
 
 	/**
@@ -150,7 +152,8 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 	}
 
 	private CompletableFuture<Updated> write(byte @Nullable [] value, long timeToLive, Condition condition) {
-		return this.lane.submit(new ValueMessages.Update(this.lane.id(), value, timeToLive, condition), Updated.class);
+		return this.operations.submit(new ValueMessages.Update(this.operations.id(), value, timeToLive, condition),
+				Updated.class);
 	}
 
 	@Override
@@ -178,8 +181,8 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 	private CompletableFuture<@Nullable V> update(UnaryOperator<@Nullable V> function,
 			Function<Change<V>, @Nullable V> result) {
 		Objects.requireNonNull(function, "'function' must not be null");
-		Executor executor = this.lane.session().callbackExecutor();
-		return this.lane.expose(read(ReadConsistency.LINEARIZABLE)
+		Executor executor = this.operations.session().callbackExecutor();
+		return this.operations.expose(read(ReadConsistency.LINEARIZABLE)
 			.thenComposeAsync((old) -> update(old.map(Versioned::value).orElse(null),
 					old.map(Versioned::version).orElse(0L), function, executor), executor)
 			.thenApply(result));
@@ -200,7 +203,7 @@ final class ValueCalls<V> implements AsyncDistributedValue<V> {
 
 	@Override
 	public CompletableFuture<Registration> addListener(ValueListener<V> listener) {
-		return this.lane.expose(this.lane.listen(this.feed, listener));
+		return this.operations.expose(this.operations.listen(this.feed, listener));
 	}
 
 	private static long millis(Duration timeToLive) {

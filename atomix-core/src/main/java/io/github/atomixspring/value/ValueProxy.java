@@ -62,8 +62,8 @@ final class ValueProxy<V> extends AbstractPrimitive implements DistributedValue<
 	ValueProxy(PrimitiveSession session, String name, ValueOptions<V> options, Runnable onClose) {
 		super(session, PrimitiveType.VALUE, name, onClose);
 		this.encoding = new Encoding<>(options.codec(), "the value '" + name + "'", session);
-		this.calls = new ValueCalls<>(lane().blocking(), this.feed, this.encoding, options);
-		this.async = new ValueCalls<>(lane().forUsers(), this.feed, this.encoding, options);
+		this.calls = new ValueCalls<>(operations().blocking(), this.feed, this.encoding, options);
+		this.async = new ValueCalls<>(operations().forUsers(), this.feed, this.encoding, options);
 	}
 
 	/**

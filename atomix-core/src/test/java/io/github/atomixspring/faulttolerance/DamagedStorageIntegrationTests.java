@@ -33,6 +33,7 @@ import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
+import io.github.atomixspring.testing.SessionConfigs;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.util.MD5FileUtil;
 import org.awaitility.Awaitility;
@@ -104,8 +105,8 @@ class DamagedStorageIntegrationTests {
 	private static void run(Work work) throws Exception {
 		cluster.start();
 		cluster.awaitLeader();
-		SessionConfig config = SessionConfig.of("test", "client", Scheduler.system("test"))
-			.withCloseTimeout(Duration.ofSeconds(2));
+		SessionConfig config = SessionConfigs
+			.withCloseTimeout(SessionConfig.of("test", "client", Scheduler.system("test")), Duration.ofSeconds(2));
 		try (SessionClient session = new SessionClient(config, cluster.member("n1").connector(), null)) {
 			session.start();
 			work.perform(session);

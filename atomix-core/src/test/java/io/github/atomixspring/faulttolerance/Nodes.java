@@ -37,6 +37,7 @@ import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.Connectors;
+import io.github.atomixspring.testing.SessionConfigs;
 import io.github.atomixspring.testing.TestCluster;
 import org.awaitility.Awaitility;
 
@@ -182,10 +183,10 @@ public final class Nodes implements AutoCloseable {
 	 * @return the session, started
 	 */
 	public SessionClient newSession(String node, Duration timeout, Duration operationTimeout) {
-		SessionConfig config = SessionConfig.of("test", sessionName(node), Scheduler.system("test"))
-			.withTimeout(timeout)
-			.withOperationTimeout(operationTimeout)
-			.withCloseTimeout(Duration.ofMillis(200));
+		SessionConfig config = SessionConfigs
+			.withCloseTimeout(SessionConfig.of("test", sessionName(node), Scheduler.system("test"))
+				.withTimeout(timeout)
+				.withOperationTimeout(operationTimeout), Duration.ofMillis(200));
 		SessionClient session;
 		if (node.startsWith(CLIENT)) {
 			session = new SessionClient(config, Connectors.client(node, this.cluster.members(), null), null);

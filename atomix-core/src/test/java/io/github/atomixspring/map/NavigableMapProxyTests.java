@@ -237,6 +237,18 @@ class NavigableMapProxyTests {
 
 	@Test
 	@SuppressWarnings("NullAway")
+	void nullIsNeverAValue() {
+		assertThatNullPointerException().isThrownBy(() -> this.map.containsValue(null));
+		assertThatNullPointerException().isThrownBy(() -> this.map.values().contains(null));
+		assertThat(this.map.headMap(5).containsValue(null)).isFalse();
+		this.map.put(1, 1);
+		assertThatNullPointerException().isThrownBy(() -> this.map.containsValue(null));
+		assertThat(this.map.headMap(5).containsValue(null)).isFalse();
+		assertThat(this.map.descendingMap().values().contains(null)).isFalse();
+	}
+
+	@Test
+	@SuppressWarnings("NullAway")
 	void nullsAreRefused() {
 		assertThatNullPointerException().isThrownBy(() -> this.map.floorKey(null)).withMessageContaining("key");
 		assertThatNullPointerException().isThrownBy(() -> this.map.headMap(null)).withMessageContaining("toKey");

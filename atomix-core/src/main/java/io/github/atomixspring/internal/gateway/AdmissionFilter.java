@@ -30,10 +30,9 @@ import io.github.atomixspring.internal.protocol.Sequenced;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells commands that are taken from those that are not, because there is too little room
- * or memory, or because their client is too old for them. The latter get an answer
- * through the log, too: the numbers of commands have no gaps, and only the log tells
- * whether one took effect before, over another link.
+ * Refuses the commands of a batch for which disk space or memory is too low, or for which
+ * the client is too old. Refusals also go through the log: sequence numbers must have no
+ * gaps, and only the state knows whether a command was already applied over another link.
  */
 final class AdmissionFilter {
 
@@ -43,7 +42,7 @@ final class AdmissionFilter {
 
 	private final List<LogEntry.Item> items = new ArrayList<>();
 
-	private final List<Sequenced> taken = new ArrayList<>();
+	private final List<Sequenced> admitted = new ArrayList<>();
 
 	private final boolean legacy;
 
@@ -62,50 +61,50 @@ final class AdmissionFilter {
 	}
 
 	/**
-	 * Divides a batch.
-	 * @param admission what of it is taken
+	 * Filters a batch.
+	 * @param admission which commands are admitted
 	 * @param legacy whether its client is restricted, see {@link LegacyClients}
-	 * @return what is to be appended in its place, and how many commands that refuses
+	 * @return the items to append instead of the batch
 	 */
-	static Divided divide(LogEntry.Batch batch, Admission admission, boolean legacy) {
-		AdmissionFilter refusals = new AdmissionFilter(batch, admission, legacy);
-		batch.commands().forEach(refusals::add);
-		refusals.endRefusal();
-		refusals.endBatch();
-		return new Divided(refusals.items, refusals.refused);
+	static Filtered filter(LogEntry.Batch batch, Admission admission, boolean legacy) {
+		AdmissionFilter filter = new AdmissionFilter(batch, admission, legacy);
+		batch.commands().forEach(filter::add);
+		filter.endRefusal();
+		filter.endBatch();
+		return new Filtered(filter.items, filter.refused);
 	}
 
 	private void add(Sequenced command) {
-		Result.Failure objection = objection(command);
-		if (objection == null) {
+		Result.Failure refusal = refusalOf(command);
+		if (refusal == null) {
 			endRefusal();
-			this.taken.add(command);
+			this.admitted.add(command);
 			return;
 		}
 		endBatch();
-		boolean continued = objection.equals(this.failure) && command.sequence() == this.last + 1
+		boolean continued = refusal.equals(this.failure) && command.sequence() == this.last + 1
 				&& this.last - this.first + 1 < LogEntry.Refusal.MAX_COMMANDS;
 		if (!continued) {
 			endRefusal();
-			this.failure = objection;
+			this.failure = refusal;
 			this.first = command.sequence();
 		}
 		this.last = command.sequence();
 		this.refused++;
 	}
 
-	private Result.@Nullable Failure objection(Sequenced sequenced) {
-		Result.Failure shortage = this.admission.code().failure(this.admission.reason());
+	private Result.@Nullable Failure refusalOf(Sequenced sequenced) {
+		Result.Failure admissionFailure = this.admission.code().failure(this.admission.reason());
 		try {
 			Command command = MessageCodec.COMMAND.decode(sequenced.command());
 			if (this.legacy && !LegacyClients.isSafe(command)) {
 				return ErrorCode.UNSUPPORTED.failure(LegacyClients.REFUSAL);
 			}
-			return (this.admission.takes(command)) ? null : shortage;
+			return (this.admission.takes(command)) ? null : admissionFailure;
 		}
 		catch (ProtocolException ex) {
-			// If it is taken, the state machine says what is wrong with it.
-			return (this.admission.isRestricted()) ? shortage : null;
+			// If a malformed command is admitted, the state machine reports the error.
+			return (this.admission.isRestricted()) ? admissionFailure : null;
 		}
 	}
 
@@ -118,20 +117,20 @@ final class AdmissionFilter {
 	}
 
 	private void endBatch() {
-		if (!this.taken.isEmpty()) {
+		if (!this.admitted.isEmpty()) {
 			this.items.add(new LogEntry.Batch(this.batch.session(), this.batch.acknowledged(), this.batch.eventsSeen(),
-					List.copyOf(this.taken)));
-			this.taken.clear();
+					List.copyOf(this.admitted)));
+			this.admitted.clear();
 		}
 	}
 
 	/**
-	 * A divided batch.
+	 * A filtered batch.
 	 *
-	 * @param items what takes its place, in order
+	 * @param items the batches and refusals that replace it, in order
 	 * @param refused how many commands are refused
 	 */
-	record Divided(List<LogEntry.Item> items, int refused) {
+	record Filtered(List<LogEntry.Item> items, int refused) {
 
 	}
 

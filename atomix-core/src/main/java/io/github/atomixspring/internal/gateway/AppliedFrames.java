@@ -26,20 +26,20 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 
 /**
- * Divides what an entry did to a session into frames that a link can carry: small
- * commands may have large answers, and a frame that is refused would be refused again on
- * each new link.
+ * Splits the results and events that an entry has for one session into frames that a link
+ * can carry: small commands may have large answers, and a frame that is refused would be
+ * refused again on each new link.
  */
 final class AppliedFrames {
 
 	/**
-	 * The weight of a frame that surely is below what a link takes.
+	 * A frame up to this weight is sure to be below the size limit of a link.
 	 */
 	static final long MAX_BYTES = 3 << 20;
 
 	/**
-	 * Up to this weight things share a frame. What weighs more has one of its own, which
-	 * an event with an old and a new value does not fill.
+	 * Results and events share a frame up to this weight. A heavier one gets its own
+	 * frame, which even an event with an old and a new value fits into.
 	 */
 	private static final long MAX_TOGETHER = 1 << 20;
 

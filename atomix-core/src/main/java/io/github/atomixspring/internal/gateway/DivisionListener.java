@@ -20,8 +20,8 @@ import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 
 /**
- * What the gateway is told of a division. Called with the state standing still, except
- * {@link #notLeading()}; must not block.
+ * Notifies the gateway of the applied entries and the role of a Raft division. Called
+ * under the lock of the state, except {@link #notLeading()}; must not block.
  */
 public interface DivisionListener {
 

@@ -23,11 +23,13 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /**
- * Where links wait for the end of an election. Sent away at once, their sessions would
- * ask again and again, each time with a TLS handshake that slows the election down.
+ * Holds links until an election is over. If they were redirected at once, their sessions
+ * would reconnect again and again, each time with a TLS handshake that slows the election
+ * down.
  * <p>
- * There is one wait for all links until a leader is known: a member that is cut off must
- * not keep sessions from the others. Used by one thread at a time.
+ * All links share one timeout, and once it has expired no link waits until a leader is
+ * known: a partitioned member must not keep sessions from reaching the other members.
+ * Used by one thread at a time.
  */
 final class ElectionWaitQueue {
 
@@ -42,9 +44,9 @@ final class ElectionWaitQueue {
 	private long waits;
 
 	/**
-	 * Creates a electionWaits.
-	 * @param electing tells whether there is something to wait for
-	 * @param timer runs a task when a wait has lasted long enough
+	 * Creates an empty queue.
+	 * @param electing tells whether an election is in progress
+	 * @param timer runs a task after the timeout
 	 */
 	ElectionWaitQueue(BooleanSupplier electing, Executor timer) {
 		this.electing = electing;
@@ -52,18 +54,19 @@ final class ElectionWaitQueue {
 	}
 
 	/**
-	 * Answers a link as soon as there is no reason to wait.
-	 * @param answer answers it, in place of an earlier answer that still waits
+	 * Answers a link when the election is over or the timeout has expired.
+	 * @param answer replaces an earlier answer for the same link
 	 */
 	void enter(GatewayLink link, Runnable answer) {
 		this.answers.put(link, answer);
-		review();
+		checkElection();
 	}
 
 	/**
-	 * Looks whether the election is over.
+	 * Answers the waiting links if the election is over, and otherwise starts the
+	 * timeout.
 	 */
-	void review() {
+	void checkElection() {
 		if (!this.electing.getAsBoolean()) {
 			this.state = State.IDLE;
 		}
@@ -82,7 +85,7 @@ final class ElectionWaitQueue {
 	private void expire(long wait) {
 		if (this.state == State.WAITING && this.waits == wait) {
 			this.state = State.EXPIRED;
-			review();
+			checkElection();
 		}
 	}
 

@@ -168,7 +168,7 @@ final class EntryBatcher {
 	 * own keep-alives make sure that there are further entries.
 	 * @return whether this member serves
 	 */
-	boolean defer(LinkCommands link) {
+	boolean defer(CommandFlowControl link) {
 		this.lock.lock();
 		try {
 			if (this.tenure != null) {
@@ -315,7 +315,7 @@ final class EntryBatcher {
 		}
 		try {
 			appendOrEndTenure(batch);
-			batch.deferredLinks().forEach(LinkCommands::requestResend);
+			batch.deferredLinks().forEach(CommandFlowControl::requestResend);
 		}
 		finally {
 			update(() -> this.appending = false);
@@ -389,7 +389,7 @@ final class EntryBatcher {
 	 * @param deferredLinks the links for whose commands that has made room
 	 */
 	private record Batch(LeaderTenure tenure, @Nullable LongFunction<LogEntry.Item> bootstrapItem,
-			List<Submission> submissions, List<LinkCommands> deferredLinks) {
+			List<Submission> submissions, List<CommandFlowControl> deferredLinks) {
 
 		byte[] encode(long stamp) {
 			List<LogEntry.Item> items = new ArrayList<>(this.submissions.size());

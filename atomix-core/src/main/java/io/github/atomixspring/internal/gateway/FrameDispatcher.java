@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
 class FrameDispatcher {
 
 	/**
-	 * What it costs to send a frame, in bytes that cost as much.
+	 * The fixed cost of sending a frame, as an equivalent number of bytes.
 	 */
 	private static final long FRAME_COST = 2048;
 
@@ -160,7 +160,7 @@ class FrameDispatcher {
 	}
 
 	/**
-	 * Sends a frame to a link after everything before.
+	 * Sends a frame to a link after all earlier tasks.
 	 * @param weight the weight of the frame
 	 * @param delivery hands it to the link
 	 */
@@ -169,7 +169,7 @@ class FrameDispatcher {
 	}
 
 	/**
-	 * Closes a link after everything before.
+	 * Closes a link after all earlier tasks.
 	 * @param last a last frame, or null
 	 */
 	void disconnect(GatewayLink link, @Nullable ServerFrame last) {
@@ -180,7 +180,7 @@ class FrameDispatcher {
 	}
 
 	/**
-	 * Takes note of a link that is served.
+	 * Records a link that is served.
 	 * @param frame its first frame
 	 */
 	void welcome(GatewayLink link, ServerFrame frame) {
@@ -194,15 +194,15 @@ class FrameDispatcher {
 	}
 
 	/**
-	 * Takes note that a link waits for the session with a token.
+	 * Records that a link waits for the session with a token.
 	 */
 	void opening(String token, GatewayLink link) {
 		add(() -> this.openings.put(token, link));
 	}
 
 	/**
-	 * Brings a session to a link.
-	 * @param index the index of the state from which the events are
+	 * Resumes a session on a link.
+	 * @param index the applied index at which the events were read
 	 * @param events the events that the session has not seen, or null if the session has
 	 * ended
 	 */
@@ -221,7 +221,8 @@ class FrameDispatcher {
 	}
 
 	/**
-	 * Delivers what an entry did to the sessions whose links are here.
+	 * Delivers the results and events of an entry to the sessions that are connected
+	 * here.
 	 * @param index the log index
 	 */
 	void applied(long index, ApplyResult applied) {
@@ -240,7 +241,7 @@ class FrameDispatcher {
 			});
 			for (long session : applied.stopped()) {
 				GatewayLink link = this.sessions.get(session);
-				if (link != null && !link.askForUnanswered()) {
+				if (link != null && !link.requestResend()) {
 					link.disconnect(new ServerFrame.Busy("Answers have to be acknowledged first"));
 					forget(link);
 				}
@@ -308,15 +309,14 @@ class FrameDispatcher {
 	}
 
 	/**
-	 * Takes note that an election may be over.
+	 * Records that an election may be over.
 	 */
 	void leaderChanged() {
-		add(this.electionWaits::review);
+		add(this.electionWaits::checkElection);
 	}
 
 	/**
-	 * Ends the service of a link after everything before, and sends it to the next
-	 * leader.
+	 * Redirects a link to the next leader, after all earlier tasks.
 	 */
 	void redirect(GatewayLink link) {
 		add(() -> {
@@ -326,7 +326,7 @@ class FrameDispatcher {
 	}
 
 	/**
-	 * Does the same for all links.
+	 * Redirects all links.
 	 */
 	void redirectAll() {
 		add(this::redirectAllNow);

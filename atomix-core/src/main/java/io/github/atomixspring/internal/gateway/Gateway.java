@@ -144,7 +144,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	}
 
 	/**
-	 * Appends an item of an operator.
+	 * Appends an item that comes from this member or an operator, and not from a session.
 	 * @param <T> the type of the answer
 	 * @param item the item, or null to only look at the state
 	 * @param bytes about how many bytes it has

@@ -21,11 +21,11 @@ import java.util.concurrent.atomic.LongAdder;
 import io.github.atomixspring.metrics.ReplicaStatistics.GatewayStatistics;
 
 /**
- * What a gateway counts. Safe for use by several threads.
+ * The counters of a gateway. Safe for use by several threads.
  */
 final class GatewayCounts {
 
-	private final LongAdder reigns = new LongAdder();
+	private final LongAdder tenures = new LongAdder();
 
 	private final LongAdder entries = new LongAdder();
 
@@ -42,7 +42,7 @@ final class GatewayCounts {
 	private volatile int sessions;
 
 	void tenureStarted() {
-		this.reigns.increment();
+		this.tenures.increment();
 	}
 
 	void appended(int entrySubmissions, int entryBytes) {
@@ -60,8 +60,7 @@ final class GatewayCounts {
 	}
 
 	/**
-	 * Takes note of an applied entry that this gateway serves.
-	 * @param expiredSessions how many sessions it ended for lack of a sign of life
+	 * Counts the sessions that an entry has expired while this gateway serves.
 	 */
 	void sessionsExpired(int expiredSessions) {
 		if (expiredSessions > 0) {
@@ -82,7 +81,7 @@ final class GatewayCounts {
 	}
 
 	GatewayStatistics statistics(boolean serving, int queued, long queuedBytes, int inFlight) {
-		return new GatewayStatistics(serving ? 1 : 0, this.reigns.sum(), queued, queuedBytes, inFlight,
+		return new GatewayStatistics(serving ? 1 : 0, this.tenures.sum(), queued, queuedBytes, inFlight,
 				this.entries.sum(), this.submissions.sum(), this.bytes.sum(), this.refusals.sum(), this.expired.sum(),
 				this.refusedCommands.sum());
 	}

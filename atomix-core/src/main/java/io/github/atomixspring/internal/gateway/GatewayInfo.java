@@ -52,7 +52,7 @@ public interface GatewayInfo {
 	int partitions();
 
 	/**
-	 * Returns since when keys have their present bytes.
+	 * Returns the version from which keys are stored in their current encoding.
 	 * @return the first version that was given at
 	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}, or 0 below
 	 * that level
@@ -66,8 +66,8 @@ public interface GatewayInfo {
 	@Nullable String leaderAddress();
 
 	/**
-	 * Returns whether this member votes and knows of no other leader.
-	 * @return whether it may soon serve, or know who does
+	 * Returns whether this member is a voter that knows no other leader, so that it may
+	 * soon serve or learn who does.
 	 */
 	boolean isElecting();
 
@@ -84,14 +84,16 @@ public interface GatewayInfo {
 	@Nullable RaftLogAccess log();
 
 	/**
-	 * Returns what may be taken with regard to the disks and the memory of the members.
+	 * Returns which commands the free disk space and memory of the members allow.
 	 */
 	Admission admission();
 
 	/**
-	 * Returns what has to be in the log before anything that sessions submit.
-	 * @param state the state after all that is in it
-	 * @return makes the item of the next entry from its stamp, or null
+	 * Returns the next bootstrap item, which must be in the log before anything that
+	 * sessions submit.
+	 * @param state the state after all entries of the log
+	 * @return makes the item of the next entry from its stamp; null if the bootstrap is
+	 * complete
 	 */
 	default @Nullable LongFunction<LogEntry.Item> bootstrapItem(ReplicatedState state) {
 		return null;
@@ -107,22 +109,23 @@ public interface GatewayInfo {
 	}
 
 	/**
-	 * Returns for how long this member may serve.
+	 * Returns the lease that limits how long this member may serve.
 	 */
 	default ServingLease servingLease() {
 		return ServingLease.UNLIMITED;
 	}
 
 	/**
-	 * Returns whether this member leads without a mandate.
-	 * @return whether nobody serves
+	 * Returns whether this member leads with an expired serving lease, so that no member
+	 * serves.
 	 */
 	default boolean isPaused() {
 		return false;
 	}
 
 	/**
-	 * Begins a new reign if this member still leads although the last one was ended.
+	 * Calls {@link DivisionListener#leading} again if this member is still the Raft
+	 * leader.
 	 */
 	void resumeServing();
 

@@ -44,7 +44,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The gateway's end of a link.
+ * The gateway's end of a link: checks the frames of one client, and turns them into
+ * submissions and reads.
  */
 class GatewayLink implements Link {
 
@@ -59,8 +60,9 @@ class GatewayLink implements Link {
 	static final int MAX_COMMAND_BYTES = (1 << 20) + (8 << 10);
 
 	/**
-	 * The greatest size of the commands of one frame. An entry holds at least one frame,
-	 * and one that the log cannot take would end every reign again.
+	 * The greatest size of the commands of one frame. A frame is never split across
+	 * entries, so one that is too large for the log would fail its append, and end the
+	 * tenure, each time it is resent.
 	 */
 	static final int MAX_SUBMIT_BYTES = 2 << 20;
 
@@ -79,9 +81,9 @@ class GatewayLink implements Link {
 
 	private final LinkHandler handler;
 
-	private final LinkAnswers answers;
+	private final QueryFlowControl answers;
 
-	private final LinkCommands commands;
+	private final CommandFlowControl commands;
 
 	private final ElectionDeltas deltas = new ElectionDeltas();
 
@@ -107,30 +109,31 @@ class GatewayLink implements Link {
 	private volatile List<String> members = List.of();
 
 	/**
-	 * The session of this link, 0 until it has one. Written by deliveries.
+	 * The session of this link, 0 until it has one. Written by the dispatcher.
 	 */
 	private volatile long session;
 
 	/**
-	 * The last command that came over this link.
+	 * The sequence number of the last command that came over this link.
 	 */
 	private volatile long submitted;
 
 	/**
-	 * The last command that was answered over this link.
+	 * The sequence number of the last command that was answered over this link.
 	 */
 	private volatile long answered;
 
 	/**
-	 * The first command that was last asked for again. Only for deliveries.
+	 * The sequence number from which a resend was last requested. Used only by the
+	 * dispatcher.
 	 */
-	private long askedFrom;
+	private long resendRequestedFrom;
 
 	GatewayLink(Gateway gateway, LinkHandler handler) {
 		this.gateway = gateway;
 		this.handler = handler;
-		this.answers = new LinkAnswers(gateway, this, handler);
-		this.commands = new LinkCommands(gateway, this);
+		this.answers = new QueryFlowControl(gateway, this, handler);
+		this.commands = new CommandFlowControl(gateway, this);
 	}
 
 	@Override
@@ -170,14 +173,14 @@ class GatewayLink implements Link {
 	private void hello(ClientFrame.Hello hello) {
 		this.node = hello.node();
 		if (this.gateway.isServing()) {
-			greet(hello);
+			answerHello(hello);
 		}
 		else {
-			this.gateway.dispatcher().afterElection(this, () -> greet(hello));
+			this.gateway.dispatcher().afterElection(this, () -> answerHello(hello));
 		}
 	}
 
-	private void greet(ClientFrame.Hello hello) {
+	private void answerHello(ClientFrame.Hello hello) {
 		GatewayInfo info = this.gateway.info();
 		if (hello.version() > VERSION) {
 			refuse(new ServerFrame.Rejected("This member speaks version " + VERSION + " of the protocol, node '"
@@ -196,14 +199,15 @@ class GatewayLink implements Link {
 			return;
 		}
 		if (hello.partitions() != info.partitions()) {
-			// It would look for primitives where they are not.
+			// Another partition count would route primitives to the wrong group.
 			refuse(new ServerFrame.Rejected("The cluster '" + info.cluster() + "' has " + info.partitions()
 					+ " partition(s), node '" + hello.node() + "' is configured for " + hello.partitions()
 					+ ": set its number of partitions (atomix.partitions) to " + info.partitions()));
 			return;
 		}
 		if (info.servingLease().history() != 0 && !hello.leases()) {
-			// It would believe in its locks when another cluster has replaced this one.
+			// That release ignores the lease of the cluster, so it would keep its locks
+			// after another cluster has replaced this one.
 			refuse(new ServerFrame.Rejected("The cluster '" + info.cluster()
 					+ "' has a registry, which the release of node '" + hello.node() + "' does not know: upgrade it"));
 			return;
@@ -228,7 +232,8 @@ class GatewayLink implements Link {
 			.welcome(this, new ServerFrame.Welcome(VERSION, info.clusterId(), changedMembers(), info.partitions(),
 					info.keyRenewalVersion(), info.servingLease().history()));
 		if (!this.gateway.isServing()) {
-			// The reign ended before the link was known to it.
+			// The tenure has ended in the meantime, and its redirect may have missed this
+			// link.
 			refuse(new ServerFrame.Redirect(info.leaderAddress()));
 		}
 	}
@@ -272,7 +277,7 @@ class GatewayLink implements Link {
 		}
 		boolean overtakes = this.gateway.batcher().isCongested() || this.commands.isDeferred();
 		queue(Submission.of(new LogEntry.KeepAlive(alive.session(), alive.acknowledged(), alive.eventsSeen()),
-				(overtakes) ? Submission.Urgency.OVERTAKING : Submission.Urgency.PATIENT, (index, state) -> {
+				(overtakes) ? Submission.Urgency.OVERTAKING : Submission.Urgency.LINGERING, (index, state) -> {
 					if (state.hasSession(alive.session())) {
 						ServerFrame frame = new ServerFrame.Alive(alive.number(), changedMembers(), state.renewal(),
 								lease(), state.eventNumber(alive.session()), overtakes);
@@ -316,9 +321,9 @@ class GatewayLink implements Link {
 			refuse(new ServerFrame.Busy(admission.reason()));
 		}
 		else {
-			AdmissionFilter.Divided divided = AdmissionFilter.divide(batch, admission, restricted);
-			this.gateway.counts().refusedCommands(divided.refused());
-			for (LogEntry.Item item : divided.items()) {
+			AdmissionFilter.Filtered filtered = AdmissionFilter.filter(batch, admission, restricted);
+			this.gateway.counts().refusedCommands(filtered.refused());
+			for (LogEntry.Item item : filtered.items()) {
 				queue(batch, Submission.of(item, bytes));
 			}
 		}
@@ -329,8 +334,8 @@ class GatewayLink implements Link {
 	}
 
 	private void resume(long resumed, long eventsSeen) {
-		// Through the log: only an entry that is committed says whether the session
-		// lives.
+		// A resumption goes through the log, since only a committed entry proves that
+		// the session is still open.
 		queue(Submission.of(new LogEntry.KeepAlive(resumed, 0, eventsSeen),
 				(this.gateway.batcher().isCongested()) ? Submission.Urgency.OVERTAKING : Submission.Urgency.IN_ORDER,
 				(index, state) -> {
@@ -348,7 +353,7 @@ class GatewayLink implements Link {
 
 	private void ask(ClientFrame.Ask ask) {
 		if (ask.query().length == 0) {
-			// The session only wants to know whether anybody is here.
+			// An empty query is a ping.
 			this.answers.send(ask.id(), 0, new Result.Done());
 			return;
 		}
@@ -369,7 +374,7 @@ class GatewayLink implements Link {
 		this.gateway.read(read, ask.independent() || this.submitted <= this.answered);
 	}
 
-	LinkAnswers answers() {
+	QueryFlowControl answers() {
 		return this.answers;
 	}
 
@@ -389,7 +394,7 @@ class GatewayLink implements Link {
 	}
 
 	/**
-	 * Closes the link since the gateway did not take something that came over it.
+	 * Closes the link after the gateway has refused one of its submissions.
 	 */
 	void refused() {
 		if (this.gateway.isServing()) {
@@ -405,7 +410,7 @@ class GatewayLink implements Link {
 			.disconnect(this, (last instanceof ServerFrame.Rejected rejected) ? shortened(rejected) : last);
 	}
 
-	// A reason may quote what the other end has sent.
+	// A reason may quote text of any length that the client has sent.
 	private static ServerFrame shortened(ServerFrame.Rejected rejected) {
 		String reason = rejected.reason();
 		return (reason.length() <= MAX_REASON) ? rejected
@@ -414,8 +419,8 @@ class GatewayLink implements Link {
 	}
 
 	/**
-	 * Returns for how long a session that is confirmed now may be relied on at most.
-	 * @return the milliseconds, or 0 if only its timeout counts
+	 * Returns the limit that the serving lease puts on the local lease of a session.
+	 * @return the milliseconds, or 0 if only the session timeout limits it
 	 */
 	long lease() {
 		long remaining = this.gateway.info().servingLease().remainingMillis();
@@ -427,22 +432,22 @@ class GatewayLink implements Link {
 	}
 
 	void bind(long boundSession) {
-		this.gateway.legacyClients().bound(boundSession, this.legacy);
+		this.gateway.legacyClients().sessionBound(boundSession, this.legacy);
 		if (this.session != boundSession) {
-			// The numbers of another session begin again.
+			// Each session numbers its commands from 1.
 			this.submitted = 0;
 			this.answered = 0;
-			this.askedFrom = 0;
+			this.resendRequestedFrom = 0;
 			this.deltas.clear();
 			this.session = boundSession;
 		}
 	}
 
 	/**
-	 * Sends events and results. Called by deliveries.
+	 * Sends events and results. Called by the dispatcher.
 	 * @param index the log index
 	 * @param delivery the events and results
-	 * @param shared what was encoded for other links
+	 * @param shared the election deltas that were already encoded for other links
 	 */
 	void applied(long index, ApplyResult.Delivery delivery, ElectionDeltas.Shared shared) {
 		List<NumberedResult> results = delivery.results();
@@ -455,39 +460,39 @@ class GatewayLink implements Link {
 	}
 
 	/**
-	 * Has the session submit its unanswered commands again, which acknowledges the
-	 * answers before them. Called by deliveries.
-	 * @return whether the session understands that
+	 * Asks the session to resend its unanswered commands, which also acknowledges the
+	 * earlier results. Called by the dispatcher.
+	 * @return whether the release of the client supports resend requests
 	 */
-	boolean askForUnanswered() {
+	boolean requestResend() {
 		if (this.revision < Revision.RESEND) {
 			return false;
 		}
-		if (this.askedFrom != this.answered + 1) {
-			this.askedFrom = this.answered + 1;
-			deliver(new ServerFrame.Resend(this.askedFrom));
+		if (this.resendRequestedFrom != this.answered + 1) {
+			this.resendRequestedFrom = this.answered + 1;
+			deliver(new ServerFrame.Resend(this.resendRequestedFrom));
 		}
 		return true;
 	}
 
 	void deliver(ServerFrame frame) {
 		if (!this.gateway.info().servingLease().isValid()) {
-			// At once: no later frame must pass in the place of this one.
+			// Closes the link at once, so that no later frame follows the dropped one.
 			disconnect(PAUSED);
 			close();
 		}
 		else if (!this.closed.get()) {
-			hand(frame);
+			passToHandler(frame);
 		}
 	}
 
-	private void hand(ServerFrame frame) {
+	private void passToHandler(ServerFrame frame) {
 		try {
 			this.handler.received(frame);
 		}
 		catch (RuntimeException | Error ex) {
-			// The other links must not suffer, and this one has lost a frame.
-			// No later one must take its place.
+			// This link has lost a frame, so no later frame may follow. The other links
+			// are not affected.
 			disconnect(null);
 			close();
 			logger.error("A frame could not be handed to a link, which is closed", ex);
@@ -495,7 +500,7 @@ class GatewayLink implements Link {
 	}
 
 	/**
-	 * Closes the link from this side. Called by deliveries.
+	 * Closes the link from this side. Called by the dispatcher.
 	 * @param last a last frame, or null
 	 */
 	void disconnect(@Nullable ServerFrame last) {
@@ -505,10 +510,10 @@ class GatewayLink implements Link {
 	}
 
 	/**
-	 * Closes the link with the address of the next leader. Until then nothing passes,
-	 * also in a new reign: commands of the link may have been dropped. Called by
-	 * deliveries.
-	 * @param electionWaits where it waits
+	 * Closes the link, and sends it the address of the next leader once that is known.
+	 * The link carries no frames until then, even in a new tenure, since some of its
+	 * commands may have been dropped. Called by the dispatcher.
+	 * @param electionWaits where the link waits for the next leader
 	 */
 	void redirect(ElectionWaitQueue electionWaits) {
 		if (this.closed.compareAndSet(false, true)) {
@@ -518,7 +523,7 @@ class GatewayLink implements Link {
 
 	private void end(@Nullable ServerFrame last) {
 		if (last != null) {
-			hand(last);
+			passToHandler(last);
 		}
 		this.handler.closed(null);
 	}

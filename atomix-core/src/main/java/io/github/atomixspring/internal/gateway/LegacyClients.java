@@ -41,8 +41,9 @@ import org.jspecify.annotations.Nullable;
  * Protects clients of the first release from {@link FeatureLevel#RENEWAL}. From that
  * level on, other nodes store some keys and values in bytes that such a client does not
  * look for, so that it would miss entries without any error. The level therefore waits
- * while one of them has a session. One that comes later may only use the primitives that
- * hold no keys or values of the application. May be used by any thread.
+ * while one of them has a session. A legacy client that connects afterward may only use
+ * the primitives that hold no keys or values of the application. May be used by any
+ * thread.
  */
 public final class LegacyClients {
 
@@ -59,13 +60,14 @@ public final class LegacyClients {
 	private final Gateway gateway;
 
 	/**
-	 * Whether the sessions that have come to this leader are of the first release. The
-	 * state does not say, and only those below the level are noted.
+	 * For each session that has connected to this leader, whether its client runs the
+	 * first release, which the state does not record. Filled only until the level is
+	 * raised.
 	 */
 	private final Map<Long, Boolean> legacy = new ConcurrentHashMap<>();
 
 	/**
-	 * Whether the entry that raises the level may be on its way. Commands that follow it
+	 * Whether the entry that raises the level may be in flight. Commands that follow it
 	 * in the log must be refused before it is applied.
 	 */
 	private volatile boolean raising;
@@ -74,7 +76,7 @@ public final class LegacyClients {
 		this.gateway = gateway;
 	}
 
-	void bound(long session, boolean firstRelease) {
+	void sessionBound(long session, boolean firstRelease) {
 		if (this.gateway.info().keyRenewalVersion() == 0) {
 			this.legacy.put(session, firstRelease);
 		}
@@ -118,7 +120,7 @@ public final class LegacyClients {
 	/**
 	 * Looks for sessions of the first release as the last step before the level is
 	 * raised. If there is none, clients that come from now on are restricted. That
-	 * includes those whose sessions have not come to this leader yet.
+	 * includes those whose sessions have not connected to this leader yet.
 	 * @return completes with null if the level may be raised
 	 */
 	public CompletableFuture<@Nullable String> prepareRaise() {

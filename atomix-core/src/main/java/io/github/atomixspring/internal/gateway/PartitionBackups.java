@@ -29,7 +29,7 @@ import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.UnavailableException;
 
 /**
- * What backups need of one partition, on this member.
+ * The operations of backup and restore on one partition of this member.
  */
 public final class PartitionBackups {
 
@@ -43,8 +43,8 @@ public final class PartitionBackups {
 	}
 
 	/**
-	 * Returns an index that is not before that of the last command which was answered
-	 * before the call. This member must lead.
+	 * Returns a read index, which covers every command that was answered before the call.
+	 * This member must lead.
 	 * @return the index; fails with {@link NotLeadingException}
 	 */
 	public CompletableFuture<Long> confirm() {
@@ -83,16 +83,16 @@ public final class PartitionBackups {
 	}
 
 	/**
-	 * Brings a piece of a backup to the log, so that all members have it at the same
+	 * Appends a piece of a backup to the log, so that all members have it at the same
 	 * index. This member must lead.
-	 * @return how far the backup was brought back after it
+	 * @return the progress of the restore after this piece
 	 */
 	public CompletableFuture<RestoreProgress> restore(LogEntry.Restore piece) {
 		if (!this.gateway.isServing()) {
 			return notLeading();
 		}
 		Admission admission = this.info.admission();
-		// What takes the pieces away again gives room.
+		// An entry that discards the pieces frees memory, so it is always admitted.
 		if (admission.isRestricted() && piece.number() != BackupRequest.NO_PIECE) {
 			return CompletableFuture.failedFuture(admission.toException());
 		}

@@ -21,7 +21,7 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 
 /**
- * A query that waits for its turn.
+ * A query that waits for its read index to be applied, or for room on its link.
  *
  * @param link the link it came over
  */

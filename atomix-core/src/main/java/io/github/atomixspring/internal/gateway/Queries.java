@@ -35,7 +35,7 @@ public final class Queries {
 
 	/**
 	 * Answers a query.
-	 * @param state the state, which must stand still
+	 * @param state the state, whose lock must be held
 	 * @return the answer, which is a failure if the query has thrown
 	 */
 	public static Result answer(ReplicatedState state, Query query) {

@@ -41,7 +41,7 @@ class ReadRounds {
 
 	private List<PendingRead> waiting = new ArrayList<>();
 
-	private boolean underWay;
+	private boolean roundInProgress;
 
 	ReadRounds(RaftLogAccess log, Consumer<PendingRead> fallback) {
 		this.log = log;
@@ -52,7 +52,7 @@ class ReadRounds {
 		List<PendingRead> round;
 		synchronized (this) {
 			this.waiting.add(read);
-			if (this.underWay) {
+			if (this.roundInProgress) {
 				return;
 			}
 			round = begin();
@@ -63,13 +63,13 @@ class ReadRounds {
 	private List<PendingRead> begin() {
 		List<PendingRead> round = this.waiting;
 		this.waiting = new ArrayList<>();
-		this.underWay = true;
+		this.roundInProgress = true;
 		return round;
 	}
 
 	private void confirm(List<PendingRead> first) {
-		// A loop, since a single member confirms at once: as recursion, a stream of
-		// queries of other threads would exhaust the stack.
+		// A cluster of one member confirms at once, so with recursion instead of this
+		// loop a stream of queries from other threads would overflow the stack.
 		for (List<PendingRead> round = first; round != null; round = next()) {
 			CompletableFuture<Long> confirmation = ask();
 			if (!confirmation.isDone()) {
@@ -98,7 +98,7 @@ class ReadRounds {
 	}
 
 	private synchronized @Nullable List<PendingRead> next() {
-		this.underWay = false;
+		this.roundInProgress = false;
 		return this.waiting.isEmpty() ? null : begin();
 	}
 

@@ -20,13 +20,14 @@ import io.github.atomixspring.internal.protocol.RegistryClaim;
 import org.jspecify.annotations.Nullable;
 
 /**
- * For how long a member may serve its state. A cluster whose members come and go is
- * replaced when it has not been heard of for a while, and must have stopped by then.
+ * The lease within which a member may serve its state. A cluster with a registry is
+ * replaced when it has not renewed its lease there, and must have stopped serving by
+ * then.
  */
 public interface ServingLease {
 
 	/**
-	 * That of fixed members, whom nobody replaces.
+	 * The lease of a cluster of fixed members, which is never replaced.
 	 */
 	ServingLease UNLIMITED = new ServingLease() {
 
@@ -43,14 +44,15 @@ public interface ServingLease {
 	};
 
 	/**
-	 * Returns the history that the state belongs to. Sessions do not outlive it, and its
-	 * numbers begin above those of all before.
+	 * Returns the history that the state belongs to. Each takeover starts a new one,
+	 * which ends all sessions and starts its tokens and versions above those of all
+	 * earlier histories.
 	 * @return when it began, in milliseconds, or 0 for fixed members
 	 */
 	long history();
 
 	/**
-	 * Returns for how long no other history can begin.
+	 * Returns for how long no takeover can replace this cluster.
 	 * @return the milliseconds, or 0 if nothing may be served
 	 */
 	long remainingMillis();

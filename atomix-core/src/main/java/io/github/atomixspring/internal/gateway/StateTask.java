@@ -19,18 +19,18 @@ package io.github.atomixspring.internal.gateway;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 
 /**
- * A task for the state as it stands.
+ * A task that reads the replicated state while no entry is being applied.
  */
 public interface StateTask {
 
 	/**
-	 * Called with the state standing still; must not block.
-	 * @param index the log index it has applied
+	 * Called under the lock of the state; must not block.
+	 * @param index the last applied index
 	 */
 	void run(ReplicatedState state, long index);
 
 	/**
-	 * Called instead if the division is closed before.
+	 * Called instead if the division is closed before the task could run.
 	 */
 	void abandoned();
 

@@ -21,13 +21,13 @@ import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a link wants to have in a log entry, and what to do when it was applied.
+ * An item that waits to be appended to the log, with its callbacks.
  *
- * @param item the item, or null if only the entry matters
+ * @param item the item, or null for a barrier that only waits for the next entry
  * @param bytes the approximate size
- * @param completion runs when the entry was applied, with the state standing still
- * @param abandonment runs instead if that is not known to happen
- * @param urgency when it has to leave
+ * @param completion runs when the entry was applied, under the lock of the state
+ * @param abandonment runs instead if the outcome of the entry is unknown
+ * @param urgency how soon it must be appended
  */
 record Submission(LogEntry.@Nullable Item item, int bytes, Completion completion, Runnable abandonment,
 		Urgency urgency) {
@@ -60,8 +60,8 @@ record Submission(LogEntry.@Nullable Item item, int bytes, Completion completion
 		}, urgency);
 	}
 
-	boolean patient() {
-		return this.urgency == Urgency.PATIENT;
+	boolean mayLinger() {
+		return this.urgency == Urgency.LINGERING;
 	}
 
 	void abandon() {
@@ -69,17 +69,17 @@ record Submission(LogEntry.@Nullable Item item, int bytes, Completion completion
 	}
 
 	/**
-	 * When a submission has to leave.
+	 * How soon a submission must be appended.
 	 */
 	enum Urgency {
 
 		/**
-		 * In its turn, and it may wait a moment for company.
+		 * In order, but it may linger for a moment so that others share its entry.
 		 */
-		PATIENT,
+		LINGERING,
 
 		/**
-		 * As soon as it is its turn.
+		 * In order, and without lingering.
 		 */
 		IN_ORDER,
 
@@ -91,12 +91,12 @@ record Submission(LogEntry.@Nullable Item item, int bytes, Completion completion
 	}
 
 	/**
-	 * What to do when the entry was applied.
+	 * The callback for the applied entry.
 	 */
 	interface Completion {
 
 		/**
-		 * Called with the state standing still; must not block.
+		 * Called under the lock of the state; must not block.
 		 * @param index the log index
 		 * @param state the state after the entry
 		 */

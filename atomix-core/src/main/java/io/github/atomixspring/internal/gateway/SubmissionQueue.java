@@ -22,8 +22,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What waits for the next entries of a gateway, in order and with a limit of bytes.
- * Guarded by the lock of the gateway.
+ * The submissions that wait for a log entry, in order and with a limit on their bytes.
+ * Guarded by the lock of the {@link EntryBatcher}.
  */
 final class SubmissionQueue {
 
@@ -41,7 +41,7 @@ final class SubmissionQueue {
 	private static final long MAX_BULK_BYTES = MAX_QUEUED_BYTES / 4 * 3;
 
 	/**
-	 * They add at most 512 KiB to an entry.
+	 * So many overtaking submissions add at most 512 KiB to an entry.
 	 */
 	private static final int MAX_OVERTAKING = 8192;
 
@@ -51,19 +51,19 @@ final class SubmissionQueue {
 
 	private final ArrayDeque<Submission> overtaking = new ArrayDeque<>();
 
-	private final ArrayDeque<LinkCommands> deferred = new ArrayDeque<>();
+	private final ArrayDeque<CommandFlowControl> deferred = new ArrayDeque<>();
 
 	private volatile long bytes;
 
 	/**
-	 * How many of what is queued cannot wait.
+	 * How many queued submissions must not linger.
 	 */
-	private int eager;
+	private int urgent;
 
 	/**
-	 * Since when something has been queued.
+	 * When the queue last became non-empty.
 	 */
-	private long since;
+	private long queuedSince;
 
 	/**
 	 * Adds a submission.
@@ -77,18 +77,18 @@ final class SubmissionQueue {
 			return false;
 		}
 		if (isEmpty()) {
-			this.since = now;
+			this.queuedSince = now;
 		}
 		((overtakes) ? this.overtaking : this.queue).add(submission);
 		this.bytes += submission.bytes();
-		if (!submission.patient()) {
-			this.eager++;
+		if (!submission.mayLinger()) {
+			this.urgent++;
 		}
 		return true;
 	}
 
 	/**
-	 * Removes what goes into one entry.
+	 * Removes the submissions for one entry.
 	 */
 	List<Submission> take() {
 		List<Submission> batch = new ArrayList<>();
@@ -97,14 +97,14 @@ final class SubmissionQueue {
 				&& (batch.isEmpty() || taken + next.bytes() <= MAX_ENTRY_BYTES); next = this.queue.peek()) {
 			batch.add(this.queue.remove());
 			taken += next.bytes();
-			if (!next.patient()) {
-				this.eager--;
+			if (!next.mayLinger()) {
+				this.urgent--;
 			}
 		}
 		if (!this.overtaking.isEmpty()) {
 			batch.addAll(0, this.overtaking);
 			taken += this.overtaking.stream().mapToLong(Submission::bytes).sum();
-			this.eager -= this.overtaking.size();
+			this.urgent -= this.overtaking.size();
 			this.overtaking.clear();
 		}
 		this.bytes -= taken;
@@ -120,21 +120,21 @@ final class SubmissionQueue {
 	}
 
 	/**
-	 * Has a link wait for room.
+	 * Adds a link whose commands were dropped to those that wait for room.
 	 */
-	void defer(LinkCommands link) {
+	void defer(CommandFlowControl link) {
 		this.deferred.add(link);
 	}
 
 	/**
 	 * Removes the links that have waited longest, as many as there is room for.
-	 * @return their commands
+	 * @return their flow controls
 	 */
-	List<LinkCommands> takeDeferred() {
+	List<CommandFlowControl> takeDeferred() {
 		if (this.deferred.isEmpty()) {
 			return List.of();
 		}
-		List<LinkCommands> links = new ArrayList<>();
+		List<CommandFlowControl> links = new ArrayList<>();
 		for (long expected = this.bytes; expected < MAX_BULK_BYTES
 				&& !this.deferred.isEmpty(); expected += GatewayLink.MAX_SUBMIT_BYTES) {
 			links.add(this.deferred.remove());
@@ -152,7 +152,7 @@ final class SubmissionQueue {
 		this.deferred.clear();
 		this.queue.clear();
 		this.bytes = 0;
-		this.eager = 0;
+		this.urgent = 0;
 		return dropped;
 	}
 
@@ -183,21 +183,20 @@ final class SubmissionQueue {
 	}
 
 	/**
-	 * Returns whether something must leave with the next entry.
-	 * @return whether not all can wait
+	 * Returns whether a queued submission must not linger.
 	 */
 	boolean hasUrgent() {
-		return this.eager > 0;
+		return this.urgent > 0;
 	}
 
 	/**
-	 * Returns how long the oldest can still wait, if there is any: keep-alives, so that
+	 * Returns how long the oldest submission may still linger. Keep-alives linger so that
 	 * those of many sessions share an entry.
 	 * @param now the monotonic time
 	 * @return the time in nanoseconds, negative if it has waited long enough
 	 */
 	long remainingLinger(long now) {
-		return LINGER_NANOS - (now - this.since);
+		return LINGER_NANOS - (now - this.queuedSince);
 	}
 
 }

@@ -16,7 +16,7 @@
 
 /**
  * The gateway of the sessions to the log, while this member leads. It knows nothing of
- * Ratis. Internal: public only for the other packages of this library.
+ * Ratis.
  */
 @NullMarked
 package io.github.atomixspring.internal.gateway;

@@ -58,7 +58,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	private final @Nullable CreationGate gate;
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final SerialExecutor mailbox = SerialExecutor.mailbox();
 
@@ -95,7 +95,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 		this.id = PrimitiveId.of(type, name);
 		this.onClose = onClose;
 		this.gate = (configuration != null) ? new CreationGate(session, this.id, configuration) : null;
-		this.lane = new OperationChannel(this, this.gate);
+		this.operations = new OperationChannel(this, this.gate);
 	}
 
 	/**
@@ -229,10 +229,10 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	}
 
 	/**
-	 * Returns the lane of the blocking API.
+	 * Returns the channel of the blocking API.
 	 */
-	protected final OperationChannel lane() {
-		return this.lane;
+	protected final OperationChannel operations() {
+		return this.operations;
 	}
 
 	/**
@@ -268,7 +268,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	 */
 	protected final Participant participant() {
 		return new Participant(this.id, this.session,
-				() -> this.lane.pass(() -> CompletableFuture.completedFuture(null)));
+				() -> this.operations.pass(() -> CompletableFuture.completedFuture(null)));
 	}
 
 	/**

@@ -47,7 +47,7 @@ public final class CreationGate {
 
 	private final String what;
 
-	private final Deque<Passage<?>> waiting = new ArrayDeque<>();
+	private final Deque<WaitingOperation<?>> waiting = new ArrayDeque<>();
 
 	private volatile boolean open;
 
@@ -73,17 +73,17 @@ public final class CreationGate {
 		if (this.open) {
 			return start(operation);
 		}
-		Passage<T> passage = new Passage<>(operation, new CompletableFuture<>());
+		WaitingOperation<T> queued = new WaitingOperation<>(operation, new CompletableFuture<>());
 		boolean first;
 		synchronized (this.waiting) {
-			this.waiting.add(passage);
+			this.waiting.add(queued);
 			first = !this.creating;
 			this.creating = true;
 		}
 		if (first) {
 			this.session.submit(this.create).whenComplete(this::created);
 		}
-		return passage.result;
+		return queued.result;
 	}
 
 	static <T> void complete(CompletableFuture<T> future, @Nullable T value, @Nullable Throwable ex) {
@@ -114,27 +114,27 @@ public final class CreationGate {
 	}
 
 	private void created(@Nullable Result result, @Nullable Throwable failure) {
-		Passage<?> passage = next(failure == null);
-		while (passage != null) {
+		WaitingOperation<?> queued = next(failure == null);
+		while (queued != null) {
 			if (failure == null) {
-				passage.start(this);
+				queued.start(this);
 			}
 			else {
-				passage.result.completeExceptionally(explain(failure));
+				queued.result.completeExceptionally(explain(failure));
 			}
-			passage = next(failure == null);
+			queued = next(failure == null);
 		}
 	}
 
-	private @Nullable Passage<?> next(boolean opens) {
+	private @Nullable WaitingOperation<?> next(boolean opens) {
 		synchronized (this.waiting) {
-			Passage<?> passage = this.waiting.poll();
-			if (passage == null) {
+			WaitingOperation<?> queued = this.waiting.poll();
+			if (queued == null) {
 				// Only now: a later operation must not overtake those that waited.
 				this.open = opens;
 				this.creating = false;
 			}
-			return passage;
+			return queued;
 		}
 	}
 
@@ -160,7 +160,7 @@ public final class CreationGate {
 	 * @param <T> the type of the result
 	 * @param operation starts the operation
 	 */
-	private record Passage<T>(Supplier<CompletableFuture<T>> operation, CompletableFuture<T> result) {
+	private record WaitingOperation<T>(Supplier<CompletableFuture<T>> operation, CompletableFuture<T> result) {
 
 		void start(CreationGate gate) {
 			gate.start(this.operation).whenComplete((value, ex) -> complete(this.result, value, ex));

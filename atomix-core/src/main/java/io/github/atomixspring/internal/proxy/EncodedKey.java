@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
  * The bytes under which a key or an element is found. For a few types they are others
  * than those that an earlier release wrote, under which it may still be stored.
  *
- * @param spelling what is written from
+ * @param present what is written from
  * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL} on
  * @param renewal both forms, or null if they are the same
  */
-public record EncodedKey(KeyForm spelling, @Nullable Renewal renewal) {
+public record EncodedKey(KeyForm present, @Nullable Renewal renewal) {
 
 	/**
 	 * Returns a key that has always been written in one way.
@@ -43,7 +43,7 @@ public record EncodedKey(KeyForm spelling, @Nullable Renewal renewal) {
 	 * Returns what is written from that level on.
 	 */
 	public byte[] bytes() {
-		return this.spelling.bytes();
+		return this.present.bytes();
 	}
 
 	/**
@@ -59,7 +59,7 @@ public record EncodedKey(KeyForm spelling, @Nullable Renewal renewal) {
 	 * @return the key of that entry
 	 */
 	EncodedKey readFrom(byte[] stored) {
-		KeyForm shorter = (this.spelling.unset() != null) ? this.spelling.shortenTo(stored) : null;
+		KeyForm shorter = (this.present.unset() != null) ? this.present.shortenTo(stored) : null;
 		return (shorter != null) ? new EncodedKey(shorter, null) : of(stored);
 	}
 
@@ -68,14 +68,14 @@ public record EncodedKey(KeyForm spelling, @Nullable Renewal renewal) {
 	 * @return the present form, and then the former one if there is one
 	 */
 	public List<KeyForm> forms() {
-		return (this.renewal != null) ? List.of(this.spelling, this.renewal.formerSpelling()) : List.of(this.spelling);
+		return (this.renewal != null) ? List.of(this.present, this.renewal.formerSpelling()) : List.of(this.present);
 	}
 
 	/**
 	 * Returns about how many bytes a command needs for this key.
 	 */
 	public int size() {
-		return size(this.spelling) + ((this.renewal != null) ? size(this.renewal.formerSpelling()) : 0);
+		return size(this.present) + ((this.renewal != null) ? size(this.renewal.formerSpelling()) : 0);
 	}
 
 	private static int size(KeyForm form) {

@@ -53,7 +53,7 @@ public final class Encoding<T> {
 
 	private final @Nullable EvolvedCodec<T> evolved;
 
-	private final @Nullable KeyFormCodec<T> speller;
+	private final @Nullable KeyFormCodec<T> keyFormCodec;
 
 	private final String what;
 
@@ -73,7 +73,7 @@ public final class Encoding<T> {
 		this.codec = codec;
 		this.keyCodec = Codecs.forKeys(codec);
 		this.evolved = (codec instanceof EvolvedCodec<T> changed) ? changed : null;
-		this.speller = (codec instanceof KeyFormCodec) ? (KeyFormCodec<T>) this.keyCodec : null;
+		this.keyFormCodec = (codec instanceof KeyFormCodec) ? (KeyFormCodec<T>) this.keyCodec : null;
 		this.what = what;
 		this.session = session;
 		this.exact = Codecs.isExact(codec);
@@ -89,7 +89,7 @@ public final class Encoding<T> {
 	private byte[] encode(T value, Codec<T> codec) {
 		// In any case, since this refuses what would not come back.
 		byte[] bytes = write(value, codec::encode);
-		if (this.evolved == null || this.session.renewal() != 0) {
+		if (this.evolved == null || this.session.keyRenewalVersion() != 0) {
 			return bytes;
 		}
 		byte[] former = writeFormer(value, bytes, this.evolved);
@@ -172,16 +172,16 @@ public final class Encoding<T> {
 	}
 
 	/**
-	 * Returns whether this node may ask for a stored key in another spelling.
+	 * Returns whether this node may ask for a stored key in another form.
 	 * @param stored the bytes of the key
 	 * @return whether it would write other bytes for it
 	 */
-	public boolean isSpelledOtherwise(byte[] stored) {
-		return this.speller != null && !isReadAs(stored, stored, this.keyCodec);
+	public boolean hasOtherForms(byte[] stored) {
+		return this.keyFormCodec != null && !isReadAs(stored, stored, this.keyCodec);
 	}
 
-	private KeyForm spell(T key, byte[] bytes) {
-		return (this.speller != null) ? this.speller.spell(key, bytes) : KeyForm.exact(bytes);
+	private KeyForm toKeyForm(T key, byte[] bytes) {
+		return (this.keyFormCodec != null) ? this.keyFormCodec.spell(key, bytes) : KeyForm.exact(bytes);
 	}
 
 	private EncodedKey toKey(T key, byte[] bytes) {
@@ -189,9 +189,9 @@ public final class Encoding<T> {
 			return EncodedKey.of(bytes);
 		}
 		byte[] former = writeFormer(key, bytes, this.evolved);
-		KeyForm present = spell(key, bytes);
+		KeyForm present = toKeyForm(key, bytes);
 		return new EncodedKey(present, Arrays.equals(former, bytes) ? null : new Renewal(former, bytes,
-				isReadAs(former, former, this.keyCodec), KeyForms.of(List.of(spell(key, former), present))));
+				isReadAs(former, former, this.keyCodec), KeyForms.of(List.of(toKeyForm(key, former), present))));
 	}
 
 	/**
@@ -325,7 +325,7 @@ public final class Encoding<T> {
 	}
 
 	private boolean isOld(Renewal renewal, long version) {
-		long first = this.session.renewal();
+		long first = this.session.keyRenewalVersion();
 		return first == 0 || renewal.concerns(version, first);
 	}
 
@@ -335,7 +335,7 @@ public final class Encoding<T> {
 	 * @return whether both have to be looked at
 	 */
 	public boolean isAmbiguous(T key) {
-		return this.evolved != null && this.session.renewal() == 0 && encodeKey(key).renewal() != null;
+		return this.evolved != null && this.session.keyRenewalVersion() == 0 && encodeKey(key).renewal() != null;
 	}
 
 	/**
@@ -364,7 +364,7 @@ public final class Encoding<T> {
 	 * @return whether it was written for the value, as far as anybody can tell
 	 */
 	private boolean isFormer(T value, byte[] stored, long version) {
-		long first = this.session.renewal();
+		long first = this.session.keyRenewalVersion();
 		return this.evolved != null && (first == 0 || version < first)
 				&& Arrays.equals(writeFormer(value, new byte[0], this.evolved), stored);
 	}

@@ -52,7 +52,7 @@ public final class EventFeed<L> {
 
 	private final SerialExecutor mailbox;
 
-	private final Cleanup cleanup;
+	private final RetryingCleanup cleanup;
 
 	private final ListenerSet<L> listeners;
 
@@ -94,7 +94,7 @@ public final class EventFeed<L> {
 		this.onGap = onGap;
 		this.id = id;
 		this.mailbox = mailbox;
-		this.cleanup = new Cleanup(session, mailbox);
+		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.resync = resync;
 		this.listeners = new ListenerSet<>(session, "'" + id.name() + "'");
 	}

@@ -30,7 +30,7 @@ import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command about keys in the words of each feature level.
+ * A command with keys, in the encoding of each feature level.
  *
  * @param command the command below
  * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}
@@ -58,7 +58,7 @@ public record KeyedCommand(Command command, @Nullable Command renewed) {
 	 * @param command makes the command from the bytes of the keys
 	 */
 	public static KeyedCommand of(PrimitiveId target, List<EncodedKey> keys, Function<List<byte[]>, Command> command) {
-		return of(target, keys, List.of(), (words, values) -> command.apply(words));
+		return of(target, keys, List.of(), (keyBytes, values) -> command.apply(keyBytes));
 	}
 
 	/**
@@ -72,14 +72,13 @@ public record KeyedCommand(Command command, @Nullable Command renewed) {
 		List<Renewal> renewedValues = renewals(values);
 		Command former = command.apply(keys.stream().map(EncodedKey::former).toList(),
 				values.stream().map(EncodedKey::former).toList());
-		KeyForms spellings = KeyForms
-			.of(Stream.concat(keys.stream(), values.stream()).map(EncodedKey::spelling).toList());
+		KeyForms forms = KeyForms.of(Stream.concat(keys.stream(), values.stream()).map(EncodedKey::present).toList());
 		return new KeyedCommand(former,
-				(renewedKeys.isEmpty() && renewedValues.isEmpty() && spellings == null) ? null
+				(renewedKeys.isEmpty() && renewedValues.isEmpty() && forms == null) ? null
 						: new Renew(target, renewedKeys, renewedValues,
 								command.apply(keys.stream().map(EncodedKey::bytes).toList(),
 										values.stream().map(EncodedKey::bytes).toList()),
-								spellings));
+								forms));
 	}
 
 	private static List<Renewal> renewals(List<EncodedKey> keys) {

@@ -33,10 +33,10 @@ import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The way of the operations of one primitive to the cluster and back. Nothing passes once
- * the instance was closed, and what needs the primitive to be created waits for that.
+ * Sends the operations of one primitive through its session. They fail once the instance
+ * is closed, and wait while the primitive is being created on the cluster.
  * <p>
- * A primitive has two lanes, one for each API. They differ in {@link #expose} only.
+ * A primitive has two channels, one for each API. They differ in {@link #expose} only.
  */
 public final class OperationChannel implements WaitList.Gate {
 
@@ -47,7 +47,7 @@ public final class OperationChannel implements WaitList.Gate {
 	private final Caller caller;
 
 	/**
-	 * Creates a lane.
+	 * Creates a channel.
 	 * @param gate creates the primitive, or null if it need not be created
 	 */
 	OperationChannel(AbstractPrimitive primitive, @Nullable CreationGate gate) {
@@ -61,15 +61,15 @@ public final class OperationChannel implements WaitList.Gate {
 	}
 
 	/**
-	 * Returns the lane of the async API.
+	 * Returns the channel of the async API.
 	 */
 	public OperationChannel forUsers() {
 		return new OperationChannel(this.primitive, this.gate, Caller.ASYNC);
 	}
 
 	/**
-	 * Returns the lane of callers that block, also if they are interrupted, until each of
-	 * their commands is answered. Reads of other threads do not wait for those.
+	 * Returns the channel of callers that block, also if they are interrupted, until each
+	 * of their commands is answered. Reads of other threads do not wait for those.
 	 */
 	public OperationChannel blocking() {
 		return new OperationChannel(this.primitive, this.gate, Caller.BLOCKING);
@@ -121,8 +121,8 @@ public final class OperationChannel implements WaitList.Gate {
 
 	/**
 	 * Submits the request of a wait, which ends by itself when the instance is closed.
-	 * What takes it back can be submitted in the mailbox without a lane: it does not go
-	 * before the request.
+	 * What takes it back can be submitted in the mailbox without a channel: it does not
+	 * go before the request.
 	 */
 	@Override
 	public CompletableFuture<Result> submit(Command command, BooleanSupplier wanted) {
@@ -151,13 +151,13 @@ public final class OperationChannel implements WaitList.Gate {
 	 * @param <R> the type of the result
 	 * @param result the type of the result
 	 */
-	public <R extends Result> CompletableFuture<R> submit(KeyedCommand wording, Class<R> result) {
-		return pass(() -> send(wording).thenApply(result::cast));
+	public <R extends Result> CompletableFuture<R> submit(KeyedCommand keyed, Class<R> result) {
+		return pass(() -> send(keyed).thenApply(result::cast));
 	}
 
-	private CompletableFuture<Result> send(KeyedCommand wording) {
-		return (this.caller == Caller.BLOCKING) ? session().submitAwaited(wording.command(), wording.renewed())
-				: session().submit(wording.command(), wording.renewed());
+	private CompletableFuture<Result> send(KeyedCommand keyed) {
+		return (this.caller == Caller.BLOCKING) ? session().submitAwaited(keyed.command(), keyed.renewed())
+				: session().submit(keyed.command(), keyed.renewed());
 	}
 
 	/**
@@ -183,8 +183,8 @@ public final class OperationChannel implements WaitList.Gate {
 	 * Submits a command about keys or elements that is answered with yes or no.
 	 * @return the answer
 	 */
-	public CompletableFuture<Boolean> flag(KeyedCommand wording) {
-		return submit(wording, Result.Flag.class).thenApply(Result.Flag::value);
+	public CompletableFuture<Boolean> flag(KeyedCommand keyed) {
+		return submit(keyed, Result.Flag.class).thenApply(Result.Flag::value);
 	}
 
 	/**

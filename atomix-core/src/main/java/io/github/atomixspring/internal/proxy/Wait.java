@@ -23,7 +23,7 @@ import java.util.function.LongFunction;
 import io.github.atomixspring.internal.protocol.Result;
 
 /**
- * The wish of one owner to be granted something, see {@link WaitList}. It is put to the
+ * The pending request of one owner for a grant, see {@link WaitList}. It is put to the
  * cluster under a number, and under a new one where it is put again. All but the outcome
  * is touched in the mailbox only.
  *

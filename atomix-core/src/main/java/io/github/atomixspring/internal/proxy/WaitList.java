@@ -80,7 +80,7 @@ public final class WaitList<T> {
 
 	private final Protocol<T> protocol;
 
-	private final Cleanup cleanup;
+	private final RetryingCleanup cleanup;
 
 	private final Map<Long, Wait<T>> waiting = new LinkedHashMap<>();
 
@@ -114,7 +114,7 @@ public final class WaitList<T> {
 		this.id = id;
 		this.mailbox = mailbox;
 		this.protocol = protocol;
-		this.cleanup = new Cleanup(session, mailbox);
+		this.cleanup = new RetryingCleanup(session, mailbox);
 	}
 
 	/**

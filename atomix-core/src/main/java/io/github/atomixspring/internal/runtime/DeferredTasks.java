@@ -24,11 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a thread does for others once it has finished a piece of work and holds no lock.
- * That saves waking another thread, and a task that is asked for many times is done once.
+ * Tasks that a thread runs once it has finished its current work and holds no lock. That
+ * saves waking another thread, and a task that is asked for many times is done once.
  * <p>
- * Only threads of a node have an epilogue. Those of the application never do: they may be
- * interrupted at any time, which Ratis answers by closing its log.
+ * Only the threads of a node run deferred tasks. Application threads never do: they may
+ * be interrupted at any time, which Ratis answers by closing its log.
  */
 public final class DeferredTasks implements AutoCloseable {
 
@@ -68,8 +68,8 @@ public final class DeferredTasks implements AutoCloseable {
 	 * @return whether the thread will run it
 	 */
 	public static boolean offer(Runnable task) {
-		DeferredTasks epilogue = current.get();
-		return epilogue != null && epilogue.add(task);
+		DeferredTasks deferred = current.get();
+		return deferred != null && deferred.add(task);
 	}
 
 	/**
@@ -77,8 +77,8 @@ public final class DeferredTasks implements AutoCloseable {
 	 * @return whether the thread will run it
 	 */
 	public static boolean offerBlocking(Runnable task) {
-		DeferredTasks epilogue = current.get();
-		return epilogue != null && epilogue.mayBlock && epilogue.add(task);
+		DeferredTasks deferred = current.get();
+		return deferred != null && deferred.mayBlock && deferred.add(task);
 	}
 
 	private boolean add(Runnable task) {

@@ -41,7 +41,7 @@ public final class Interval {
 	}
 
 	/**
-	 * Returns whether it is time to do it, and takes it for done then.
+	 * Returns whether the interval has passed, and starts the next one if so.
 	 */
 	public boolean isDue() {
 		if (!isPast()) {
@@ -53,7 +53,7 @@ public final class Interval {
 	}
 
 	/**
-	 * Returns whether it would be time to do it.
+	 * Returns whether the interval has passed, without starting the next one.
 	 */
 	boolean isPast() {
 		return !this.used || this.nanoClock.getAsLong() - this.next >= 0;

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /**
- * Limits how often something is said about each of several sources. Safe for use by
+ * Limits how often a message is logged for each of several sources. Safe for use by
  * several threads.
  */
 public final class LogThrottle {
@@ -44,8 +44,8 @@ public final class LogThrottle {
 	}
 
 	/**
-	 * Returns whether it is time to say something about a source, and takes it for said
-	 * then. While there are too many sources, nothing is said about new ones.
+	 * Returns whether a message for a source may be logged now, and starts its interval
+	 * if so. While there are too many sources, new ones are suppressed.
 	 */
 	public boolean isDue(String source) {
 		synchronized (this.sources) {

@@ -30,7 +30,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one lock that guards all state of a session, and what leaves it.
+ * The one lock that guards all state of a session, with the queues of its outgoing frames
+ * and notifications.
  * <p>
  * Nothing foreign is called under the lock. What is to be sent, and what is to be told,
  * is put into two queues under the lock, which fixes the order, and done after its
@@ -155,7 +156,7 @@ final class CriticalSection {
 			this.deliveries.drain();
 		}
 		else if (this.deliveries.drain(TIMER_DRAIN_LIMIT)) {
-			// The timer must not be kept from its work by others who go on delivering.
+			// Other threads may keep adding deliveries, which must not starve the timers.
 			this.timer.schedule(0, this::flush);
 		}
 	}
@@ -274,7 +275,7 @@ final class CriticalSection {
 	}
 
 	/**
-	 * Runs a task under the lock at a time that is known from time to time only.
+	 * A timer that runs a task under the lock, and is set at most once at a time.
 	 */
 	final class Alarm {
 
@@ -290,8 +291,8 @@ final class CriticalSection {
 		}
 
 		/**
-		 * Sets the alarm, unless it is set: the task looks itself what is due, and sets
-		 * it again.
+		 * Sets the alarm, unless it is set: the task checks what is due, and sets it
+		 * again.
 		 * @param at the monotonic time
 		 */
 		void set(long at) {

@@ -41,7 +41,9 @@ final class Handshake {
 	private final Connector connector;
 
 	/**
-	 * The cluster this node belongs to, since the first one that answered.
+	 * The id of the first cluster of fixed members that has accepted this session. Unlike
+	 * the id that the connector knows, it goes into each hello, and stays if the member
+	 * of this node joins another cluster.
 	 */
 	private @Nullable String clusterId;
 
@@ -80,7 +82,7 @@ final class Handshake {
 	}
 
 	/**
-	 * Returns why this node has nothing to do with a member.
+	 * Returns why this node must not use a member.
 	 * @param welcome what the member says about itself
 	 * @return the reason, or null if it belongs to the cluster of this node
 	 */
@@ -93,12 +95,12 @@ final class Handshake {
 					+ this.config.partitions() + ": set its number of partitions (atomix.partitions) to "
 					+ welcome.partitions();
 		}
-		String stranger = this.connector.objection(welcome);
-		if (stranger != null) {
-			return stranger;
+		String mismatch = this.connector.objection(welcome);
+		if (mismatch != null) {
+			return mismatch;
 		}
 		if (this.clusterId == null && welcome.history() != 0) {
-			// Its id changes with each takeover.
+			// The id of a cluster with a registry changes with each takeover.
 			return null;
 		}
 		if (this.history != 0) {
@@ -113,7 +115,7 @@ final class Handshake {
 	/**
 	 * Takes note of the history of the member that this node goes on with.
 	 * @param welcome what the member has said
-	 * @return whether all that this node has seen so far was of another one
+	 * @return whether a takeover has replaced the history that this node knew
 	 */
 	boolean changesHistory(ServerFrame.Welcome welcome) {
 		long before = this.history;

@@ -29,14 +29,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way of a session to the leader: opens a link, gives it up when it does not serve,
- * and opens another. Guarded by the lock of the session.
+ * The connection of a session to the leader: opens a link, gives it up when it does not
+ * serve, and opens another. Guarded by the lock of the session.
  */
 final class LeaderConnection implements SessionLink.Owner {
 
 	private static final Logger logger = LoggerFactory.getLogger(LeaderConnection.class);
 
-	private static final long MAX_GREETING = TimeUnit.SECONDS.toNanos(2);
+	private static final long MAX_HANDSHAKE_TIMEOUT = TimeUnit.SECONDS.toNanos(2);
 
 	private static final int MAX_SILENT_INTERVALS = 2;
 
@@ -44,7 +44,7 @@ final class LeaderConnection implements SessionLink.Owner {
 	 * An empty query: every member answers it at once, one of an earlier release with a
 	 * failure.
 	 */
-	private static final ClientFrame SIGN_OF_LIFE = new ClientFrame.Ask(0, false, 0, new byte[0], false);
+	private static final ClientFrame PING = new ClientFrame.Ask(0, false, 0, new byte[0], false);
 
 	private final CriticalSection section;
 
@@ -143,9 +143,9 @@ final class LeaderConnection implements SessionLink.Owner {
 	/**
 	 * The current link serves the session: if it is lost, that is a new failure.
 	 */
-	void markUseful() {
+	void markServing() {
 		if (this.link != null) {
-			this.link.markUseful();
+			this.link.markServing();
 		}
 	}
 
@@ -239,29 +239,29 @@ final class LeaderConnection implements SessionLink.Owner {
 		this.link = created;
 		ClientFrame hello = this.handshake.hello();
 		this.section.send(() -> created.open(hello));
-		this.section.schedule(Math.min(MAX_GREETING, this.config.keepAliveNanos()), () -> {
-			if (this.link == created && created.stage() == SessionLink.Stage.GREETING) {
+		this.section.schedule(Math.min(MAX_HANDSHAKE_TIMEOUT, this.config.keepAliveNanos()), () -> {
+			if (this.link == created && created.stage() == SessionLink.Stage.HANDSHAKE) {
 				fail("a member did not answer");
 			}
 		});
 	}
 
 	/**
-	 * Gives a link up when the node at its other end is gone. That answers come late does
-	 * not say so: what goes through the log waits for the disks of a majority, and on a
-	 * new link it would only wait again.
+	 * Gives a link up when the member does not even answer pings. Late results are no
+	 * reason: commands wait for the disks of a majority, and would only wait again on a
+	 * new link.
 	 */
 	private void watch(SessionLink target) {
 		if (this.link != target) {
 			return;
 		}
-		int silence = target.nextInterval();
-		if (silence >= MAX_SILENT_INTERVALS) {
+		int silentIntervals = target.nextInterval();
+		if (silentIntervals >= MAX_SILENT_INTERVALS) {
 			fail("the leader does not answer");
 			return;
 		}
-		if (silence > 0) {
-			send(SIGN_OF_LIFE);
+		if (silentIntervals > 0) {
+			send(PING);
 		}
 		this.section.schedule(this.config.keepAliveNanos(), () -> watch(target));
 	}
@@ -274,7 +274,7 @@ final class LeaderConnection implements SessionLink.Owner {
 		this.link = null;
 		if (old != null) {
 			old.detach();
-			if (old.isUseful()) {
+			if (old.hasServed()) {
 				this.backoff.reset();
 				this.section.send(this.connector::lost);
 			}
@@ -286,7 +286,7 @@ final class LeaderConnection implements SessionLink.Owner {
 	public void received(SessionLink source, ServerFrame frame) {
 		this.section.run(() -> {
 			if (this.link == source && this.receiver != null) {
-				source.heard();
+				source.frameReceived();
 				this.receiver.accept(frame);
 			}
 		});

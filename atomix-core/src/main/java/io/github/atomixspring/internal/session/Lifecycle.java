@@ -21,7 +21,8 @@ import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.UnavailableException;
 
 /**
- * What the node wants of its session. Guarded by the lock of the session.
+ * Whether the session of a node is stopped, running or closing. Guarded by the lock of
+ * the session.
  */
 final class Lifecycle {
 
@@ -36,9 +37,9 @@ final class Lifecycle {
 	}
 
 	/**
-	 * The node wants a session.
-	 * @return whether it did not want one before
-	 * @throws PrimitiveClosedException if it never wants one again
+	 * Enters the running phase.
+	 * @return whether the session was stopped before
+	 * @throws PrimitiveClosedException if the node was closed
 	 */
 	boolean start() {
 		requireNotClosed();
@@ -50,8 +51,8 @@ final class Lifecycle {
 	}
 
 	/**
-	 * The node wants its session to be closed.
-	 * @return whether it did not want that before
+	 * Enters the closing phase.
+	 * @return whether the session was running before
 	 */
 	boolean beginStop() {
 		if (this.phase != Phase.RUNNING) {
@@ -69,7 +70,7 @@ final class Lifecycle {
 	}
 
 	/**
-	 * The node never wants a session again.
+	 * Forbids any further start.
 	 */
 	void close() {
 		this.closed = true;
@@ -101,7 +102,7 @@ final class Lifecycle {
 	}
 
 	/**
-	 * What the node wants of its session.
+	 * The phases between two starts.
 	 */
 	private enum Phase {
 

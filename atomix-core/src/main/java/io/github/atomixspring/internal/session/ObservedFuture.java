@@ -56,7 +56,7 @@ final class ObservedFuture<T extends @Nullable Object> extends CompletableFuture
 
 	private final long begin;
 
-	private final AtomicBoolean told = new AtomicBoolean();
+	private final AtomicBoolean notified = new AtomicBoolean();
 
 	ObservedFuture(OperationObserver[] observers, OperationKind kind, @Nullable PrimitiveType type,
 			@Nullable String name, boolean internal, Predicate<T> refusal, LongSupplier nanoClock) {
@@ -79,19 +79,19 @@ final class ObservedFuture<T extends @Nullable Object> extends CompletableFuture
 
 	@Override
 	public boolean complete(T value) {
-		tell((this.refusal.test(value)) ? OperationOutcome.REFUSED : OperationOutcome.SUCCESS, null);
+		notifyObservers((this.refusal.test(value)) ? OperationOutcome.REFUSED : OperationOutcome.SUCCESS, null);
 		return super.complete(value);
 	}
 
 	@Override
 	public boolean completeExceptionally(Throwable failure) {
-		tell(outcomeOf(failure), failure);
+		notifyObservers(outcomeOf(failure), failure);
 		return super.completeExceptionally(failure);
 	}
 
 	@Override
 	public boolean cancel(boolean mayInterruptIfRunning) {
-		tell(OperationOutcome.CANCELLED, null);
+		notifyObservers(OperationOutcome.CANCELLED, null);
 		return super.cancel(mayInterruptIfRunning);
 	}
 
@@ -100,10 +100,10 @@ final class ObservedFuture<T extends @Nullable Object> extends CompletableFuture
 		return new CompletableFuture<>();
 	}
 
-	private void tell(OperationOutcome outcome, @Nullable Throwable failure) {
+	private void notifyObservers(OperationOutcome outcome, @Nullable Throwable failure) {
 		// The first to complete it wins, as far as two can tell that race: the operation
 		// is counted once.
-		if (isDone() || !this.told.compareAndSet(false, true)) {
+		if (isDone() || !this.notified.compareAndSet(false, true)) {
 			return;
 		}
 		long nanos = this.nanoClock.getAsLong() - this.begin;

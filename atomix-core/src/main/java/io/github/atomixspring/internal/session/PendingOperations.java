@@ -40,9 +40,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a session exchanges with the cluster: the operations of the node from their
- * submission to their answer, and the events. Guarded by the lock of the session, which
- * only {@link #submit} and {@link #query} take themselves.
+ * The operations of a session from their submission to their answer, and its events.
+ * Guarded by the lock of the session, which only {@link #submit} and {@link #query} take
+ * themselves.
  */
 final class PendingOperations {
 
@@ -53,12 +53,13 @@ final class PendingOperations {
 	 * majority a web application would soon have all its threads waiting, and not answer
 	 * its probes any more.
 	 */
-	private static final long OUTAGE_PATIENCE = TimeUnit.SECONDS.toNanos(1);
+	private static final long OUTAGE_TIMEOUT = TimeUnit.SECONDS.toNanos(1);
 
 	/**
-	 * More answers than this take so long to hand out that the log would be idle.
+	 * Delivering more results than this takes so long that holding commands back would
+	 * leave the log idle.
 	 */
-	private static final int MAX_GATHERED = 64;
+	private static final int MAX_RESULTS_TO_HOLD_FOR = 64;
 
 	private final CriticalSection section;
 
@@ -66,15 +67,15 @@ final class PendingOperations {
 
 	private final Lifecycle lifecycle;
 
-	private final LeaderConnection uplink;
+	private final LeaderConnection connection;
 
 	private final LocalReads localReads;
 
 	private final EventDispatcher dispatcher;
 
-	private final CommandLane commands;
+	private final CommandQueue commands;
 
-	private final QueryLane queries = new QueryLane();
+	private final QueryQueue queries = new QueryQueue();
 
 	private final EventNumbers events = new EventNumbers();
 
@@ -88,7 +89,7 @@ final class PendingOperations {
 
 	/**
 	 * How long the cluster is away until operations wait no longer than
-	 * {@link #OUTAGE_PATIENCE}.
+	 * {@link #OUTAGE_TIMEOUT}.
 	 */
 	private long outageLimit;
 
@@ -96,7 +97,7 @@ final class PendingOperations {
 	 * The first version that the cluster gave at {@link FeatureLevel#RENEWAL}, or zero as
 	 * long as this node has not heard of that.
 	 */
-	private volatile long renewal;
+	private volatile long keyRenewalVersion;
 
 	/**
 	 * The session in which commands leave, or zero while none may leave.
@@ -104,23 +105,24 @@ final class PendingOperations {
 	private long session;
 
 	/**
-	 * How many frames are being handed out for whose callers the commands wait.
+	 * How many deliveries of results the next batch is held back for.
 	 */
-	private int gathering;
+	private int holds;
 
-	PendingOperations(CriticalSection section, SessionConfig config, Lifecycle lifecycle, LeaderConnection uplink,
+	PendingOperations(CriticalSection section, SessionConfig config, Lifecycle lifecycle, LeaderConnection connection,
 			LocalReads localReads, EventDispatcher dispatcher) {
 		this.section = section;
 		this.config = config;
 		this.lifecycle = lifecycle;
-		this.uplink = uplink;
+		this.connection = connection;
 		this.localReads = localReads;
 		this.dispatcher = dispatcher;
-		this.commands = new CommandLane(config.maxBatchesInFlight());
-		this.deadlines = section.new Alarm(this::sweep);
-		this.outageDeadlines = section.new Alarm(this::sweep);
+		this.commands = new CommandQueue(config.maxBatchesInFlight());
+		this.deadlines = section.new Alarm(this::expireTimedOut);
+		this.outageDeadlines = section.new Alarm(this::expireTimedOut);
 		this.timeout = config.operationTimeout().toNanos();
-		// Where all members start together the first operations wait for the others.
+		// Before the first session the full timeout applies, since the other members
+		// may still be starting.
 		this.outageLimit = this.timeout;
 	}
 
@@ -131,17 +133,17 @@ final class PendingOperations {
 	 * @param awaited whether its caller blocks until it is settled
 	 */
 	void submit(Command command, @Nullable Command renewed, CompletableFuture<Result> future, boolean awaited) {
-		Command current = (renewed != null && this.renewal != 0) ? renewed : command;
+		Command current = (renewed != null && this.keyRenewalVersion != 0) ? renewed : command;
 		byte[] bytes = MessageCodec.COMMAND.encode(current);
-		byte[] spare = (renewed != null && renewed != current) ? spare(renewed, bytes.length) : null;
+		byte[] renewedBytes = (renewed != null && renewed != current) ? encodeIfItFits(renewed, bytes.length) : null;
 		try {
 			this.section.call(() -> {
 				requireAcceptable(bytes);
 				this.pause.check(command, this.section.now());
-				PendingCommand pending = new PendingCommand(bytes, spare, deadline(), future);
+				PendingCommand pending = new PendingCommand(bytes, renewedBytes, deadline(), future);
 				this.commands.add(pending, awaited);
 				awaitDeadline(pending.deadline);
-				pump();
+				sendPending();
 				return pending;
 			});
 		}
@@ -150,10 +152,10 @@ final class PendingOperations {
 		}
 	}
 
-	private byte @Nullable [] spare(Command renewed, int size) {
+	private byte @Nullable [] encodeIfItFits(Command renewed, int size) {
 		byte[] bytes = MessageCodec.COMMAND.encode(renewed);
-		// What has no room beside the other is left out: the level is hardly ever raised
-		// before this node hears of it.
+		// If both forms do not fit, only the former one is sent: the level is hardly
+		// ever raised before this node learns of it.
 		return (size + bytes.length <= this.config.maxCommandBytes()) ? bytes : null;
 	}
 
@@ -161,19 +163,20 @@ final class PendingOperations {
 	 * Takes note of what the leader says of the feature level.
 	 * @param first the first version given at {@link FeatureLevel#RENEWAL}, or 0
 	 */
-	void renewed(long first) {
+	void setKeyRenewalVersion(long first) {
 		// A level is never lowered.
 		if (first != 0) {
-			this.renewal = first;
+			this.keyRenewalVersion = first;
 		}
 	}
 
 	/**
-	 * Returns since when keys have their present bytes.
-	 * @return the first version that was given since then, or 0 if nobody has told
+	 * Returns the version from which keys are stored in their current encoding.
+	 * @return the first version that was given since then, or 0 if no leader has reported
+	 * one
 	 */
-	long renewal() {
-		return this.renewal;
+	long keyRenewalVersion() {
+		return this.keyRenewalVersion;
 	}
 
 	/**
@@ -205,7 +208,7 @@ final class PendingOperations {
 		}
 		else {
 			this.queries.ask(pending);
-			pump();
+			sendPending();
 		}
 		return pending;
 	}
@@ -214,7 +217,7 @@ final class PendingOperations {
 		Result result = this.localReads.show(read);
 		if (result == null) {
 			this.queries.ask(query);
-			pump();
+			sendPending();
 		}
 		else if (this.queries.remove(query)) {
 			this.section.deliver(() -> Failures.complete(query.future, result));
@@ -239,27 +242,27 @@ final class PendingOperations {
 
 	private void awaitDeadline(long deadline) {
 		this.deadlines.set(deadline);
-		if (!this.uplink.isReady()) {
+		if (!this.connection.isReady()) {
 			// Differences, since the monotonic time may overflow.
 			long now = this.section.now();
-			this.outageDeadlines
-				.set(now + Math.max(deadline - now - maxHaste(), this.outageLimit - this.uplink.outage()));
+			this.outageDeadlines.set(now
+					+ Math.max(deadline - now - maxTimeoutReduction(), this.outageLimit - this.connection.outage()));
 		}
 	}
 
-	private long maxHaste() {
-		return Math.max(0, this.timeout - OUTAGE_PATIENCE);
+	private long maxTimeoutReduction() {
+		return Math.max(0, this.timeout - OUTAGE_TIMEOUT);
 	}
 
 	/**
-	 * Lets commands leave.
+	 * Starts to send commands.
 	 * @param opened the session to which they belong from now on
 	 */
 	void begin(long opened) {
 		this.session = opened;
 		this.outageLimit = this.timeout / 2;
 		this.localReads.begin(opened);
-		pump();
+		sendPending();
 	}
 
 	/**
@@ -271,9 +274,9 @@ final class PendingOperations {
 	}
 
 	/**
-	 * The session is on a new link: what was not answered must leave again.
+	 * The session is on a new link: unanswered operations must be sent again.
 	 */
-	void relinked() {
+	void reconnected() {
 		this.commands.linkLost();
 		this.queries.linkLost();
 	}
@@ -284,27 +287,27 @@ final class PendingOperations {
 	 */
 	void resend(long first) {
 		this.commands.dropped(first);
-		pump();
+		sendPending();
 	}
 
 	/**
-	 * Sends what may leave now.
+	 * Sends the commands and queries that flow control allows.
 	 */
-	void pump() {
-		if (!this.uplink.isReady()) {
+	void sendPending() {
+		if (!this.connection.isReady()) {
 			return;
 		}
-		if (this.session != 0 && this.gathering == 0) {
+		if (this.session != 0 && this.holds == 0) {
 			List<Sequenced> batch;
 			while ((batch = this.commands.nextBatch()) != null) {
-				this.uplink.send(new ClientFrame.Submit(this.session, this.commands.acknowledged(),
+				this.connection.send(new ClientFrame.Submit(this.session, this.commands.acknowledged(),
 						this.events.acknowledge(), batch));
 			}
 		}
 		PendingQuery query;
 		while ((query = this.queries.next()) != null) {
-			this.uplink.send(new ClientFrame.Ask(query.id, query.linearizable, this.localReads.seenIndex(), query.bytes,
-					query.after == null && !this.commands.hasUnknownOutcome()));
+			this.connection.send(new ClientFrame.Ask(query.id, query.linearizable, this.localReads.seenIndex(),
+					query.bytes, query.after == null && !this.commands.hasUnknownOutcome()));
 		}
 	}
 
@@ -357,7 +360,7 @@ final class PendingOperations {
 		catch (ProtocolException ex) {
 			// A new link begins with whole events.
 			logger.warn("Session {} of node '{}' is resumed on a new link", this.session, this.config.node(), ex);
-			this.uplink.fail("an event could not be decoded");
+			this.connection.fail("an event could not be decoded");
 			return true;
 		}
 		this.localReads.saw(applied.index());
@@ -367,10 +370,10 @@ final class PendingOperations {
 			EventProgress progress = this.localReads.progress();
 			this.section.deliver(() -> deliver(progress, fresh, answered));
 		}
-		if (answered.size() > 1 && answered.size() <= MAX_GATHERED) {
-			gather();
+		if (answered.size() > 1 && answered.size() <= MAX_RESULTS_TO_HOLD_FOR) {
+			holdUntilDelivered();
 		}
-		pump();
+		sendPending();
 		return true;
 	}
 
@@ -391,18 +394,18 @@ final class PendingOperations {
 	private void resumeAfter(EventNumbers.Gap gap) {
 		logger.warn("Session {} of node '{}' misses events before {}; resuming it on a new link", this.session,
 				this.config.node(), gap.last() + 1);
-		this.uplink.fail("events " + gap.first() + " to " + gap.last() + " are missing");
+		this.connection.fail("events " + gap.first() + " to " + gap.last() + " are missing");
 	}
 
 	/**
-	 * Holds commands back until the answers are handed out. Callers come back one by one,
-	 * and the next command of the first would leave alone.
+	 * Holds commands back until the results are delivered. Their callers submit again one
+	 * by one, and the first of them would otherwise get a batch of its own.
 	 */
-	private void gather() {
-		this.gathering++;
+	private void holdUntilDelivered() {
+		this.holds++;
 		this.section.deliver(() -> this.section.run(() -> {
-			this.gathering--;
-			pump();
+			this.holds--;
+			sendPending();
 		}));
 	}
 
@@ -424,7 +427,7 @@ final class PendingOperations {
 		if (query != null) {
 			complete(query, answer);
 		}
-		pump();
+		sendPending();
 	}
 
 	private void complete(PendingQuery query, ServerFrame.Answer answer) {
@@ -432,25 +435,25 @@ final class PendingOperations {
 		this.section.deliver(() -> Failures.complete(query.future, answer.result()));
 	}
 
-	private void sweep() {
-		boolean away = this.uplink.outage() >= this.outageLimit;
-		long haste = (away) ? maxHaste() : 0;
-		long now = this.section.now() + haste;
+	private void expireTimedOut() {
+		boolean longOutage = this.connection.outage() >= this.outageLimit;
+		long timeoutReduction = (longOutage) ? maxTimeoutReduction() : 0;
+		long now = this.section.now() + timeoutReduction;
 		long current = this.session;
 		List<PendingCommand> late = this.commands.timedOut(now);
 		List<PendingQuery> lateQueries = this.queries.timedOut(now);
 		if (!late.isEmpty() || !lateQueries.isEmpty()) {
 			// The same text for as long as it lasts: callers that try again log it once.
-			String within = ((away) ? " for more than " : " within ")
-					+ TimeUnit.NANOSECONDS.toMillis((away) ? this.outageLimit : this.timeout) + " ms"
-					+ this.uplink.problemSuffix();
+			String within = ((longOutage) ? " for more than " : " within ")
+					+ TimeUnit.NANOSECONDS.toMillis((longOutage) ? this.outageLimit : this.timeout) + " ms"
+					+ this.connection.problemSuffix();
 			this.section.deliver(() -> {
 				late.forEach((command) -> timeOut(command, current, within));
 				lateQueries.forEach((query) -> query.future
 					.completeExceptionally(new UnavailableException("There was no answer" + within, null)));
 			});
 		}
-		pump();
+		sendPending();
 		PendingCommand command = this.commands.oldest();
 		PendingQuery query = this.queries.oldest();
 		if (query != null && (command == null || query.deadline - command.deadline < 0)) {
@@ -472,7 +475,7 @@ final class PendingOperations {
 	}
 
 	/**
-	 * Gives up what did not leave, and all queries, because the node stops.
+	 * Fails the unsent commands and all queries, because the node stops.
 	 */
 	void failUnsent() {
 		AtomixException stopped = new UnavailableException("Node '" + this.config.node() + "' was stopped", null);
@@ -485,7 +488,8 @@ final class PendingOperations {
 	}
 
 	/**
-	 * The session has ended: what left in it gets no answer any more.
+	 * The session has ended: the commands that were sent in it fail with an unknown
+	 * outcome.
 	 */
 	void end(String reason) {
 		long ended = this.session;

@@ -25,14 +25,14 @@ import java.util.random.RandomGenerator;
  */
 final class ReconnectBackoff {
 
-	private static final long FIRST = TimeUnit.MILLISECONDS.toNanos(20);
+	private static final long INITIAL_DELAY = TimeUnit.MILLISECONDS.toNanos(20);
 
-	private static final long LONGEST = TimeUnit.SECONDS.toNanos(1);
+	private static final long MAX_DELAY = TimeUnit.SECONDS.toNanos(1);
 
 	/**
 	 * The longest delay while an election is likely to be the cause. Elections are short.
 	 */
-	private static final long LONGEST_EARLY = TimeUnit.MILLISECONDS.toNanos(200);
+	private static final long MAX_ELECTION_DELAY = TimeUnit.MILLISECONDS.toNanos(200);
 
 	private static final int EARLY_FAILURES = 25;
 
@@ -46,7 +46,7 @@ final class ReconnectBackoff {
 
 	private int hops;
 
-	private int doubts;
+	private int registryMismatches;
 
 	ReconnectBackoff(Supplier<RandomGenerator> random) {
 		this.random = random;
@@ -58,7 +58,7 @@ final class ReconnectBackoff {
 	void reset() {
 		this.failures = 0;
 		this.hops = 0;
-		this.doubts = 0;
+		this.registryMismatches = 0;
 	}
 
 	/**
@@ -66,7 +66,7 @@ final class ReconnectBackoff {
 	 * @return the delay in nanoseconds; zero the first time
 	 */
 	long failed() {
-		return next((this.failures <= EARLY_FAILURES) ? LONGEST_EARLY : LONGEST);
+		return next((this.failures <= EARLY_FAILURES) ? MAX_ELECTION_DELAY : MAX_DELAY);
 	}
 
 	/**
@@ -75,7 +75,7 @@ final class ReconnectBackoff {
 	 */
 	long leaderless() {
 		this.failures = Math.max(this.failures, 1);
-		return next(LONGEST_EARLY);
+		return next(MAX_ELECTION_DELAY);
 	}
 
 	/**
@@ -84,7 +84,7 @@ final class ReconnectBackoff {
 	 */
 	long refused() {
 		this.failures = Math.max(this.failures, EARLY_FAILURES);
-		return next(LONGEST);
+		return next(MAX_DELAY);
 	}
 
 	/**
@@ -92,8 +92,8 @@ final class ReconnectBackoff {
 	 * settles that; if it does not, they belong to different clusters.
 	 * @return the delay in nanoseconds
 	 */
-	long doubted() {
-		return (this.doubts++ < EARLY_FAILURES) ? leaderless() : refused();
+	long registryMismatch() {
+		return (this.registryMismatches++ < EARLY_FAILURES) ? leaderless() : refused();
 	}
 
 	/**
@@ -110,7 +110,7 @@ final class ReconnectBackoff {
 		if (failure == 0) {
 			return 0;
 		}
-		long delay = Math.min(longest, FIRST << Math.min(failure - 1, MAX_SHIFT));
+		long delay = Math.min(longest, INITIAL_DELAY << Math.min(failure - 1, MAX_SHIFT));
 		return delay / 2 + this.random.get().nextLong(delay / 2 + 1);
 	}
 

@@ -52,8 +52,9 @@ import org.slf4j.LoggerFactory;
  * <p>
  * Its parts share one lock, in {@link CriticalSection}, and call each other only
  * downwards: {@link SessionProtocol} decides what the frames of the leader mean,
- * {@link Liveness} knows how surely the session lives, {@link PendingOperations} keeps
- * the operations until they are answered, {@link LeaderConnection} finds the leader.
+ * {@link SessionLiveness} knows how surely the session lives, {@link PendingOperations}
+ * keeps the operations until they are answered, {@link LeaderConnection} finds the
+ * leader.
  */
 public final class SessionClient implements PrimitiveSession, SchedulerProvider, AutoCloseable {
 
@@ -88,7 +89,7 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 
 	private final LocalReads localReads;
 
-	private final PendingOperations exchange;
+	private final PendingOperations operations;
 
 	private final SessionProtocol protocol;
 
@@ -107,12 +108,13 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 		this.callbacks = new CallbackExecutor(config.node(), config.callbackExecutor());
 		this.announced = new AnnouncedState(this.section, this.dispatcher);
 		Handshake handshake = new Handshake(config, this.section, connector);
-		LeaderConnection uplink = new LeaderConnection(this.section, config, connector, handshake);
+		LeaderConnection connection = new LeaderConnection(this.section, config, connector, handshake);
 		this.localReads = new LocalReads(reader);
-		this.exchange = new PendingOperations(this.section, config, this.lifecycle, uplink, this.localReads,
+		this.operations = new PendingOperations(this.section, config, this.lifecycle, connection, this.localReads,
 				this.dispatcher);
-		Liveness liveness = new Liveness(this.section, config, uplink, this.exchange, this.announced);
-		this.protocol = new SessionProtocol(config, this.lifecycle, handshake, uplink, this.exchange, liveness);
+		SessionLiveness liveness = new SessionLiveness(this.section, config, connection, this.operations,
+				this.announced);
+		this.protocol = new SessionProtocol(config, this.lifecycle, handshake, connection, this.operations, liveness);
 	}
 
 	/**
@@ -153,12 +155,12 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 		stop((closed) -> closed.complete(null));
 	}
 
-	private void stop(Consumer<CompletableFuture<Void>> farewell) {
+	private void stop(Consumer<CompletableFuture<Void>> closeOnCluster) {
 		this.startAndStop.lock();
 		try {
 			boolean internal = this.section.isInternalThread();
 			CompletableFuture<Void> closed = new CompletableFuture<>();
-			if (!this.section.call(() -> beginStop(closed, farewell))) {
+			if (!this.section.call(() -> beginStop(closed, closeOnCluster))) {
 				return;
 			}
 			this.section.flush();
@@ -172,11 +174,11 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 		}
 	}
 
-	private boolean beginStop(CompletableFuture<Void> closed, Consumer<CompletableFuture<Void>> farewell) {
+	private boolean beginStop(CompletableFuture<Void> closed, Consumer<CompletableFuture<Void>> closeOnCluster) {
 		if (!this.lifecycle.beginStop()) {
 			return false;
 		}
-		farewell.accept(closed);
+		closeOnCluster.accept(closed);
 		return true;
 	}
 
@@ -340,19 +342,19 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 
 	@Override
 	public CompletableFuture<Result> submit(Command command, @Nullable Command renewed) {
-		return carryOut(OperationKind.COMMAND, subject(command),
-				(future) -> this.exchange.submit(command, renewed, future, false));
+		return execute(OperationKind.COMMAND, subject(command),
+				(future) -> this.operations.submit(command, renewed, future, false));
 	}
 
 	@Override
 	public CompletableFuture<Result> submitAwaited(Command command, @Nullable Command renewed) {
-		return carryOut(OperationKind.COMMAND, subject(command),
-				(future) -> this.exchange.submit(command, renewed, future, true));
+		return execute(OperationKind.COMMAND, subject(command),
+				(future) -> this.operations.submit(command, renewed, future, true));
 	}
 
 	@Override
-	public long renewal() {
-		return this.exchange.renewal();
+	public long keyRenewalVersion() {
+		return this.operations.keyRenewalVersion();
 	}
 
 	@Override
@@ -361,17 +363,17 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 		LocalReads.Read read = (linearizable || !this.section.isOpen()) ? null : this.localReads.read(query);
 		Result known = (read != null) ? this.localReads.show(read) : null;
 		if (known == null) {
-			return carryOut(OperationKind.QUERY, query.target(),
-					(future) -> this.exchange.query(query, linearizable, read, future));
+			return execute(OperationKind.QUERY, query.target(),
+					(future) -> this.operations.query(query, linearizable, read, future));
 		}
 		if (known instanceof Result.Failure) {
-			return carryOut(OperationKind.QUERY, query.target(), (future) -> Failures.complete(future, known));
+			return execute(OperationKind.QUERY, query.target(), (future) -> Failures.complete(future, known));
 		}
 		this.observed.readLocally();
 		return CompletableFuture.completedFuture(known);
 	}
 
-	private CompletableFuture<Result> carryOut(OperationKind kind, @Nullable PrimitiveId subject,
+	private CompletableFuture<Result> execute(OperationKind kind, @Nullable PrimitiveId subject,
 			Consumer<CompletableFuture<Result>> operation) {
 		CompletableFuture<Result> future = begin(kind, subject, NEVER_REFUSED);
 		try {

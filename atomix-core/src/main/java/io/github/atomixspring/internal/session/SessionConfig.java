@@ -112,27 +112,6 @@ public record SessionConfig(String cluster, String node, Duration timeout, Durat
 	}
 
 	/**
-	 * Returns settings with another close timeout.
-	 */
-	public SessionConfig withCloseTimeout(Duration closeTimeout) {
-		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, closeTimeout,
-				this.maxBatchesInFlight, this.maxBytesInFlight, this.maxCommandBytes, this.callbackExecutor,
-				this.partitions, this.scheduler);
-	}
-
-	/**
-	 * Returns settings with other limits of what is in flight.
-	 * @param maxBatchesInFlight how many batches of commands may be unanswered
-	 * @param maxBytesInFlight the largest sum of the sizes of unanswered operations
-	 * @param maxCommandBytes the largest size of one encoded operation
-	 */
-	public SessionConfig withLimits(int maxBatchesInFlight, int maxBytesInFlight, int maxCommandBytes) {
-		return new SessionConfig(this.cluster, this.node, this.timeout, this.operationTimeout, this.closeTimeout,
-				maxBatchesInFlight, maxBytesInFlight, maxCommandBytes, this.callbackExecutor, this.partitions,
-				this.scheduler);
-	}
-
-	/**
 	 * Returns settings with another executor of callbacks.
 	 * @param callbackExecutor the executor, or null for threads of our own
 	 */

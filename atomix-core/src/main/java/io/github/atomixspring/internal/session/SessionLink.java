@@ -37,17 +37,17 @@ final class SessionLink implements LinkHandler {
 	/**
 	 * How far the link has come.
 	 */
-	private Stage stage = Stage.GREETING;
+	private Stage stage = Stage.HANDSHAKE;
 
 	/**
 	 * Whether an answer came from the log over this link.
 	 */
-	private boolean useful;
+	private boolean served;
 
 	/**
 	 * How many intervals have begun since something arrived.
 	 */
-	private int silence;
+	private int silentIntervals;
 
 	private volatile boolean detached;
 
@@ -66,19 +66,19 @@ final class SessionLink implements LinkHandler {
 		this.stage = entered;
 	}
 
-	boolean isUseful() {
-		return this.useful;
+	boolean hasServed() {
+		return this.served;
 	}
 
-	void markUseful() {
-		this.useful = true;
+	void markServing() {
+		this.served = true;
 	}
 
 	/**
 	 * Something has arrived.
 	 */
-	void heard() {
-		this.silence = 0;
+	void frameReceived() {
+		this.silentIntervals = 0;
 	}
 
 	/**
@@ -86,7 +86,7 @@ final class SessionLink implements LinkHandler {
 	 * @return how many intervals have passed since something arrived
 	 */
 	int nextInterval() {
-		return this.silence++;
+		return this.silentIntervals++;
 	}
 
 	/**
@@ -159,7 +159,7 @@ final class SessionLink implements LinkHandler {
 		/**
 		 * The member has not said yet whether it leads.
 		 */
-		GREETING,
+		HANDSHAKE,
 
 		/**
 		 * The session is being opened, or brought to the link.

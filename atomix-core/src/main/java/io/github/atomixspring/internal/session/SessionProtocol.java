@@ -32,21 +32,21 @@ final class SessionProtocol {
 
 	private final Handshake handshake;
 
-	private final LeaderConnection uplink;
+	private final LeaderConnection connection;
 
-	private final PendingOperations exchange;
+	private final PendingOperations operations;
 
-	private final Liveness liveness;
+	private final SessionLiveness liveness;
 
 	private CompletableFuture<Void> whenClosed = new CompletableFuture<>();
 
-	SessionProtocol(SessionConfig config, Lifecycle lifecycle, Handshake handshake, LeaderConnection uplink,
-			PendingOperations exchange, Liveness liveness) {
+	SessionProtocol(SessionConfig config, Lifecycle lifecycle, Handshake handshake, LeaderConnection connection,
+			PendingOperations operations, SessionLiveness liveness) {
 		this.config = config;
 		this.lifecycle = lifecycle;
 		this.handshake = handshake;
-		this.uplink = uplink;
-		this.exchange = exchange;
+		this.connection = connection;
+		this.operations = operations;
 		this.liveness = liveness;
 	}
 
@@ -55,7 +55,7 @@ final class SessionProtocol {
 	 */
 	void start() {
 		this.liveness.start();
-		this.uplink.start(this::received);
+		this.connection.start(this::received);
 	}
 
 	/**
@@ -64,12 +64,12 @@ final class SessionProtocol {
 	 */
 	void beginStop(CompletableFuture<Void> done) {
 		this.whenClosed = done;
-		this.exchange.failUnsent();
+		this.operations.failUnsent();
 		if (!this.liveness.isOpen()) {
 			closed();
 		}
-		else if (this.uplink.isReady()) {
-			this.uplink.send(this.liveness.close());
+		else if (this.connection.isReady()) {
+			this.connection.send(this.liveness.close());
 		}
 	}
 
@@ -77,37 +77,37 @@ final class SessionProtocol {
 	 * Gives up what is not closed yet.
 	 */
 	void finishStop() {
-		this.exchange.failUnsent();
-		this.exchange.end("node '" + this.config.node() + "' was stopped before the answer came");
-		this.uplink.stop();
-		this.uplink.problem("node '" + this.config.node() + "' is stopped");
+		this.operations.failUnsent();
+		this.operations.end("node '" + this.config.node() + "' was stopped before the answer came");
+		this.connection.stop();
+		this.connection.problem("node '" + this.config.node() + "' is stopped");
 		this.handshake.forget();
 		this.liveness.stop();
 	}
 
 	private void received(ServerFrame frame) {
 		if (frame instanceof ServerFrame.Applied applied) {
-			this.uplink.markUseful();
-			if (!this.exchange.applied(applied)) {
+			this.connection.markServing();
+			if (!this.operations.applied(applied)) {
 				expire("the cluster does not know it");
 			}
-			else if (this.exchange.isAcknowledgmentDue() && !this.lifecycle.isClosing()) {
+			else if (this.operations.isAcknowledgmentDue() && !this.lifecycle.isClosing()) {
 				this.liveness.keepAlive();
 			}
 		}
 		else if (frame instanceof ServerFrame.Answer answer) {
-			this.exchange.answered(answer);
+			this.operations.answered(answer);
 		}
 		else if (frame instanceof ServerFrame.Alive alive) {
-			this.uplink.members(alive.members());
-			this.exchange.renewed(alive.renewal());
-			this.uplink.markUseful();
-			if (this.uplink.isReady() && this.exchange.hasEventsUpTo(alive.lastEvent())) {
+			this.connection.members(alive.members());
+			this.operations.setKeyRenewalVersion(alive.renewal());
+			this.connection.markServing();
+			if (this.connection.isReady() && this.operations.hasEventsUpTo(alive.lastEvent())) {
 				this.liveness.alive(alive.number(), alive.lease(), alive.overtook());
 			}
 		}
 		else if (frame instanceof ServerFrame.Resend resend) {
-			this.exchange.resend(resend.first());
+			this.operations.resend(resend.first());
 		}
 		else if (frame instanceof ServerFrame.Welcome welcome) {
 			welcomed(welcome);
@@ -124,19 +124,19 @@ final class SessionProtocol {
 			}
 		}
 		else if (frame instanceof ServerFrame.Redirect redirect) {
-			this.uplink.redirect(redirect.leader());
+			this.connection.redirect(redirect.leader());
 		}
 		else if (frame instanceof ServerFrame.Rejected rejected) {
 			rejected(rejected.reason());
 		}
 		else if (frame instanceof ServerFrame.Busy busy) {
-			this.uplink.problem("the leader is busy: " + busy.reason());
-			this.uplink.reconnect(ReconnectBackoff::refused);
+			this.connection.problem("the leader is busy: " + busy.reason());
+			this.connection.reconnect(ReconnectBackoff::refused);
 		}
 	}
 
 	private void welcomed(ServerFrame.Welcome welcome) {
-		if (!this.uplink.isAt(SessionLink.Stage.GREETING)) {
+		if (!this.connection.isAt(SessionLink.Stage.HANDSHAKE)) {
 			return;
 		}
 		String objection = this.handshake.objection(welcome);
@@ -145,59 +145,59 @@ final class SessionProtocol {
 			return;
 		}
 		if (this.handshake.changesHistory(welcome)) {
-			this.exchange.forgetIndexes();
+			this.operations.forgetIndexes();
 			if (this.liveness.isOpen()) {
 				expire("the cluster has begun again after it lost most or all of its voters");
 				return;
 			}
 		}
-		this.uplink.members(welcome.members());
-		this.exchange.renewed(welcome.renewal());
-		this.uplink.enter(SessionLink.Stage.OPENING);
-		this.uplink.send((this.liveness.isOpen()) ? this.liveness.resume() : this.handshake.open());
+		this.connection.members(welcome.members());
+		this.operations.setKeyRenewalVersion(welcome.renewal());
+		this.connection.enter(SessionLink.Stage.OPENING);
+		this.connection.send((this.liveness.isOpen()) ? this.liveness.resume() : this.handshake.open());
 	}
 
 	private void opened(ServerFrame.Opened opened) {
-		if (this.uplink.isAt(SessionLink.Stage.OPENING) && !this.liveness.isOpen()) {
+		if (this.connection.isAt(SessionLink.Stage.OPENING) && !this.liveness.isOpen()) {
 			this.liveness.opened(opened.session(), this.handshake.opened(), opened.lease());
 			ready();
 		}
 	}
 
 	private void resumed(ServerFrame.Resumed resumed) {
-		if (this.uplink.isAt(SessionLink.Stage.OPENING) && this.liveness.isOpen(resumed.session())) {
+		if (this.connection.isAt(SessionLink.Stage.OPENING) && this.liveness.isOpen(resumed.session())) {
 			ready();
 		}
 	}
 
 	private void ready() {
-		this.uplink.enter(SessionLink.Stage.READY);
-		this.exchange.relinked();
-		this.liveness.relinked();
+		this.connection.enter(SessionLink.Stage.READY);
+		this.operations.reconnected();
+		this.liveness.reconnected();
 		if (this.lifecycle.isClosing()) {
-			this.exchange.pump();
-			this.uplink.send(this.liveness.close());
+			this.operations.sendPending();
+			this.connection.send(this.liveness.close());
 		}
 		else {
 			this.liveness.confirm();
-			this.exchange.pump();
+			this.operations.sendPending();
 		}
 	}
 
 	private void rejected(String reason) {
-		this.uplink.problem("a member refused this node: " + reason);
+		this.connection.problem("a member refused this node: " + reason);
 		if (this.handshake.followsRegistry()) {
 			// The registry leads to the right cluster, which says whether the session
 			// lives.
-			this.uplink.reconnect(ReconnectBackoff::doubted);
+			this.connection.reconnect(ReconnectBackoff::registryMismatch);
 			return;
 		}
-		// Perhaps only this member is a stranger. But when the session cannot be known
-		// to live, what it held must not wait for ever.
+		// Perhaps only this one member is of another cluster. But once the session is
+		// overdue, its primitives must learn that what they held is lost.
 		if (this.liveness.isOverdue()) {
 			endSession("no member accepts this node: " + reason);
 		}
-		this.uplink.reconnect(ReconnectBackoff::refused);
+		this.connection.reconnect(ReconnectBackoff::refused);
 	}
 
 	/**
@@ -205,7 +205,7 @@ final class SessionProtocol {
 	 */
 	private void expire(String reason) {
 		endSession(reason);
-		this.uplink.reconnect(ReconnectBackoff::follow);
+		this.connection.reconnect(ReconnectBackoff::follow);
 	}
 
 	private void endSession(String reason) {
@@ -224,7 +224,7 @@ final class SessionProtocol {
 	 * The session that is to be closed is not open, or not any more.
 	 */
 	private void closed() {
-		this.uplink.stop();
+		this.connection.stop();
 		this.whenClosed.complete(null);
 	}
 

@@ -15,7 +15,7 @@
  */
 
 /**
- * The session of a node with its cluster: the command lane, event delivery, keep-alive,
+ * The session of a node with its cluster: the command queue, event delivery, keep-alive,
  * the local lease and recovery.
  */
 @NullMarked

@@ -74,14 +74,14 @@ class AdmissionFilterTests {
 
 	@Test
 	void commandsKeepTheirOrder() {
-		AdmissionFilter.Divided divided = AdmissionFilter
-			.divide(batch(5, ADD, ADD, RELEASE, DESTROY, new byte[] { 1 }, ADD, RELEASE), FULL, false);
-		assertThat(divided.refused()).isEqualTo(4);
-		assertThat(divided.items()).hasSize(4);
-		assertThat(divided.items().get(0)).isEqualTo(refusal(5, 6));
-		assertBatch(divided.items().get(1), 7L, 8L);
-		assertThat(divided.items().get(2)).isEqualTo(refusal(9, 10));
-		assertBatch(divided.items().get(3), 11L);
+		AdmissionFilter.Filtered filtered = AdmissionFilter
+			.filter(batch(5, ADD, ADD, RELEASE, DESTROY, new byte[] { 1 }, ADD, RELEASE), FULL, false);
+		assertThat(filtered.refused()).isEqualTo(4);
+		assertThat(filtered.items()).hasSize(4);
+		assertThat(filtered.items().get(0)).isEqualTo(refusal(5, 6));
+		assertBatch(filtered.items().get(1), 7L, 8L);
+		assertThat(filtered.items().get(2)).isEqualTo(refusal(9, 10));
+		assertBatch(filtered.items().get(3), 11L);
 	}
 
 	private static void assertBatch(LogEntry.Item item, Long... sequences) {
@@ -96,27 +96,28 @@ class AdmissionFilterTests {
 	@Test
 	void removalsAreTakenWhileThereIsRoomOnTheDisks() {
 		Admission removals = new Admission(Admission.Level.REMOVALS, "much");
-		AdmissionFilter.Divided divided = AdmissionFilter.divide(batch(1, PUT, REMOVE, RELEASE, ADD), removals, false);
-		assertThat(divided.items()).hasSize(3);
-		assertThat(divided.items().get(0))
+		AdmissionFilter.Filtered filtered = AdmissionFilter.filter(batch(1, PUT, REMOVE, RELEASE, ADD), removals,
+				false);
+		assertThat(filtered.items()).hasSize(3);
+		assertThat(filtered.items().get(0))
 			.isEqualTo(new LogEntry.Refusal(9, 3, 4, 1, 1, ErrorCode.MEMORY.code(), "much"));
-		assertBatch(divided.items().get(1), 2L, 3L);
-		assertThat(divided.items().get(2))
+		assertBatch(filtered.items().get(1), 2L, 3L);
+		assertThat(filtered.items().get(2))
 			.isEqualTo(new LogEntry.Refusal(9, 3, 4, 4, 4, ErrorCode.MEMORY.code(), "much"));
-		assertThat(AdmissionFilter.divide(batch(1, PUT, REMOVE), FULL, false).items()).containsExactly(refusal(1, 2));
+		assertThat(AdmissionFilter.filter(batch(1, PUT, REMOVE), FULL, false).items()).containsExactly(refusal(1, 2));
 	}
 
 	@Test
 	void aGapIsKept() {
 		LogEntry.Batch batch = new LogEntry.Batch(9, 3, 4, List.of(new Sequenced(5, ADD), new Sequenced(7, ADD)));
-		assertThat(AdmissionFilter.divide(batch, FULL, false).items()).containsExactly(refusal(5, 5), refusal(7, 7));
+		assertThat(AdmissionFilter.filter(batch, FULL, false).items()).containsExactly(refusal(5, 5), refusal(7, 7));
 	}
 
 	@Test
 	void manyCommandsAreDivided() {
 		byte[][] commands = new byte[LogEntry.Refusal.MAX_COMMANDS + 1][];
 		Arrays.fill(commands, ADD);
-		assertThat(AdmissionFilter.divide(batch(1, commands), FULL, false).items()).containsExactly(
+		assertThat(AdmissionFilter.filter(batch(1, commands), FULL, false).items()).containsExactly(
 				refusal(1, LogEntry.Refusal.MAX_COMMANDS),
 				refusal(LogEntry.Refusal.MAX_COMMANDS + 1, LogEntry.Refusal.MAX_COMMANDS + 1));
 	}

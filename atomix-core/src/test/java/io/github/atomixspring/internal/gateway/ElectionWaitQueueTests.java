@@ -89,7 +89,7 @@ class ElectionWaitQueueTests {
 
 	private void electing(boolean on) {
 		this.member.electing(on);
-		this.electionWaits.review();
+		this.electionWaits.checkElection();
 	}
 
 	private void enter(String name) {

@@ -103,7 +103,7 @@ class GatewayFaultTests {
 			CompletableFuture<List<Long>> client = CompletableFuture.supplyAsync(
 					new Client(member.gateway(), "t", 20 * COMMANDS, new Random(73))::run,
 					(task) -> new Thread(task).start());
-			int reigns = 0;
+			int tenures = 0;
 			while (!client.isDone()) {
 				long before = member.entries().size();
 				while (!client.isDone() && member.entries().size() < before + 3) {
@@ -111,13 +111,13 @@ class GatewayFaultTests {
 				}
 				member.stepDown();
 				member.lead();
-				reigns++;
+				tenures++;
 			}
 			assertThat(client.join()).hasSize(20 * COMMANDS)
 				.isSorted()
 				.doesNotHaveDuplicates()
 				.endsWith(20L * COMMANDS);
-			assertThat(reigns).isGreaterThan(3);
+			assertThat(tenures).isGreaterThan(3);
 		}
 	}
 

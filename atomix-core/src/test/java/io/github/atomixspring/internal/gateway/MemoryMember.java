@@ -76,7 +76,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 
 	private volatile Admission admission = Admission.ALL;
 
-	private volatile ServingLease mandate = ServingLease.UNLIMITED;
+	private volatile ServingLease servingLease = ServingLease.UNLIMITED;
 
 	private volatile boolean holding;
 
@@ -123,12 +123,12 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	}
 
 	void lease(long millis) {
-		this.mandate = new Lease(1, millis);
+		this.servingLease = new Lease(1, millis);
 	}
 
 	@Override
 	public ServingLease servingLease() {
-		return this.mandate;
+		return this.servingLease;
 	}
 
 	void stepDown() {

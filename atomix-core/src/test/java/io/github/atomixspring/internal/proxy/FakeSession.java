@@ -347,7 +347,7 @@ public final class FakeSession implements PrimitiveSession {
 	}
 
 	@Override
-	public long renewal() {
+	public long keyRenewalVersion() {
 		return this.renewalMissed ? 0 : this.cluster.renewal();
 	}
 

@@ -32,6 +32,7 @@ import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.testing.SessionConfigs;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -61,9 +62,8 @@ class NodeSessionsTests {
 
 	private SessionClient client(FakeGateway gateway) {
 		ManualTimer timer = new ManualTimer();
-		SessionConfig config = SessionConfig.of("test", "n1", timer)
-			.withTimeout(TIMEOUT)
-			.withCloseTimeout(Duration.ZERO)
+		SessionConfig config = SessionConfigs
+			.withCloseTimeout(SessionConfig.of("test", "n1", timer).withTimeout(TIMEOUT), Duration.ZERO)
 			.withCallbackExecutor(this.callbacks::add);
 		this.timers.add(timer);
 		return new SessionClient(config, gateway, null);

@@ -50,6 +50,7 @@ import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.testing.SessionConfigs;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -75,12 +76,11 @@ class SessionClientTests {
 	private SessionClient session = session(null);
 
 	private SessionClient session(@Nullable LocalReader reader) {
-		SessionConfig config = SessionConfig.of("test", "n1", this.timer)
+		SessionConfig config = SessionConfigs.withCloseTimeout(SessionConfig.of("test", "n1", this.timer)
 			.withTimeout(TIMEOUT)
-			.withOperationTimeout(Duration.ofSeconds(15))
-			.withCloseTimeout(Duration.ZERO)
-			.withLimits(2, 20_000, 10_000);
-		SessionClient created = new SessionClient(config, this.gateway, reader);
+			.withOperationTimeout(Duration.ofSeconds(15)), Duration.ZERO);
+		SessionClient created = new SessionClient(SessionConfigs.withByteLimits(config, 20_000, 10_000), this.gateway,
+				reader);
 		created.subscribe(X, new EventHandler() {
 
 			@Override
@@ -214,10 +214,10 @@ class SessionClientTests {
 		this.session.submit(former, renewed);
 		this.session.submit(former, null);
 		this.gateway.settle();
-		assertThat(this.session.renewal()).isZero();
+		assertThat(this.session.keyRenewalVersion()).isZero();
 		this.gateway.setRenewal(7);
 		pass(TIMEOUT);
-		assertThat(this.session.renewal()).isEqualTo(7);
+		assertThat(this.session.keyRenewalVersion()).isEqualTo(7);
 		this.session.submit(former, renewed);
 		this.gateway.settle();
 		byte[] first = MessageCodec.COMMAND.encode(former);
@@ -964,9 +964,8 @@ class SessionClientTests {
 	}
 
 	private void connectPatiently() {
-		SessionConfig config = SessionConfig.of("test", "n1", this.timer)
-			.withTimeout(TIMEOUT)
-			.withCloseTimeout(Duration.ofSeconds(30));
+		SessionConfig config = SessionConfigs
+			.withCloseTimeout(SessionConfig.of("test", "n1", this.timer).withTimeout(TIMEOUT), Duration.ofSeconds(30));
 		this.session = new SessionClient(config, this.gateway, null);
 		connect();
 	}

@@ -38,6 +38,7 @@ import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.testing.SessionConfigs;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,17 +56,16 @@ class SessionThreadsTests {
 	/**
 	 * Less than an operation without an answer takes.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(30);
+	private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
 	private final FakeGateway gateway = new FakeGateway().start();
 
 	private SessionClient session = new SessionClient(config(), this.gateway, null);
 
 	private static SessionConfig config() {
-		return SessionConfig.of("test", "threads", Scheduler.system("test"))
+		return SessionConfigs.withCloseTimeout(SessionConfig.of("test", "threads", Scheduler.system("test"))
 			.withTimeout(Duration.ofSeconds(10))
-			.withOperationTimeout(Duration.ofSeconds(60))
-			.withCloseTimeout(Duration.ofMillis(300));
+			.withOperationTimeout(Duration.ofSeconds(60)), Duration.ofMillis(300));
 	}
 
 	@AfterEach
@@ -97,7 +97,7 @@ class SessionThreadsTests {
 		assertThat(threads()).isNotEmpty().allMatch((name) -> name.startsWith("atomix-"));
 		this.session.stop();
 		// A pool says that it has ended a moment before its last thread has.
-		await().atMost(PATIENCE).untilAsserted(() -> assertThat(threads()).isEmpty());
+		await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(threads()).isEmpty());
 		assertThat(this.gateway.sessionCount()).isZero();
 	}
 
@@ -120,11 +120,11 @@ class SessionThreadsTests {
 		CompletableFuture<Result> pending = add();
 		long started = System.nanoTime();
 		this.session.stop();
-		assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(PATIENCE);
-		assertThat(pending).failsWithin(PATIENCE)
+		assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(AWAIT_TIMEOUT);
+		assertThat(pending).failsWithin(AWAIT_TIMEOUT)
 			.withThrowableThat()
 			.withCauseInstanceOf(UnknownOutcomeException.class);
-		await().atMost(PATIENCE).untilAsserted(() -> assertThat(threads()).isEmpty());
+		await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(threads()).isEmpty());
 	}
 
 	@Test
@@ -141,7 +141,7 @@ class SessionThreadsTests {
 			}
 		});
 		this.session.stop();
-		await().atMost(PATIENCE).until(() -> interrupted.getCount() == 0);
+		await().atMost(AWAIT_TIMEOUT).until(() -> interrupted.getCount() == 0);
 	}
 
 	@Test
@@ -179,7 +179,7 @@ class SessionThreadsTests {
 		this.session.start();
 		CompletableFuture<Result> exposed = this.session
 			.expose(this.session.submit(new ElectionMessages.Anoint(X, "a")));
-		assertThat(exposed).failsWithin(PATIENCE)
+		assertThat(exposed).failsWithin(AWAIT_TIMEOUT)
 			.withThrowableThat()
 			.withCauseExactlyInstanceOf(CommandRejectedException.class);
 	}
@@ -209,9 +209,9 @@ class SessionThreadsTests {
 				throw new IllegalStateException("listeners may throw");
 			});
 			this.session.start();
-			await().atMost(PATIENCE).until(() -> states.contains("101 CONNECTED"));
+			await().atMost(AWAIT_TIMEOUT).until(() -> states.contains("101 CONNECTED"));
 			this.gateway.expireAll(true);
-			await().atMost(PATIENCE).until(() -> states.size() == 3);
+			await().atMost(AWAIT_TIMEOUT).until(() -> states.size() == 3);
 			assertThat(states).containsExactly("101 CONNECTED", "101 EXPIRED", "102 CONNECTED");
 		}
 		finally {
@@ -259,7 +259,7 @@ class SessionThreadsTests {
 				failure.complete(ex);
 			}
 		});
-		assertThat(failure).succeedsWithin(PATIENCE).asString().contains("deadlock");
+		assertThat(failure).succeedsWithin(AWAIT_TIMEOUT).asString().contains("deadlock");
 	}
 
 	@Test
@@ -271,7 +271,7 @@ class SessionThreadsTests {
 		};
 		this.session = new SessionClient(config().withCallbackExecutor(executor), this.gateway, null);
 		this.session.start();
-		assertThat(this.session.expose(add())).succeedsWithin(PATIENCE);
+		assertThat(this.session.expose(add())).succeedsWithin(AWAIT_TIMEOUT);
 		assertThat(tasks).isNotEmpty();
 	}
 
@@ -291,7 +291,7 @@ class SessionThreadsTests {
 				}
 			});
 		}
-		await().atMost(PATIENCE).until(() -> order.size() == 1000);
+		await().atMost(AWAIT_TIMEOUT).until(() -> order.size() == 1000);
 		assertThat(order).containsExactlyElementsOf(expected);
 	}
 
@@ -323,15 +323,15 @@ class SessionThreadsTests {
 			this.session.addListener((session, state) -> told.add(state));
 		}
 		this.session.start();
-		await().atMost(PATIENCE).until(() -> told.stream().filter(SessionState.CONNECTED::equals).count() == 3);
+		await().atMost(AWAIT_TIMEOUT).until(() -> told.stream().filter(SessionState.CONNECTED::equals).count() == 3);
 		this.gateway.expireAll(true);
-		await().atMost(PATIENCE).until(() -> told.stream().filter(SessionState.EXPIRED::equals).count() == 3);
+		await().atMost(AWAIT_TIMEOUT).until(() -> told.stream().filter(SessionState.EXPIRED::equals).count() == 3);
 		CompletableFuture<Result> exposed = this.session.expose(add());
 		exposed.thenRun(() -> {
 			throw new StackOverflowError("expected by the test");
 		});
-		assertThat(exposed).succeedsWithin(PATIENCE);
-		assertThat(this.session.expose(add())).succeedsWithin(PATIENCE);
+		assertThat(exposed).succeedsWithin(AWAIT_TIMEOUT);
+		assertThat(this.session.expose(add())).succeedsWithin(AWAIT_TIMEOUT);
 	}
 
 }

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The consumers of one node for one primitive, in its mailbox.
  */
-final class Intakes {
+final class LocalConsumers {
 
 	private final PrimitiveSession session;
 
@@ -47,9 +47,9 @@ final class Intakes {
 
 	private final SerialExecutor mailbox;
 
-	private final Function<Command, CompletableFuture<Result>> lane;
+	private final Function<Command, CompletableFuture<Result>> operations;
 
-	private final Map<Long, Intake> intakes = new LinkedHashMap<>();
+	private final Map<Long, LocalConsumer> localConsumers = new LinkedHashMap<>();
 
 	/**
 	 * The next number. Numbers must be unique in the session, also among the instances
@@ -63,15 +63,15 @@ final class Intakes {
 	 * Creates an empty instance.
 	 * @param session the session of the node
 	 * @param mailbox the mailbox of the primitive
-	 * @param lane submits registrations
+	 * @param operations submits registrations
 	 */
-	Intakes(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox,
-			Function<Command, CompletableFuture<Result>> lane) {
+	LocalConsumers(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox,
+			Function<Command, CompletableFuture<Result>> operations) {
 		this.session = session;
 		this.nextNumber = session.scheduler().random().nextLong(1L << 32) << 30;
 		this.id = id;
 		this.mailbox = mailbox;
-		this.lane = lane;
+		this.operations = operations;
 	}
 
 	/**
@@ -90,26 +90,26 @@ final class Intakes {
 				return;
 			}
 			long number = this.nextNumber++;
-			Intake intake = new Intake(this.session, this.id, this.mailbox, number,
-					() -> this.lane.apply(command.apply(number)), executor, receiver);
-			this.intakes.put(number, intake);
-			intake.open().whenComplete((result, ex) -> {
+			LocalConsumer localConsumer = new LocalConsumer(this.session, this.id, this.mailbox, number,
+					() -> this.operations.apply(command.apply(number)), executor, receiver);
+			this.localConsumers.put(number, localConsumer);
+			localConsumer.open().whenComplete((result, ex) -> {
 				if (ex != null) {
-					remove(intake);
+					remove(localConsumer);
 					added.completeExceptionally(ex);
 				}
 				else {
-					added.complete(() -> remove(intake));
+					added.complete(() -> remove(localConsumer));
 				}
 			});
 		});
 		return added;
 	}
 
-	private void remove(Intake intake) {
+	private void remove(LocalConsumer localConsumer) {
 		this.mailbox.execute(() -> {
-			this.intakes.remove(intake.number());
-			intake.close();
+			this.localConsumers.remove(localConsumer.number());
+			localConsumer.close();
 		});
 	}
 
@@ -118,9 +118,9 @@ final class Intakes {
 	 * @param assigned the event
 	 */
 	void onAssigned(DeliveryMessages.Assigned assigned) {
-		Intake intake = this.intakes.get(assigned.consumer());
-		if (intake != null) {
-			intake.onAssigned(assigned);
+		LocalConsumer localConsumer = this.localConsumers.get(assigned.consumer());
+		if (localConsumer != null) {
+			localConsumer.onAssigned(assigned);
 		}
 	}
 
@@ -128,14 +128,14 @@ final class Intakes {
 	 * Called in the mailbox when events were missed.
 	 */
 	void resync() {
-		List.copyOf(this.intakes.values()).forEach(Intake::resync);
+		List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::resync);
 	}
 
 	/**
 	 * Called in the mailbox when the primitive was destroyed.
 	 */
 	void restart() {
-		List.copyOf(this.intakes.values()).forEach(Intake::restart);
+		List.copyOf(this.localConsumers.values()).forEach(LocalConsumer::restart);
 	}
 
 	/**
@@ -143,7 +143,7 @@ final class Intakes {
 	 * @param newSession the id of the session
 	 */
 	void onState(long newSession, SessionState state) {
-		List.copyOf(this.intakes.values()).forEach((intake) -> intake.onState(newSession, state));
+		List.copyOf(this.localConsumers.values()).forEach((localConsumer) -> localConsumer.onState(newSession, state));
 	}
 
 	/**
@@ -152,8 +152,8 @@ final class Intakes {
 	 */
 	void close(PrimitiveClosedException reason) {
 		this.closed = reason;
-		this.intakes.values().forEach(Intake::close);
-		this.intakes.clear();
+		this.localConsumers.values().forEach(LocalConsumer::close);
+		this.localConsumers.clear();
 	}
 
 }

@@ -20,19 +20,19 @@ import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.wire.BufferBudget;
 
 /**
- * Backpressure for the commands of a link. Those that the queue of the gateway has no
- * room for are dropped, and the session is asked for them again when it is its turn. To
- * stop reading the link, or to close it, would also stop its keep-alives.
+ * Backpressure for the commands of a link. Commands that do not fit into the queue of the
+ * gateway are dropped, and the session is asked to resend them when there is room.
+ * Pausing or closing the link instead would also stop its keep-alives.
  * <p>
- * Nothing depends on which commands are dropped or repeated: the state applies them by
- * their numbers.
+ * Dropping and repeating commands is safe, since the state applies them by their sequence
+ * numbers.
  */
-final class LinkCommands {
+final class CommandFlowControl {
 
 	/**
 	 * How many batches a session has in flight.
 	 */
-	private static final int BATCHES_PER_TURN = 2;
+	private static final int BATCHES_PER_RESEND = 2;
 
 	private final Gateway gateway;
 
@@ -43,12 +43,12 @@ final class LinkCommands {
 	private long firstDropped;
 
 	/**
-	 * How many large batches may still use the part of the queue that others must leave
-	 * free.
+	 * How many large batches may still use the part of the queue that is reserved for
+	 * small ones, because they were resent on request.
 	 */
-	private int invited;
+	private int remainingGrants;
 
-	LinkCommands(Gateway gateway, GatewayLink link) {
+	CommandFlowControl(Gateway gateway, GatewayLink link) {
 		this.gateway = gateway;
 		this.link = link;
 	}
@@ -56,7 +56,7 @@ final class LinkCommands {
 	/**
 	 * Queues commands or defers them.
 	 * @param submission the commands
-	 * @param first the number of the first one
+	 * @param first the sequence number of the first command
 	 */
 	synchronized void submit(Submission submission, long first) {
 		if (this.deferred) {
@@ -77,30 +77,30 @@ final class LinkCommands {
 		if (submission.bytes() <= BufferBudget.SMALL_BYTES) {
 			return true;
 		}
-		if (this.invited > 0) {
-			this.invited--;
+		if (this.remainingGrants > 0) {
+			this.remainingGrants--;
 			return true;
 		}
 		return this.gateway.batcher().hasRoomForBulk();
 	}
 
 	/**
-	 * Returns whether commands were dropped that the session was not asked for yet.
+	 * Returns whether commands were dropped for which no resend was requested yet.
 	 */
 	boolean isDeferred() {
 		return this.deferred;
 	}
 
 	/**
-	 * Asks the session for the commands that were dropped.
+	 * Asks the session to resend the commands that were dropped.
 	 */
 	void requestResend() {
-		this.gateway.dispatcher().send(0, () -> this.link.deliver(takeTurn()));
+		this.gateway.dispatcher().send(0, () -> this.link.deliver(grantResend()));
 	}
 
-	private synchronized ServerFrame takeTurn() {
+	private synchronized ServerFrame grantResend() {
 		this.deferred = false;
-		this.invited = BATCHES_PER_TURN;
+		this.remainingGrants = BATCHES_PER_RESEND;
 		return new ServerFrame.Resend(this.firstDropped);
 	}
 

@@ -28,10 +28,10 @@ import io.github.atomixspring.internal.statemachine.ReplicatedState;
 
 /**
  * Answers the queries of a link no faster than the link carries the answers. A query is
- * small and its answer may be large, so it is the query that waits. The later state that
- * it then reads is as linearizable as the one that it could have read.
+ * small and its answer may be large, so queries are queued and not answers. Reading a
+ * later state keeps a query linearizable.
  */
-final class LinkAnswers implements StateTask {
+final class QueryFlowControl implements StateTask {
 
 	/**
 	 * No further query is answered while answers of this weight are on their way to the
@@ -53,7 +53,7 @@ final class LinkAnswers implements StateTask {
 
 	private final LinkHandler handler;
 
-	LinkAnswers(Gateway gateway, GatewayLink link, LinkHandler handler) {
+	QueryFlowControl(Gateway gateway, GatewayLink link, LinkHandler handler) {
 		this.gateway = gateway;
 		this.link = link;
 		this.handler = handler;
@@ -61,23 +61,24 @@ final class LinkAnswers implements StateTask {
 	}
 
 	/**
-	 * Takes note of a query that is kept until it is answered.
+	 * Records a query that is kept until it is answered.
 	 * @param read the query
 	 */
 	void expect(PendingRead read) {
 		this.handler.retained(size(read));
 	}
 
-	// It is kept encoded and decoded.
+	// A query is kept both encoded and decoded.
 	private static long size(PendingRead read) {
 		return QUERY_OVERHEAD + 2L * read.ask().query().length;
 	}
 
 	/**
-	 * Answers a query whose time has come, after those before it.
+	 * Answers a query whose consistency condition is met, after the earlier queries of
+	 * the link.
 	 * @param read the query
-	 * @param state the state, which stands still
-	 * @param index the log index that it has applied
+	 * @param state the state, whose lock is held
+	 * @param index the last applied index
 	 */
 	void answer(PendingRead read, ReplicatedState state, long index) {
 		this.due.add(read);
@@ -104,7 +105,7 @@ final class LinkAnswers implements StateTask {
 	}
 
 	/**
-	 * Sends an answer after everything before.
+	 * Sends an answer after all earlier frames.
 	 * @param id the number of the query
 	 * @param index the log index of the state that was read
 	 * @param result the answer

@@ -29,7 +29,7 @@ import io.github.atomixspring.session.PrimitiveSession;
  *
  * @param <T> the type of the tasks
  */
-final class HandedUnreadableTask<T> extends AbstractHandedTask<T> implements UnreadableTask<T> {
+final class DeliveredUnreadableTask<T> extends AbstractDeliveredTask<T> implements UnreadableTask<T> {
 
 	/**
 	 * From the first delivery on: what cannot be read here is no better a moment later,
@@ -39,7 +39,7 @@ final class HandedUnreadableTask<T> extends AbstractHandedTask<T> implements Unr
 
 	private final CodecException reason;
 
-	HandedUnreadableTask(PrimitiveSession session, PrimitiveId queue, Delivery delivery, CodecException reason) {
+	DeliveredUnreadableTask(PrimitiveSession session, PrimitiveId queue, Delivery delivery, CodecException reason) {
 		super(session, queue, delivery);
 		this.reason = reason;
 	}
@@ -65,7 +65,7 @@ final class HandedUnreadableTask<T> extends AbstractHandedTask<T> implements Unr
 
 	@Override
 	public CompletableFuture<Boolean> complete() {
-		return this.session.expose(HandedTask.complete(this.delivery, this.queue));
+		return this.session.expose(DeliveredTask.complete(this.delivery, this.queue));
 	}
 
 	@Override

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * What one acquisition of this node holds. It changes in the mailbox only and is read
  * from anywhere.
  */
-final class Holding {
+final class PermitGrant {
 
 	private final int permits;
 
@@ -43,7 +43,7 @@ final class Holding {
 	 * @param permits the number of permits
 	 * @param token the fencing token
 	 */
-	Holding(int permits, long token) {
+	PermitGrant(int permits, long token) {
 		this.permits = permits;
 		this.token = token;
 		this.left = permits;

@@ -29,16 +29,16 @@ import io.github.atomixspring.internal.proxy.Encoding;
 /**
  * Splits encoded elements where they do not fit into one message.
  */
-final class Parts {
+final class Chunks {
 
 	/**
-	 * The largest size of a part.
+	 * The largest size of a chunk.
 	 */
 	static final int BYTES = 512 * 1024;
 
 	private static final int OVERHEAD = 16;
 
-	private Parts() {
+	private Chunks() {
 	}
 
 	/**
@@ -46,7 +46,7 @@ final class Parts {
 	 * spoils none.
 	 * @param <E> the type of the elements
 	 * @param encoding encodes one
-	 * @return the parts, empty if there is no element
+	 * @return the chunks, empty if there is no element
 	 */
 	static <E> List<List<byte[]>> of(Collection<? extends E> elements, Encoding<E> encoding) {
 		return split(elements, encoding::encode, (element) -> element.length);
@@ -56,7 +56,7 @@ final class Parts {
 	 * Encodes elements that are found by their bytes, likewise.
 	 * @param <E> the type of the elements
 	 * @param encoding encodes one
-	 * @return the parts, empty if there is no element
+	 * @return the chunks, empty if there is no element
 	 */
 	static <E> List<List<EncodedKey>> ofKeys(Collection<? extends E> elements, Encoding<E> encoding) {
 		return split(elements, encoding::encodeKey, EncodedKey::size);
@@ -65,7 +65,7 @@ final class Parts {
 	private static <E, T> List<List<T>> split(Collection<? extends E> elements, Function<E, T> encoding,
 			ToIntFunction<T> size) {
 		Objects.requireNonNull(elements, "'elements' must not be null");
-		List<List<T>> parts = new ArrayList<>();
+		List<List<T>> chunks = new ArrayList<>();
 		int bytes = BYTES;
 		for (E element : elements) {
 			Objects.requireNonNull(element, "An element must not be null");
@@ -73,12 +73,12 @@ final class Parts {
 			int added = size.applyAsInt(encoded) + OVERHEAD;
 			bytes += added;
 			if (bytes > BYTES) {
-				parts.add(new ArrayList<>());
+				chunks.add(new ArrayList<>());
 				bytes = added;
 			}
-			parts.get(parts.size() - 1).add(encoded);
+			chunks.get(chunks.size() - 1).add(encoded);
 		}
-		return parts;
+		return chunks;
 	}
 
 }

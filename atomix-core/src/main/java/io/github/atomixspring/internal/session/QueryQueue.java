@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The queries of a session that wait for an answer. Guarded by the lock of the session.
  */
-final class QueryLane {
+final class QueryQueue {
 
 	private static final int QUERY_OVERHEAD = 64;
 

@@ -25,53 +25,53 @@ import org.slf4j.LoggerFactory;
 /**
  * The {@link PermitHandle} of an acquisition.
  */
-final class HoldingHandle implements PermitHandle {
+final class PermitGrantHandle implements PermitHandle {
 
-	private static final Logger logger = LoggerFactory.getLogger(HoldingHandle.class);
+	private static final Logger logger = LoggerFactory.getLogger(PermitGrantHandle.class);
 
-	private final OperationChannel lane;
+	private final OperationChannel operations;
 
 	private final Permits permits;
 
-	private final Holding holding;
+	private final PermitGrant grant;
 
 	/**
 	 * Creates a handle.
-	 * @param lane the way to the cluster
+	 * @param operations the way to the cluster
 	 * @param permits the acquisitions of the node
-	 * @param holding what was acquired
+	 * @param grant what was acquired
 	 */
-	HoldingHandle(OperationChannel lane, Permits permits, Holding holding) {
-		this.lane = lane;
+	PermitGrantHandle(OperationChannel operations, Permits permits, PermitGrant grant) {
+		this.operations = operations;
 		this.permits = permits;
-		this.holding = holding;
+		this.grant = grant;
 	}
 
 	@Override
 	public int permits() {
-		return this.holding.permits();
+		return this.grant.permits();
 	}
 
 	@Override
 	public long fencingToken() {
-		return this.holding.token();
+		return this.grant.token();
 	}
 
 	@Override
 	public boolean isHeld() {
-		return this.permits.isHeld(this.holding);
+		return this.permits.isHeld(this.grant);
 	}
 
 	@Override
 	public CompletableFuture<Void> release() {
-		return this.lane.session().expose(this.permits.release(this.holding));
+		return this.operations.session().expose(this.permits.release(this.grant));
 	}
 
 	@Override
 	public void close() {
-		if (this.holding.left() != 0 && !this.holding.isLost()) {
+		if (this.grant.left() != 0 && !this.grant.isLost()) {
 			try {
-				this.lane.session().await(this.permits.release(this.holding));
+				this.operations.session().await(this.permits.release(this.grant));
 			}
 			catch (PermitsLostException | NotPermitHolderException ex) {
 				logger.debug("{} needs no release: {}", this, ex.getMessage());
@@ -81,7 +81,7 @@ final class HoldingHandle implements PermitHandle {
 
 	@Override
 	public String toString() {
-		return this.holding.permits() + " permits of " + this.lane + ", fencing token " + this.holding.token();
+		return this.grant.permits() + " permits of " + this.operations + ", fencing token " + this.grant.token();
 	}
 
 }

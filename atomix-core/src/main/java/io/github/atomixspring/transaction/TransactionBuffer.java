@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a transaction has read, wants to write, and depends on.
  */
-final class Buffer {
+final class TransactionBuffer {
 
 	private static final int MAX_BYTES = 1 << 20;
 
@@ -72,12 +72,12 @@ final class Buffer {
 
 	/**
 	 * Makes the commit depend on a claim.
-	 * @param claim the lock or election
+	 * @param guard the lock or election
 	 * @param number the token or term
 	 */
-	void require(PrimitiveId claim, long number) {
+	void require(PrimitiveId guard, long number) {
 		checkRoom(1);
-		this.guards.add(new Expectation(claim, new byte[0], number));
+		this.guards.add(new Expectation(guard, new byte[0], number));
 	}
 
 	/**
@@ -102,7 +102,7 @@ final class Buffer {
 	 * Keeps a write in place of an earlier one at the same place.
 	 * @param size the size of the value
 	 */
-	void write(PrimitiveId primitive, byte[] key, KeyedCommand wording, int size) {
+	void write(PrimitiveId primitive, byte[] key, KeyedCommand keyed, int size) {
 		checkActive();
 		Place place = new Place(primitive, ByteBuffer.wrap(key));
 		Write old = this.writes.remove(place);
@@ -115,7 +115,7 @@ final class Buffer {
 					"The writes of the transaction have " + total + " bytes; the limit is " + MAX_BYTES);
 		}
 		this.bytes = total;
-		this.writes.put(place, new Write(wording, size));
+		this.writes.put(place, new Write(keyed, size));
 	}
 
 	private void checkRoom(int more) {
@@ -131,13 +131,13 @@ final class Buffer {
 	 * @return the command, or null if there is nothing to commit
 	 */
 	@Nullable KeyedCommand toCommit() {
-		List<KeyedCommand> wordings = this.writes.values().stream().map(Write::wording).toList();
-		if (wordings.isEmpty() && this.guards.isEmpty()) {
+		List<KeyedCommand> keyedCommands = this.writes.values().stream().map(Write::keyed).toList();
+		if (keyedCommands.isEmpty() && this.guards.isEmpty()) {
 			return toReadOnly();
 		}
-		boolean renewed = wordings.stream().anyMatch((wording) -> wording.renewed() != null);
-		return new KeyedCommand(commit(wordings.stream().map(KeyedCommand::command).toList()),
-				renewed ? commit(wordings.stream().map(KeyedCommand::latest).toList()) : null);
+		boolean renewed = keyedCommands.stream().anyMatch((keyed) -> keyed.renewed() != null);
+		return new KeyedCommand(commit(keyedCommands.stream().map(KeyedCommand::command).toList()),
+				renewed ? commit(keyedCommands.stream().map(KeyedCommand::latest).toList()) : null);
 	}
 
 	private Commit commit(List<Command> commands) {
@@ -165,7 +165,7 @@ final class Buffer {
 	/**
 	 * A write and the size of its value.
 	 */
-	private record Write(KeyedCommand wording, int size) {
+	private record Write(KeyedCommand keyed, int size) {
 
 	}
 

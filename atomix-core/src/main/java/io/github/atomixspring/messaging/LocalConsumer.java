@@ -32,7 +32,7 @@ import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Assignment;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.proxy.Cleanup;
+import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
@@ -43,13 +43,13 @@ import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the cluster hands to one consumer of this node, in the mailbox of its primitive.
+ * One consumer of this node with its deliveries, in the mailbox of its primitive.
  * <p>
- * The cluster keeps what it has handed over until it is told how that ended. Where events
- * were missed the consumer asks what it has, and reads what it does not know of. In a new
- * session it registers again, and starts with nothing.
+ * The cluster keeps each delivery until it is settled. After missed events the consumer
+ * asks for its assignments, and fetches those that it does not know. In a new session it
+ * registers again, and starts with nothing.
  */
-final class Intake {
+final class LocalConsumer {
 
 	private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -59,7 +59,7 @@ final class Intake {
 
 	private final SerialExecutor mailbox;
 
-	private final Cleanup cleanup;
+	private final RetryingCleanup cleanup;
 
 	private final long number;
 
@@ -95,12 +95,12 @@ final class Intake {
 	 * @param executor runs the receiver
 	 * @param receiver called for each delivery
 	 */
-	Intake(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, long number,
+	LocalConsumer(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, long number,
 			Supplier<CompletableFuture<Result>> registration, Executor executor, Consumer<Delivery> receiver) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
-		this.cleanup = new Cleanup(session, mailbox);
+		this.cleanup = new RetryingCleanup(session, mailbox);
 		this.number = number;
 		this.registration = registration;
 		this.executor = executor;
@@ -234,7 +234,7 @@ final class Intake {
 	private void submitted(Delivery delivery, Command command, @Nullable Result result, @Nullable Throwable ex) {
 		Throwable failure = (ex != null) ? AtomixException.unwrap(ex) : null;
 		if (failure instanceof UnknownOutcomeException unknown) {
-			delivery.doubt(unknown);
+			delivery.markOutcomeUnknown(unknown);
 		}
 		if (result != null || failure instanceof CommandRejectedException) {
 			this.deliveries.remove(delivery.assignment().token(), delivery);

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An observer and what it was told last. Touched in the mailbox only.
  */
-final class Observation {
+final class ObserverState {
 
 	private final LeadershipObserver observer;
 
@@ -36,7 +36,7 @@ final class Observation {
 	/**
 	 * Creates the observation of an observer that was not told anything.
 	 */
-	Observation(LeadershipObserver observer) {
+	ObserverState(LeadershipObserver observer) {
 		this.observer = observer;
 	}
 

@@ -30,11 +30,11 @@ import org.jspecify.annotations.Nullable;
  * The commands of a session: their numbers, what waits, what is unanswered, and what must
  * be sent again on a new link. Guarded by the lock of the session.
  * <p>
- * A command gets its number when it leaves for the first time. One that is given up
- * before simply is no more; one that is given up later keeps its place, because the
- * numbers have no gaps, and is sent until the cluster answers it.
+ * A command gets its sequence number when it is first sent. If it times out before that,
+ * it is simply dropped. If it times out later, it is resent until the cluster answers it,
+ * because sequence numbers must have no gaps.
  */
-final class CommandLane {
+final class CommandQueue {
 
 	private static final int MAX_BATCH_BYTES = 256 * 1024;
 
@@ -70,7 +70,7 @@ final class CommandLane {
 
 	private long bytes;
 
-	CommandLane(int maxBatches) {
+	CommandQueue(int maxBatches) {
 		this.maxBatches = maxBatches;
 	}
 
@@ -97,7 +97,8 @@ final class CommandLane {
 		while (!this.resend.isEmpty() && this.resend.element().sequence <= this.acknowledged) {
 			this.resend.remove();
 		}
-		// An entry costs the same whatever is in it: no batch follows a larger one.
+		// A log entry costs about the same whatever its size, so a second batch waits
+		// until it is as large as the one in flight.
 		if (this.resend.isEmpty() && this.queued.size() < Math.max(1, this.sent.size())) {
 			return null;
 		}
@@ -247,7 +248,7 @@ final class CommandLane {
 	}
 
 	/**
-	 * Gives up what never left.
+	 * Removes the commands that were never sent.
 	 */
 	List<PendingCommand> clearQueued() {
 		List<PendingCommand> cleared = new ArrayList<>();

@@ -25,21 +25,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The open session of a node, and how surely it lives: sends the keep-alives, counts the
- * lease from their answers, and announces what follows from it. Guarded by the lock of
- * the session.
+ * Tracks whether the open session of a node is certain to be alive: sends the
+ * keep-alives, counts the lease from their answers, and announces what follows from it.
+ * Guarded by the lock of the session.
  */
-final class Liveness {
+final class SessionLiveness {
 
-	private static final Logger logger = LoggerFactory.getLogger(Liveness.class);
+	private static final Logger logger = LoggerFactory.getLogger(SessionLiveness.class);
 
 	private final CriticalSection section;
 
 	private final SessionConfig config;
 
-	private final LeaderConnection uplink;
+	private final LeaderConnection connection;
 
-	private final PendingOperations exchange;
+	private final PendingOperations operations;
 
 	private final AnnouncedState announced;
 
@@ -61,12 +61,12 @@ final class Liveness {
 	 */
 	private boolean established;
 
-	Liveness(CriticalSection section, SessionConfig config, LeaderConnection uplink, PendingOperations exchange,
-			AnnouncedState announced) {
+	SessionLiveness(CriticalSection section, SessionConfig config, LeaderConnection connection,
+			PendingOperations operations, AnnouncedState announced) {
 		this.section = section;
 		this.config = config;
-		this.uplink = uplink;
-		this.exchange = exchange;
+		this.connection = connection;
+		this.operations = operations;
 		this.announced = announced;
 		this.lease = new LocalLease(config.timeout());
 		this.leaseEnd = section.new Alarm(this::leaseMayEnd);
@@ -100,13 +100,13 @@ final class Liveness {
 	void opened(long opened, long askedAt, long limit) {
 		this.session = opened;
 		this.lease.clear();
-		renew(askedAt, limit);
+		renewLease(askedAt, limit);
 	}
 
 	/**
 	 * The session is on a new link: what was sent on others gets no answer any more.
 	 */
-	void relinked() {
+	void reconnected() {
 		this.keepAlives.clear();
 	}
 
@@ -137,21 +137,21 @@ final class Liveness {
 		}
 		long now = this.section.leaseTime();
 		checkLease(now);
-		renew(sent.at(), limit);
+		renewLease(sent.at(), limit);
 		if (this.lease.isValid(now)) {
 			connected(now);
 		}
 		if (overtook) {
 			this.keepAlives.notStalled();
 		}
-		else if (this.keepAlives.isStalled(sent, this.exchange.progress().acknowledged())) {
+		else if (this.keepAlives.isStalled(sent, this.operations.progress().acknowledged())) {
 			logger.warn("Session {} of node '{}' gets no answers to its commands; sending them on a new link",
 					this.session, this.config.node());
-			this.uplink.fail("commands were lost on the way");
+			this.connection.fail("commands were lost on the way");
 		}
 	}
 
-	private void renew(long sentAt, long limitMillis) {
+	private void renewLease(long sentAt, long limitMillis) {
 		long limit = TimeUnit.MILLISECONDS.toNanos(limitMillis);
 		this.lease.renew(sentAt, limit);
 		if (limit > 0 && limit / 3 < this.config.keepAliveNanos()) {
@@ -173,14 +173,14 @@ final class Liveness {
 		}
 		if (!this.established) {
 			this.established = true;
-			this.exchange.begin(this.session);
+			this.operations.begin(this.session);
 		}
 	}
 
 	private void scheduleKeepAlive() {
 		this.section.schedule(this.config.keepAliveNanos(), () -> {
 			scheduleKeepAlive();
-			this.uplink.logProblem();
+			this.connection.logProblem();
 			keepAlive();
 		});
 	}
@@ -190,16 +190,16 @@ final class Liveness {
 	 */
 	void keepAlive() {
 		checkLease(this.section.leaseTime());
-		if (this.uplink.isReady()) {
+		if (this.connection.isReady()) {
 			sendKeepAlive(this.section.leaseTime());
 		}
 	}
 
 	private void sendKeepAlive(long now) {
-		PendingOperations.Progress progress = this.exchange.progress();
+		PendingOperations.Progress progress = this.operations.progress();
 		long number = this.keepAlives.send(now, progress.acknowledged(), progress.busy());
-		this.uplink.send(new ClientFrame.KeepAlive(this.session, number, progress.acknowledged(),
-				this.exchange.acknowledgeEvents()));
+		this.connection.send(new ClientFrame.KeepAlive(this.session, number, progress.acknowledged(),
+				this.operations.acknowledgeEvents()));
 	}
 
 	private void leaseMayEnd() {
@@ -251,7 +251,7 @@ final class Liveness {
 	 * Returns the request to go on with the open session on a new link.
 	 */
 	ClientFrame.Resume resume() {
-		return new ClientFrame.Resume(this.session, this.exchange.progress().eventsSeen(), Revision.LATEST);
+		return new ClientFrame.Resume(this.session, this.operations.progress().eventsSeen(), Revision.LATEST);
 	}
 
 	/**
@@ -266,7 +266,7 @@ final class Liveness {
 	 */
 	void expire(String reason) {
 		logger.warn("Session {} of node '{}' expired: {}", this.session, this.config.node(), reason);
-		this.uplink.problem("session " + this.session + " expired: " + reason);
+		this.connection.problem("session " + this.session + " expired: " + reason);
 		if (this.established) {
 			this.announced.enter(this.session, SessionState.EXPIRED);
 		}
@@ -276,7 +276,7 @@ final class Liveness {
 	 * The open session has ended.
 	 */
 	void end(String reason) {
-		this.exchange.end("session " + this.session + " has ended: " + reason);
+		this.operations.end("session " + this.session + " has ended: " + reason);
 		forget();
 	}
 

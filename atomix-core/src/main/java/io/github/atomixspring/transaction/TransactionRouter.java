@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Finds where a transaction is committed: in the partition of its first primitive, in
  * which all others must live, too, since each partition decides for itself.
  */
-final class Route {
+final class TransactionRouter {
 
 	private final Sessions sessions;
 
@@ -36,19 +36,19 @@ final class Route {
 	private int partition;
 
 	/**
-	 * Creates a route.
+	 * Creates a router for one transaction.
 	 * @param sessions the sessions of the node
 	 */
-	Route(Sessions sessions) {
+	TransactionRouter(Sessions sessions) {
 		this.sessions = sessions;
 	}
 
 	/**
-	 * Takes in a primitive, or a claim that the transaction depends on.
+	 * Adds a primitive, or a lock or an election that the transaction depends on.
 	 * @return the session of the transaction
 	 * @throws CrossPartitionException if it lives in another partition than the first one
 	 */
-	PrimitiveSession takeIn(PrimitiveId id) {
+	PrimitiveSession include(PrimitiveId id) {
 		int count = this.sessions.partitions();
 		int other = Placement.partitionOf(id.name(), count);
 		PrimitiveId before = this.first;

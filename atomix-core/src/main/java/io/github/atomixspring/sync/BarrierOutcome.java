@@ -25,15 +25,15 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
  *
  * @param index how many were still to come at the arrival
  */
-record Passage(End end, int index) {
+record BarrierOutcome(End end, int index) {
 
-	static final Passage LAST = new Passage(End.PASSED, 0);
+	static final BarrierOutcome LAST = new BarrierOutcome(End.PASSED, 0);
 
-	static final Passage BROKEN = new Passage(End.BROKEN, 0);
+	static final BarrierOutcome BROKEN = new BarrierOutcome(End.BROKEN, 0);
 
-	static final Passage LEFT = new Passage(End.LEFT, 0);
+	static final BarrierOutcome LEFT = new BarrierOutcome(End.LEFT, 0);
 
-	static final Passage UNKNOWN = new Passage(End.UNKNOWN, 0);
+	static final BarrierOutcome UNKNOWN = new BarrierOutcome(End.UNKNOWN, 0);
 
 	/**
 	 * Returns the index of one who passed.

@@ -34,16 +34,16 @@ import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.times;
 
 /**
- * Tests for {@link Cleanup}.
+ * Tests for {@link RetryingCleanup}.
  */
-class CleanupTests {
+class RetryingCleanupTests {
 
 	@Test
 	void commandThatHasTimedOutWaitsForTheNextLinkAtOnce() {
 		Command command = new Command.Destroy(PrimitiveId.of(PrimitiveType.LOCK, "x"));
 		PrimitiveSession session = mock(PrimitiveSession.class);
 		given(session.submit(command)).willAnswer((call) -> new CompletableFuture<>());
-		CompletableFuture<Result> first = new Cleanup(session, SerialExecutor.mailbox()).submit(command);
+		CompletableFuture<Result> first = new RetryingCleanup(session, SerialExecutor.mailbox()).submit(command);
 		CompletableFuture
 			.runAsync(() -> first.completeExceptionally(new UnavailableException("no link", null)),
 					CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS))

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * were sent or the node is stopped: nothing may stay held forever because the network was
  * away longer than an operation waits.
  */
-public final class Cleanup {
+public final class RetryingCleanup {
 
 	private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -48,7 +48,7 @@ public final class Cleanup {
 	 * @param session the session of the node
 	 * @param mailbox the mailbox of the primitive, in which commands are submitted
 	 */
-	public Cleanup(PrimitiveSession session, SerialExecutor mailbox) {
+	public RetryingCleanup(PrimitiveSession session, SerialExecutor mailbox) {
 		this.session = session;
 		this.mailbox = mailbox;
 	}

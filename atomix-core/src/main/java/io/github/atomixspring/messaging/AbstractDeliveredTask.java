@@ -24,7 +24,7 @@ import io.github.atomixspring.session.PrimitiveSession;
  *
  * @param <T> the type of the tasks
  */
-abstract class AbstractHandedTask<T> implements Task<T> {
+abstract class AbstractDeliveredTask<T> implements Task<T> {
 
 	final PrimitiveSession session;
 
@@ -32,7 +32,7 @@ abstract class AbstractHandedTask<T> implements Task<T> {
 
 	final Delivery delivery;
 
-	AbstractHandedTask(PrimitiveSession session, PrimitiveId queue, Delivery delivery) {
+	AbstractDeliveredTask(PrimitiveSession session, PrimitiveId queue, Delivery delivery) {
 		this.session = session;
 		this.queue = queue;
 		this.delivery = delivery;

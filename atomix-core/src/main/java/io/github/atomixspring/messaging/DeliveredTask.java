@@ -28,7 +28,7 @@ import io.github.atomixspring.session.PrimitiveSession;
  *
  * @param <T> the type of the tasks
  */
-final class HandedTask<T> extends AbstractHandedTask<T> {
+final class DeliveredTask<T> extends AbstractDeliveredTask<T> {
 
 	private static final long FIRST_PAUSE = 10;
 
@@ -36,7 +36,7 @@ final class HandedTask<T> extends AbstractHandedTask<T> {
 
 	private final T value;
 
-	HandedTask(PrimitiveSession session, PrimitiveId queue, Delivery delivery, T value) {
+	DeliveredTask(PrimitiveSession session, PrimitiveId queue, Delivery delivery, T value) {
 		super(session, queue, delivery);
 		this.value = value;
 	}
