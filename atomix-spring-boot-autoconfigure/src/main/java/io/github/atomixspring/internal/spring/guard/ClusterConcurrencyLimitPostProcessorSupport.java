@@ -48,7 +48,7 @@ import org.springframework.core.Ordered;
  */
 @SuppressWarnings("serial")
 public class ClusterConcurrencyLimitPostProcessorSupport
-		extends AbstractLimitBeanPostProcessor<ClusterConcurrencyLimit, LimitedMethod> {
+		extends AbstractLimitBeanPostProcessor<ClusterConcurrencyLimit, LimitGuard> {
 
 	private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 3;
 
@@ -74,12 +74,12 @@ public class ClusterConcurrencyLimitPostProcessorSupport
 	}
 
 	@Override
-	@Nullable Object invoke(MethodInvocation invocation, LimitedMethod method) throws Throwable {
+	@Nullable Object invoke(MethodInvocation invocation, LimitGuard method) throws Throwable {
 		return method.invoke(invocation);
 	}
 
 	@Override
-	LimitedMethod prepare(GuardedMethod<ClusterConcurrencyLimit> method) {
+	LimitGuard prepare(GuardedMethod<ClusterConcurrencyLimit> method) {
 		ClusterConcurrencyLimit annotation = method.annotation();
 		String name = name(method);
 		if (name.isBlank() || name.length() > MAX_NAME_LENGTH || name.contains("#{")) {
@@ -99,7 +99,7 @@ public class ClusterConcurrencyLimitPostProcessorSupport
 		String description = "the limit '" + name + "' of " + limit + " calls at once";
 		LimitAnswer rejection = new LimitAnswer.Rejection(() -> this.observer.onCall("concurrency", name, false),
 				method, description + " is reached", null);
-		return new LimitedMethod(method, description, (call) -> {
+		return new LimitGuard(method, description, (call) -> {
 			CompletableFuture<LimitAnswer> answer = new CompletableFuture<>();
 			ask(this.atomix.get().semaphore(semaphore, limit).async(), name, maxWait, rejection, answer);
 			return answer;
@@ -108,8 +108,8 @@ public class ClusterConcurrencyLimitPostProcessorSupport
 
 	// In one order on all methods, so that two calls cannot wait for each other.
 	@Override
-	List<LimitedMethod> arrange(List<LimitedMethod> guards) {
-		return guards.stream().sorted(Comparator.comparing(LimitedMethod::limit)).toList();
+	List<LimitGuard> arrange(List<LimitGuard> guards) {
+		return guards.stream().sorted(Comparator.comparing(LimitGuard::limit)).toList();
 	}
 
 	private String name(GuardedMethod<ClusterConcurrencyLimit> method) {

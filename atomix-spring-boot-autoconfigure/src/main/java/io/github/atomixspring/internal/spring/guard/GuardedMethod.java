@@ -34,14 +34,14 @@ import org.springframework.util.ClassUtils;
  *
  * @param <A> the type of the annotation that says so
  * @param otherwise what happens to a call that is not let through
- * @param claimType the type of the parameters that take what lets a call through
+ * @param permitType the type of the parameters that take what lets a call through
  * @param resultKind when the work of the method has ended
  */
-record GuardedMethod<A extends Annotation>(Method method, A annotation, Otherwise otherwise, Class<?> claimType,
+record GuardedMethod<A extends Annotation>(Method method, A annotation, Otherwise otherwise, Class<?> permitType,
 		ResultKind resultKind) {
 
-	GuardedMethod(Method method, A annotation, Otherwise otherwise, Class<?> claimType) {
-		this(method, annotation, otherwise, claimType, (KotlinDetector.isSuspendingFunction(method))
+	GuardedMethod(Method method, A annotation, Otherwise otherwise, Class<?> permitType) {
+		this(method, annotation, otherwise, permitType, (KotlinDetector.isSuspendingFunction(method))
 				? ResultKind.REACTIVE : ResultKind.of(method.getReturnType()));
 	}
 
@@ -72,14 +72,14 @@ record GuardedMethod<A extends Annotation>(Method method, A annotation, Otherwis
 	/**
 	 * Fills in the parameters that take what lets a call through.
 	 * @param invocation the call
-	 * @param claim what lets it through
+	 * @param permit what lets it through
 	 */
-	void fill(MethodInvocation invocation, Object claim) {
+	void fill(MethodInvocation invocation, Object permit) {
 		@Nullable Object[] arguments = invocation.getArguments();
 		Class<?>[] types = this.method.getParameterTypes();
 		for (int i = 0; i < types.length; i++) {
-			if (types[i] == this.claimType) {
-				arguments[i] = claim;
+			if (types[i] == this.permitType) {
+				arguments[i] = permit;
 			}
 		}
 	}

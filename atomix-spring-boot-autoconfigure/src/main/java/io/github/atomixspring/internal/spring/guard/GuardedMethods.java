@@ -62,14 +62,14 @@ final class GuardedMethods<A extends Annotation> {
 
 	private final Function<A, Otherwise> otherwise;
 
-	private final Class<?> claimType;
+	private final Class<?> permitType;
 
 	private final Map<Class<?>, Set<List<GuardedMethod<A>>>> types = new ConcurrentHashMap<>();
 
-	GuardedMethods(Class<A> annotationType, Function<A, Otherwise> otherwise, Class<?> claimType) {
+	GuardedMethods(Class<A> annotationType, Function<A, Otherwise> otherwise, Class<?> permitType) {
 		this.annotationType = annotationType;
 		this.otherwise = otherwise;
-		this.claimType = claimType;
+		this.permitType = permitType;
 	}
 
 	/**
@@ -132,7 +132,7 @@ final class GuardedMethods<A extends Annotation> {
 
 	private GuardedMethod<A> guard(Method method, A annotation) {
 		GuardedMethod<A> guarded = new GuardedMethod<>(method, annotation, this.otherwise.apply(annotation),
-				this.claimType);
+				this.permitType);
 		if (guarded.otherwise() != Otherwise.SKIP || !KotlinDetector.isKotlinType(method.getDeclaringClass())
 				|| method.getReturnType().isPrimitive() || Nullness.forMethodReturnType(method) != Nullness.NON_NULL) {
 			return guarded;
@@ -147,7 +147,7 @@ final class GuardedMethods<A extends Annotation> {
 				+ " has no value for a skipped call: Kotlin does not allow null as its result, so a skipped call "
 				+ ((unboxed) ? "throws as with otherwise = THROW" : "can end in a NullPointerException")
 				+ ". Add '?' to the return type, or use otherwise = THROW");
-		return (unboxed) ? new GuardedMethod<>(method, annotation, Otherwise.THROW, this.claimType) : guarded;
+		return (unboxed) ? new GuardedMethod<>(method, annotation, Otherwise.THROW, this.permitType) : guarded;
 	}
 
 	/**

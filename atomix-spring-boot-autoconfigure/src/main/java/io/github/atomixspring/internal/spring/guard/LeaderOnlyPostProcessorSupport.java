@@ -35,7 +35,7 @@ import org.springframework.util.StringValueResolver;
  * Implements the public post-processor for {@link LeaderOnly @LeaderOnly}.
  */
 @SuppressWarnings("serial")
-public class LeaderOnlyPostProcessorSupport extends AbstractGuardBeanPostProcessor<LeaderOnly, LeaderOnlyMethod>
+public class LeaderOnlyPostProcessorSupport extends AbstractGuardBeanPostProcessor<LeaderOnly, LeaderGuard>
 		implements EmbeddedValueResolverAware {
 
 	private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 1;
@@ -56,7 +56,7 @@ public class LeaderOnlyPostProcessorSupport extends AbstractGuardBeanPostProcess
 	}
 
 	@Override
-	LeaderOnlyMethod prepare(GuardedMethod<LeaderOnly> method) {
+	LeaderGuard prepare(GuardedMethod<LeaderOnly> method) {
 		if (method.hasParameter(io.github.atomixspring.election.Leadership.class)) {
 			throw new InvalidAnnotationException(
 					method.describe() + " does not fill in its parameter of the type '"
@@ -66,22 +66,19 @@ public class LeaderOnlyPostProcessorSupport extends AbstractGuardBeanPostProcess
 		String election = this.names.resolve(method.annotation().election(), method.describe());
 		LeaderElections elections = this.elections.get();
 		elections.enter(election);
-		return new LeaderOnlyMethod(method, elections, election, this::joinTransactions);
+		return new LeaderGuard(method, elections, election, this::joinTransactions);
 	}
 
 	@Override
-	List<LeaderOnlyMethod> arrange(List<LeaderOnlyMethod> guards) {
+	List<LeaderGuard> arrange(List<LeaderGuard> guards) {
 		warn(guards.get(0).guarded().describe() + " names the elections "
-				+ guards.stream().map(LeaderOnlyMethod::election).toList()
+				+ guards.stream().map(LeaderGuard::election).toList()
 				+ ", so it runs only on an instance that leads all of them, and there may be none. Keep one of them");
 		return guards;
 	}
 
 	@Override
-	@Nullable Object invoke(MethodInvocation invocation, LeaderOnlyMethod method) throws Throwable {
-		if (method.guarded().resultKind() == ResultKind.REACTIVE) {
-			return ReactiveLeaderOnly.invoke(invocation, method);
-		}
+	@Nullable Object invoke(MethodInvocation invocation, LeaderGuard method) throws Throwable {
 		return method.invoke(invocation);
 	}
 

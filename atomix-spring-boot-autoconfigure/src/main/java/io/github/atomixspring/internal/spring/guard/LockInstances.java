@@ -21,6 +21,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.Locks;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,10 @@ final class LockInstances {
 
 	LockInstances(Supplier<Atomix> atomix) {
 		this.atomix = atomix;
+	}
+
+	Scheduler scheduler() {
+		return Schedulers.of(this.atomix.get());
 	}
 
 	/**

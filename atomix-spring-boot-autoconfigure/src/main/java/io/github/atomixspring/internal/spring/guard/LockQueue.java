@@ -25,7 +25,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
@@ -37,7 +39,8 @@ import org.springframework.util.ClassUtils;
  * A call that waits within a transaction cannot return its connection. If such calls have
  * the whole pool and the holder needs a connection, all wait for each other until their
  * timeouts. So the calls that have the last connections of a pool wait here instead of in
- * the cluster, and give up if the holder is starved.
+ * the cluster, and give up if the holder is starved. They poll, because HikariCP neither
+ * announces a thread that waits for a connection nor tells which thread it is.
  */
 final class LockQueue {
 
@@ -53,6 +56,16 @@ final class LockQueue {
 	private static final long STARVED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final Map<String, Queue<Place>> queues = new ConcurrentHashMap<>();
+
+	private final Supplier<Scheduler> scheduler;
+
+	LockQueue(Supplier<Scheduler> scheduler) {
+		this.scheduler = scheduler;
+	}
+
+	private long nanoTime() {
+		return this.scheduler.get().nanoTime();
+	}
 
 	/**
 	 * Adds the calling thread.
@@ -99,7 +112,10 @@ final class LockQueue {
 		 * @throws InterruptedException if the thread is interrupted
 		 */
 		@Nullable Duration awaitTurn(Duration maxWait) throws InterruptedException {
-			long start = System.nanoTime();
+			if (this.pools.isEmpty()) {
+				return maxWait;
+			}
+			long start = nanoTime();
 			Duration left = maxWait;
 			for (TransactionPool pool : this.pools) {
 				while (left.compareTo(Duration.ZERO) > 0 && hasReservedConnection(pool)) {
@@ -108,7 +124,7 @@ final class LockQueue {
 						return null;
 					}
 					TimeUnit.NANOSECONDS.sleep(POLL_NANOS);
-					left = maxWait.minusNanos(System.nanoTime() - start);
+					left = maxWait.minusNanos(nanoTime() - start);
 				}
 			}
 			return (left.isNegative()) ? Duration.ZERO : left;
@@ -122,7 +138,7 @@ final class LockQueue {
 
 		private boolean isStarved(TransactionPool pool) {
 			boolean waiting = pool.isAwaitedBy(this.thread);
-			long now = System.nanoTime();
+			long now = nanoTime();
 			Long since = this.starvedSince
 				.updateAndGet((before) -> (waiting) ? Objects.requireNonNullElse(before, now) : null);
 			return since != null && now - since >= STARVED_NANOS;

@@ -19,9 +19,9 @@ package io.github.atomixspring.internal.spring.guard;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
@@ -74,9 +74,7 @@ final class LockTurns {
 		CompletableFuture<Void> previous = this.last.getAndSet(turn);
 		CompletableFuture<Optional<LockHandle>> taken = new CompletableFuture<>();
 		CompletableFuture<Boolean> free = previous.thenApply((ended) -> true);
-		if (!free.isDone()) {
-			free.completeOnTimeout(false, TimeUnit.MILLISECONDS.convert(caller.maxWait()), TimeUnit.MILLISECONDS);
-		}
+		DelayedTasks.completeOnTimeout(this.instances.scheduler(), free, false, caller.maxWait());
 		free.thenAccept((isFree) -> {
 			if (isFree) {
 				begin(caller, turn, taken);

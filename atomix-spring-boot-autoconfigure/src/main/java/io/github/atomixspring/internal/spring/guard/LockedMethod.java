@@ -49,10 +49,12 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  * @param lease the longest time it is held, or null
  * @param joinTransactions fences the transactions of the caller
  * @param entities keeps the JPA entities of the caller current
+ * @param instances opens and closes the locks
  * @param queue the calls of all locked methods
  */
 record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWait, @Nullable Duration lease,
-		Consumer<MethodInvocation> joinTransactions, MethodEntities entities, LockQueue queue) {
+		Consumer<MethodInvocation> joinTransactions, MethodEntities entities, LockInstances instances,
+		LockQueue queue) {
 
 	private static final Log logger = LogFactory.getLog(LockedMethod.class);
 

@@ -42,12 +42,13 @@ public class LockedPostProcessorSupport extends AbstractGuardBeanPostProcessor<L
 
 	private final LockInstances instances;
 
-	private final LockQueue queue = new LockQueue();
+	private final LockQueue queue;
 
 	protected LockedPostProcessorSupport(Supplier<Atomix> atomix, Supplier<Duration> defaultMaxWait) {
 		super(new GuardedMethods<>(Locked.class, Locked::otherwise, HeldLock.class), ORDER);
 		this.defaultMaxWait = defaultMaxWait;
 		this.instances = new LockInstances(atomix);
+		this.queue = new LockQueue(this.instances::scheduler);
 	}
 
 	@Override
@@ -69,7 +70,7 @@ public class LockedPostProcessorSupport extends AbstractGuardBeanPostProcessor<L
 				new LockedEntities(method.describe(), method.annotation().refreshEntities()),
 				(invocation) -> TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()), beanFactory());
 		return new LockedMethod(method, name, (maxWait != null) ? maxWait : this.defaultMaxWait.get(), lease,
-				this::joinTransactions, entities, this.queue);
+				this::joinTransactions, entities, this.instances, this.queue);
 	}
 
 	@Override
@@ -77,8 +78,9 @@ public class LockedPostProcessorSupport extends AbstractGuardBeanPostProcessor<L
 		GuardedMethod<Locked> guarded = method.guarded();
 		String name = method.name().evaluate(invocation.getArguments());
 		if (guarded.resultKind() == ResultKind.REACTIVE) {
-			return ReactiveLocked.invoke(invocation, method, name, this.instances,
-					TRANSACTIONS && !LockedTransaction.isSeparate(invocation, guard()));
+			return (TRANSACTIONS && !LockedTransaction.isSeparate(invocation, guard()))
+					? ReactiveLockedTransaction.invoke(invocation, method, name)
+					: new LockGuard(method, name).invoke(invocation);
 		}
 		if (TRANSACTIONS) {
 			LockedTransaction transaction = LockedTransaction.find(invocation, guard(), this.instances);
@@ -86,8 +88,7 @@ public class LockedPostProcessorSupport extends AbstractGuardBeanPostProcessor<L
 				return transaction.invoke(invocation, method, name);
 			}
 		}
-		return (guarded.resultKind() == ResultKind.FUTURE)
-				? new LockedFuture(invocation, method, name, this.instances).invoke()
+		return (guarded.resultKind() == ResultKind.FUTURE) ? new LockGuard(method, name).invoke(invocation)
 				: this.instances.use(name, method, (lock) -> method.invoke(invocation, lock));
 	}
 

@@ -132,7 +132,7 @@ final class LockedTransaction implements TransactionSynchronization {
 	 */
 	@Nullable Object invoke(MethodInvocation invocation, LockedMethod method, String name) throws Throwable {
 		if (method.guarded().resultKind() == ResultKind.FUTURE || this.turns.containsKey(name)) {
-			return new LockedFuture(invocation, method, name, this.instances, this::acquire).invoke();
+			return new LockGuard(method, name, this::acquire).invoke(invocation);
 		}
 		ThreadLock lock = this.locks.get(name);
 		Grant grant = Grant.REENTERED;

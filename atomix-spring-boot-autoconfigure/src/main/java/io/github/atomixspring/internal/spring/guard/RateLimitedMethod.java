@@ -47,11 +47,11 @@ final class RateLimitedMethod {
 
 	private final List<Limit> limits;
 
-	private final LimitedMethod method;
+	private final LimitGuard method;
 
 	RateLimitedMethod(List<Limit> limits) {
 		this.limits = limits.stream().sorted(ORDER).toList();
-		this.method = new LimitedMethod(limits.get(0).guarded(),
+		this.method = new LimitGuard(limits.get(0).guarded(),
 				String.join(" and ", this.limits.stream().map(Limit::describe).toList()), this::acquire);
 	}
 

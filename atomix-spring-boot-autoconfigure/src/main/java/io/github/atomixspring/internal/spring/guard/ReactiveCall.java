@@ -97,16 +97,16 @@ final class ReactiveCall {
 
 	/**
 	 * Calls the method.
-	 * @param claim what lets it through
-	 * @param binding binds the claim to the calling thread
+	 * @param permit what lets it through
+	 * @param binding binds the permit to the calling thread
 	 * @param unwinding learns when the work ends if it is canceled
 	 * @return what it has returned
 	 */
-	Publisher<Object> proceed(Object claim, Supplier<Registration> binding, Unwinding unwinding) {
+	Publisher<Object> proceed(Object permit, Supplier<Registration> binding, Unwinding unwinding) {
 		Publisher<Object> result;
 		try (Registration bound = binding.get()) {
 			MethodInvocation call = repeatable();
-			this.method.fill(call, claim);
+			this.method.fill(call, permit);
 			if (isSuspending()) {
 				CoroutineBinding.add(call.getArguments(), binding, unwinding);
 			}
@@ -115,9 +115,9 @@ final class ReactiveCall {
 		catch (Throwable ex) {
 			return Mono.error(ex);
 		}
-		Class<?> key = claim.getClass();
-		return (isMultiValue()) ? Flux.from(result).contextWrite((context) -> context.put(key, claim))
-				: Mono.from(result).contextWrite((context) -> context.put(key, claim));
+		Class<?> key = permit.getClass();
+		return (isMultiValue()) ? Flux.from(result).contextWrite((context) -> context.put(key, permit))
+				: Mono.from(result).contextWrite((context) -> context.put(key, permit));
 	}
 
 	private Publisher<Object> toPublisher(@Nullable Object result) {

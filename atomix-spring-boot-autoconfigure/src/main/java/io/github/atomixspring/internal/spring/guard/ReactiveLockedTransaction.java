@@ -21,7 +21,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -46,10 +48,22 @@ final class ReactiveLockedTransaction implements TransactionSynchronization {
 	}
 
 	/**
+	 * Calls a method under a lock, which the transaction of each subscriber keeps if
+	 * there is one.
+	 * @param name the name of the lock
+	 */
+	static Object invoke(MethodInvocation invocation, LockedMethod method, String name) {
+		Mono<Guard> guard = find(method.instances())
+			.<Guard>map((transaction) -> new LockGuard(method, name, transaction::acquire))
+			.defaultIfEmpty(new LockGuard(method, name));
+		return ReactiveRunner.run(method.guarded(), guard, invocation);
+	}
+
+	/**
 	 * Finds the transaction of a subscriber.
 	 * @return the transaction, or nothing if there is none
 	 */
-	static Mono<ReactiveLockedTransaction> find(LockInstances instances) {
+	private static Mono<ReactiveLockedTransaction> find(LockInstances instances) {
 		return TransactionSynchronizationManager.forCurrentTransaction()
 			.onErrorResume(NoTransactionException.class, (ex) -> Mono.empty())
 			.filter((manager) -> manager.isActualTransactionActive() && manager.isSynchronizationActive())
@@ -71,11 +85,11 @@ final class ReactiveLockedTransaction implements TransactionSynchronization {
 	/**
 	 * Acquires a lock, or takes the next turn if this holds it.
 	 * @param method the method that is called
-	 * @param name the name of the lock
 	 * @return the handle, or empty if the time ran out
 	 */
-	CompletableFuture<Optional<LockHandle>> acquire(LockedMethod method, String name) {
-		return this.turns.computeIfAbsent(name, (key) -> new LockTurns(method, key, this.instances)).take(method);
+	private CompletableFuture<Optional<LockHandle>> acquire(LockedMethod method, DistributedLock lock) {
+		return this.turns.computeIfAbsent(lock.name(), (key) -> new LockTurns(method, key, this.instances))
+			.take(method);
 	}
 
 	@Override
