@@ -21,7 +21,9 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
@@ -92,20 +94,27 @@ final class SharedClusterWarnings implements SmartInitializingSingleton {
 		Development current = this.development;
 		if (current != null) {
 			// A client only knows the voters of a registry once it has connected.
-			this.node.session().addListener((session, state) -> warnOfOtherHosts(current));
-			warnOfOtherHosts(current);
+			this.node.session().addListener((session, state) -> warnOfOtherMembers(current));
+			warnOfOtherMembers(current);
 		}
 	}
 
-	private void warnOfOtherHosts(Development current) {
-		List<Member> remote = this.node.registryStatus()
-			.map(RegistryStatus::voters)
-			.orElse(this.fixedMembers)
-			.stream()
-			.filter((member) -> !isThisHost(member.host()))
-			.toList();
-		if (!remote.isEmpty() && this.warned.compareAndSet(false, true)) {
-			logger.warn("This instance runs " + current.description + " and joins a cluster on other hosts: " + remote
+	private void warnOfOtherMembers(Development current) {
+		Optional<List<Member>> voters = this.node.registryStatus().map(RegistryStatus::voters);
+		warn(current, "on other hosts", voters.orElse(this.fixedMembers), (member) -> !isThisHost(member.host()));
+		// Fixed members on this host, and a second instance under DevTools, are there on
+		// purpose.
+		if (current == Development.TEST && voters.isPresent()) {
+			warn(current, "of other instances", voters.get(),
+					(member) -> !member.id().equals(this.node.session().node()));
+		}
+	}
+
+	private void warn(Development current, String description, List<Member> members, Predicate<Member> foreign) {
+		List<Member> others = members.stream().filter(foreign).toList();
+		if (!others.isEmpty() && this.warned.compareAndSet(false, true)) {
+			logger.warn("This instance runs " + current.description + " and joins a cluster " + description + ": "
+					+ others
 					+ ". It shares their locks and data, can run their jobs and change their schedules, and can stall "
 					+ "them at a breakpoint. " + current.remedy);
 		}

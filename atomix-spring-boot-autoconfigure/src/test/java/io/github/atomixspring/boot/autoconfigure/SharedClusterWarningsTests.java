@@ -71,6 +71,24 @@ class SharedClusterWarningsTests {
 	}
 
 	@Test
+	void testThatFindsAnotherInstanceOnItsOwnHostIsWarned(CapturedOutput output) {
+		given(this.node.session().node()).willReturn("test");
+		voters(LOCAL, new Member("test", "127.0.0.1", 5680));
+		new SharedClusterWarnings(this.node.atomix(), List.of(), Development.TEST).afterSingletonsInstantiated();
+		assertThat(output).contains("runs in a test and joins a cluster of other instances: [" + LOCAL + "]");
+	}
+
+	@Test
+	void testWithAClusterOfItsOwnIsNotWarned(CapturedOutput output) {
+		given(this.node.session().node()).willReturn(LOCAL.id());
+		new SharedClusterWarnings(this.node.atomix(), List.of(new Member("fixed", "127.0.0.1", 5680)), Development.TEST)
+			.afterSingletonsInstantiated();
+		voters(LOCAL);
+		new SharedClusterWarnings(this.node.atomix(), List.of(), Development.TEST).afterSingletonsInstantiated();
+		assertThat(output).doesNotContain("joins a cluster");
+	}
+
+	@Test
 	void deployedInstanceIsNotWarned(CapturedOutput output) {
 		voters(LOCAL, REMOTE);
 		new SharedClusterWarnings(this.node.atomix(), List.of(), Development.of(stack("com.example.Shop")))
