@@ -59,6 +59,12 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	private static final Log logger = LogFactory.getLog(LockedMethod.class);
 
 	/**
+	 * The wait for a lock includes the round trip to the cluster, so a wait below this
+	 * one could run out although the lock is free.
+	 */
+	private static final Duration SHORT_WAIT = Duration.ofSeconds(1);
+
+	/**
 	 * Calls the method with the lock held by the calling thread.
 	 * @param invocation the call
 	 * @return what the caller gets
@@ -125,7 +131,8 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	boolean acquire(DistributedLock lock, Place place) throws InterruptedException {
 		try (Registration waiting = this.entities.beforeWait()) {
 			Duration wait = (lock.isHeldByCurrentThread()) ? this.maxWait : place.awaitTurn(this.maxWait);
-			boolean held = wait != null && ((this.lease != null) ? lock.tryLock(wait, this.lease) : lock.tryLock(wait));
+			boolean held = wait != null
+					&& ((asksWithoutWaitFirst(wait) && tryLock(lock, Duration.ZERO)) || tryLock(lock, wait));
 			if (held) {
 				place.hold();
 			}
@@ -137,6 +144,16 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 			}
 			throw interrupted(lock.name(), ex);
 		}
+	}
+
+	private boolean tryLock(DistributedLock lock, Duration wait) throws InterruptedException {
+		return (this.lease != null) ? lock.tryLock(wait, this.lease) : lock.tryLock(wait);
+	}
+
+	// A request without a wait awaits the answer of the cluster, which a node without a
+	// connection does not get.
+	private boolean asksWithoutWaitFirst(Duration wait) {
+		return !wait.isZero() && wait.compareTo(SHORT_WAIT) < 0 && this.instances.isConnected();
 	}
 
 	private boolean declaresInterruption() {
@@ -178,8 +195,33 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	 */
 	CompletableFuture<Optional<LockHandle>> acquire(AsyncDistributedLock lock) {
 		try (Registration waiting = this.entities.beforeWait()) {
-			return (this.lease != null) ? lock.tryLock(this.maxWait, this.lease) : lock.tryLock(this.maxWait);
+			if (!asksWithoutWaitFirst(this.maxWait)) {
+				return tryLock(lock, this.maxWait);
+			}
+			CompletableFuture<Optional<LockHandle>> result = new CompletableFuture<>();
+			attempt(lock, Duration.ZERO, result);
+			return result;
 		}
+	}
+
+	private void attempt(AsyncDistributedLock lock, Duration wait, CompletableFuture<Optional<LockHandle>> result) {
+		CompletableFuture<Optional<LockHandle>> request = tryLock(lock, wait);
+		result.whenComplete((handle, ex) -> request.cancel(true));
+		request.thenAccept((handle) -> {
+			if (handle.isEmpty() && wait.isZero() && !result.isDone()) {
+				attempt(lock, this.maxWait, result);
+			}
+			else if (!result.complete(handle)) {
+				handle.ifPresent(LockHandle::unlock);
+			}
+		}).exceptionally((failure) -> {
+			result.completeExceptionally(AtomixException.unwrap(failure));
+			return null;
+		});
+	}
+
+	private CompletableFuture<Optional<LockHandle>> tryLock(AsyncDistributedLock lock, Duration wait) {
+		return (this.lease != null) ? lock.tryLock(wait, this.lease) : lock.tryLock(wait);
 	}
 
 	/**
