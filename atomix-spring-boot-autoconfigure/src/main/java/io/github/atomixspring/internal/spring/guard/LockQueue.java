@@ -24,10 +24,13 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
@@ -44,6 +47,8 @@ import org.springframework.util.ClassUtils;
  */
 final class LockQueue {
 
+	private static final Log logger = LogFactory.getLog(LockQueue.class);
+
 	private static final boolean POOLS = AbstractGuardBeanPostProcessor.TRANSACTIONS
 			&& ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", LockQueue.class.getClassLoader());
 
@@ -57,10 +62,21 @@ final class LockQueue {
 
 	private final Map<String, Queue<Place>> queues = new ConcurrentHashMap<>();
 
+	private final AtomicBoolean warned = new AtomicBoolean();
+
 	private final Supplier<Scheduler> scheduler;
 
 	LockQueue(Supplier<Scheduler> scheduler) {
 		this.scheduler = scheduler;
+	}
+
+	private void warnOfExhaustion(String lock, TransactionPool pool) {
+		if (this.warned.compareAndSet(false, true)) {
+			logger.warn("Calls that wait for the lock '" + lock + "' within their transactions hold nearly all "
+					+ pool.size() + " connections of the pool '" + pool.name()
+					+ "', so requests that need no lock may wait too. "
+					+ "Begin the transaction inside of @Locked, or shorten its maxWait. This is logged once");
+		}
 	}
 
 	private long nanoTime() {
@@ -119,6 +135,7 @@ final class LockQueue {
 			Duration left = maxWait;
 			for (TransactionPool pool : this.pools) {
 				while (left.compareTo(Duration.ZERO) > 0 && hasReservedConnection(pool)) {
+					warnOfExhaustion(this.lock, pool);
 					if (this.queue.stream().anyMatch((place) -> place.holding && place.isStarved(pool))) {
 						this.gaveWay = true;
 						return null;

@@ -53,6 +53,10 @@ record TransactionPool(HikariDataSource pool) {
 		return pools;
 	}
 
+	String name() {
+		return this.pool.getPoolName();
+	}
+
 	int size() {
 		return this.pool.getMaximumPoolSize();
 	}

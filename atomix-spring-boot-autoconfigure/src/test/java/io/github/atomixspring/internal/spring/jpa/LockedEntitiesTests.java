@@ -448,7 +448,7 @@ class LockedEntitiesTests {
 	}
 
 	@Test
-	void waiterInATransactionGivesWayToAHolderWithoutAConnection() {
+	void waiterInATransactionGivesWayToAHolderWithoutAConnection(CapturedOutput output) {
 		this.request.close();
 		List<Future<?>> waiters = new ArrayList<>();
 		this.work.withoutTransaction("a", () -> {
@@ -466,6 +466,7 @@ class LockedEntitiesTests {
 			.allSatisfy((failure) -> assertThat(failure).hasCauseInstanceOf(LockNotAcquiredException.class)
 				.hasMessageContaining("its holder gets no database connection"));
 		assertThat(stored("balance")).isEqualTo(Integer.toString(100 + CONNECTIONS - failures.size()));
+		assertThat(output).containsOnlyOnce("Calls that wait for the lock 'jpa-a' within their transactions");
 	}
 
 	@Test
