@@ -20,11 +20,15 @@ import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotationPredicates;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils;
 
@@ -48,6 +52,18 @@ public final class PresentAnnotations {
 	 */
 	public static boolean contains(Class<?> type, Class<? extends Annotation> annotation) {
 		return of(type).contains(annotation);
+	}
+
+	/**
+	 * Returns the annotations of the nearest declaration that has any, so that those of a
+	 * subclass or an overriding method replace the inherited ones.
+	 */
+	public static <A extends Annotation> List<MergedAnnotation<A>> nearest(AnnotatedElement element,
+			Class<A> annotation) {
+		return MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+			.stream(annotation)
+			.filter(MergedAnnotationPredicates.firstRunOf(MergedAnnotation::getAggregateIndex))
+			.toList();
 	}
 
 	private static Set<Class<?>> of(@Nullable Class<?> type) {

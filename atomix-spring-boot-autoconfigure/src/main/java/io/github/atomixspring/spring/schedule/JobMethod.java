@@ -17,7 +17,6 @@
 package io.github.atomixspring.spring.schedule;
 
 import java.lang.annotation.Annotation;
-import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
@@ -31,6 +30,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.PresentAnnotations;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
@@ -48,9 +48,6 @@ import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
-import org.springframework.core.annotation.MergedAnnotationPredicates;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
@@ -126,23 +123,15 @@ final class JobMethod {
 	}
 
 	private <A extends Annotation> void checkNotSkipping(Class<A> guard, Function<A, Otherwise> otherwise) {
-		List<A> onMethod = findAll(this.method, guard);
-		List<A> guards = (onMethod.isEmpty()) ? findAll(this.type, guard) : onMethod;
-		if (guards.stream().map(otherwise).anyMatch(Otherwise.SKIP::equals)) {
+		List<MergedAnnotation<A>> onMethod = PresentAnnotations.nearest(this.method, guard);
+		List<MergedAnnotation<A>> guards = (onMethod.isEmpty()) ? PresentAnnotations.nearest(this.type, guard)
+				: onMethod;
+		if (guards.stream().map(MergedAnnotation::synthesize).map(otherwise).anyMatch(Otherwise.SKIP::equals)) {
 			throw invalid(
 					"also has @" + guard.getSimpleName()
 							+ "(otherwise = SKIP), by which a skipped run would count as done",
 					"Remove that, as runs of a job exclude each other anyway, or use otherwise = THROW");
 		}
-	}
-
-	private static <A extends Annotation> List<A> findAll(AnnotatedElement element, Class<A> annotation) {
-		// The annotations of a method hide those of a method that it overrides.
-		return MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY)
-			.stream(annotation)
-			.filter(MergedAnnotationPredicates.firstRunOf(MergedAnnotation::getAggregateIndex))
-			.map(MergedAnnotation::synthesize)
-			.toList();
 	}
 
 	<A extends Annotation> @Nullable A find(Class<A> annotation) {

@@ -111,20 +111,14 @@ final class GuardedMethods<A extends Annotation> {
 		return annotations.stream().map((annotation) -> guard(method, annotation)).toList();
 	}
 
-	// Those of the nearest declaration that has any, so that a subclass replaces them.
 	private List<A> annotations(AnnotatedElement element) {
-		List<MergedAnnotation<A>> all = MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
-			.stream(this.annotationType)
-			.toList();
 		Map<Object, A> distinct = new LinkedHashMap<>();
-		for (MergedAnnotation<A> merged : all) {
-			if (merged.getAggregateIndex() == all.get(0).getAggregateIndex()) {
-				A annotation = merged.synthesize();
-				A first = distinct.putIfAbsent(IDENTITY.stream().map(merged::getValue).toList(), annotation);
-				if (first != null && !first.equals(annotation)) {
-					this.warnings.once("Two annotations on " + element + " have the same name, so only " + first
-							+ " applies. Remove " + annotation + ", or give it another name");
-				}
+		for (MergedAnnotation<A> merged : PresentAnnotations.nearest(element, this.annotationType)) {
+			A annotation = merged.synthesize();
+			A first = distinct.putIfAbsent(IDENTITY.stream().map(merged::getValue).toList(), annotation);
+			if (first != null && !first.equals(annotation)) {
+				this.warnings.once("Two annotations on " + element + " have the same name, so only " + first
+						+ " applies. Remove " + annotation + ", or give it another name");
 			}
 		}
 		return List.copyOf(distinct.values());

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -82,9 +83,11 @@ final class LockName {
 	 * @param noun what is named, for messages
 	 * @param name the name, without placeholders
 	 * @param beanFactory the bean factory to which expressions may refer
+	 * @param warnings is told of a name that works, but not as it was probably meant
 	 * @throws InvalidAnnotationException if it cannot work
 	 */
-	static LockName parse(GuardedMethod<?> method, String noun, String name, ConfigurableBeanFactory beanFactory) {
+	static LockName parse(GuardedMethod<?> method, String noun, String name, ConfigurableBeanFactory beanFactory,
+			Consumer<String> warnings) {
 		if (!StringUtils.hasText(name)) {
 			throw new InvalidAnnotationException(method.describe() + " has no name, or a blank one",
 					"Name the " + noun + ", as in \"orders\" or \"order-#{#id}\"");
@@ -101,8 +104,10 @@ final class LockName {
 		LockName parsed = new LockName(method, noun, (expression instanceof CompositeStringExpression composite)
 				? List.of(composite.getExpressions()) : List.of(expression), beanFactory);
 		parsed.check(name);
-		NameSpelling.check("The " + noun + " '" + name + "' of " + method.describe(), parsed.parts, parsed.parameters(),
-				beanFactory);
+		String problem = NameSpelling.findProblem(parsed.parts, parsed.parameters(), beanFactory);
+		if (problem != null) {
+			warnings.accept("The " + noun + " '" + name + "' of " + method.describe() + " " + problem);
+		}
 		return parsed;
 	}
 

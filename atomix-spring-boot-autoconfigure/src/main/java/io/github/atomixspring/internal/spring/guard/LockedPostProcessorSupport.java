@@ -60,7 +60,7 @@ public class LockedPostProcessorSupport extends AbstractGuardBeanPostProcessor<L
 		}
 
 		LockName name = LockName.parse(method, "lock", resolve(method, "lock", method.annotation().lock()),
-				beanFactory());
+				beanFactory(), this::warn);
 		Duration maxWait = duration(method, "maxWait", method.annotation().maxWait());
 		Duration lease = duration(method, "lease", method.annotation().lease());
 		if (lease != null && lease.isZero()) {

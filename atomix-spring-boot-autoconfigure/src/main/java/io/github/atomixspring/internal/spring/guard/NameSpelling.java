@@ -16,18 +16,11 @@
 
 package io.github.atomixspring.internal.spring.guard;
 
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.WeakHashMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -38,16 +31,11 @@ import org.springframework.expression.spel.ast.PropertyOrFieldReference;
 import org.springframework.expression.spel.standard.SpelExpression;
 
 /**
- * Warns of names of locks and limits that are spelled like the key of {@code @Cacheable}
- * or like a path template. They keep their meaning, since an instance that still runs
- * with such a name must get the same lock.
+ * Finds names of locks and limits that are spelled like the key of {@code @Cacheable} or
+ * like a path template. They keep their meaning, since an instance that still runs with
+ * such a name must get the same lock.
  */
 final class NameSpelling {
-
-	private static final Log logger = LogFactory.getLog(NameSpelling.class);
-
-	/** What was logged for each application context: a method is prepared repeatedly. */
-	private static final Map<BeanFactory, Set<String>> logged = Collections.synchronizedMap(new WeakHashMap<>());
 
 	private final List<Expression> parts;
 
@@ -59,26 +47,21 @@ final class NameSpelling {
 	}
 
 	/**
-	 * Logs a warning with the right spelling if a name has a wrong one.
-	 * @param subject the name and its method, as the subject of a sentence
+	 * Returns what is wrong with a name and how to write it, or null if nothing is.
 	 * @param parts the text and the expressions of the name
 	 * @param parameters all names by which parameters are known
 	 * @param beans the beans to which expressions may refer
 	 */
-	static void check(String subject, List<Expression> parts, List<String> parameters, BeanFactory beans) {
+	static @Nullable String findProblem(List<Expression> parts, List<String> parameters, BeanFactory beans) {
 		if (parameters.isEmpty()) {
-			return;
+			return null;
 		}
 		NameSpelling spelling = new NameSpelling(parts,
 				parameters.stream().map(Pattern::quote).collect(Collectors.joining("|", "(?:", ")(?![\\w$])")));
-		String problem = spelling.findProblem(parameters, beans);
-		if (problem != null
-				&& logged.computeIfAbsent(beans, (key) -> ConcurrentHashMap.newKeySet()).add(subject + problem)) {
-			logger.warn(subject + " " + problem);
-		}
+		return spelling.describeProblem(parameters, beans);
 	}
 
-	private @Nullable String findProblem(List<String> parameters, BeanFactory beans) {
+	private @Nullable String describeProblem(List<String> parameters, BeanFactory beans) {
 		StringBuilder right = new StringBuilder();
 		boolean literal = false;
 		boolean failing = false;

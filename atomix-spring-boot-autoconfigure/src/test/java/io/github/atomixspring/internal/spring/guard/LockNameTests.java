@@ -46,6 +46,8 @@ class LockNameTests {
 
 	private final DefaultListableBeanFactory beanFactory = new DefaultListableBeanFactory();
 
+	private final Warnings warnings = new Warnings(LockNameTests.class);
+
 	@Test
 	void nameWithoutExpressionIsConstant() {
 		LockName name = parse("orders");
@@ -151,7 +153,7 @@ class LockNameTests {
 		Locked annotation = AnnotatedElementUtils.findMergedAnnotation(annotated, Locked.class);
 		assertThat(annotation).isNotNull();
 		return LockName.parse(new GuardedMethod<>(method, annotation, Otherwise.THROW, HeldLock.class), "lock", name,
-				this.beanFactory);
+				this.beanFactory, this.warnings::once);
 	}
 
 	private static Object[] arguments(String id) {
