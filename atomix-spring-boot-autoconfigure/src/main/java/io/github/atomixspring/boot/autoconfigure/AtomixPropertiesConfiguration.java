@@ -32,6 +32,7 @@ import org.springframework.context.annotation.Configuration;
 public class AtomixPropertiesConfiguration {
 
 	@Bean
+	@SuppressWarnings("deprecation")
 	static ConfigurationPropertiesBindHandlerAdvisor atomixForeignVariablesAdvisor() {
 		return ForeignVariablesBindHandler::new;
 	}

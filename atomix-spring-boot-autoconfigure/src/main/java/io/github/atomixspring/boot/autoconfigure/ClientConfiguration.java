@@ -38,6 +38,7 @@ import org.springframework.core.env.Environment;
 class ClientConfiguration {
 
 	@Bean(destroyMethod = "close")
+	@SuppressWarnings("deprecation")
 	AtomixClient atomix(AtomixProperties properties, AtomixConnectionDetails connectionDetails, NodeTls tls,
 			AtomixThreads threads, @Nullable ClusterRegistry registryBean, Environment environment,
 			ObjectProvider<AtomixClientCustomizer> customizers) {

@@ -27,11 +27,13 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.util.StringUtils;
 
 /**
- * Makes clients from the properties. For the packages of this module, not part of the
- * API.
+ * Makes clients from the properties.
  *
  * @since 0.1.0
+ * @deprecated since 0.1.0 without a replacement: it is public only for the other packages
+ * of the auto-configuration
  */
+@Deprecated(since = "0.1.0")
 public final class ClientSettings {
 
 	private static final String DEFAULT_NAME = "client";

@@ -38,7 +38,10 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * belong to the script that starts the application. Elsewhere such a value is a mistake.
  *
  * @since 0.1.0
+ * @deprecated since 0.1.0 without a replacement: it is public only for the other packages
+ * of the auto-configuration
  */
+@Deprecated(since = "0.1.0")
 public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 
 	private static final Log logger = LogFactory.getLog(ForeignVariablesBindHandler.class);

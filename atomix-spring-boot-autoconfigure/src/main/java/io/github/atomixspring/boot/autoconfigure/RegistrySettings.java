@@ -169,6 +169,7 @@ final class RegistrySettings {
 	 * Warns a replica without a registry if it looks as if it were meant to have one.
 	 * @param environment where they come from
 	 */
+	@SuppressWarnings("deprecation")
 	static void warnIfForgotten(AtomixProperties properties, Environment environment) {
 		if (properties.getCluster().getRegistry() == null && Binder.get(environment)
 			.bind("atomix.registry", Bindable.of(RegistryProperties.class),

@@ -121,6 +121,7 @@ class ReplicaConfiguration {
 	}
 
 	@Bean
+	@SuppressWarnings("deprecation")
 	SingleNode atomixSingleNode(AtomixReplica replica, AtomixProperties properties,
 			AtomixConnectionDetails connectionDetails, ObjectProvider<SingleNode.Database> database,
 			Environment environment) {
@@ -131,6 +132,7 @@ class ReplicaConfiguration {
 	}
 
 	@Bean
+	@SuppressWarnings("deprecation")
 	SharedClusterWarnings atomixSharedClusterWarnings(AtomixReplica replica, AtomixConnectionDetails connectionDetails,
 			ObjectProvider<SingleNode.Database> database, Environment environment) {
 		if (replica.registryStatus().isPresent() && database.stream().noneMatch(SingleNode.Database::isInMemory)) {

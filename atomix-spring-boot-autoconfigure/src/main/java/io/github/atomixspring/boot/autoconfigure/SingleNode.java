@@ -41,10 +41,13 @@ import org.springframework.context.SmartLifecycle;
 /**
  * Tells that the replica of the application is a cluster of its own, though nobody has
  * said that it is to be one. Where an application usually has several instances, each of
- * them would lead then. For the packages of this module, not part of the API.
+ * them would lead then.
  *
  * @since 0.1.0
+ * @deprecated since 0.1.0 without a replacement: it is public only for the other packages
+ * of the auto-configuration
  */
+@Deprecated(since = "0.1.0")
 public final class SingleNode implements SmartLifecycle, ApplicationListener<LeadershipGrantedEvent> {
 
 	private static final Log logger = LogFactory.getLog(SingleNode.class);

@@ -41,6 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link ForeignVariablesBindHandler}.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@SuppressWarnings("deprecation")
 class ForeignVariablesBindHandlerTests {
 
 	private final ApplicationContextRunner contextRunner = TestAtomix.create().contextRunner();

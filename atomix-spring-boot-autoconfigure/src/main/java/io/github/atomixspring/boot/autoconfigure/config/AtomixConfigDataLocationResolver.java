@@ -112,6 +112,7 @@ class AtomixConfigDataLocationResolver implements ConfigDataLocationResolver<Ato
 	 * Makes ready what is needed to load, if anything is to be imported. Without it the
 	 * resources are empty.
 	 */
+	@SuppressWarnings("deprecation")
 	private void prepare(ConfigDataLocationResolverContext context, ConfigDataLocation location) {
 		Binder binder = context.getBinder();
 		ConfigurableBootstrapContext bootstrap = context.getBootstrapContext();
@@ -166,6 +167,7 @@ class AtomixConfigDataLocationResolver implements ConfigDataLocationResolver<Ato
 		return bundles;
 	}
 
+	@SuppressWarnings("deprecation")
 	private static Supplier<AtomixClient> clients(AtomixProperties atomix, AtomixConfigProperties config,
 			@Nullable String application, SslBundles bundles, @Nullable ClusterRegistry registry) {
 		Duration timeout = config.getTimeout();

@@ -68,6 +68,7 @@ public final class AtomixHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = { "atomixHealthIndicator", "atomixHealthContributor" })
+	@SuppressWarnings("deprecation")
 	CompositeHealthContributor atomixHealthContributor(Atomix atomix, ObjectProvider<SingleNode> singleNode,
 			ObjectProvider<ForeignTokens> foreignTokens, ObjectProvider<ClusterJobs> clusterJobs) {
 		Map<String, HealthContributor> contributors = new LinkedHashMap<>();

@@ -41,6 +41,7 @@ import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
  * The connections of the registry. This is no {@link DataSource} bean, which would stand
  * in the way of that of the application.
  */
+@SuppressWarnings("deprecation")
 final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 
 	private static final Log logger = LogFactory.getLog(RegistryDatabase.class);
