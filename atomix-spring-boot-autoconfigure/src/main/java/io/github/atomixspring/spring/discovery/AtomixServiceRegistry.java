@@ -63,7 +63,7 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 
 	private final AtomixServiceCatalog catalog;
 
-	private final Map<String, Enrollment> enrollments = new ConcurrentHashMap<>();
+	private final Map<String, InstanceRegistration> instanceRegistrations = new ConcurrentHashMap<>();
 
 	/**
 	 * Creates a registry.
@@ -92,11 +92,11 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 		Assert.isTrue(registration.getPort() > 0, () -> registration + " has no port");
 		RegisteredInstance instance = new RegisteredInstance(registration.toInstance(),
 				registration.getInitialStatus());
-		this.enrollments.compute(registration.getInstanceId(), (id, present) -> {
+		this.instanceRegistrations.compute(registration.getInstanceId(), (id, present) -> {
 			if (present == null) {
-				return new Enrollment(Schedulers.of(this.atomix), this.atomix.group(this.group), instance);
+				return new InstanceRegistration(Schedulers.of(this.atomix), this.atomix.group(this.group), instance);
 			}
-			present.tell(instance);
+			present.register(instance);
 			return present;
 		});
 	}
@@ -110,9 +110,9 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	@Override
 	public void deregister(@Nullable AtomixRegistration registration) {
 		Assert.notNull(registration, "'registration' must not be null");
-		Enrollment enrollment = this.enrollments.remove(registration.getInstanceId());
-		if (enrollment != null) {
-			await(enrollment.close());
+		InstanceRegistration instanceRegistration = this.instanceRegistrations.remove(registration.getInstanceId());
+		if (instanceRegistration != null) {
+			await(instanceRegistration.close());
 		}
 	}
 
@@ -121,13 +121,13 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	 */
 	@Override
 	public void close() {
-		List<String> ids = List.copyOf(this.enrollments.keySet());
+		List<String> ids = List.copyOf(this.instanceRegistrations.keySet());
 		await(CompletableFuture.allOf(ids.stream().map(this::remove).toArray(CompletableFuture<?>[]::new)));
 	}
 
 	private CompletableFuture<Void> remove(String id) {
-		Enrollment enrollment = this.enrollments.remove(id);
-		return (enrollment != null) ? enrollment.close() : CompletableFuture.completedFuture(null);
+		InstanceRegistration instanceRegistration = this.instanceRegistrations.remove(id);
+		return (instanceRegistration != null) ? instanceRegistration.close() : CompletableFuture.completedFuture(null);
 	}
 
 	private void await(CompletableFuture<Void> departure) {
@@ -159,9 +159,9 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 		Assert.notNull(registration, "'registration' must not be null");
 		Assert.hasText(status, "'status' must not be blank");
 		InstanceStatus parsed = parse(status);
-		Enrollment enrollment = this.enrollments.get(registration.getInstanceId());
-		Assert.state(enrollment != null, () -> registration + " is not registered by this application");
-		enrollment.status(parsed);
+		InstanceRegistration instanceRegistration = this.instanceRegistrations.get(registration.getInstanceId());
+		Assert.state(instanceRegistration != null, () -> registration + " is not registered by this application");
+		instanceRegistration.status(parsed);
 	}
 
 	private static InstanceStatus parse(String status) {
@@ -183,8 +183,8 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	@SuppressWarnings("unchecked")
 	public <T> T getStatus(AtomixRegistration registration) {
 		Assert.notNull(registration, "'registration' must not be null");
-		Enrollment enrollment = this.enrollments.get(registration.getInstanceId());
-		InstanceStatus status = (enrollment != null) ? enrollment.status()
+		InstanceRegistration instanceRegistration = this.instanceRegistrations.get(registration.getInstanceId());
+		InstanceStatus status = (instanceRegistration != null) ? instanceRegistration.status()
 				: this.catalog.status(registration.getInstanceId());
 		return (T) ((status != null) ? status.name() : UNKNOWN_STATUS);
 	}

@@ -63,7 +63,7 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 
 	private final ElectionContext context;
 
-	private final CandidateCalls calls;
+	private final CandidateNotifier calls;
 
 	private volatile @Nullable LeaderEventPublisher leaderEventPublisher;
 
@@ -97,7 +97,7 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 		this.elections = new LeaderElections(atomix, this::onEvent, threadFactory, true);
 		this.elections.enter(election);
 		this.context = new ElectionContext(this.elections, election, candidate.getRole());
-		this.calls = new CandidateCalls(candidate, this.context, threadFactory);
+		this.calls = new CandidateNotifier(candidate, this.context, threadFactory);
 	}
 
 	private static ThreadFactory threadFactory() {

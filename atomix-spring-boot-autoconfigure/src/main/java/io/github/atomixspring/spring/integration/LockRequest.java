@@ -59,7 +59,7 @@ record LockRequest<T>(Function<AsyncDistributedLock, CompletableFuture<T>> send,
 	 * @return what is held now, or empty
 	 * @throws E if the wait ended early
 	 */
-	<E extends Exception> Optional<LockHandle> perform(AsyncDistributedLock lock, Wait<E> wait) throws E {
+	<E extends Exception> Optional<LockHandle> perform(AsyncDistributedLock lock, WaitStrategy<E> wait) throws E {
 		CompletableFuture<T> answer = this.send.apply(lock);
 		boolean answered = false;
 		try {

@@ -54,29 +54,29 @@ final class RegistryLock implements AtomixLock {
 
 	@Override
 	public void lock() {
-		acquire(LockRequest.UNLIMITED, Wait.UNINTERRUPTIBLE, this.registry.timeToLive());
+		acquire(LockRequest.UNLIMITED, WaitStrategy.UNINTERRUPTIBLE, this.registry.timeToLive());
 	}
 
 	@Override
 	public void lock(Duration ttl) {
-		acquire(LockRequest.UNLIMITED, Wait.UNINTERRUPTIBLE, LockHold.checked(ttl));
+		acquire(LockRequest.UNLIMITED, WaitStrategy.UNINTERRUPTIBLE, LockHold.checked(ttl));
 	}
 
 	@Override
 	public void lockInterruptibly() throws InterruptedException {
 		checkInterrupt();
-		acquire(LockRequest.UNLIMITED, Wait.INTERRUPTIBLE, this.registry.timeToLive());
+		acquire(LockRequest.UNLIMITED, WaitStrategy.INTERRUPTIBLE, this.registry.timeToLive());
 	}
 
 	@Override
 	public boolean tryLock() {
-		return acquire(LockRequest.IMMEDIATE, Wait.UNINTERRUPTIBLE, this.registry.timeToLive());
+		return acquire(LockRequest.IMMEDIATE, WaitStrategy.UNINTERRUPTIBLE, this.registry.timeToLive());
 	}
 
 	@Override
 	public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
 		checkInterrupt();
-		return acquire(LockRequest.within(Duration.ofNanos(unit.toNanos(time))), Wait.INTERRUPTIBLE,
+		return acquire(LockRequest.within(Duration.ofNanos(unit.toNanos(time))), WaitStrategy.INTERRUPTIBLE,
 				this.registry.timeToLive());
 	}
 
@@ -85,11 +85,11 @@ final class RegistryLock implements AtomixLock {
 		Assert.notNull(waitTime, "'waitTime' must not be null");
 		Duration timeToLive = LockHold.checked(ttl);
 		checkInterrupt();
-		return acquire(LockRequest.within(waitTime), Wait.INTERRUPTIBLE, timeToLive);
+		return acquire(LockRequest.within(waitTime), WaitStrategy.INTERRUPTIBLE, timeToLive);
 	}
 
-	private <E extends Exception> boolean acquire(LockRequest<?> request, Wait<E> wait, @Nullable Duration timeToLive)
-			throws E {
+	private <E extends Exception> boolean acquire(LockRequest<?> request, WaitStrategy<E> wait,
+			@Nullable Duration timeToLive) throws E {
 		LockHold present = this.registry.holds().get(owner());
 		if (present != null) {
 			if (!present.enter(timeToLive)) {
@@ -122,7 +122,7 @@ final class RegistryLock implements AtomixLock {
 		}
 	}
 
-	private <E extends Exception> boolean acquireFromCluster(LockRequest<?> request, Wait<E> wait,
+	private <E extends Exception> boolean acquireFromCluster(LockRequest<?> request, WaitStrategy<E> wait,
 			@Nullable Duration timeToLive) throws E {
 		while (true) {
 			DistributedLock lock = this.registry.atomix().lock(this.name);
@@ -167,7 +167,7 @@ final class RegistryLock implements AtomixLock {
 		}
 		this.registry.holds().remove(owner());
 		try {
-			Wait.UNINTERRUPTIBLE.on(hold.release());
+			WaitStrategy.UNINTERRUPTIBLE.on(hold.release());
 		}
 		catch (LockLostException ex) {
 			throw lost(ex);

@@ -44,7 +44,7 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 	 */
 	private boolean wanted;
 
-	private volatile @Nullable ListenerRun run;
+	private volatile @Nullable ActiveListener run;
 
 	/**
 	 * Creates a container that was not started.
@@ -62,7 +62,7 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 	 * Registers the listener with the cluster.
 	 * @param run keeps count of the calls
 	 */
-	abstract CompletableFuture<Registration> register(ListenerRun run);
+	abstract CompletableFuture<Registration> register(ActiveListener run);
 
 	@Override
 	public String id() {
@@ -76,7 +76,7 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 
 	@Override
 	public boolean isRegistered() {
-		ListenerRun run = this.run;
+		ActiveListener run = this.run;
 		return run != null && run.isRegistered();
 	}
 
@@ -118,7 +118,7 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 		this.lock.lock();
 		try {
 			if (this.wanted && this.run == null) {
-				ListenerRun started = new ListenerRun(this.description, this::register);
+				ActiveListener started = new ActiveListener(this.description, this::register);
 				this.run = started;
 				started.open();
 			}
@@ -133,7 +133,7 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 	 * @return completes when it has stopped
 	 */
 	CompletableFuture<Void> suspend() {
-		ListenerRun stopped;
+		ActiveListener stopped;
 		this.lock.lock();
 		try {
 			stopped = this.run;

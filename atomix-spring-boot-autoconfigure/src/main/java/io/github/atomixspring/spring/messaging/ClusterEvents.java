@@ -109,7 +109,7 @@ public class ClusterEvents implements ApplicationListener<ApplicationEvent>, Ord
 		this.context = context;
 		this.listeners = listeners;
 		this.types = new ClusteredTypes(context.getClassLoader(), new BeanCodecs(context.getBeanFactory()));
-		this.transactions = ClassUtils.isPresent(Commits.REQUIRED_CLASS, context.getClassLoader());
+		this.transactions = ClassUtils.isPresent(AfterCommit.REQUIRED_CLASS, context.getClassLoader());
 	}
 
 	private DistributedTopic<ClusterMessage> topic() {
@@ -168,7 +168,7 @@ public class ClusterEvents implements ApplicationListener<ApplicationEvent>, Ord
 		}
 		String type = event.getClass().getName();
 		ClusterMessage message = new ClusterMessage(this.origin, node(type).session().node(), type, json);
-		if (!this.transactions || !Commits.defer(() -> sendAfterCommit(message))) {
+		if (!this.transactions || !AfterCommit.defer(() -> sendAfterCommit(message))) {
 			requireRunning(message);
 			topic().publish(message);
 		}

@@ -62,7 +62,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 	}
 
 	@Override
-	CompletableFuture<Registration> register(ListenerRun run) {
+	CompletableFuture<Registration> register(ActiveListener run) {
 		ConsumerOptions consumer = this.options.consumer().withAcknowledgement(Acknowledgement.EXPLICIT);
 		return this.queue.async().consume(consumer, new TaskHandler<>() {
 
@@ -79,7 +79,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		});
 	}
 
-	private void receive(ListenerRun run, Task<T> task, Consumer<SettledTask<T>> receiver) {
+	private void receive(ActiveListener run, Task<T> task, Consumer<SettledTask<T>> receiver) {
 		Call call = run.beginCall();
 		if (call != null) {
 			// With explicit acknowledgement a task runs until somebody settles it.

@@ -49,7 +49,7 @@ final class TopicListenerContainer<T> extends AbstractListenerContainer {
 	}
 
 	@Override
-	CompletableFuture<Registration> register(ListenerRun run) {
+	CompletableFuture<Registration> register(ActiveListener run) {
 		Subscription subscription = new Subscription(run, this.subscribed);
 		CompletableFuture<Registration> registered = this.topic.async()
 			.subscribe(subscription)
@@ -67,7 +67,7 @@ final class TopicListenerContainer<T> extends AbstractListenerContainer {
 	 */
 	private final class Subscription implements TopicListener<T> {
 
-		private final ListenerRun run;
+		private final ActiveListener run;
 
 		private final ReentrantLock turn = new ReentrantLock();
 
@@ -77,7 +77,7 @@ final class TopicListenerContainer<T> extends AbstractListenerContainer {
 		 */
 		private boolean missed;
 
-		Subscription(ListenerRun run, boolean missed) {
+		Subscription(ActiveListener run, boolean missed) {
 			this.run = run;
 			this.missed = missed;
 		}

@@ -93,7 +93,7 @@ final class ClusterClock extends AbstractLoop {
 	ClusterClock(Atomix atomix, String application, Clock own, Runnable changed) {
 		super("This node cannot compare its clock with the others, which its jobs need");
 		this.scheduler = Schedulers.of(atomix);
-		this.process = Declarers.newProcess(this.scheduler.randomUuid(), application);
+		this.process = JobDeclarationCheck.newProcess(this.scheduler.randomUuid(), application);
 		this.session = atomix.session();
 		this.readings = atomix.map(JobStore.PREFIX + "clocks", String.class, Reading.class);
 		this.own = own;

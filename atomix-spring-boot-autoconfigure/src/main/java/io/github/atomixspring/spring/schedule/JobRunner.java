@@ -55,7 +55,7 @@ final class JobRunner extends AbstractLoop {
 
 	private final ThreadFactory threads;
 
-	private final Declarers declarers;
+	private final JobDeclarationCheck declarationCheck;
 
 	private volatile JobDefinition job;
 
@@ -77,7 +77,7 @@ final class JobRunner extends AbstractLoop {
 		this.store = store;
 		this.clock = clock;
 		this.threads = threads;
-		this.declarers = new Declarers(clock.process(), clock::isAlive);
+		this.declarationCheck = new JobDeclarationCheck(clock.process(), clock::isAlive);
 	}
 
 	@Override
@@ -95,7 +95,7 @@ final class JobRunner extends AbstractLoop {
 			declare(state);
 			return Duration.ZERO;
 		}
-		this.declarers.checkSchedule(this.job, state.schedule());
+		this.declarationCheck.checkSchedule(this.job, state.schedule());
 		if (state.needsCorrection(this.clock.now())) {
 			update(null, JobState::correctNextTick);
 			return Duration.ZERO;
@@ -132,7 +132,7 @@ final class JobRunner extends AbstractLoop {
 
 	private void see(JobState state) {
 		this.seen = state.describe(this.job.name());
-		this.declarers.checkApplication(this.job.name(), state.declarer());
+		this.declarationCheck.checkApplication(this.job.name(), state.declarer());
 		boolean before = this.ahead;
 		this.ahead = state.previous().isAfter(this.clock.now().plus(CLOCK_TOLERANCE));
 		if (this.ahead && !before) {
@@ -293,7 +293,7 @@ final class JobRunner extends AbstractLoop {
 		if (this.ahead) {
 			return describeAhead();
 		}
-		String shared = this.declarers.problem(this.job.name());
+		String shared = this.declarationCheck.problem(this.job.name());
 		if (shared != null) {
 			return shared;
 		}

@@ -72,15 +72,15 @@ class LockRequestTests {
 		UnavailableException failure = new UnavailableException("intentional", null);
 		this.answer.completeExceptionally(failure);
 		assertThatExceptionOfType(UnavailableException.class)
-			.isThrownBy(() -> this.request.perform(this.lock, Wait.UNINTERRUPTIBLE))
+			.isThrownBy(() -> this.request.perform(this.lock, WaitStrategy.UNINTERRUPTIBLE))
 			.isSameAs(failure);
 		assertThatExceptionOfType(InterruptedException.class)
 			.isThrownBy(() -> this.request.perform(this.lock, interruptedAfter(() -> {
 			})));
 	}
 
-	private static Wait<InterruptedException> interruptedAfter(Runnable event) {
-		return new Wait<>() {
+	private static WaitStrategy<InterruptedException> interruptedAfter(Runnable event) {
+		return new WaitStrategy<>() {
 
 			@Override
 			public <T extends @Nullable Object> T on(CompletableFuture<T> future) throws InterruptedException {

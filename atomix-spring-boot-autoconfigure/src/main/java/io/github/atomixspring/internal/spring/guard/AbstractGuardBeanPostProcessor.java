@@ -131,7 +131,7 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 				return bean;
 			}
 			if (bean instanceof Advised advised && !advised.isFrozen() && isEligible(type)) {
-				advised.addAdvisor(GuardedChain.position(advised.getAdvisors()), this.guard);
+				advised.addAdvisor(AdvisorOrder.position(advised.getAdvisors()), this.guard);
 				return bean;
 			}
 		}

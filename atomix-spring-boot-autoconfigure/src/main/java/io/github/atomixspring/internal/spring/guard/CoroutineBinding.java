@@ -38,12 +38,12 @@ public final class CoroutineBinding extends AbstractCoroutineContextElement
 
 	private final Supplier<Registration> binding;
 
-	private final Unwinding unwinding;
+	private final CoroutineCompletion coroutine;
 
-	private CoroutineBinding(Supplier<Registration> binding, Unwinding unwinding) {
+	private CoroutineBinding(Supplier<Registration> binding, CoroutineCompletion coroutine) {
 		super(new UniqueKey());
 		this.binding = binding;
-		this.unwinding = unwinding;
+		this.coroutine = coroutine;
 	}
 
 	/**
@@ -51,21 +51,22 @@ public final class CoroutineBinding extends AbstractCoroutineContextElement
 	 * context of the last argument.
 	 * @param arguments the arguments of a suspending function
 	 * @param binding binds to the calling thread
-	 * @param unwinding is told of the coroutine
+	 * @param coroutine is told of the coroutine
 	 */
 	@SuppressWarnings("unchecked")
-	public static void add(@Nullable Object[] arguments, Supplier<Registration> binding, Unwinding unwinding) {
+	public static void add(@Nullable Object[] arguments, Supplier<Registration> binding,
+			CoroutineCompletion coroutine) {
 		Continuation<Object> caller = (Continuation<Object>) Objects.requireNonNull(arguments[arguments.length - 1]);
 		arguments[arguments.length - 1] = new BoundContinuation(caller,
-				caller.getContext().plus(new CoroutineBinding(binding, unwinding)));
+				caller.getContext().plus(new CoroutineBinding(binding, coroutine)));
 	}
 
 	@Override
 	public Registration updateThreadContext(CoroutineContext context) {
 		// The first to run is the parent of all others; a retry starts another parent.
 		Job job = context.get(Job.Key);
-		if (job != null && this.unwinding.ended().isDone()) {
-			CompletableFuture<Void> ended = this.unwinding.begin();
+		if (job != null && this.coroutine.ended().isDone()) {
+			CompletableFuture<Void> ended = this.coroutine.begin();
 			job.invokeOnCompletion((cause) -> {
 				ended.complete(null);
 				return Unit.INSTANCE;

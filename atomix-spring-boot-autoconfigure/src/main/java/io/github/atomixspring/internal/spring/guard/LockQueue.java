@@ -60,7 +60,7 @@ final class LockQueue {
 	/** A pool that is merely busy serves the holder within this time. */
 	private static final long STARVED_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	private final Map<String, Queue<Place>> queues = new ConcurrentHashMap<>();
+	private final Map<String, Queue<Waiter>> queues = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean warned = new AtomicBoolean();
 
@@ -86,16 +86,16 @@ final class LockQueue {
 	/**
 	 * Adds the calling thread.
 	 * @param lock the name of the lock
-	 * @return its place, to be closed when the call has ended
+	 * @return its entry, to be closed when the call has ended
 	 */
-	Place join(String lock) {
-		return new Place(lock, (POOLS) ? TransactionPool.ofCurrentThread() : List.of());
+	Waiter join(String lock) {
+		return new Waiter(lock, (POOLS) ? TransactionPool.ofCurrentThread() : List.of());
 	}
 
 	/**
-	 * The place of one call.
+	 * One call that waits for the lock or holds it.
 	 */
-	final class Place implements AutoCloseable {
+	final class Waiter implements AutoCloseable {
 
 		private final Thread thread = Thread.currentThread();
 
@@ -105,19 +105,19 @@ final class LockQueue {
 
 		private final List<TransactionPool> pools;
 
-		private final Queue<Place> queue;
+		private final Queue<Waiter> queue;
 
 		private volatile boolean holding;
 
 		private boolean gaveWay;
 
-		private Place(String lock, List<TransactionPool> pools) {
+		private Waiter(String lock, List<TransactionPool> pools) {
 			this.lock = lock;
 			this.pools = pools;
 			this.queue = LockQueue.this.queues.compute(lock, (name, present) -> {
-				Queue<Place> places = (present != null) ? present : new ConcurrentLinkedQueue<>();
-				places.add(this);
-				return places;
+				Queue<Waiter> waiters = (present != null) ? present : new ConcurrentLinkedQueue<>();
+				waiters.add(this);
+				return waiters;
 			});
 		}
 
@@ -136,7 +136,7 @@ final class LockQueue {
 			for (TransactionPool pool : this.pools) {
 				while (left.compareTo(Duration.ZERO) > 0 && hasReservedConnection(pool)) {
 					warnOfExhaustion(this.lock, pool);
-					if (this.queue.stream().anyMatch((place) -> place.holding && place.isStarved(pool))) {
+					if (this.queue.stream().anyMatch((waiter) -> waiter.holding && waiter.isStarved(pool))) {
 						this.gaveWay = true;
 						return null;
 					}
@@ -148,8 +148,10 @@ final class LockQueue {
 		}
 
 		private boolean hasReservedConnection(TransactionPool pool) {
-			List<Place> ahead = this.queue.stream().takeWhile((place) -> place != this).toList();
-			long connections = ahead.stream().filter((place) -> !place.holding && place.pools.contains(pool)).count();
+			List<Waiter> ahead = this.queue.stream().takeWhile((waiter) -> waiter != this).toList();
+			long connections = ahead.stream()
+				.filter((waiter) -> !waiter.holding && waiter.pools.contains(pool))
+				.count();
 			return !ahead.isEmpty() && connections >= pool.size() - RESERVED_CONNECTIONS;
 		}
 
@@ -171,9 +173,9 @@ final class LockQueue {
 
 		@Override
 		public void close() {
-			LockQueue.this.queues.computeIfPresent(this.lock, (name, places) -> {
-				places.remove(this);
-				return (places.isEmpty()) ? null : places;
+			LockQueue.this.queues.computeIfPresent(this.lock, (name, waiters) -> {
+				waiters.remove(this);
+				return (waiters.isEmpty()) ? null : waiters;
 			});
 		}
 

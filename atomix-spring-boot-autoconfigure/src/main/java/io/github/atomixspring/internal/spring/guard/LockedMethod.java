@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-import io.github.atomixspring.internal.spring.guard.LockQueue.Place;
+import io.github.atomixspring.internal.spring.guard.LockQueue.Waiter;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.DistributedLock;
@@ -52,8 +52,8 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  * @param instances opens and closes the locks
  * @param queue the calls of all locked methods
  */
-record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWait, @Nullable Duration lease,
-		Consumer<MethodInvocation> joinTransactions, MethodEntities entities, LockInstances instances,
+record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Duration maxWait, @Nullable Duration lease,
+		Consumer<MethodInvocation> joinTransactions, EntityRefresher entities, LockInstances instances,
 		LockQueue queue) {
 
 	private static final Log logger = LogFactory.getLog(LockedMethod.class);
@@ -71,9 +71,9 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 	 * @throws Throwable what the caller gets
 	 */
 	@Nullable Object invoke(MethodInvocation invocation, DistributedLock lock) throws Throwable {
-		try (Place place = this.queue.join(lock.name())) {
-			return (acquire(lock, place)) ? proceedAndRelease(invocation, lock)
-					: this.guarded.reject(notAcquired(lock.name(), place));
+		try (Waiter waiter = this.queue.join(lock.name())) {
+			return (acquire(lock, waiter)) ? proceedAndRelease(invocation, lock)
+					: this.guarded.reject(notAcquired(lock.name(), waiter));
 		}
 	}
 
@@ -124,17 +124,17 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 
 	/**
 	 * Acquires the lock for the calling thread.
-	 * @param place the place of the call
+	 * @param waiter the call in the queue
 	 * @return whether it is held
 	 * @throws InterruptedException if the method declares it
 	 */
-	boolean acquire(DistributedLock lock, Place place) throws InterruptedException {
+	boolean acquire(DistributedLock lock, Waiter waiter) throws InterruptedException {
 		try (Registration waiting = this.entities.beforeWait()) {
-			Duration wait = (lock.isHeldByCurrentThread()) ? this.maxWait : place.awaitTurn(this.maxWait);
+			Duration wait = (lock.isHeldByCurrentThread()) ? this.maxWait : waiter.awaitTurn(this.maxWait);
 			boolean held = wait != null
 					&& ((asksWithoutWaitFirst(wait) && tryLock(lock, Duration.ZERO)) || tryLock(lock, wait));
 			if (held) {
-				place.hold();
+				waiter.hold();
 			}
 			return held;
 		}
@@ -247,8 +247,8 @@ record LockedMethod(GuardedMethod<Locked> guarded, LockName name, Duration maxWa
 		logger.warn("Release of lock '" + lock + "' is not confirmed and goes on in the background: " + ex);
 	}
 
-	LockNotAcquiredException notAcquired(String lock, Place place) {
-		if (!place.gaveWay()) {
+	LockNotAcquiredException notAcquired(String lock, Waiter waiter) {
+		if (!waiter.gaveWay()) {
 			return notAcquired(lock);
 		}
 		return new LockNotAcquiredException("Method " + this.guarded.name() + " has stopped waiting for the lock '"

@@ -59,14 +59,14 @@ public class LockedPostProcessorSupport extends AbstractGuardBeanPostProcessor<L
 					+ LockHandle.class.getName() + "'", "Declare it as '" + HeldLock.class.getName() + "'");
 		}
 
-		LockName name = LockName.parse(method, "lock", resolve(method, "lock", method.annotation().lock()),
+		NameTemplate name = NameTemplate.parse(method, "lock", resolve(method, "lock", method.annotation().lock()),
 				beanFactory(), this::warn);
 		Duration maxWait = duration(method, "maxWait", method.annotation().maxWait());
 		Duration lease = duration(method, "lease", method.annotation().lease());
 		if (lease != null && lease.isZero()) {
 			throw invalid(method, "lease", method.annotation().lease(), "it must be longer than zero");
 		}
-		MethodEntities entities = new MethodEntities(
+		EntityRefresher entities = new EntityRefresher(
 				new LockedEntities(method.describe(), method.annotation().refreshEntities()),
 				(invocation) -> TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()), beanFactory());
 		return new LockedMethod(method, name, (maxWait != null) ? maxWait : this.defaultMaxWait.get(), lease,

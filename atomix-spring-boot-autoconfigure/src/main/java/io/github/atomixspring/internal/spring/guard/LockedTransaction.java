@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.github.atomixspring.internal.spring.guard.LockQueue.Place;
+import io.github.atomixspring.internal.spring.guard.LockQueue.Waiter;
 import io.github.atomixspring.internal.spring.jpa.LockedEntities.Grant;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
@@ -67,7 +67,7 @@ final class LockedTransaction implements TransactionSynchronization {
 	private final Map<String, ThreadLock> locks = new ConcurrentHashMap<>();
 
 	/** What is held for work that can go on in other threads, by name. */
-	private final Map<String, LockTurns> turns = new ConcurrentHashMap<>();
+	private final Map<String, TransactionScopedLock> turns = new ConcurrentHashMap<>();
 
 	private volatile boolean ended;
 
@@ -138,10 +138,10 @@ final class LockedTransaction implements TransactionSynchronization {
 		Grant grant = Grant.REENTERED;
 		if (lock == null) {
 			grant = (this.locks.isEmpty()) ? Grant.FIRST : Grant.ADDITIONAL;
-			Place place = method.queue().join(name);
-			lock = acquireByThread(method, name, place);
+			Waiter waiter = method.queue().join(name);
+			lock = acquireByThread(method, name, waiter);
 			if (lock == null) {
-				return method.guarded().reject(method.notAcquired(name, place));
+				return method.guarded().reject(method.notAcquired(name, waiter));
 			}
 			this.locks.put(name, lock);
 		}
@@ -163,20 +163,20 @@ final class LockedTransaction implements TransactionSynchronization {
 		return result;
 	}
 
-	private @Nullable ThreadLock acquireByThread(LockedMethod method, String name, Place place)
+	private @Nullable ThreadLock acquireByThread(LockedMethod method, String name, Waiter waiter)
 			throws InterruptedException {
 		DistributedLock lock = null;
 		ThreadLock acquired = null;
 		try {
 			lock = this.instances.open(name, method);
-			if (method.acquire(lock, place)) {
-				acquired = hold(method, lock, place);
+			if (method.acquire(lock, waiter)) {
+				acquired = hold(method, lock, waiter);
 			}
 			return acquired;
 		}
 		finally {
 			if (acquired == null) {
-				place.close();
+				waiter.close();
 			}
 			if (acquired == null && lock != null) {
 				this.instances.close(name, method);
@@ -184,9 +184,9 @@ final class LockedTransaction implements TransactionSynchronization {
 		}
 	}
 
-	private static ThreadLock hold(LockedMethod method, DistributedLock lock, Place place) {
+	private static ThreadLock hold(LockedMethod method, DistributedLock lock, Waiter waiter) {
 		try {
-			return new ThreadLock(method, lock, HeldLock.of(lock), place);
+			return new ThreadLock(method, lock, HeldLock.of(lock), waiter);
 		}
 		catch (RuntimeException ex) {
 			method.releaseAfter(ex, lock);
@@ -205,7 +205,8 @@ final class LockedTransaction implements TransactionSynchronization {
 		if (this.locks.containsKey(name)) {
 			return CompletableFuture.failedFuture(method.notShared(name));
 		}
-		return this.turns.computeIfAbsent(name, (key) -> new LockTurns(method, key, this.instances)).take(method);
+		return this.turns.computeIfAbsent(name, (key) -> new TransactionScopedLock(method, key, this.instances))
+			.take(method);
 	}
 
 	@Override
@@ -215,7 +216,7 @@ final class LockedTransaction implements TransactionSynchronization {
 				throw lost(lock.held());
 			}
 		});
-		this.turns.values().forEach(LockTurns::ensureHeld);
+		this.turns.values().forEach(TransactionScopedLock::ensureHeld);
 	}
 
 	@Override
@@ -228,11 +229,11 @@ final class LockedTransaction implements TransactionSynchronization {
 			catch (RuntimeException ex) {
 				// The others have to be released all the same.
 				if (status != STATUS_ROLLED_BACK || !(ex instanceof LockLostException)) {
-					LockTurns.warnOfLoss(ex);
+					TransactionScopedLock.warnOfLoss(ex);
 				}
 			}
 		});
-		LockTurns.endAll(this.turns.values(), status != STATUS_ROLLED_BACK);
+		TransactionScopedLock.endAll(this.turns.values(), status != STATUS_ROLLED_BACK);
 	}
 
 	private void release(ThreadLock held) {
@@ -247,7 +248,7 @@ final class LockedTransaction implements TransactionSynchronization {
 			}
 		}
 		finally {
-			held.place().close();
+			held.waiter().close();
 			this.instances.close(lock.name(), held.method());
 		}
 	}
@@ -271,9 +272,9 @@ final class LockedTransaction implements TransactionSynchronization {
 	 *
 	 * @param method the method for which it was acquired
 	 * @param held the grant
-	 * @param place the place of the transaction among the calls for the lock
+	 * @param waiter the transaction among the calls for the lock
 	 */
-	private record ThreadLock(LockedMethod method, DistributedLock lock, HeldLock held, Place place) {
+	private record ThreadLock(LockedMethod method, DistributedLock lock, HeldLock held, Waiter waiter) {
 
 	}
 

@@ -106,7 +106,7 @@ final class RateLimitedMethod {
 	 * @param limiter gives the permits
 	 * @param observer is told of each call
 	 */
-	record Limit(GuardedMethod<?> guarded, String name, LockName names, Rate rate, Duration maxWait,
+	record Limit(GuardedMethod<?> guarded, String name, NameTemplate names, Rate rate, Duration maxWait,
 			Supplier<RateLimiter> limiter, LimitObserver observer) {
 
 		String describe() {

@@ -66,7 +66,7 @@ public class RateLimitedPostProcessorSupport extends AbstractLimitBeanPostProces
 	@Override
 	RateLimitedMethod prepare(GuardedMethod<RateLimited> method) {
 		String name = name(method);
-		LockName names = LockName.parse(method, "limit", name, beanFactory(), this::warn);
+		NameTemplate names = NameTemplate.parse(method, "limit", name, beanFactory(), this::warn);
 		Rate rate = rate(method);
 		requireOneSize(method, (each) -> "'" + name(each) + "' with the period " + rate(each).period(), this::rate);
 		Duration maxWait = Objects.requireNonNullElse(duration(method, "maxWait", method.annotation().maxWait()),

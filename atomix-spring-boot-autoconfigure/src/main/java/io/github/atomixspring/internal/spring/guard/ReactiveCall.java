@@ -99,16 +99,16 @@ final class ReactiveCall {
 	 * Calls the method.
 	 * @param permit what lets it through
 	 * @param binding binds the permit to the calling thread
-	 * @param unwinding learns when the work ends if it is canceled
+	 * @param coroutine learns when the work ends if it is canceled
 	 * @return what it has returned
 	 */
-	Publisher<Object> proceed(Object permit, Supplier<Registration> binding, Unwinding unwinding) {
+	Publisher<Object> proceed(Object permit, Supplier<Registration> binding, CoroutineCompletion coroutine) {
 		Publisher<Object> result;
 		try (Registration bound = binding.get()) {
 			MethodInvocation call = repeatable();
 			this.method.fill(call, permit);
 			if (isSuspending()) {
-				CoroutineBinding.add(call.getArguments(), binding, unwinding);
+				CoroutineBinding.add(call.getArguments(), binding, coroutine);
 			}
 			result = toPublisher(call.proceed());
 		}

@@ -41,7 +41,7 @@ final class ReactiveLockedTransaction implements TransactionSynchronization {
 	private final LockInstances instances;
 
 	/** What is held, by name. */
-	private final Map<String, LockTurns> turns = new ConcurrentHashMap<>();
+	private final Map<String, TransactionScopedLock> turns = new ConcurrentHashMap<>();
 
 	private ReactiveLockedTransaction(LockInstances instances) {
 		this.instances = instances;
@@ -88,18 +88,19 @@ final class ReactiveLockedTransaction implements TransactionSynchronization {
 	 * @return the handle, or empty if the time ran out
 	 */
 	private CompletableFuture<Optional<LockHandle>> acquire(LockedMethod method, DistributedLock lock) {
-		return this.turns.computeIfAbsent(lock.name(), (key) -> new LockTurns(method, key, this.instances))
+		return this.turns.computeIfAbsent(lock.name(), (key) -> new TransactionScopedLock(method, key, this.instances))
 			.take(method);
 	}
 
 	@Override
 	public Mono<Void> beforeCommit(boolean readOnly) {
-		return Mono.fromRunnable(() -> this.turns.values().forEach(LockTurns::ensureHeld));
+		return Mono.fromRunnable(() -> this.turns.values().forEach(TransactionScopedLock::ensureHeld));
 	}
 
 	@Override
 	public Mono<Void> afterCompletion(int status) {
-		return Mono.defer(() -> Mono.fromFuture(LockTurns.endAll(this.turns.values(), status != STATUS_ROLLED_BACK)));
+		return Mono.defer(
+				() -> Mono.fromFuture(TransactionScopedLock.endAll(this.turns.values(), status != STATUS_ROLLED_BACK)));
 	}
 
 	/**

@@ -42,7 +42,7 @@ final class ReactiveRunner {
 
 	private final ReactiveCall call;
 
-	private final Unwinding unwinding = new Unwinding();
+	private final CoroutineCompletion coroutine = new CoroutineCompletion();
 
 	private final AtomicBoolean ended = new AtomicBoolean();
 
@@ -103,7 +103,7 @@ final class ReactiveRunner {
 		}
 		Permit permit = (Permit) decision;
 		permit.beforeCall();
-		Publisher<Object> result = this.call.proceed(permit.argument(), permit::bind, this.unwinding);
+		Publisher<Object> result = this.call.proceed(permit.argument(), permit::bind, this.coroutine);
 		if (this.guard.isRevocable()) {
 			Registration listener = permit.onRevocation(this.revoked::complete);
 			this.terminated.thenRun(listener::close);
@@ -130,7 +130,7 @@ final class ReactiveRunner {
 	 * told of a lost permit.
 	 */
 	private Mono<Void> abort(Request request) {
-		return Mono.fromFuture(this.unwinding::ended, true).then(end(request)).onErrorComplete();
+		return Mono.fromFuture(this.coroutine::ended, true).then(end(request)).onErrorComplete();
 	}
 
 	// An error of this publisher would not cancel the work, so it signals a value, and

@@ -98,7 +98,7 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 		}
 	}
 
-	void refresh(Warnings warnings, boolean warnOfAllChanges) {
+	void refresh(StaleEntityWarnings warnings, boolean warnOfAllChanges) {
 		bypassSecondLevelCache();
 		if (!isHibernate()) {
 			warnings.unsupported("the entities of " + this.manager.getDelegate().getClass().getName()

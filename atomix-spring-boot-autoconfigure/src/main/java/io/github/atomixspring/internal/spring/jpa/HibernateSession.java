@@ -81,7 +81,7 @@ final class HibernateSession {
 		}
 	}
 
-	void refresh(Warnings warnings, boolean warnOfAllChanges) {
+	void refresh(StaleEntityWarnings warnings, boolean warnOfAllChanges) {
 		if (!hasEntities() || isDoomed()) {
 			return;
 		}

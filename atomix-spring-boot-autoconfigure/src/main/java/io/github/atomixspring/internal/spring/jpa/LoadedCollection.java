@@ -66,7 +66,7 @@ record LoadedCollection(SessionImplementor session, PersistentCollection<?> coll
 	 * @param current a session that has just loaded the owner, if it still exists
 	 * @param warnOfAllChanges whether to warn of pending changes that others may not see
 	 */
-	void refresh(SessionImplementor current, Warnings warnings, boolean warnOfAllChanges) {
+	void refresh(SessionImplementor current, StaleEntityWarnings warnings, boolean warnOfAllChanges) {
 		CollectionPersister persister = Objects.requireNonNull(this.entry.getLoadedPersister());
 		PersistentCollection<?> copy = findCopy(current, persister);
 		if (copy == null) {

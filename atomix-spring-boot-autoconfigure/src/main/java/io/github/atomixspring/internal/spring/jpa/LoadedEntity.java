@@ -75,7 +75,7 @@ record LoadedEntity(SessionImplementor session, Object entity, EntityEntry entry
 	 * @param current a session that has just loaded the same entity, if it still exists
 	 * @param warnOfAllChanges whether to warn of pending changes without a conflict
 	 */
-	void refresh(SessionImplementor current, Warnings warnings, boolean warnOfAllChanges) {
+	void refresh(SessionImplementor current, StaleEntityWarnings warnings, boolean warnOfAllChanges) {
 		Object copy = current.getPersistenceContextInternal().getEntity(current.generateEntityKey(id(), persister()));
 		if (copy == null || copy.getClass() != this.entity.getClass()) {
 			// From now on it is not found. It keeps its entry, so that a change to it

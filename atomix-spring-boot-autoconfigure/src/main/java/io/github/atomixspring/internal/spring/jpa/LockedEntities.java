@@ -44,7 +44,7 @@ public final class LockedEntities {
 
 	private final boolean enabled;
 
-	private final Warnings warnings;
+	private final StaleEntityWarnings warnings;
 
 	/**
 	 * Creates an instance.
@@ -53,7 +53,7 @@ public final class LockedEntities {
 	 */
 	public LockedEntities(String user, boolean enabled) {
 		this.enabled = enabled && JPA;
-		this.warnings = new Warnings(user);
+		this.warnings = new StaleEntityWarnings(user);
 	}
 
 	/**
@@ -106,7 +106,7 @@ public final class LockedEntities {
 	 * @param beans has the persistence units
 	 */
 	public void checkArguments(@Nullable Object[] arguments, BeanFactory beans) {
-		if (this.enabled && !this.warnings.wasGiven(Warnings.Kind.DETACHED)) {
+		if (this.enabled && !this.warnings.wasGiven(StaleEntityWarnings.Kind.DETACHED)) {
 			EntityArguments.findDetached(arguments, beans).ifPresent(this.warnings::detached);
 		}
 	}
@@ -162,7 +162,7 @@ public final class LockedEntities {
 	 * @param warnings the warnings of its user
 	 * @param fenced the persistence units that were refreshed after fencing
 	 */
-	private record Scope(Warnings warnings, Set<Object> fenced) {
+	private record Scope(StaleEntityWarnings warnings, Set<Object> fenced) {
 
 	}
 

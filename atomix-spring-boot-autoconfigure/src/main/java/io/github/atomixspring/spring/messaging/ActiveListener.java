@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * A container from a start to the next stop: registers the listener, as often as it
  * takes, and takes it back when the calls have ended.
  */
-final class ListenerRun {
+final class ActiveListener {
 
-	private static final Log logger = LogFactory.getLog(ListenerRun.class);
+	private static final Log logger = LogFactory.getLog(ActiveListener.class);
 
 	// The public constructor of MessageListeners takes no node.
 	private final Scheduler scheduler = Schedulers.fallback();
@@ -50,7 +50,7 @@ final class ListenerRun {
 	 * @param listener the listener, for the log
 	 * @param registrar registers it
 	 */
-	ListenerRun(String listener, Function<ListenerRun, CompletableFuture<Registration>> registrar) {
+	ActiveListener(String listener, Function<ActiveListener, CompletableFuture<Registration>> registrar) {
 		this.registration = RetryingRegistration
 			.ofListener(this.scheduler, "Listener " + listener, () -> registrar.apply(this))
 			.retryWhenPrimitiveClosed();

@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * A lock that a transaction holds through a handle until it has ended. The calls in it
  * that need the lock take turns under this one handle.
  */
-final class LockTurns {
+final class TransactionScopedLock {
 
-	private static final Log logger = LogFactory.getLog(LockTurns.class);
+	private static final Log logger = LogFactory.getLog(TransactionScopedLock.class);
 
 	private final LockedMethod method;
 
@@ -56,7 +56,7 @@ final class LockTurns {
 	 * @param method the first method that needs it
 	 * @param name the name of the lock
 	 */
-	LockTurns(LockedMethod method, String name, LockInstances instances) {
+	TransactionScopedLock(LockedMethod method, String name, LockInstances instances) {
 		this.method = method;
 		this.name = name;
 		this.instances = instances;
@@ -131,7 +131,7 @@ final class LockTurns {
 	 * @param committed whether the transaction was committed, or may have been
 	 * @return completes when they are released
 	 */
-	static CompletableFuture<Void> endAll(Collection<LockTurns> turns, boolean committed) {
+	static CompletableFuture<Void> endAll(Collection<TransactionScopedLock> turns, boolean committed) {
 		return CompletableFuture.allOf(turns.stream().map((lock) -> lock.end().exceptionally((ex) -> {
 			if (committed) {
 				warnOfLoss(AtomixException.unwrap(ex));

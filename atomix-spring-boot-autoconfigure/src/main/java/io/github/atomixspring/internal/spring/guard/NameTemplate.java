@@ -56,7 +56,7 @@ import org.springframework.util.StringUtils;
  * The name of the lock or the limit of a method, which may depend on the arguments of the
  * call.
  */
-final class LockName {
+final class NameTemplate {
 
 	private static final ParameterNameDiscoverer PARAMETER_NAMES = new DefaultParameterNameDiscoverer();
 
@@ -70,7 +70,7 @@ final class LockName {
 
 	private final BeanExpressionContext root;
 
-	private LockName(GuardedMethod<?> method, String noun, List<Expression> parts,
+	private NameTemplate(GuardedMethod<?> method, String noun, List<Expression> parts,
 			ConfigurableBeanFactory beanFactory) {
 		this.method = method;
 		this.noun = noun;
@@ -86,7 +86,7 @@ final class LockName {
 	 * @param warnings is told of a name that works, but not as it was probably meant
 	 * @throws InvalidAnnotationException if it cannot work
 	 */
-	static LockName parse(GuardedMethod<?> method, String noun, String name, ConfigurableBeanFactory beanFactory,
+	static NameTemplate parse(GuardedMethod<?> method, String noun, String name, ConfigurableBeanFactory beanFactory,
 			Consumer<String> warnings) {
 		if (!StringUtils.hasText(name)) {
 			throw new InvalidAnnotationException(method.describe() + " has no name, or a blank one",
@@ -101,10 +101,10 @@ final class LockName {
 					"The " + noun + " '" + name + "' of " + method.describe() + " cannot be parsed: " + ex.getMessage(),
 					"Correct the expression, or write a name without #{...}", ex);
 		}
-		LockName parsed = new LockName(method, noun, (expression instanceof CompositeStringExpression composite)
+		NameTemplate parsed = new NameTemplate(method, noun, (expression instanceof CompositeStringExpression composite)
 				? List.of(composite.getExpressions()) : List.of(expression), beanFactory);
 		parsed.check(name);
-		String problem = NameSpelling.findProblem(parsed.parts, parsed.parameters(), beanFactory);
+		String problem = NameTemplateCheck.findProblem(parsed.parts, parsed.parameters(), beanFactory);
 		if (problem != null) {
 			warnings.accept("The " + noun + " '" + name + "' of " + method.describe() + " " + problem);
 		}

@@ -23,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
  * to its next suspension and through its {@code finally} blocks, and needs its lock
  * there.
  */
-public final class Unwinding {
+public final class CoroutineCompletion {
 
 	private volatile CompletableFuture<Void> ended = CompletableFuture.completedFuture(null);
 

@@ -25,7 +25,7 @@ import org.apache.commons.logging.LogFactory;
 /**
  * Logs why entities may be stale under a lock, once for each reason.
  */
-final class Warnings {
+final class StaleEntityWarnings {
 
 	private static final Log logger = LogFactory.getLog(LockedEntities.class);
 
@@ -33,7 +33,7 @@ final class Warnings {
 
 	private final String user;
 
-	Warnings(String user) {
+	StaleEntityWarnings(String user) {
 		this.user = user;
 	}
 

@@ -27,17 +27,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> what ends the wait early
  */
-interface Wait<E extends Exception> {
+interface WaitStrategy<E extends Exception> {
 
 	/**
 	 * Goes on when the thread is interrupted and keeps its flag.
 	 */
-	Wait<RuntimeException> UNINTERRUPTIBLE = Wait::uninterruptibly;
+	WaitStrategy<RuntimeException> UNINTERRUPTIBLE = WaitStrategy::uninterruptibly;
 
 	/**
 	 * Ends when the thread is interrupted.
 	 */
-	Wait<InterruptedException> INTERRUPTIBLE = Wait::interruptibly;
+	WaitStrategy<InterruptedException> INTERRUPTIBLE = WaitStrategy::interruptibly;
 
 	/**
 	 * Waits.

@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
  * Watches who declares a job, and warns if that is another application, or an instance
  * with another schedule.
  */
-final class Declarers {
+final class JobDeclarationCheck {
 
-	private static final Log logger = LogFactory.getLog(Declarers.class);
+	private static final Log logger = LogFactory.getLog(JobDeclarationCheck.class);
 
 	private final String application;
 
@@ -41,7 +41,7 @@ final class Declarers {
 
 	private volatile @Nullable String foreignProcess;
 
-	Declarers(String ownProcess, Predicate<String> alive) {
+	JobDeclarationCheck(String ownProcess, Predicate<String> alive) {
 		this.application = applicationOf(ownProcess);
 		this.alive = alive;
 	}

@@ -34,9 +34,9 @@ import org.apache.commons.logging.LogFactory;
  * member tells cannot be changed, so a change is a new member, and the old one leaves
  * after that: the instance is never missing in between.
  */
-final class Enrollment {
+final class InstanceRegistration {
 
-	private static final Log logger = LogFactory.getLog(Enrollment.class);
+	private static final Log logger = LogFactory.getLog(InstanceRegistration.class);
 
 	private final Scheduler scheduler;
 
@@ -49,19 +49,19 @@ final class Enrollment {
 	 */
 	private final Deque<RetryingRegistration<LocalGroupMember>> members = new ArrayDeque<>();
 
-	private RegisteredInstance told;
+	private RegisteredInstance current;
 
-	Enrollment(Scheduler scheduler, DistributedGroup group, RegisteredInstance instance) {
+	InstanceRegistration(Scheduler scheduler, DistributedGroup group, RegisteredInstance instance) {
 		this.scheduler = scheduler;
 		this.group = group;
-		this.told = instance;
-		tell(instance);
+		this.current = instance;
+		register(instance);
 	}
 
 	InstanceStatus status() {
 		this.lock.lock();
 		try {
-			return this.told.status();
+			return this.current.status();
 		}
 		finally {
 			this.lock.unlock();
@@ -74,8 +74,8 @@ final class Enrollment {
 	void status(InstanceStatus status) {
 		this.lock.lock();
 		try {
-			if (status != this.told.status()) {
-				tell(new RegisteredInstance(this.told.instance(), status));
+			if (status != this.current.status()) {
+				register(new RegisteredInstance(this.current.instance(), status));
 			}
 		}
 		finally {
@@ -86,14 +86,14 @@ final class Enrollment {
 	/**
 	 * Tells the others of the instance from now on.
 	 */
-	void tell(RegisteredInstance instance) {
+	void register(RegisteredInstance instance) {
 		Map<String, String> metadata = instance.toMetadata();
 		RetryingRegistration<LocalGroupMember> member = new RetryingRegistration<>(this.scheduler,
 				instance.instance().toString(), () -> this.group.async().join(metadata),
 				(joined) -> joined.async().leave());
 		this.lock.lock();
 		try {
-			this.told = instance;
+			this.current = instance;
 			// Of two members the later one counts: what is under way must not come after.
 			CompletableFuture<?>[] underWay = this.members.stream()
 				.filter((earlier) -> !earlier.isRegistered())

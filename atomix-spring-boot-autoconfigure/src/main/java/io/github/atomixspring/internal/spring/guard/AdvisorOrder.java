@@ -27,14 +27,14 @@ import org.springframework.util.ClassUtils;
 /**
  * The advisors of a bean among which a guard finds its place.
  */
-public final class GuardedChain {
+public final class AdvisorOrder {
 
 	private static final List<String> SECURITY = List.of("org.springframework.security.");
 
 	private static final List<String> RESOURCES = List.of("org.springframework.transaction.",
 			"org.springframework.cache.");
 
-	private GuardedChain() {
+	private AdvisorOrder() {
 	}
 
 	/**

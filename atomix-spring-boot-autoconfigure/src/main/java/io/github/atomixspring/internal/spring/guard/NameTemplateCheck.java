@@ -35,13 +35,13 @@ import org.springframework.expression.spel.standard.SpelExpression;
  * like a path template. They keep their meaning, since an instance that still runs with
  * such a name must get the same lock.
  */
-final class NameSpelling {
+final class NameTemplateCheck {
 
 	private final List<Expression> parts;
 
 	private final String parameter;
 
-	private NameSpelling(List<Expression> parts, String parameter) {
+	private NameTemplateCheck(List<Expression> parts, String parameter) {
 		this.parts = parts;
 		this.parameter = parameter;
 	}
@@ -56,7 +56,7 @@ final class NameSpelling {
 		if (parameters.isEmpty()) {
 			return null;
 		}
-		NameSpelling spelling = new NameSpelling(parts,
+		NameTemplateCheck spelling = new NameTemplateCheck(parts,
 				parameters.stream().map(Pattern::quote).collect(Collectors.joining("|", "(?:", ")(?![\\w$])")));
 		return spelling.describeProblem(parameters, beans);
 	}

@@ -39,18 +39,18 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
- * Tests for {@link LockName}.
+ * Tests for {@link NameTemplate}.
  */
 @ExtendWith(OutputCaptureExtension.class)
-class LockNameTests {
+class NameTemplateTests {
 
 	private final DefaultListableBeanFactory beanFactory = new DefaultListableBeanFactory();
 
-	private final Warnings warnings = new Warnings(LockNameTests.class);
+	private final Warnings warnings = new Warnings(NameTemplateTests.class);
 
 	@Test
 	void nameWithoutExpressionIsConstant() {
-		LockName name = parse("orders");
+		NameTemplate name = parse("orders");
 		assertThat(name.isConstant()).isTrue();
 		assertThat(name.evaluate(arguments("7"))).isEqualTo("orders");
 	}
@@ -77,7 +77,7 @@ class LockNameTests {
 
 	@Test
 	void nullAndBlankAreRefusedAtTheCall() {
-		LockName name = parse("order-#{#id}");
+		NameTemplate name = parse("order-#{#id}");
 		assertThatIllegalArgumentException().isThrownBy(() -> name.evaluate(new Object[] { null, 3 }))
 			.withMessageContaining("'#id'")
 			.withMessageContaining("null");
@@ -141,19 +141,19 @@ class LockNameTests {
 			.withMessageContaining("257 characters");
 	}
 
-	private LockName parse(String name) {
+	private NameTemplate parse(String name) {
 		Method method = ReflectionUtils.findMethod(Orders.class, "ship", String.class, int.class);
 		assertThat(method).isNotNull();
 		return parse(method, name);
 	}
 
-	private LockName parse(Method method, String name) {
+	private NameTemplate parse(Method method, String name) {
 		Method annotated = ReflectionUtils.findMethod(Orders.class, "ship", String.class, int.class);
 		assertThat(annotated).isNotNull();
 		Locked annotation = AnnotatedElementUtils.findMergedAnnotation(annotated, Locked.class);
 		assertThat(annotation).isNotNull();
-		return LockName.parse(new GuardedMethod<>(method, annotation, Otherwise.THROW, HeldLock.class), "lock", name,
-				this.beanFactory, this.warnings::once);
+		return NameTemplate.parse(new GuardedMethod<>(method, annotation, Otherwise.THROW, HeldLock.class), "lock",
+				name, this.beanFactory, this.warnings::once);
 	}
 
 	private static Object[] arguments(String id) {

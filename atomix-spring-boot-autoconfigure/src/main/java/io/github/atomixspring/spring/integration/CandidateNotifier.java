@@ -30,9 +30,9 @@ import org.springframework.integration.leader.Candidate;
  * end in order, by one thread, which must learn of the end while the candidate works:
  * that is why the candidate is called on another one.
  */
-final class CandidateCalls {
+final class CandidateNotifier {
 
-	private static final Log logger = LogFactory.getLog(CandidateCalls.class);
+	private static final Log logger = LogFactory.getLog(CandidateNotifier.class);
 
 	private final Candidate candidate;
 
@@ -42,7 +42,7 @@ final class CandidateCalls {
 
 	private @Nullable Grant current;
 
-	CandidateCalls(Candidate candidate, ElectionContext context, ThreadFactory threadFactory) {
+	CandidateNotifier(Candidate candidate, ElectionContext context, ThreadFactory threadFactory) {
 		this.candidate = candidate;
 		this.context = context;
 		this.threadFactory = threadFactory;
@@ -111,7 +111,7 @@ final class CandidateCalls {
 		public void run() {
 			try {
 				if (beginWork() && work() && beginAnnouncement()) {
-					perform(this.event, "Listener of the grant of " + CandidateCalls.this.context);
+					perform(this.event, "Listener of the grant of " + CandidateNotifier.this.context);
 				}
 			}
 			finally {
@@ -122,20 +122,21 @@ final class CandidateCalls {
 		private boolean work() {
 			boolean accepted = false;
 			try {
-				CandidateCalls.this.candidate.onGranted(CandidateCalls.this.context);
+				CandidateNotifier.this.candidate.onGranted(CandidateNotifier.this.context);
 				accepted = true;
 			}
 			catch (InterruptedException ex) {
-				logger.debug("Candidate " + CandidateCalls.this.candidate + " was interrupted");
+				logger.debug("Candidate " + CandidateNotifier.this.candidate + " was interrupted");
 			}
 			catch (RuntimeException | Error ex) {
-				logger.error("Candidate " + CandidateCalls.this.candidate + " failed and gives the leadership up", ex);
+				logger.error("Candidate " + CandidateNotifier.this.candidate + " failed and gives the leadership up",
+						ex);
 			}
 			finally {
 				endWork();
 			}
 			if (!accepted && !isEnded()) {
-				CandidateCalls.this.context.yield();
+				CandidateNotifier.this.context.yield();
 			}
 			return accepted;
 		}
@@ -172,7 +173,7 @@ final class CandidateCalls {
 					this.working.interrupt();
 				}
 			}
-			Wait.UNINTERRUPTIBLE.on(this.done);
+			WaitStrategy.UNINTERRUPTIBLE.on(this.done);
 		}
 
 	}

@@ -23,14 +23,14 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Puts off work to the commit of the transaction in which the calling thread is. Only
  * used where spring-tx is on the class path.
  */
-final class Commits {
+final class AfterCommit {
 
 	/**
 	 * Its presence says that of spring-tx.
 	 */
 	static final String REQUIRED_CLASS = "org.springframework.transaction.support.TransactionSynchronizationManager";
 
-	private Commits() {
+	private AfterCommit() {
 	}
 
 	/**
