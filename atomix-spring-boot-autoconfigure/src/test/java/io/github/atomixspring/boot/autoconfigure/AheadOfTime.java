@@ -18,6 +18,7 @@ package io.github.atomixspring.boot.autoconfigure;
 
 import java.util.function.Consumer;
 
+import org.springframework.aot.generate.ClassNameGenerator;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.test.generate.TestGenerationContext;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -35,11 +36,14 @@ import org.springframework.javapoet.ClassName;
  */
 final class AheadOfTime {
 
-	private final TestGenerationContext generationContext = new TestGenerationContext();
+	private final TestGenerationContext generationContext;
 
 	private final ClassName initializer;
 
-	private AheadOfTime(AnnotationConfigApplicationContext context) {
+	private AheadOfTime(Class<?> application, AnnotationConfigApplicationContext context) {
+		// The generated classes of several applications can then share a class loader.
+		this.generationContext = new TestGenerationContext(
+				new ClassNameGenerator(TestGenerationContext.TEST_TARGET, application.getSimpleName()));
 		this.initializer = new ApplicationContextAotGenerator().processAheadOfTime(context, this.generationContext);
 		this.generationContext.writeGeneratedContent();
 	}
@@ -54,7 +58,7 @@ final class AheadOfTime {
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
 			TestPropertyValues.of(properties).applyTo(context);
 			context.register(application);
-			return new AheadOfTime(context);
+			return new AheadOfTime(application, context);
 		}
 	}
 

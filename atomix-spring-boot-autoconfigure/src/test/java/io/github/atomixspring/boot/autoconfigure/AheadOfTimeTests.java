@@ -49,15 +49,22 @@ class AheadOfTimeTests {
 	@TempDir
 	private Path directory;
 
+	// One test, since each forked class loader loads and warms up all of Spring again.
 	@Test
 	@CompileWithForkedClassLoader
-	void everythingWorks() {
-		AheadOfTime.process(Everything.class, Everything.PROPERTIES).run(Everything::use, with(Everything.PROPERTIES));
+	void applicationsWork() {
+		everythingWorks();
+		primitivesAreDeclaredByThePropertiesOfTheStart();
+		clientIsProcessedAsSuch();
+		registryInADatabaseWorks();
 	}
 
-	@Test
-	@CompileWithForkedClassLoader
-	void primitivesAreDeclaredByThePropertiesOfTheStart() {
+	private void everythingWorks() {
+		AheadOfTime.process(Everything.class, Everything.PROPERTIES)
+			.run(Everything::use, with("everything", Everything.PROPERTIES));
+	}
+
+	private void primitivesAreDeclaredByThePropertiesOfTheStart() {
 		AheadOfTime application = AheadOfTime.process(Declared.class, "atomix.maps.before.value-type=java.lang.String",
 				"atomix.maps.both.value-type=java.lang.String");
 		application.run((context) -> {
@@ -65,21 +72,17 @@ class AheadOfTimeTests {
 			assertThat(context.getBean(Declared.class).both.name()).isEqualTo("renamed");
 			context.getBean("after", DistributedLong.class).incrementAndGet();
 			assertThat(context.getBean(Atomix.class).atomicLong("after").get()).isEqualTo(1);
-		}, with("atomix.maps.both.value-type=java.lang.Integer", "atomix.maps.both.name=renamed",
+		}, with("declared", "atomix.maps.both.value-type=java.lang.Integer", "atomix.maps.both.name=renamed",
 				"atomix.longs.after="));
 	}
 
-	@Test
-	@CompileWithForkedClassLoader
-	void clientIsProcessedAsSuch() {
+	private void clientIsProcessedAsSuch() {
 		AheadOfTime application = AheadOfTime.process(Node.class, "atomix.mode=client");
 		application.run((context) -> assertThat(context.getBean(Atomix.class)).isInstanceOf(AtomixClient.class),
 				"atomix.mode=client", "atomix.cluster.members=n1=127.0.0.1:" + FreePort.find());
 	}
 
-	@Test
-	@CompileWithForkedClassLoader
-	void registryInADatabaseWorks() {
+	private void registryInADatabaseWorks() {
 		AheadOfTime application = AheadOfTime.process(WithDatabase.class, "atomix.cluster.registry=jdbc");
 		assertThat(RuntimeHintsPredicates.resource().forResource("io/github/atomixspring/registry/schema-h2.sql"))
 			.accepts(application.hints());
@@ -88,9 +91,9 @@ class AheadOfTimeTests {
 				"atomix.cluster.registry=jdbc", "atomix.registry.host=127.0.0.1");
 	}
 
-	private String[] with(String... properties) {
+	private String[] with(String storage, String... properties) {
 		return Stream
-			.concat(Stream.of(properties), Stream.of("atomix.storage.directory=" + this.directory,
+			.concat(Stream.of(properties), Stream.of("atomix.storage.directory=" + this.directory.resolve(storage),
 					"atomix.node.address=127.0.0.1:" + FreePort.find()))
 			.toArray(String[]::new);
 	}

@@ -26,9 +26,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -74,7 +78,47 @@ class RemovedIntegrationsTests {
 			.toList();
 	}
 
+	/**
+	 * Returns few sets of dependencies to remove, such that each dependency is missing
+	 * once while each other one is there, unless that other one needs it.
+	 */
+	static List<Set<String>> pairwise() throws IOException {
+		List<String> all = optional();
+		List<Pair> uncovered = new ArrayList<>();
+		for (String missing : all) {
+			all.stream()
+				.filter((present) -> !present.matches(jars(missing)))
+				.forEach((present) -> uncovered.add(new Pair(missing, present)));
+		}
+		List<Set<String>> sets = new ArrayList<>();
+		while (!uncovered.isEmpty()) {
+			Set<String> removed = new TreeSet<>();
+			for (String dependency : all) {
+				long before = uncovered.stream().filter(coveredBy(removed)).count();
+				removed.add(dependency);
+				if (uncovered.stream().filter(coveredBy(removed)).count() <= before) {
+					removed.remove(dependency);
+				}
+			}
+			uncovered.removeIf(coveredBy(removed));
+			sets.add(removed);
+		}
+		return sets;
+	}
+
+	private static Predicate<Pair> coveredBy(Set<String> removed) {
+		Predicate<String> gone = Pattern.compile(jars(removed)).asMatchPredicate();
+		return (pair) -> removed.contains(pair.missing()) && !gone.test(pair.present());
+	}
+
 	@Tag("slow")
+	@ParameterizedTest
+	@MethodSource("pairwise")
+	void startsWithoutSeveral(Set<String> dependencies) throws Exception {
+		start(jars(dependencies));
+	}
+
+	@Tag("long")
 	@ParameterizedTest
 	@MethodSource("optional")
 	void startsWithout(String dependency) throws Exception {
@@ -83,7 +127,7 @@ class RemovedIntegrationsTests {
 
 	@Test
 	void startsWithoutAll() throws Exception {
-		start(optional().stream().map(RemovedIntegrationsTests::jars).collect(Collectors.joining("|")));
+		start(jars(optional()));
 	}
 
 	@Test
@@ -91,6 +135,10 @@ class RemovedIntegrationsTests {
 	void startsWithAll() throws Exception {
 		assertThat(start("")).contains("atomixMetrics", "atomixLockRegistry", "atomixLockProvider",
 				"atomixHealthContributor", "atomixEndpoint");
+	}
+
+	private static String jars(Collection<String> dependencies) {
+		return dependencies.stream().map(RemovedIntegrationsTests::jars).collect(Collectors.joining("|"));
 	}
 
 	private static String jars(String dependency) {
@@ -127,6 +175,10 @@ class RemovedIntegrationsTests {
 
 	private static URL url(String entry) throws MalformedURLException {
 		return Path.of(entry).toUri().toURL();
+	}
+
+	private record Pair(String missing, String present) {
+
 	}
 
 	/**
