@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  * A discrete-event simulation: one queue of tasks that the calling thread runs in the
  * order of their time, and of their arrival at equal times. Each simulated process gets
  * its scheduler from {@link #newProcess}. A seed decides all randomness, so a run replays
- * exactly. An exception of a task fails the run. Not thread-safe.
+ * exactly. An exception of a task fails the run. Other threads may only schedule and
+ * cancel tasks, and only between runs.
  */
 public final class VirtualTime {
 
@@ -207,16 +208,18 @@ public final class VirtualTime {
 		return this.running == loop;
 	}
 
-	Registration add(VirtualEventLoop loop, long dueUptime, long time, Runnable body) {
+	synchronized Registration add(VirtualEventLoop loop, long dueUptime, long time, Runnable body) {
 		Task task = new Task(loop, dueUptime, this.nextSequence++, body);
 		requeue(task, time);
-		return () -> {
-			task.cancelled = true;
-			this.queue.remove(task);
-		};
+		return () -> cancel(task);
 	}
 
-	void requeue(Task task, long time) {
+	private synchronized void cancel(Task task) {
+		task.cancelled = true;
+		this.queue.remove(task);
+	}
+
+	synchronized void requeue(Task task, long time) {
 		if (!task.cancelled) {
 			task.time = time;
 			this.queue.add(task);

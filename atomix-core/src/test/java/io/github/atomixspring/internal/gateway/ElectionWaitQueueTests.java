@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ElectionWaitQueueTests {
 
-	private final MemoryMember member = new MemoryMember();
+	private final VirtualMember member = new VirtualMember();
 
 	private final List<Runnable> timeouts = new ArrayList<>();
 
@@ -94,7 +94,7 @@ class ElectionWaitQueueTests {
 
 	private void enter(String name) {
 		Gateway gateway = this.member.gateway();
-		this.electionWaits.enter(new GatewayLink(gateway, new TestLink(gateway)), () -> this.answered.add(name));
+		this.electionWaits.enter(new GatewayLink(gateway, new TestLink(this.member)), () -> this.answered.add(name));
 	}
 
 }

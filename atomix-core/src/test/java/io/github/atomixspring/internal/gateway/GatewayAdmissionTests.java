@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.gateway;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
@@ -63,7 +62,7 @@ class GatewayAdmissionTests {
 
 	private static final Admission NONE = new Admission(Admission.Level.NONE, "disk full");
 
-	private final MemoryMember member = new MemoryMember();
+	private final VirtualMember member = new VirtualMember();
 
 	private final Gateway gateway = this.member.gateway();
 
@@ -72,8 +71,8 @@ class GatewayAdmissionTests {
 	@BeforeEach
 	void open() {
 		this.member.lead();
-		this.gateway.append(new LogEntry.Raise(FeatureLevel.REFUSALS), 0, ReplicatedState::level).join();
-		this.link = TestLink.open(this.gateway, "t");
+		this.member.join(this.gateway.append(new LogEntry.Raise(FeatureLevel.REFUSALS), 0, ReplicatedState::level));
+		this.link = TestLink.open(this.member, "t");
 	}
 
 	@AfterEach
@@ -156,7 +155,7 @@ class GatewayAdmissionTests {
 		assertThat(this.link.next(ServerFrame.Busy.class).reason()).isEqualTo("disk full");
 		this.link.awaitClosed();
 		assertThat(this.member.entries()).hasSize(before);
-		TestLink again = TestLink.welcomed(this.gateway);
+		TestLink again = TestLink.welcomed(this.member);
 		again.send(new ClientFrame.Resume(this.link.session(), 0));
 		again.next(ServerFrame.Resumed.class);
 		again.send(new ClientFrame.Close(this.link.session()));
@@ -173,15 +172,16 @@ class GatewayAdmissionTests {
 			.withCauseInstanceOf(InsufficientStorageException.class)
 			.withMessageContaining("disk nearly full");
 		assertThat(this.member.entries()).hasSize(before);
-		assertThat(backups.restore(new LogEntry.Restore("x", false, -1, false, List.of())))
-			.succeedsWithin(Duration.ofSeconds(20));
+		assertThat(this.member.join(backups.restore(new LogEntry.Restore("x", false, -1, false, List.of()))))
+			.isNotNull();
 	}
 
 	@Test
 	void theLevelCanBeRaisedInTheLastOfTheRoom() {
 		this.member.admission(NONE);
-		assertThat(this.gateway.append(new LogEntry.Raise(FeatureLevel.REFUSALS), 0, ReplicatedState::level))
-			.succeedsWithin(Duration.ofSeconds(20));
+		assertThat(this.member
+			.join(this.gateway.append(new LogEntry.Raise(FeatureLevel.REFUSALS), 0, ReplicatedState::level)))
+			.isNotNull();
 	}
 
 }

@@ -22,6 +22,7 @@ import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.primitive.PrimitiveType;
+import io.github.atomixspring.testing.VirtualTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,7 +36,7 @@ class GatewayElectionTests {
 
 	private static final PrimitiveId LONG = PrimitiveId.of(PrimitiveType.LONG, "n");
 
-	private final MemoryMember member = new MemoryMember(Duration.ofHours(1));
+	private final VirtualMember member = new VirtualMember(new VirtualTime(1), Duration.ofHours(1));
 
 	private final Gateway gateway = this.member.gateway();
 
@@ -51,8 +52,8 @@ class GatewayElectionTests {
 
 	@Test
 	void linkThatComesBeforeTheLeaderIsReadyIsServed() {
-		TestLink link = hello(this.gateway);
-		awaitDeliveries();
+		TestLink link = hello(this.member);
+		this.member.time().runDueTasks();
 		this.member.lead();
 		link.next(ServerFrame.Welcome.class);
 		assertThat(link.open("t", 60_000)).isPositive();
@@ -61,10 +62,10 @@ class GatewayElectionTests {
 	@Test
 	void formerLeaderNamesItsSuccessorToOldLinksAndNewOnes() {
 		this.member.lead();
-		TestLink old = TestLink.open(this.gateway, "t");
+		TestLink old = TestLink.open(this.member, "t");
 		this.member.stepDown();
-		TestLink late = hello(this.gateway);
-		awaitDeliveries();
+		TestLink late = hello(this.member);
+		this.member.time().runDueTasks();
 		this.member.electing(false);
 		this.gateway.notLeading();
 		assertThat(old.next(ServerFrame.Redirect.class).leader()).isEqualTo("leader:1");
@@ -74,47 +75,40 @@ class GatewayElectionTests {
 	}
 
 	@Test
-	void linkOfAnEarlierReignIsNotServedInTheNext() {
+	void linkOfAnEarlierTenureIsNotServedInTheNext() {
 		this.member.lead();
-		TestLink old = TestLink.open(this.gateway, "t");
+		TestLink old = TestLink.open(this.member, "t");
 		this.member.stepDown();
-		awaitDeliveries();
+		this.member.time().runDueTasks();
 		this.member.lead();
 		old.submit(1, new LongMessages.Add(LONG, 5));
 		old.next(ServerFrame.Redirect.class);
-		TestLink next = TestLink.open(this.gateway, "u");
+		TestLink next = TestLink.open(this.member, "u");
 		next.submit(1, new LongMessages.Add(LONG, 1));
 		assertThat(next.result(1)).isEqualTo(new LongMessages.Updated(true, 0, 1));
 	}
 
 	@Test
 	void closedGatewayLetsNobodyWait() {
-		TestLink link = hello(this.gateway);
-		awaitDeliveries();
+		TestLink link = hello(this.member);
+		this.member.time().runDueTasks();
 		this.gateway.close();
 		assertThat(link.next(ServerFrame.Redirect.class).leader()).isNull();
-		assertThat(hello(this.gateway).next(ServerFrame.Redirect.class).leader()).isNull();
+		assertThat(hello(this.member).next(ServerFrame.Redirect.class).leader()).isNull();
 	}
 
 	@Test
 	void memberThatIsCutOffSaysThatThereIsNoLeader() {
-		try (MemoryMember alone = new MemoryMember(Duration.ofMillis(10))) {
+		try (VirtualMember alone = new VirtualMember(new VirtualTime(1), Duration.ofMillis(10))) {
 			alone.electing(true);
-			assertThat(hello(alone.gateway()).next(ServerFrame.Redirect.class).leader()).isNull();
+			assertThat(hello(alone).next(ServerFrame.Redirect.class).leader()).isNull();
 		}
 	}
 
-	private static TestLink hello(Gateway gateway) {
-		TestLink link = new TestLink(gateway);
+	private static TestLink hello(VirtualMember member) {
+		TestLink link = new TestLink(member);
 		link.hello("test", null);
 		return link;
-	}
-
-	// A link is closed after all deliveries before.
-	private void awaitDeliveries() {
-		TestLink marker = new TestLink(this.gateway);
-		marker.close();
-		marker.awaitClosed();
 	}
 
 }

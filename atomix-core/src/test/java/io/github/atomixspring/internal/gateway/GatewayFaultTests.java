@@ -16,11 +16,15 @@
 
 package io.github.atomixspring.internal.gateway;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.link.Link;
+import io.github.atomixspring.internal.link.LinkHandler;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
@@ -29,7 +33,10 @@ import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.PrimitiveType;
+import io.github.atomixspring.testing.VirtualTime;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,11 +44,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that commands take effect exactly once while entries and reigns fail at random.
+ * Tests that commands take effect exactly once while entries and tenures fail at random.
  */
 class GatewayFaultTests {
 
 	private static final PrimitiveId LONG = PrimitiveId.of(PrimitiveType.LONG, "n");
+
+	private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
 	private static final int CLIENTS = 4;
 
@@ -50,8 +59,9 @@ class GatewayFaultTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 61, 67, 71 })
 	void commandsTakeEffectExactlyOnceInOrder(long seed) {
-		try (MemoryMember member = new MemoryMember()) {
-			member.lead();
+		VirtualTime time = new VirtualTime(seed);
+		try (MemoryMember member = new VirtualMember(time, Duration.ZERO)) {
+			member.lead().commitLatency(Duration.ofMillis(1));
 			Random random = new Random(seed);
 			member.fault((callId) -> switch (random.nextInt(40)) {
 				case 0 -> MemoryMember.Outcome.LOST;
@@ -59,14 +69,13 @@ class GatewayFaultTests {
 				case 2, 3, 4 -> MemoryMember.Outcome.APPLIED_UNRELATED;
 				default -> MemoryMember.Outcome.APPLIED;
 			});
-			List<CompletableFuture<List<Long>>> clients = new ArrayList<>();
+			List<Client> clients = new ArrayList<>();
 			for (int i = 0; i < CLIENTS; i++) {
-				Client client = new Client(member.gateway(), "t" + i, COMMANDS, new Random(seed + i));
-				clients.add(CompletableFuture.supplyAsync(client::run, (task) -> new Thread(task).start()));
+				clients.add(new Client(time.newProcess("t" + i), member.gateway(), "t" + i, COMMANDS));
 			}
 			List<Long> all = new ArrayList<>();
-			for (CompletableFuture<List<Long>> client : clients) {
-				List<Long> values = client.join();
+			for (Client client : clients) {
+				List<Long> values = time.join(client.done, TIMEOUT);
 				assertThat(values).hasSize(COMMANDS).isSorted();
 				all.addAll(values);
 			}
@@ -78,7 +87,8 @@ class GatewayFaultTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 79, 83, 89, 97, 101 })
 	void numbersBeginAtTheBirthWhateverBecomesOfTheFirstEntries(long seed) {
-		try (MemoryMember member = new MemoryMember()) {
+		VirtualTime time = new VirtualTime(seed);
+		try (MemoryMember member = new VirtualMember(time, Duration.ZERO)) {
 			Random random = new Random(seed);
 			member.fault((callId) -> switch (random.nextInt(4)) {
 				case 0 -> MemoryMember.Outcome.LOST;
@@ -87,7 +97,8 @@ class GatewayFaultTests {
 				default -> MemoryMember.Outcome.APPLIED;
 			});
 			member.bornAt(1_000).lead();
-			assertThat(new Client(member.gateway(), "t", 50, random).run()).hasSize(50).isSorted();
+			assertThat(time.join(new Client(time.newProcess("t"), member.gateway(), "t", 50).done, TIMEOUT)).hasSize(50)
+				.isSorted();
 			long first = 1_000 * 1_024;
 			assertThat(member.entries().stream().flatMap((entry) -> entry.items().stream()))
 				.filteredOn((item) -> item instanceof LogEntry.Batch)
@@ -96,18 +107,19 @@ class GatewayFaultTests {
 		}
 	}
 
+	// On real threads, since it is about races between them.
 	@Test
-	void sessionGoesOnThroughManyReigns() {
-		try (MemoryMember member = new MemoryMember()) {
+	void sessionGoesOnThroughManyTenures() {
+		Scheduler scheduler = Scheduler.system("n1");
+		try (MemoryMember member = new MemoryMember(scheduler, Duration.ZERO)) {
 			member.lead();
-			CompletableFuture<List<Long>> client = CompletableFuture.supplyAsync(
-					new Client(member.gateway(), "t", 20 * COMMANDS, new Random(73))::run,
-					(task) -> new Thread(task).start());
+			CompletableFuture<List<Long>> client = new Client(scheduler, member.gateway(), "t", 20 * COMMANDS).done
+				.orTimeout(2, TimeUnit.MINUTES);
 			int tenures = 0;
 			while (!client.isDone()) {
 				long before = member.entries().size();
 				while (!client.isDone() && member.entries().size() < before + 3) {
-					Thread.onSpinWait();
+					Thread.yield();
 				}
 				member.stepDown();
 				member.lead();
@@ -125,7 +137,13 @@ class GatewayFaultTests {
 	 * A session in its simplest form: over each new link it submits again what has not
 	 * been answered.
 	 */
-	private static final class Client {
+	private static final class Client implements LinkHandler {
+
+		private final CompletableFuture<List<Long>> done = new CompletableFuture<>();
+
+		private final List<Long> values = new ArrayList<>();
+
+		private final Scheduler scheduler;
 
 		private final Gateway gateway;
 
@@ -133,58 +151,75 @@ class GatewayFaultTests {
 
 		private final int commands;
 
-		private final Random random;
-
-		private final List<Long> values = new ArrayList<>();
+		private @Nullable Link link;
 
 		private long session;
 
-		Client(Gateway gateway, String token, int commands, Random random) {
+		private long submitted;
+
+		Client(Scheduler scheduler, Gateway gateway, String token, int commands) {
+			this.scheduler = scheduler;
 			this.gateway = gateway;
 			this.token = token;
 			this.commands = commands;
-			this.random = random;
+			scheduler.schedule(0, this::connect);
 		}
 
-		List<Long> run() {
-			while (this.values.size() < this.commands) {
-				TestLink link = new TestLink(this.gateway);
-				link.hello("test", null);
-				serve(link);
+		private void connect() {
+			this.submitted = this.values.size();
+			this.link = this.gateway.accept(this);
+			this.link.send(new ClientFrame.Hello(1, "test", null, "client", 1, true));
+		}
+
+		@Override
+		public void received(ServerFrame frame) {
+			this.scheduler.schedule(0, () -> {
+				try {
+					if (this.link != null && !this.done.isDone()) {
+						handle(this.link, frame);
+					}
+				}
+				catch (RuntimeException | AssertionError ex) {
+					this.done.completeExceptionally(ex);
+				}
+			});
+		}
+
+		@Override
+		public void closed(@Nullable Throwable cause) {
+			if (!this.done.isDone()) {
+				this.scheduler.schedule(TimeUnit.MICROSECONDS.toNanos(100), this::connect);
 			}
-			return this.values;
 		}
 
-		private void serve(TestLink link) {
-			long submitted = this.values.size();
-			while (this.values.size() < this.commands) {
-				ServerFrame frame = link.poll(20_000);
-				if (frame instanceof ServerFrame.Welcome) {
-					link.send((this.session == 0) ? new ClientFrame.Open(this.token, "client", 600_000)
-							: new ClientFrame.Resume(this.session, 0));
-					continue;
-				}
-				if (frame instanceof ServerFrame.Opened opened) {
-					this.session = opened.session();
-				}
-				else if (frame instanceof ServerFrame.Applied applied) {
-					applied.results().forEach(this::answered);
-				}
-				else if (!(frame instanceof ServerFrame.Resumed)) {
-					assertThat(frame).isInstanceOf(ServerFrame.Redirect.class);
-					link.awaitClosed();
-					return;
-				}
-				while (submitted < Math.min(this.commands, this.values.size() + 10)) {
-					int count = (int) Math.min(this.commands - submitted, 1 + this.random.nextInt(5));
-					link.send(new ClientFrame.Submit(this.session, this.values.size(), 0, commands(submitted, count)));
-					submitted += count;
-				}
-				if (this.random.nextInt(100) == 0) {
-					link.close();
-					link.awaitClosed();
-					return;
-				}
+		private void handle(Link current, ServerFrame frame) {
+			if (frame instanceof ServerFrame.Welcome) {
+				current.send((this.session == 0) ? new ClientFrame.Open(this.token, "client", 600_000)
+						: new ClientFrame.Resume(this.session, 0));
+				return;
+			}
+			if (frame instanceof ServerFrame.Opened opened) {
+				this.session = opened.session();
+			}
+			else if (frame instanceof ServerFrame.Applied applied) {
+				applied.results().forEach(this::answered);
+			}
+			else if (!(frame instanceof ServerFrame.Resumed)) {
+				assertThat(frame).isInstanceOf(ServerFrame.Redirect.class);
+				return;
+			}
+			while (this.submitted < Math.min(this.commands, this.values.size() + 10)) {
+				int count = (int) Math.min(this.commands - this.submitted, 1 + this.scheduler.random().nextInt(5));
+				current
+					.send(new ClientFrame.Submit(this.session, this.values.size(), 0, commands(this.submitted, count)));
+				this.submitted += count;
+			}
+			if (this.values.size() == this.commands) {
+				this.done.complete(this.values);
+			}
+			else if (this.scheduler.random().nextInt(100) == 0) {
+				this.link = null;
+				current.close();
 			}
 		}
 

@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.gateway;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -49,7 +48,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for the flow control of a {@link Gateway}, and for what it does when a delivery
@@ -63,7 +61,7 @@ class GatewayFlowTests {
 
 	private static final ClientFrame HELLO = new ClientFrame.Hello(1, "test", null, "client", 1, true);
 
-	private final MemoryMember member = new MemoryMember().lead();
+	private final VirtualMember member = new VirtualMember().lead();
 
 	private final Gateway gateway = this.member.gateway();
 
@@ -74,7 +72,7 @@ class GatewayFlowTests {
 
 	@Test
 	void clientThatAsksForMoreThanItsLinkCarriesGetsAllAndItsKeepAliveFirst() throws Exception {
-		TestLink writer = TestLink.open(this.gateway, "w");
+		TestLink writer = TestLink.open(this.member, "w");
 		writer.submit(1, new ValueMessages.Update(VALUE, new byte[1_000_000], 0, Condition.always()));
 		writer.result(1);
 		SlowSink sink = new SlowSink();
@@ -82,8 +80,8 @@ class GatewayFlowTests {
 			.accept(new Greeting(Greeting.SESSION, 0, "client"), sink);
 		reader.received(MessageCodec.CLIENT_FRAME.encode(HELLO));
 		reader.received(MessageCodec.CLIENT_FRAME.encode(new ClientFrame.Open("r", "client", 60_000)));
-		sink.take();
-		long session = ((ServerFrame.Opened) sink.take()).session();
+		take(sink);
+		long session = ((ServerFrame.Opened) take(sink)).session();
 		byte[] get = MessageCodec.QUERY.encode(new ValueMessages.Get(VALUE));
 		for (int id = 1; id <= 100; id++) {
 			reader.received(MessageCodec.CLIENT_FRAME.encode(new ClientFrame.Ask(id, true, 0, get, true)));
@@ -92,19 +90,24 @@ class GatewayFlowTests {
 		writer.send(new ClientFrame.KeepAlive(writer.session(), 1, 1, 0));
 		writer.next(ServerFrame.Alive.class);
 		assertThat(sink.bytes()).isLessThan(2_000_000);
-		assertThat(((ServerFrame.Answer) sink.take()).id()).isEqualTo(1);
-		assertThat(sink.take()).isInstanceOf(ServerFrame.Alive.class);
+		assertThat(((ServerFrame.Answer) take(sink)).id()).isEqualTo(1);
+		assertThat(take(sink)).isInstanceOf(ServerFrame.Alive.class);
 		for (int id = 2; id <= 100; id++) {
-			assertThat(((ServerFrame.Answer) sink.take()).id()).isEqualTo(id);
+			assertThat(((ServerFrame.Answer) take(sink)).id()).isEqualTo(id);
 		}
 		reader.closed(null);
 	}
 
+	private ServerFrame take(SlowSink sink) throws InterruptedException {
+		this.member.runUntil(() -> !sink.isEmpty());
+		return sink.take();
+	}
+
 	@Test
 	void keepAliveAndResumptionOvertakeAFullQueue() {
-		TestLink holder = TestLink.open(this.gateway, "h");
-		TestLink writer = TestLink.open(this.gateway, "w");
-		TestLink again = TestLink.welcomed(this.gateway);
+		TestLink holder = TestLink.open(this.member, "h");
+		TestLink writer = TestLink.open(this.member, "w");
+		TestLink again = TestLink.welcomed(this.member);
 		this.member.hold();
 		int before = this.member.entries().size();
 		byte[] large = new byte[GatewayLink.MAX_COMMAND_BYTES];
@@ -112,7 +115,7 @@ class GatewayFlowTests {
 			writer.send(new ClientFrame.Submit(writer.session(), 0, 0, List.of(new Sequenced(i, large))));
 		}
 		writer.next(ServerFrame.Busy.class);
-		await().atMost(Duration.ofMinutes(1)).until(() -> this.member.inFlight() >= 2);
+		this.member.runUntil(() -> this.member.inFlight() >= 2);
 		holder.send(new ClientFrame.KeepAlive(holder.session(), 1, 0, 0));
 		again.send(new ClientFrame.Resume(writer.session(), 0));
 		int inFlight = this.member.inFlight();
@@ -129,10 +132,10 @@ class GatewayFlowTests {
 
 	@Test
 	void writerThatFindsTheQueueFullKeepsItsLinkAndIsAskedAgain() {
-		TestLink writer = TestLink.welcomed(this.gateway);
+		TestLink writer = TestLink.welcomed(this.member);
 		writer.send(new ClientFrame.Open("w", "client", 60_000, Revision.LATEST));
 		long session = writer.next(ServerFrame.Opened.class).session();
-		TestLink other = TestLink.open(this.gateway, "o");
+		TestLink other = TestLink.open(this.member, "o");
 		this.member.hold();
 		byte[] large = new byte[1_000_000];
 		LongConsumer submit = (number) -> writer
@@ -161,8 +164,8 @@ class GatewayFlowTests {
 	@Test
 	void changeOfALargeElectionIsSentAsADeltaToSessionsThatUnderstandIt() {
 		PrimitiveId election = PrimitiveId.of(PrimitiveType.ELECTION, "e");
-		TestLink earlier = TestLink.open(this.gateway, "earlier");
-		TestLink present = TestLink.welcomed(this.gateway);
+		TestLink earlier = TestLink.open(this.member, "earlier");
+		TestLink present = TestLink.welcomed(this.member);
 		present.send(new ClientFrame.Open("present", "client", 60_000, Revision.LATEST));
 		present.send(new ClientFrame.Submit(present.next(ServerFrame.Opened.class).session(), 0, 0,
 				List.of(new Sequenced(1, MessageCodec.COMMAND.encode(new Command.Listen(election))))));
@@ -178,7 +181,7 @@ class GatewayFlowTests {
 
 	@Test
 	void sessionThatHasToAcknowledgeResultsFirstIsAskedOnceOnTheSameLink() {
-		TestLink link = TestLink.welcomed(this.gateway);
+		TestLink link = TestLink.welcomed(this.member);
 		link.send(new ClientFrame.Open("w", "client", 60_000, Revision.LATEST));
 		long session = link.next(ServerFrame.Opened.class).session();
 		byte[] write = MessageCodec.COMMAND
@@ -219,33 +222,33 @@ class GatewayFlowTests {
 		});
 		failing.send(HELLO);
 		failing.send(new ClientFrame.Open("f", "client", 60_000));
-		failing.send(new ClientFrame.Submit(opened.join(), 0, 0,
+		failing.send(new ClientFrame.Submit(this.member.join(opened), 0, 0,
 				List.of(new Sequenced(1, MessageCodec.COMMAND.encode(new Command.Listen(LONG))))));
-		listening.join();
-		TestLink writer = TestLink.open(this.gateway, "w");
+		this.member.join(listening);
+		TestLink writer = TestLink.open(this.member, "w");
 		writer.submit(1, new LongMessages.Add(LONG, 1));
 		writer.result(1);
 		assertThat(closed).isDone();
-		TestLink next = TestLink.welcomed(this.gateway);
-		next.send(new ClientFrame.Resume(opened.join(), 0));
+		TestLink next = TestLink.welcomed(this.member);
+		next.send(new ClientFrame.Resume(this.member.join(opened), 0));
 		next.next(ServerFrame.Resumed.class);
 		assertThat(next.next(ServerFrame.Applied.class).events()).hasSize(1);
 	}
 
 	@Test
 	void errorElsewhereInADeliverySendsAllSessionsToNewLinks() {
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		this.gateway.dispatcher().send(0, () -> {
 			throw new OutOfMemoryError("thrown by the test");
 		});
 		link.next(ServerFrame.Redirect.class);
 		link.awaitClosed();
-		TestLink.open(this.gateway, "u");
+		TestLink.open(this.member, "u");
 	}
 
 	@Test
 	void answerToAKeepAliveNamesTheLastEvent() {
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		link.submit(1, new Command.Listen(LONG), new LongMessages.Add(LONG, 1));
 		link.next(ServerFrame.Applied.class);
 		link.send(new ClientFrame.KeepAlive(link.session(), 1, 0, 0));
@@ -254,7 +257,7 @@ class GatewayFlowTests {
 
 	@Test
 	void sequentialReadWithAnIndexFromTheFutureIsAnsweredByTheConfirmedLeader() {
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		CompletableFuture<@Nullable Void> confirmation = new CompletableFuture<>();
 		this.member.confirmation(() -> confirmation);
 		byte[] get = MessageCodec.QUERY.encode(new LongMessages.Get(LONG));
@@ -267,10 +270,10 @@ class GatewayFlowTests {
 
 	@Test
 	void linkCannotCloseAcknowledgeOrResumeTheSessionOfAnotherNode() {
-		TestLink owner = TestLink.open(this.gateway, "t");
+		TestLink owner = TestLink.open(this.member, "t");
 		for (ClientFrame frame : List.of(new ClientFrame.Close(owner.session()),
 				new ClientFrame.KeepAlive(owner.session(), 1, 0, 0), new ClientFrame.Resume(owner.session(), 0))) {
-			TestLink other = new TestLink(this.gateway);
+			TestLink other = new TestLink(this.member);
 			other.send(new ClientFrame.Hello(1, "test", null, "other", 1, true));
 			other.next(ServerFrame.Welcome.class);
 			other.send(frame);
@@ -282,7 +285,7 @@ class GatewayFlowTests {
 
 	@Test
 	void refusalQuotesOnlyAPartOfALongName() {
-		TestLink link = new TestLink(this.gateway);
+		TestLink link = new TestLink(this.member);
 		link.hello("n".repeat(3_000_000), null);
 		assertThat(link.next(ServerFrame.Rejected.class).reason()).hasSizeLessThan(2000).contains("'test'", "n...n");
 	}

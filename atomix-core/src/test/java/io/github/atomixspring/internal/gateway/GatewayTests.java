@@ -40,7 +40,6 @@ import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.PrimitiveType;
-import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,7 +58,7 @@ class GatewayTests {
 
 	private static final Query GET = new LongMessages.Get(LONG);
 
-	private final MemoryMember member = new MemoryMember();
+	private final VirtualMember member = new VirtualMember();
 
 	private final Gateway gateway = this.member.gateway();
 
@@ -73,14 +72,14 @@ class GatewayTests {
 		this.member.lead();
 		List<TestLink> links = new ArrayList<>();
 		for (int i = 0; i < 20; i++) {
-			links.add(TestLink.open(this.gateway, "t" + i));
+			links.add(TestLink.open(this.member, "t" + i));
 		}
 		int before = this.member.entries().size();
 		this.member.hold();
 		links.get(0).submit(1, INCREMENT);
-		Awaitility.await().until(() -> this.member.inFlight() == 1);
+		this.member.runUntil(() -> this.member.inFlight() == 1);
 		links.get(1).submit(1, INCREMENT);
-		Awaitility.await().until(() -> this.member.inFlight() == 2);
+		this.member.runUntil(() -> this.member.inFlight() == 2);
 		links.subList(2, 20).forEach((link) -> link.submit(1, INCREMENT));
 		this.member.release();
 		links.forEach((link) -> assertThat(link.result(1)).isInstanceOf(LongMessages.Updated.class));
@@ -92,10 +91,13 @@ class GatewayTests {
 	@Test
 	void anotherEntryFollowsThoseThatAreInFlightForLong() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		this.member.hold();
 		link.submit(1, INCREMENT);
-		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> this.member.inFlight() == 2);
+		this.member.time().runFor(Duration.ofMillis(2_999));
+		assertThat(this.member.inFlight()).isEqualTo(1);
+		this.member.time().runFor(Duration.ofSeconds(1));
+		assertThat(this.member.inFlight()).isEqualTo(2);
 		this.member.release();
 		assertThat(link.result(1)).isInstanceOf(LongMessages.Updated.class);
 	}
@@ -103,7 +105,7 @@ class GatewayTests {
 	@Test
 	void commandsOfLinkKeepTheirOrder() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		for (int i = 1; i <= 2_000; i++) {
 			link.submit(i, INCREMENT);
 		}
@@ -121,19 +123,33 @@ class GatewayTests {
 	@Test
 	void keepAliveIsAnsweredOnceItIsApplied() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		this.member.hold();
 		link.send(new ClientFrame.KeepAlive(link.session(), 7, 0, 0));
-		Awaitility.await().until(() -> this.member.inFlight() == 1);
+		this.member.runUntil(() -> this.member.inFlight() == 1);
 		assertThat(link.poll(50)).isNull();
 		this.member.release();
 		assertThat(link.next(ServerFrame.Alive.class).number()).isEqualTo(7);
 	}
 
 	@Test
-	void signOfLifeDoesNotWaitForTheLog() {
+	void keepAlivesLingerToShareAnEntry() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink first = TestLink.open(this.member, "t");
+		TestLink second = TestLink.open(this.member, "u");
+		int before = this.member.entries().size();
+		first.send(new ClientFrame.KeepAlive(first.session(), 1, 0, 0));
+		assertThat(first.poll(40)).isNull();
+		second.send(new ClientFrame.KeepAlive(second.session(), 1, 0, 0));
+		assertThat(first.poll(10)).isInstanceOf(ServerFrame.Alive.class);
+		assertThat(second.poll(0)).isInstanceOf(ServerFrame.Alive.class);
+		assertThat(this.member.entries()).hasSize(before + 1);
+	}
+
+	@Test
+	void pingDoesNotWaitForTheLog() {
+		this.member.lead();
+		TestLink link = TestLink.open(this.member, "t");
 		this.member.hold();
 		link.submit(1, INCREMENT);
 		link.send(new ClientFrame.Ask(0, false, 0, new byte[0], false));
@@ -144,7 +160,7 @@ class GatewayTests {
 	void clientsLearnTheMembersAndTheirChanges() {
 		this.member.members(List.of("a:1", "b:1"));
 		this.member.lead();
-		TestLink link = new TestLink(this.gateway);
+		TestLink link = new TestLink(this.member);
 		link.hello("test", MemoryMember.CLUSTER_ID);
 		assertThat(link.next(ServerFrame.Welcome.class).members()).containsExactly("a:1", "b:1");
 		link.open("t", 60_000);
@@ -160,15 +176,15 @@ class GatewayTests {
 	@Test
 	void clientsLearnSinceWhenKeysHaveTheirPresentBytes() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		link.send(new ClientFrame.KeepAlive(link.session(), 1, 0, 0));
 		assertThat(link.next(ServerFrame.Alive.class).renewal()).isZero();
 		for (int level = FeatureLevel.BASE + 1; level <= FeatureLevel.RENEWAL; level++) {
-			this.gateway.append(new LogEntry.Raise(level), 0, ReplicatedState::level).join();
+			this.member.join(this.gateway.append(new LogEntry.Raise(level), 0, ReplicatedState::level));
 		}
 		link.send(new ClientFrame.KeepAlive(link.session(), 2, 0, 0));
 		assertThat(link.next(ServerFrame.Alive.class).renewal()).isEqualTo(1);
-		TestLink later = new TestLink(this.gateway);
+		TestLink later = new TestLink(this.member);
 		later.hello("test", MemoryMember.CLUSTER_ID);
 		assertThat(later.next(ServerFrame.Welcome.class).renewal()).isEqualTo(1);
 	}
@@ -176,7 +192,7 @@ class GatewayTests {
 	@Test
 	void keepAliveOfEndedSessionIsAnsweredByExpired() {
 		this.member.lead();
-		TestLink link = TestLink.welcomed(this.gateway);
+		TestLink link = TestLink.welcomed(this.member);
 		long session = link.open("t", 50);
 		assertThat(link.next(ServerFrame.Expired.class).session()).isEqualTo(session);
 		link.send(new ClientFrame.Resume(session, 0));
@@ -188,7 +204,7 @@ class GatewayTests {
 	@Test
 	void closedSessionIsAnsweredByExpired() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		link.send(new ClientFrame.Close(link.session()));
 		assertThat(link.next(ServerFrame.Expired.class).session()).isEqualTo(link.session());
 	}
@@ -196,8 +212,8 @@ class GatewayTests {
 	@Test
 	void resumedSessionGetsTheEventsItHasNotSeenAndThoseThatFollow() {
 		this.member.lead();
-		TestLink first = TestLink.open(this.gateway, "t");
-		TestLink writer = TestLink.open(this.gateway, "w");
+		TestLink first = TestLink.open(this.member, "t");
+		TestLink writer = TestLink.open(this.member, "w");
 		first.submit(1, new Command.Listen(LONG));
 		first.result(1);
 		first.close();
@@ -206,7 +222,7 @@ class GatewayTests {
 			writer.submit(i, INCREMENT);
 			writer.result(i);
 		}
-		TestLink second = TestLink.welcomed(this.gateway);
+		TestLink second = TestLink.welcomed(this.member);
 		second.send(new ClientFrame.Resume(first.session(), 1));
 		assertThat(second.next(ServerFrame.Resumed.class).session()).isEqualTo(first.session());
 		assertThat(second.next(ServerFrame.Applied.class).events()).extracting(NumberedEvent::number)
@@ -219,8 +235,8 @@ class GatewayTests {
 	@Test
 	void sessionBroughtToAnotherLinkClosesTheFirst() {
 		this.member.lead();
-		TestLink first = TestLink.open(this.gateway, "t");
-		TestLink second = TestLink.welcomed(this.gateway);
+		TestLink first = TestLink.open(this.member, "t");
+		TestLink second = TestLink.welcomed(this.member);
 		second.send(new ClientFrame.Resume(first.session(), 0));
 		second.next(ServerFrame.Resumed.class);
 		first.awaitClosed();
@@ -232,63 +248,63 @@ class GatewayTests {
 	@Test
 	void repeatedOpeningOnAnotherLinkIsTheSameSession() {
 		this.member.lead();
-		TestLink first = TestLink.open(this.gateway, "t");
-		TestLink second = TestLink.open(this.gateway, "t");
+		TestLink first = TestLink.open(this.member, "t");
+		TestLink second = TestLink.open(this.member, "t");
 		assertThat(second.session()).isEqualTo(first.session());
 		first.awaitClosed();
 	}
 
 	@Test
-	void linksAreRedirectedAtTheEndOfTheReignAndNewOnesWhileNobodyLeads() {
-		TestLink early = new TestLink(this.gateway);
+	void linksAreRedirectedAtTheEndOfTheTenureAndNewOnesWhileNobodyLeads() {
+		TestLink early = new TestLink(this.member);
 		early.hello("test", null);
 		assertThat(early.next(ServerFrame.Redirect.class).leader()).isEqualTo("leader:1");
 		early.awaitClosed();
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
-		TestLink idle = TestLink.welcomed(this.gateway);
+		TestLink link = TestLink.open(this.member, "t");
+		TestLink idle = TestLink.welcomed(this.member);
 		this.member.stepDown();
 		assertThat(link.next(ServerFrame.Redirect.class).leader()).isEqualTo("leader:1");
 		link.awaitClosed();
 		idle.next(ServerFrame.Redirect.class);
 		idle.awaitClosed();
 		this.member.lead();
-		TestLink next = TestLink.welcomed(this.gateway);
+		TestLink next = TestLink.welcomed(this.member);
 		next.send(new ClientFrame.Resume(link.session(), 0));
 		next.next(ServerFrame.Resumed.class);
 	}
 
 	@Test
-	void nextReignBeginsAfterAnEntryWasLost() {
+	void nextTenureBeginsAfterAnEntryWasLost() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		AtomicInteger lost = new AtomicInteger(1);
 		this.member
 			.fault((callId) -> (lost.getAndDecrement() > 0) ? MemoryMember.Outcome.LOST : MemoryMember.Outcome.APPLIED);
 		link.submit(1, INCREMENT);
 		link.next(ServerFrame.Redirect.class);
-		Awaitility.await().until(this.gateway::isServing);
-		TestLink next = TestLink.open(this.gateway, "t");
+		this.member.runUntil(this.gateway::isServing);
+		TestLink next = TestLink.open(this.member, "t");
 		assertThat(next.session()).isEqualTo(link.session());
 		next.submit(1, INCREMENT);
 		assertThat(next.result(1)).isEqualTo(new LongMessages.Updated(true, 0, 1));
 	}
 
 	@Test
-	void failuresOfTheLogAndOfTheRevivalDoNotEndTheGateway() {
+	void failuresOfTheLogAndOfResumingDoNotEndTheGateway() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
-		this.member.failRevival(new IllegalStateException("not yet"));
+		TestLink link = TestLink.open(this.member, "t");
+		this.member.failToResume(new IllegalStateException("not yet"));
 		AtomicInteger thrown = new AtomicInteger(1);
 		this.member.fault((callId) -> (thrown.getAndDecrement() > 0) ? MemoryMember.Outcome.THROWN
 				: MemoryMember.Outcome.APPLIED);
-		int revivals = this.member.revivals();
+		int resumeAttempts = this.member.resumeAttempts();
 		link.submit(1, INCREMENT);
 		link.next(ServerFrame.Redirect.class);
-		Awaitility.await().until(() -> this.member.revivals() > revivals + 1);
-		this.member.failRevival(null);
-		Awaitility.await().until(this.gateway::isServing);
-		TestLink next = TestLink.open(this.gateway, "t");
+		this.member.runUntil(() -> this.member.resumeAttempts() > resumeAttempts + 1);
+		this.member.failToResume(null);
+		this.member.runUntil(this.gateway::isServing);
+		TestLink next = TestLink.open(this.member, "t");
 		next.submit(1, INCREMENT);
 		assertThat(next.result(1)).isEqualTo(new LongMessages.Updated(true, 0, 1));
 	}
@@ -296,14 +312,14 @@ class GatewayTests {
 	@Test
 	void commandWhoseEntryWasAppliedWithoutAnAnswerTakesEffectOnce() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		AtomicInteger unknown = new AtomicInteger(1);
 		this.member.fault((callId) -> (unknown.getAndDecrement() > 0) ? MemoryMember.Outcome.APPLIED_UNKNOWN
 				: MemoryMember.Outcome.APPLIED);
 		link.submit(1, INCREMENT);
 		link.awaitClosed();
-		Awaitility.await().until(this.gateway::isServing);
-		TestLink next = TestLink.open(this.gateway, "t");
+		this.member.runUntil(this.gateway::isServing);
+		TestLink next = TestLink.open(this.member, "t");
 		next.submit(1, INCREMENT, INCREMENT);
 		assertThat(next.next(ServerFrame.Applied.class).results()).extracting((result) -> (Object) result.result())
 			.containsExactly(new LongMessages.Updated(true, 0, 1), new LongMessages.Updated(true, 1, 2));
@@ -313,7 +329,7 @@ class GatewayTests {
 	void entryAppliedBeforeItsRequestIsKnownIsCompleted() {
 		this.member.lead();
 		this.member.fault((callId) -> MemoryMember.Outcome.APPLIED_UNRELATED);
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		link.send(new ClientFrame.KeepAlive(link.session(), 3, 0, 0));
 		assertThat(link.next(ServerFrame.Alive.class).number()).isEqualTo(3);
 		link.submit(1, INCREMENT);
@@ -323,7 +339,7 @@ class GatewayTests {
 	@Test
 	void queryWaitsForTheConfirmation() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		link.submit(1, INCREMENT);
 		link.result(1);
 		int before = this.member.entries().size();
@@ -342,7 +358,7 @@ class GatewayTests {
 	@Test
 	void queriesThatComeDuringARoundWaitForTheNext() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		List<CompletableFuture<@Nullable Void>> rounds = new ArrayList<>();
 		this.member.confirmation(() -> {
 			rounds.add(new CompletableFuture<>());
@@ -364,7 +380,7 @@ class GatewayTests {
 	@Test
 	void queryGoesThroughTheLogWhenTheConfirmationFails() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		int before = this.member.entries().size();
 		this.member.confirmation(() -> CompletableFuture.failedFuture(new IllegalStateException()));
 		link.ask(1, GET);
@@ -382,7 +398,7 @@ class GatewayTests {
 	@Test
 	void querySeesTheCommandsBeforeItOnItsLink() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		assertCommandIsSeen(link, 1, 1);
 		link.send(new ClientFrame.Close(link.session()));
 		link.next(ServerFrame.Expired.class);
@@ -394,7 +410,7 @@ class GatewayTests {
 		this.member.hold();
 		link.submit(sequence, INCREMENT);
 		link.ask(9, GET);
-		Awaitility.await().until(() -> this.member.inFlight() > 0);
+		this.member.runUntil(() -> this.member.inFlight() > 0);
 		assertThat(link.poll(20)).isNull();
 		this.member.release();
 		assertThat(link.result(sequence)).isEqualTo(new LongMessages.Updated(true, value - 1, value));
@@ -404,7 +420,7 @@ class GatewayTests {
 	@Test
 	void independentQueryIsAnsweredWhileTheLogStandsStill() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		this.member.hold();
 		link.submit(1, INCREMENT);
 		link.send(new ClientFrame.Ask(9, true, 0, MessageCodec.QUERY.encode(GET), true));
@@ -414,7 +430,7 @@ class GatewayTests {
 	@Test
 	void malformedQueryIsAnsweredByFailure() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		link.send(new ClientFrame.Ask(4, true, 0, new byte[] { (byte) 0xff }, false));
 		ServerFrame.Answer answer = link.next(ServerFrame.Answer.class);
 		assertThat(answer.id()).isEqualTo(4);
@@ -424,7 +440,7 @@ class GatewayTests {
 	@Test
 	void entriesAreAppendedOnlyForWhatFallsDue() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		PrimitiveId map = PrimitiveId.of(PrimitiveType.MAP, "m");
 		link.submit(1, new Command.Listen(map));
 		link.result(1);
@@ -447,16 +463,16 @@ class GatewayTests {
 	}
 
 	@Test
-	void deadlinesOfTheLastReignFallDueInTheNext() {
+	void deadlinesOfTheLastTenureFallDueInTheNext() {
 		this.member.lead();
-		TestLink link = TestLink.welcomed(this.gateway);
+		TestLink link = TestLink.welcomed(this.member);
 		long session = link.open("t", 200);
 		long opened = lastStamp();
 		this.member.stepDown();
 		link.awaitClosed();
 		this.member.lead();
-		Awaitility.await().until(() -> lastStamp() >= opened + 200);
-		TestLink next = TestLink.welcomed(this.gateway);
+		this.member.runUntil(() -> lastStamp() >= opened + 200);
+		TestLink next = TestLink.welcomed(this.member);
 		next.send(new ClientFrame.Resume(session, 0));
 		next.next(ServerFrame.Expired.class);
 	}
@@ -469,9 +485,9 @@ class GatewayTests {
 	@Test
 	void fullQueueIsBusyForCommandsAndQueries() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
-		TestLink reader = TestLink.open(this.gateway, "r");
-		TestLink filler = TestLink.open(this.gateway, "f");
+		TestLink link = TestLink.open(this.member, "t");
+		TestLink reader = TestLink.open(this.member, "r");
+		TestLink filler = TestLink.open(this.member, "f");
 		this.member.hold();
 		this.member.confirmation(() -> CompletableFuture.failedFuture(new IllegalStateException()));
 		byte[] large = new byte[GatewayLink.MAX_COMMAND_BYTES];
@@ -480,7 +496,7 @@ class GatewayTests {
 		for (int i = 1; i <= 2; i++) {
 			link.send(new ClientFrame.Submit(link.session(), 0, 0, List.of(new Sequenced(i, large))));
 			int entries = i;
-			Awaitility.await().until(() -> this.member.inFlight() == entries);
+			this.member.runUntil(() -> this.member.inFlight() == entries);
 		}
 		for (int i = 3; i <= 40; i++) {
 			link.send(new ClientFrame.Submit(link.session(), 0, 0, List.of(new Sequenced(i, large))));
@@ -495,8 +511,9 @@ class GatewayTests {
 		reader.next(ServerFrame.Busy.class);
 		reader.awaitClosed();
 		this.member.release();
-		Awaitility.await().until(() -> this.member.inFlight() == 0);
-		TestLink next = TestLink.open(this.gateway, "n");
+		this.member.time().runDueTasks();
+		assertThat(this.member.inFlight()).isZero();
+		TestLink next = TestLink.open(this.member, "n");
 		next.submit(1, INCREMENT);
 		assertThat(next.result(1)).isEqualTo(new LongMessages.Updated(true, 0, 1));
 	}
@@ -504,20 +521,20 @@ class GatewayTests {
 	@Test
 	void whatTheLogCannotTakeIsRejected() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		link.send(new ClientFrame.Submit(link.session(), 0, 0,
 				List.of(new Sequenced(1, new byte[GatewayLink.MAX_COMMAND_BYTES + 1]))));
 		assertThat(link.next(ServerFrame.Rejected.class).reason())
 			.contains(String.valueOf(GatewayLink.MAX_COMMAND_BYTES));
 		link.awaitClosed();
-		TestLink many = TestLink.open(this.gateway, "u");
+		TestLink many = TestLink.open(this.member, "u");
 		List<Sequenced> commands = new ArrayList<>();
 		for (int i = 1; i <= 3; i++) {
 			commands.add(new Sequenced(i, new byte[GatewayLink.MAX_COMMAND_BYTES]));
 		}
 		many.send(new ClientFrame.Submit(many.session(), 0, 0, commands));
 		many.next(ServerFrame.Rejected.class);
-		TestLink named = TestLink.welcomed(this.gateway);
+		TestLink named = TestLink.welcomed(this.member);
 		named.send(new ClientFrame.Open("v", "x".repeat(1_000), 1_000));
 		named.next(ServerFrame.Rejected.class);
 	}
@@ -525,7 +542,7 @@ class GatewayTests {
 	@Test
 	void sessionOfAnotherLinkIsRejected() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		link.send(new ClientFrame.Submit(link.session() + 1, 0, 0, List.of()));
 		link.next(ServerFrame.Rejected.class);
 		link.awaitClosed();
@@ -534,18 +551,18 @@ class GatewayTests {
 	@Test
 	void linkMustBeginWithFittingHello() {
 		this.member.lead();
-		TestLink mute = new TestLink(this.gateway);
+		TestLink mute = new TestLink(this.member);
 		mute.send(new ClientFrame.Resume(1, 0));
 		mute.next(ServerFrame.Rejected.class);
 		mute.awaitClosed();
-		TestLink other = new TestLink(this.gateway);
+		TestLink other = new TestLink(this.member);
 		other.hello("prod", null);
 		assertThat(other.next(ServerFrame.Rejected.class).reason()).contains("'prod'", "'test'");
-		TestLink younger = new TestLink(this.gateway);
+		TestLink younger = new TestLink(this.member);
 		younger.send(new ClientFrame.Hello(GatewayLink.VERSION + 1, "test", null, "young", 1, true));
 		assertThat(younger.next(ServerFrame.Rejected.class).reason()).isEqualTo(
 				"This member speaks version 1 of the protocol, node 'young' version 2: upgrade the members first");
-		TestLink stranger = new TestLink(this.gateway);
+		TestLink stranger = new TestLink(this.member);
 		stranger.hello("test", "another-id");
 		assertThat(stranger.next(ServerFrame.Rejected.class).reason()).contains("another-id", MemoryMember.CLUSTER_ID);
 		stranger.awaitClosed();
@@ -555,11 +572,11 @@ class GatewayTests {
 	void nodeThatKnowsNothingOfLeasesIsOnlyServedByFixedMembers() {
 		this.member.lead();
 		ClientFrame.Hello hello = new ClientFrame.Hello(1, "test", null, "old", 1, false);
-		TestLink first = new TestLink(this.gateway);
+		TestLink first = new TestLink(this.member);
 		first.send(hello);
 		first.next(ServerFrame.Welcome.class);
 		this.member.lease(5_000);
-		TestLink second = new TestLink(this.gateway);
+		TestLink second = new TestLink(this.member);
 		second.send(hello);
 		assertThat(second.next(ServerFrame.Rejected.class).reason()).contains("has a registry", "'old'");
 	}
@@ -567,7 +584,7 @@ class GatewayTests {
 	@Test
 	void sessionsAreToldOfTheLeaseAndGetNoAnswerAfterIt() {
 		this.member.lead().lease(5_000);
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		link.send(new ClientFrame.KeepAlive(link.session(), 1, 0, 0));
 		assertThat(link.next(ServerFrame.Alive.class).lease()).isEqualTo(5_000);
 		this.member.lease(0);
@@ -579,7 +596,7 @@ class GatewayTests {
 	@Test
 	void nameOfANodeThatCouldForgeALineOfALogIsRefused() {
 		this.member.lead();
-		TestLink link = TestLink.welcomed(this.gateway);
+		TestLink link = TestLink.welcomed(this.member);
 		link.send(new ClientFrame.Open("t", "n1\r\nERROR", 1000));
 		assertThat(link.next(ServerFrame.Rejected.class).reason()).contains("control characters");
 		link.awaitClosed();
@@ -589,7 +606,7 @@ class GatewayTests {
 	void failingHandlerDoesNotHarmOtherLinks() {
 		this.member.lead();
 		CompletableFuture<Void> closed = new CompletableFuture<>();
-		TestLink listener = TestLink.open(this.gateway, "t");
+		TestLink listener = TestLink.open(this.member, "t");
 		listener.submit(1, new Command.Listen(LONG));
 		listener.result(1);
 		var failing = this.gateway.accept(new LinkHandler() {
@@ -609,9 +626,9 @@ class GatewayTests {
 		});
 		failing.send(new ClientFrame.Hello(1, "test", null, "client", 1, true));
 		failing.send(new ClientFrame.Resume(listener.session(), 0));
-		closed.join();
+		this.member.join(closed);
 		listener.awaitClosed();
-		TestLink next = TestLink.welcomed(this.gateway);
+		TestLink next = TestLink.welcomed(this.member);
 		next.send(new ClientFrame.Resume(listener.session(), 0));
 		next.next(ServerFrame.Resumed.class);
 	}
@@ -621,20 +638,20 @@ class GatewayTests {
 		assertThatExceptionOfType(Exception.class).isThrownBy(() -> this.gateway.verify().get())
 			.withMessageContaining("does not lead");
 		this.member.lead();
-		long index = this.gateway.verify().join();
+		long index = this.member.join(this.gateway.verify());
 		assertThat(this.member.entries().get((int) index - 1).items()).containsExactly(new LogEntry.Verify());
 	}
 
 	@Test
 	void closedGatewayClosesItsLinksAndLateOnes() {
 		this.member.lead();
-		TestLink link = TestLink.open(this.gateway, "t");
+		TestLink link = TestLink.open(this.member, "t");
 		this.gateway.close();
 		link.next(ServerFrame.Redirect.class);
 		link.awaitClosed();
 		this.member.lead();
 		assertThat(this.gateway.isServing()).isFalse();
-		TestLink late = new TestLink(this.gateway);
+		TestLink late = new TestLink(this.member);
 		late.hello("test", null);
 		late.next(ServerFrame.Redirect.class);
 		late.awaitClosed();

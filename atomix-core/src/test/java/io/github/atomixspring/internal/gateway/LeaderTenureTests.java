@@ -31,7 +31,7 @@ class LeaderTenureTests {
 
 	private final AtomicLong seconds = new AtomicLong(7);
 
-	private final MemoryMember log = new MemoryMember();
+	private final VirtualMember log = new VirtualMember();
 
 	private final LeaderTenure tenure = new LeaderTenure(this.log, new ReplicatedClock(new ReplicatedState(), () -> 0),
 			new BootstrapGate(this.log, new ReplicatedState(), () -> {

@@ -47,7 +47,7 @@ class LegacyClientsTests {
 
 	private static final Command INCREMENT = new LongMessages.Add(PrimitiveId.of(PrimitiveType.LONG, "n"), 1);
 
-	private final MemoryMember member = new MemoryMember().lead();
+	private final VirtualMember member = new VirtualMember().lead();
 
 	private final Gateway gateway = this.member.gateway();
 
@@ -65,21 +65,21 @@ class LegacyClientsTests {
 
 	@Test
 	void anOldClientHoldsTheLevelBackAndUsesEverythingUntilItLeaves() {
-		TestLink.open(this.gateway, "new");
+		TestLink.open(this.member, "new");
 		TestLink old = openOld();
-		assertThat(this.clients.prepareRaise().join()).startsWith("the client 'old' runs a release");
+		assertThat(this.member.join(this.clients.prepareRaise())).startsWith("the client 'old' runs a release");
 		old.submit(1, PUT);
 		assertThat(old.result(1)).isNotInstanceOf(Result.Failure.class);
 		old.send(new ClientFrame.Close(old.session()));
 		old.next(ServerFrame.Expired.class);
-		assertThat(this.clients.findHoldouts().join()).isNull();
+		assertThat(this.member.join(this.clients.findHoldouts())).isNull();
 	}
 
 	@Test
 	void aSessionThatHasNotComeToThisLeaderMayBeOld() {
-		this.gateway.append(new LogEntry.Open("token", "absent", 60_000), 0, ReplicatedState::level).join();
-		assertThat(this.clients.findHoldouts().join()).startsWith("the client 'absent' has a session");
-		assertThat(this.clients.prepareRaise().join()).as("it is restricted when it comes").isNull();
+		this.member.join(this.gateway.append(new LogEntry.Open("token", "absent", 60_000), 0, ReplicatedState::level));
+		assertThat(this.member.join(this.clients.findHoldouts())).startsWith("the client 'absent' has a session");
+		assertThat(this.member.join(this.clients.prepareRaise())).as("it is restricted when it comes").isNull();
 	}
 
 	@Test
@@ -93,25 +93,25 @@ class LegacyClientsTests {
 		assertThat(old.next(ServerFrame.Answer.class).result()).isEqualTo(refusal);
 		old.submit(2, INCREMENT);
 		assertThat(old.result(2)).isNotInstanceOf(Result.Failure.class);
-		TestLink current = TestLink.open(this.gateway, "new");
+		TestLink current = TestLink.open(this.member, "new");
 		current.submit(1, PUT);
 		assertThat(current.result(1)).isNotInstanceOf(Result.Failure.class);
 	}
 
 	@Test
 	void anOldClientThatComesWhileTheLevelIsBeingRaisedIsRestrictedAlready() {
-		assertThat(this.clients.prepareRaise().join()).isNull();
+		assertThat(this.member.join(this.clients.prepareRaise())).isNull();
 		TestLink old = openOld();
 		old.submit(1, PUT);
 		assertThat(old.result(1)).isInstanceOf(Result.Failure.class);
 	}
 
 	private void raise(int level) {
-		this.gateway.append(new LogEntry.Raise(level), 0, ReplicatedState::level).join();
+		this.member.join(this.gateway.append(new LogEntry.Raise(level), 0, ReplicatedState::level));
 	}
 
 	private TestLink openOld() {
-		TestLink link = new TestLink(this.gateway);
+		TestLink link = new TestLink(this.member);
 		link.send(new ClientFrame.Hello(1, "test", null, "old", 1, false));
 		link.next(ServerFrame.Welcome.class);
 		link.open("old", "old", 60_000);

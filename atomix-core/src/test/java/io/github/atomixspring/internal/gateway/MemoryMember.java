@@ -19,13 +19,11 @@ package io.github.atomixspring.internal.gateway;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongFunction;
@@ -34,6 +32,9 @@ import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MessageCodec;
+import io.github.atomixspring.internal.protocol.Query;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ClusterBootstrap;
@@ -41,28 +42,28 @@ import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member with a gateway over a log in memory, applied by a thread of its own. What goes
- * wrong is up to the test.
+ * A member with the real gateway and state over a log in memory, which an event loop
+ * applies. The test decides what goes wrong.
  */
-class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
+public class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 
 	static final String CLUSTER_ID = "id-of-test";
 
 	private final ReentrantLock lock = new ReentrantLock();
 
-	private final ExecutorService applier = Executors.newSingleThreadExecutor();
+	private final EventLoop applier;
 
 	private final TreeMap<Long, List<StateTask>> waiting = new TreeMap<>();
 
 	private final Deque<Runnable> held = new ArrayDeque<>();
 
-	private final List<LogEntry> entries = new CopyOnWriteArrayList<>();
+	private final List<LogEntry> entries = Collections.synchronizedList(new ArrayList<>());
 
 	private final AtomicInteger inFlight = new AtomicInteger();
 
 	private final AtomicInteger mostInFlight = new AtomicInteger();
 
-	private final AtomicInteger revivals = new AtomicInteger();
+	private final AtomicInteger resumeAttempts = new AtomicInteger();
 
 	private volatile boolean electing;
 
@@ -84,25 +85,65 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 
 	private volatile long birth = -1;
 
-	private volatile @Nullable RuntimeException revivalFailure;
+	private volatile @Nullable RuntimeException resumeFailure;
 
 	private final ReplicatedState state = new ReplicatedState();
 
 	private volatile long applied;
 
-	MemoryMember() {
-		this(Duration.ZERO);
+	private volatile long commitNanos;
+
+	private volatile String clusterId = CLUSTER_ID;
+
+	public MemoryMember(Scheduler scheduler, Duration leaderWait) {
+		this.applier = scheduler.newEventLoop("applier");
+		this.gateway = new Gateway(this, scheduler, leaderWait);
 	}
 
-	MemoryMember(Duration leaderWait) {
-		this.gateway = new Gateway(this, Scheduler.system("n1"), leaderWait);
+	public void commitLatency(Duration latency) {
+		this.commitNanos = latency.toNanos();
 	}
 
-	Gateway gateway() {
+	public void clusterId(String newClusterId) {
+		this.clusterId = newClusterId;
+	}
+
+	public long appliedIndex() {
+		return this.applied;
+	}
+
+	/**
+	 * Answers a query from the state as it is.
+	 */
+	public Result read(Query query) {
+		this.lock.lock();
+		try {
+			return this.state.read(query);
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	public List<Long> sessions() {
+		return ((Result.Sessions) read(new Query.ListSessions())).sessions()
+			.stream()
+			.map(Result.SessionInfo::id)
+			.toList();
+	}
+
+	/**
+	 * Ends all sessions with the next entry, as their timeouts would.
+	 */
+	public void endSessions() {
+		sessions().forEach((session) -> this.gateway.append(new LogEntry.Close(session), 0, ReplicatedState::level));
+	}
+
+	public Gateway gateway() {
 		return this.gateway;
 	}
 
-	MemoryMember lead() {
+	public MemoryMember lead() {
 		this.leads = true;
 		resumeServing();
 		return this;
@@ -136,7 +177,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 		this.gateway.notLeading();
 	}
 
-	void fault(Fault newFault) {
+	public void fault(Fault newFault) {
 		this.fault = newFault;
 	}
 
@@ -144,12 +185,12 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 		this.confirmation = newConfirmation;
 	}
 
-	void failRevival(@Nullable RuntimeException failure) {
-		this.revivalFailure = failure;
+	void failToResume(@Nullable RuntimeException failure) {
+		this.resumeFailure = failure;
 	}
 
-	int revivals() {
-		return this.revivals.get();
+	int resumeAttempts() {
+		return this.resumeAttempts.get();
 	}
 
 	List<LogEntry> entries() {
@@ -207,7 +248,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 				this.held.add(task);
 			}
 			else {
-				this.applier.execute(task);
+				this.applier.schedule(this.commitNanos, task);
 			}
 		}
 		return index;
@@ -255,8 +296,8 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 
 	@Override
 	public void resumeServing() {
-		this.revivals.incrementAndGet();
-		RuntimeException failure = this.revivalFailure;
+		this.resumeAttempts.incrementAndGet();
+		RuntimeException failure = this.resumeFailure;
 		if (failure != null) {
 			throw failure;
 		}
@@ -278,7 +319,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 
 	@Override
 	public String clusterId() {
-		return CLUSTER_ID;
+		return this.clusterId;
 	}
 
 	@Override
@@ -321,7 +362,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 		return this.members;
 	}
 
-	void members(List<String> addresses) {
+	public void members(List<String> addresses) {
 		this.members = addresses;
 	}
 
@@ -342,14 +383,13 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	@Override
 	public void close() {
 		this.gateway.close();
-		release();
-		this.applier.shutdown();
+		this.applier.stop();
 	}
 
 	/**
 	 * What becomes of an entry.
 	 */
-	enum Outcome {
+	public enum Outcome {
 
 		/**
 		 * It is applied as the request of this member.
@@ -384,7 +424,7 @@ class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	/**
 	 * Decides what becomes of entries.
 	 */
-	interface Fault {
+	public interface Fault {
 
 		Outcome of(long callId);
 

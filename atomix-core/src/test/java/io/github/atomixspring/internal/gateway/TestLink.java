@@ -16,10 +16,11 @@
 
 package io.github.atomixspring.internal.gateway;
 
+import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.link.Link;
 import io.github.atomixspring.internal.link.LinkHandler;
@@ -35,29 +36,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * The client's end of a link to a gateway, driven by a test.
  */
-class TestLink implements LinkHandler {
+public class TestLink implements LinkHandler {
 
-	private final LinkedBlockingQueue<ServerFrame> frames = new LinkedBlockingQueue<>();
+	private final Queue<ServerFrame> frames = new ArrayDeque<>();
 
 	private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+	private final VirtualMember member;
 
 	private final Link link;
 
 	private long session;
 
-	TestLink(Gateway gateway) {
-		this.link = gateway.accept(this);
+	TestLink(VirtualMember member) {
+		this.member = member;
+		this.link = member.gateway().accept(this);
 	}
 
-	static TestLink welcomed(Gateway gateway) {
-		TestLink link = new TestLink(gateway);
+	static TestLink welcomed(VirtualMember member) {
+		TestLink link = new TestLink(member);
 		link.hello("test", MemoryMember.CLUSTER_ID);
 		link.next(ServerFrame.Welcome.class);
 		return link;
 	}
 
-	static TestLink open(Gateway gateway, String token) {
-		TestLink link = welcomed(gateway);
+	public static TestLink open(VirtualMember member, String token) {
+		TestLink link = welcomed(member);
 		link.open(token, 60_000);
 		return link;
 	}
@@ -84,7 +88,7 @@ class TestLink implements LinkHandler {
 		this.link.send(frame);
 	}
 
-	void submit(long sequence, Command... commands) {
+	public void submit(long sequence, Command... commands) {
 		Sequenced[] sequenced = new Sequenced[commands.length];
 		for (int i = 0; i < commands.length; i++) {
 			sequenced[i] = new Sequenced(sequence + i, MessageCodec.COMMAND.encode(commands[i]));
@@ -96,7 +100,7 @@ class TestLink implements LinkHandler {
 		send(new ClientFrame.Ask(id, true, 0, MessageCodec.QUERY.encode(query), false));
 	}
 
-	Result result(long sequence) {
+	public Result result(long sequence) {
 		ServerFrame.Applied applied = next(ServerFrame.Applied.class);
 		if (applied.results().size() != 1 || applied.results().get(0).sequence() != sequence) {
 			throw new AssertionError(applied + " instead of the result " + sequence);
@@ -105,12 +109,8 @@ class TestLink implements LinkHandler {
 	}
 
 	@Nullable ServerFrame poll(long millis) {
-		try {
-			return this.frames.poll(millis, TimeUnit.MILLISECONDS);
-		}
-		catch (InterruptedException ex) {
-			throw new IllegalStateException(ex);
-		}
+		this.member.time().runUntil(() -> !this.frames.isEmpty(), Duration.ofMillis(millis));
+		return this.frames.poll();
 	}
 
 	<T extends ServerFrame> T next(Class<T> type) {
@@ -122,7 +122,7 @@ class TestLink implements LinkHandler {
 	}
 
 	void awaitClosed() {
-		this.closed.orTimeout(20, TimeUnit.SECONDS).join();
+		this.member.join(this.closed);
 	}
 
 	boolean isClosed() {

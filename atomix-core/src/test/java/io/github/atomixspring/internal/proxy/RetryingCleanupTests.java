@@ -16,8 +16,8 @@
 
 package io.github.atomixspring.internal.proxy;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 
 import static org.mockito.BDDMockito.given;
@@ -42,12 +43,12 @@ class RetryingCleanupTests {
 	void commandThatHasTimedOutWaitsForTheNextLinkAtOnce() {
 		Command command = new Command.Destroy(PrimitiveId.of(PrimitiveType.LOCK, "x"));
 		PrimitiveSession session = mock(PrimitiveSession.class);
+		VirtualTime time = new VirtualTime(1);
+		given(session.scheduler()).willReturn(time.newProcess("n1"));
 		given(session.submit(command)).willAnswer((call) -> new CompletableFuture<>());
 		CompletableFuture<Result> first = new RetryingCleanup(session, SerialExecutor.mailbox()).submit(command);
-		CompletableFuture
-			.runAsync(() -> first.completeExceptionally(new UnavailableException("no link", null)),
-					CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS))
-			.join();
+		time.runFor(Duration.ofMillis(500));
+		first.completeExceptionally(new UnavailableException("no link", null));
 		then(session).should(times(2)).submit(command);
 	}
 

@@ -17,12 +17,12 @@
 package io.github.atomixspring.internal.session;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.gateway.VirtualMember;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.metrics.OperationKind;
@@ -33,6 +33,8 @@ import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.SessionConfigs;
+import io.github.atomixspring.testing.VirtualProcess;
+import io.github.atomixspring.testing.VirtualTime;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -46,13 +48,18 @@ class NodeSessionsTests {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-	private final List<FakeGateway> gateways = List.of(new FakeGateway(), new FakeGateway(), new FakeGateway());
+	private final VirtualTime time = new VirtualTime(1);
 
-	private final List<ManualTimer> timers = new ArrayList<>();
+	private final List<VirtualMember> members = Stream
+		.generate(() -> new VirtualMember(this.time, Duration.ZERO).lead())
+		.limit(3)
+		.toList();
 
-	private final List<Runnable> callbacks = Collections.synchronizedList(new ArrayList<>());
+	private final List<MemoryConnector> networks = this.members.stream()
+		.map((member) -> new MemoryConnector(this.time.newProcess("network"), member.gateway()))
+		.toList();
 
-	private final List<SessionClient> clients = this.gateways.stream().map(this::client).toList();
+	private final List<SessionClient> clients = this.networks.stream().map(this::client).toList();
 
 	private final NodeSessions sessions = new NodeSessions(this.clients);
 
@@ -60,13 +67,12 @@ class NodeSessionsTests {
 
 	private final List<String> log = new CopyOnWriteArrayList<>();
 
-	private SessionClient client(FakeGateway gateway) {
-		ManualTimer timer = new ManualTimer();
+	private SessionClient client(MemoryConnector network) {
+		VirtualProcess process = this.time.newProcess("n1");
 		SessionConfig config = SessionConfigs
-			.withCloseTimeout(SessionConfig.of("test", "n1", timer).withTimeout(TIMEOUT), Duration.ZERO)
-			.withCallbackExecutor(this.callbacks::add);
-		this.timers.add(timer);
-		return new SessionClient(config, gateway, null);
+			.withCloseTimeout(SessionConfig.of("test", "n1", process).withTimeout(TIMEOUT), Duration.ZERO)
+			.withCallbackExecutor(process.newEventLoop("callbacks"));
+		return new SessionClient(config, network, null);
 	}
 
 	@BeforeEach
@@ -74,18 +80,8 @@ class NodeSessionsTests {
 		this.combined.addListener((id, state) -> this.log.add(id + " " + state));
 	}
 
-	private void settle() {
-		this.gateways.forEach(FakeGateway::settle);
-		List<Runnable> pending = new ArrayList<>(this.callbacks);
-		this.callbacks.clear();
-		pending.forEach(Runnable::run);
-	}
-
 	private void pass(Duration duration) {
-		for (long millis = 0; millis < duration.toMillis(); millis += 10) {
-			this.timers.forEach((timer) -> timer.advance(Duration.ofMillis(10)));
-			settle();
-		}
+		this.time.runFor(duration);
 	}
 
 	@Test
@@ -106,13 +102,13 @@ class NodeSessionsTests {
 
 	@Test
 	void itIsConnectedOnceAllAre() {
-		this.gateways.get(2).setDown(true);
+		this.networks.get(2).setDown(true);
 		this.sessions.start();
 		pass(Duration.ofSeconds(1));
 		assertThat(this.clients.get(0).state()).isEqualTo(SessionState.CONNECTED);
 		assertThat(this.combined.state()).isEqualTo(SessionState.SUSPENDED);
 		assertThat(this.log).isEmpty();
-		this.gateways.get(2).setDown(false);
+		this.networks.get(2).setDown(false);
 		pass(Duration.ofSeconds(5));
 		assertThat(this.combined.state()).isEqualTo(SessionState.CONNECTED);
 		assertThat(this.combined.id()).isEqualTo(this.clients.get(0).id()).isPositive();
@@ -126,11 +122,11 @@ class NodeSessionsTests {
 		long id = this.combined.id();
 		assertThat(this.log).containsExactly(id + " CONNECTED");
 		this.log.clear();
-		this.gateways.forEach((gateway) -> gateway.setSilent(true));
+		this.networks.forEach(MemoryConnector::dropAll);
 		pass(TIMEOUT);
 		assertThat(this.combined.state()).isEqualTo(SessionState.SUSPENDED);
 		assertThat(this.log).containsExactly(id + " SUSPENDED");
-		this.gateways.forEach((gateway) -> gateway.setSilent(false));
+		this.networks.forEach(MemoryConnector::dropNothing);
 		pass(Duration.ofSeconds(5));
 		assertThat(this.combined.state()).isEqualTo(SessionState.CONNECTED);
 		assertThat(this.log).containsExactly(id + " SUSPENDED", id + " CONNECTED");
@@ -143,7 +139,7 @@ class NodeSessionsTests {
 		long id = this.combined.id();
 		long ended = this.clients.get(1).id();
 		this.log.clear();
-		this.gateways.get(1).expireAll(true);
+		this.members.get(1).endSessions();
 		pass(Duration.ofSeconds(5));
 		assertThat(this.log).containsExactly(id + " EXPIRED", id + " CONNECTED");
 		assertThat(this.clients.get(1).id()).isNotEqualTo(ended);
@@ -158,11 +154,11 @@ class NodeSessionsTests {
 		Registration registration = this.combined.addListener((id, state) -> late.add(state));
 		pass(Duration.ofSeconds(1));
 		assertThat(late).isEmpty();
-		this.gateways.get(2).expireAll(true);
+		this.members.get(2).endSessions();
 		pass(Duration.ofSeconds(5));
 		assertThat(late).containsExactly(SessionState.EXPIRED, SessionState.CONNECTED);
 		registration.close();
-		this.gateways.get(2).expireAll(true);
+		this.members.get(2).endSessions();
 		pass(Duration.ofSeconds(5));
 		assertThat(late).hasSize(2);
 	}
@@ -206,7 +202,7 @@ class NodeSessionsTests {
 		pass(Duration.ofSeconds(1));
 		this.log.clear();
 		this.sessions.stop();
-		settle();
+		this.time.runDueTasks();
 		assertThat(this.combined.state()).isEqualTo(SessionState.CLOSED);
 		assertThat(this.clients).allMatch((client) -> client.state() == SessionState.CLOSED);
 		assertThat(this.log).singleElement().asString().endsWith("CLOSED");

@@ -24,22 +24,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.github.atomixspring.internal.gateway.TestLink;
+import io.github.atomixspring.internal.gateway.VirtualMember;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
+import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -51,15 +57,19 @@ import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.testing.SessionConfigs;
+import io.github.atomixspring.testing.VirtualEventLoop;
+import io.github.atomixspring.testing.VirtualProcess;
+import io.github.atomixspring.testing.VirtualTime;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.awaitility.Awaitility.await;
 
 /**
- * Tests for {@link SessionClient} step by step: nothing happens but what a test says.
+ * Tests for {@link SessionClient} with the real gateway and state, in virtual time.
  */
 class SessionClientTests {
 
@@ -67,19 +77,25 @@ class SessionClientTests {
 
 	private static final PrimitiveId X = PrimitiveId.of(PrimitiveType.LONG, "x");
 
-	private final FakeGateway gateway = new FakeGateway();
+	private final VirtualTime time = new VirtualTime(1);
 
-	private final ManualTimer timer = new ManualTimer();
+	// Its clock overflows after five seconds, as a real one may.
+	private final VirtualProcess process = this.time.newProcess("n1",
+			new VirtualProcess.Clock(Long.MAX_VALUE - Duration.ofSeconds(5).toNanos(), 0, 0));
+
+	private final VirtualMember member = new VirtualMember(this.time, Duration.ZERO).lead();
+
+	private final MemoryConnector network = new MemoryConnector(this.time.newProcess("network"), this.member.gateway());
 
 	private final List<String> log = new ArrayList<>();
 
 	private SessionClient session = session(null);
 
 	private SessionClient session(@Nullable LocalReader reader) {
-		SessionConfig config = SessionConfigs.withCloseTimeout(SessionConfig.of("test", "n1", this.timer)
+		SessionConfig config = SessionConfigs.withCloseTimeout(SessionConfig.of("test", "n1", this.process)
 			.withTimeout(TIMEOUT)
 			.withOperationTimeout(Duration.ofSeconds(15)), Duration.ZERO);
-		SessionClient created = new SessionClient(SessionConfigs.withByteLimits(config, 20_000, 10_000), this.gateway,
+		SessionClient created = new SessionClient(SessionConfigs.withByteLimits(config, 20_000, 10_000), this.network,
 				reader);
 		created.subscribe(X, new EventHandler() {
 
@@ -100,16 +116,49 @@ class SessionClientTests {
 
 	private void connect() {
 		this.session.start();
-		this.gateway.settle();
+		settle();
 		assertThat(this.session.state()).isEqualTo(SessionState.CONNECTED);
 	}
 
+	private void connectAndListen() {
+		connect();
+		listen();
+	}
+
+	private void listen() {
+		this.session.submit(new Command.Listen(X));
+		settle();
+	}
+
+	private void settle() {
+		this.time.runDueTasks();
+	}
+
 	private void pass(Duration duration) {
-		long steps = Math.max(1, duration.toMillis() / 10);
-		for (long i = 0; i < steps; i++) {
-			this.timer.advance(duration.dividedBy(steps));
-			this.gateway.settle();
-		}
+		this.time.runFor(duration);
+	}
+
+	/**
+	 * Stops the timers of the session until a test thaws them. Frames still arrive.
+	 */
+	private void freezeTimers() {
+		this.process.freeze(Duration.ofDays(1));
+	}
+
+	private void addFromAnotherNode(String token) {
+		TestLink other = TestLink.open(this.member, token);
+		other.submit(1, new LongMessages.Add(X, 1));
+		other.result(1);
+		settle();
+	}
+
+	private long number() {
+		return ((Result.Number) this.member.read(new LongMessages.Get(X))).value();
+	}
+
+	private CompletableFuture<LocalReader.Answer> readLocally(long events, Query query) {
+		return CompletableFuture
+			.completedFuture(new LocalReader.Answer(this.member.appliedIndex(), events, this.member.read(query)));
 	}
 
 	private CompletableFuture<Result> add(long delta) {
@@ -136,10 +185,10 @@ class SessionClientTests {
 		this.session.start();
 		assertThat(this.session.isLive()).isFalse();
 		assertThat(this.session.id()).isZero();
-		this.gateway.settle();
+		settle();
 		assertThat(this.session.isLive()).isTrue();
-		assertThat(this.session.id()).isEqualTo(101);
-		assertThat(this.log).containsExactly("101 CONNECTED");
+		assertThat(this.session.id()).isEqualTo(1);
+		assertThat(this.log).containsExactly("1 CONNECTED");
 	}
 
 	@Test
@@ -152,16 +201,16 @@ class SessionClientTests {
 		this.session.start();
 		CompletableFuture<Result> future = add(1);
 		assertThat(future).isNotDone();
-		this.gateway.settle();
+		settle();
 		assertThat(future).isCompletedWithValue(new LongMessages.Updated(true, 0, 1));
 	}
 
 	@Test
 	void operationsFailSoonOnceTheClusterIsAwayForLong() {
 		connect();
-		this.gateway.setDown(true);
-		this.gateway.breakLinks();
-		this.gateway.settle();
+		this.network.setDown(true);
+		this.network.cut();
+		settle();
 		CompletableFuture<Result> first = add(1);
 		pass(Duration.ofSeconds(7));
 		CompletableFuture<Result> second = add(1);
@@ -179,7 +228,7 @@ class SessionClientTests {
 		assertThat(failure(third)).isInstanceOf(UnavailableException.class)
 			.hasMessageContaining("for more than 7500 ms");
 		assertThat(failure(query)).isInstanceOf(UnavailableException.class);
-		this.gateway.setDown(false);
+		this.network.setDown(false);
 		pass(Duration.ofSeconds(5));
 		assertThat(this.session.state()).isEqualTo(SessionState.CONNECTED);
 		assertThat(add(1)).isNotDone();
@@ -195,8 +244,8 @@ class SessionClientTests {
 		add(1);
 		this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);
 		this.session.newWait(X, Objects::isNull).complete(null);
-		this.gateway.settle();
-		this.gateway.setApplyCommands(false);
+		settle();
+		this.network.drop(ClientFrame.Submit.class);
 		add(1);
 		registration.close();
 		add(1);
@@ -213,27 +262,33 @@ class SessionClientTests {
 		Command renewed = new LongMessages.Add(X, 2);
 		this.session.submit(former, renewed);
 		this.session.submit(former, null);
-		this.gateway.settle();
+		settle();
 		assertThat(this.session.keyRenewalVersion()).isZero();
-		this.gateway.setRenewal(7);
+		for (int level = FeatureLevel.BASE + 1; level <= FeatureLevel.RENEWAL; level++) {
+			this.member.gateway().append(new LogEntry.Raise(level), 0, ReplicatedState::level);
+			settle();
+		}
 		pass(TIMEOUT);
-		assertThat(this.session.keyRenewalVersion()).isEqualTo(7);
+		assertThat(this.session.keyRenewalVersion()).isPositive().isEqualTo(this.member.keyRenewalVersion());
 		this.session.submit(former, renewed);
-		this.gateway.settle();
+		settle();
 		byte[] first = MessageCodec.COMMAND.encode(former);
 		byte[] second = MessageCodec.COMMAND.encode(renewed);
-		assertThat(this.gateway.received(ClientFrame.Submit.class)).flatExtracting(ClientFrame.Submit::commands)
+		assertThat(this.network.sent(ClientFrame.Submit.class)).flatExtracting(ClientFrame.Submit::commands)
 			.usingRecursiveFieldByFieldElementComparator()
 			.containsExactly(new Sequenced(1, first, second), new Sequenced(2, first), new Sequenced(3, second));
 	}
 
 	@Test
 	void eventsComeBeforeTheResultThatRevealsThem() {
-		connect();
+		connectAndListen();
 		this.log.clear();
+		this.member.commitLatency(Duration.ofMillis(1));
 		add(1);
+		// Two entries are in flight at once.
+		settle();
 		add(2);
-		this.gateway.settle();
+		pass(Duration.ofMillis(1));
 		assertThat(this.log).containsExactly("event 1", "done 1", "event 3", "done 2");
 	}
 
@@ -243,116 +298,127 @@ class SessionClientTests {
 		for (int i = 0; i < 10; i++) {
 			add(1);
 		}
-		this.gateway.settle();
-		assertThat(this.gateway.received(ClientFrame.Submit.class)).extracting((submit) -> submit.commands().size())
+		settle();
+		assertThat(this.network.sent(ClientFrame.Submit.class)).extracting((submit) -> submit.commands().size())
 			.containsExactly(1, 1, 8);
 	}
 
 	@Test
 	void answersAndEventsAreAcknowledged() {
-		connect();
+		connectAndListen();
 		add(1);
-		this.gateway.settle();
+		settle();
 		add(1);
-		this.gateway.settle();
-		ClientFrame.Submit last = this.gateway.received(ClientFrame.Submit.class).get(1);
-		assertThat(last.acknowledged()).isEqualTo(1);
+		settle();
+		ClientFrame.Submit last = this.network.sent(ClientFrame.Submit.class).get(2);
+		assertThat(last.acknowledged()).isEqualTo(2);
 		assertThat(last.eventsSeen()).isEqualTo(1);
 	}
 
 	@Test
 	void suspendedBeforeTheClusterCanExpireTheSessionAndConnectedAgain() {
 		connect();
-		this.gateway.setAnswerKeepAlives(false);
+		this.network.drop(ClientFrame.KeepAlive.class);
 		pass(Duration.ofMillis(8900));
 		assertThat(this.session.state()).isEqualTo(SessionState.CONNECTED);
 		pass(Duration.ofMillis(200));
 		assertThat(this.session.state()).isEqualTo(SessionState.SUSPENDED);
 		assertThat(this.session.isLive()).isFalse();
-		this.gateway.setAnswerKeepAlives(true);
+		this.network.dropNothing();
 		pass(Duration.ofSeconds(6));
 		assertThat(this.session.isLive()).isTrue();
-		assertThat(this.log).containsExactly("101 CONNECTED", "101 SUSPENDED", "101 CONNECTED");
+		assertThat(this.log).containsExactly("1 CONNECTED", "1 SUSPENDED", "1 CONNECTED");
 	}
 
 	@Test
 	void staysConnectedWhileKeepAlivesAreAnswered() {
 		connect();
 		pass(Duration.ofMinutes(1));
-		assertThat(this.log).containsExactly("101 CONNECTED");
-		assertThat(this.gateway.received(ClientFrame.KeepAlive.class)).hasSize(24);
-		assertThat(this.gateway.connections()).isEqualTo(1);
+		assertThat(this.log).containsExactly("1 CONNECTED");
+		assertThat(this.network.sent(ClientFrame.KeepAlive.class)).hasSize(24);
+		assertThat(this.network.connections()).isEqualTo(1);
 	}
 
 	@Test
 	void tellsItsConnectorOfTheMembers() {
-		this.gateway.setAddresses(List.of("a:1"));
+		this.member.members(List.of("a:1"));
 		connect();
-		this.gateway.setAddresses(null);
 		pass(Duration.ofSeconds(10));
-		assertThat(this.gateway.members().get(0)).containsExactly("a:1");
-		int told = this.gateway.members().size();
-		this.gateway.setAddresses(List.of("b:1"));
+		assertThat(this.network.members().get(0)).containsExactly("a:1");
+		int told = this.network.members().size();
+		this.member.members(List.of("b:1"));
 		pass(Duration.ofSeconds(10));
-		assertThat(this.gateway.members().subList(told, this.gateway.members().size())).isNotEmpty()
+		assertThat(this.network.members().subList(told, this.network.members().size())).isNotEmpty()
 			.allMatch(List.of("b:1")::equals);
 	}
 
 	@Test
 	void isNotLiveByTheClockAloneAfterAFreeze() {
 		connect();
-		this.timer.advance(Duration.ofMillis(2500));
-		this.timer.freeze(Duration.ofSeconds(7));
+		this.network.hold();
+		pass(Duration.ofMillis(2500));
+		freezeTimers();
+		pass(Duration.ofSeconds(7));
 		assertThat(this.session.isLive()).isFalse();
 		assertThat(this.session.state()).isEqualTo(SessionState.SUSPENDED);
-		assertThat(this.log).containsExactly("101 CONNECTED");
-		this.timer.freeze(Duration.ofSeconds(60));
+		assertThat(this.log).containsExactly("1 CONNECTED");
+		pass(Duration.ofSeconds(60));
 		// The answer to the keep-alive from before the freeze proves nothing now.
-		this.gateway.settle();
+		this.network.release();
+		pass(Duration.ofMillis(100));
+		assertThat(this.log).as("the answer has come").endsWith("1 SUSPENDED");
 		assertThat(this.session.isLive()).isFalse();
+		this.process.thaw();
 		pass(Duration.ofSeconds(3));
 		assertThat(this.session.isLive()).isTrue();
-		assertThat(this.log).containsExactly("101 CONNECTED", "101 SUSPENDED", "101 CONNECTED");
+		assertThat(this.log).containsExactly("1 CONNECTED", "1 SUSPENDED", "1 CONNECTED");
 	}
 
 	@Test
 	void isNotLiveAfterTheMachineWasSuspended() {
-		connect();
+		connectAndListen();
+		this.network.hold();
 		CompletableFuture<Result> future = add(1);
-		this.timer.suspend(Duration.ofSeconds(15));
+		this.process.suspend(Duration.ofSeconds(15));
+		pass(Duration.ofSeconds(15));
 		assertThat(this.session.isLive()).isFalse();
 		assertThat(this.session.state()).isEqualTo(SessionState.SUSPENDED);
+		this.network.release();
 		pass(Duration.ofSeconds(3));
 		assertThat(this.session.isLive()).isTrue();
 		assertThat(future).isCompletedWithValue(new LongMessages.Updated(true, 0, 1));
-		assertThat(this.log).containsExactly("101 CONNECTED", "event 1", "done 1", "101 SUSPENDED", "101 CONNECTED");
+		assertThat(this.log).containsExactly("1 CONNECTED", "event 1", "done 1", "1 SUSPENDED", "1 CONNECTED");
 	}
 
 	@Test
 	void lapseIsAnnouncedEvenIfAnAnswerComesBeforeTheTimer() {
 		connect();
-		this.timer.freeze(Duration.ofMillis(8990));
-		this.timer.advance(Duration.ZERO);
-		this.timer.freeze(Duration.ofMillis(20));
-		this.gateway.settle();
-		assertThat(this.log).containsExactly("101 CONNECTED", "101 SUSPENDED", "101 CONNECTED");
+		this.network.hold();
+		pass(Duration.ofMillis(2500));
+		freezeTimers();
+		pass(Duration.ofMillis(6510));
+		this.network.release();
+		pass(Duration.ofMillis(100));
+		assertThat(this.log).containsExactly("1 CONNECTED", "1 SUSPENDED", "1 CONNECTED");
 	}
 
 	@Test
 	void slowOpenDoesNotMakeALiveSession() {
 		this.session.start();
-		this.gateway.setSilent(true);
-		this.timer.freeze(Duration.ZERO);
-		this.gateway.setSilent(false);
-		this.gateway.setAnswerKeepAlives(false);
-		// Welcome is handled, the request to open is under way for very long.
-		this.gateway.settleOne();
-		this.timer.freeze(Duration.ofSeconds(20));
+		// The hello is under way, and the request to open will be for very long.
+		this.network.hold();
+		settle();
+		freezeTimers();
+		pass(Duration.ofSeconds(20));
 		CompletableFuture<Result> future = add(1);
-		this.gateway.settle();
+		this.network.drop(ClientFrame.KeepAlive.class);
+		this.network.release();
+		settle();
+		assertThat(this.member.sessions()).hasSize(1);
 		assertThat(this.session.isLive()).isFalse();
 		assertThat(future).isNotDone();
-		this.gateway.setAnswerKeepAlives(true);
+		this.network.dropNothing();
+		this.process.thaw();
 		pass(Duration.ofSeconds(6));
 		assertThat(this.session.isLive()).isTrue();
 		assertThat(future).isCompleted();
@@ -360,47 +426,50 @@ class SessionClientTests {
 
 	@Test
 	void expiryEndsWhatWasSentAndKeepsWhatWasNot() {
-		connect();
-		this.gateway.expireAll(false);
+		connectAndListen();
+		this.member.endSessions();
 		CompletableFuture<Result> first = add(1);
 		CompletableFuture<Result> second = add(1);
 		CompletableFuture<Result> third = add(1);
-		this.gateway.expireAll(true);
 		pass(Duration.ofSeconds(3));
 		assertThat(failure(first)).isInstanceOfSatisfying(UnknownOutcomeException.class,
-				(ex) -> assertThat(ex.operation()).isEqualTo("101/1"));
+				(ex) -> assertThat(ex.operation()).isEqualTo("1/2"));
 		assertThat(failure(second)).isInstanceOf(UnknownOutcomeException.class);
 		assertThat(third).isCompletedWithValue(new LongMessages.Updated(true, 0, 1));
-		assertThat(this.log).containsExactly("101 CONNECTED", "101 EXPIRED", "UnknownOutcomeException",
-				"UnknownOutcomeException", "102 CONNECTED", "event 1", "done 1");
-		assertThat(this.session.id()).isEqualTo(102);
+		assertThat(this.log).containsExactly("1 CONNECTED", "1 EXPIRED", "UnknownOutcomeException",
+				"UnknownOutcomeException", "2 CONNECTED", "done 1");
+		assertThat(this.session.id()).isEqualTo(2);
+		listen();
+		add(1);
+		settle();
+		assertThat(this.log).endsWith("event 2", "done 1");
 	}
 
 	@Test
 	void linkLossResendsAndResumes() {
-		connect();
+		connectAndListen();
 		add(1);
-		this.gateway.settle();
-		this.gateway.breakLinks();
+		settle();
+		this.network.cut();
 		CompletableFuture<Result> future = add(1);
-		this.gateway.settle();
+		settle();
 		assertThat(future).isCompleted();
-		assertThat(this.gateway.applications()).isEqualTo(2);
-		assertThat(this.gateway.received(ClientFrame.Resume.class))
-			.containsExactly(new ClientFrame.Resume(101, 1, Revision.LATEST));
-		assertThat(this.log).containsOnlyOnce("101 CONNECTED");
+		assertThat(number()).isEqualTo(2);
+		assertThat(this.network.sent(ClientFrame.Resume.class))
+			.containsExactly(new ClientFrame.Resume(1, 1, Revision.LATEST));
+		assertThat(this.log).containsOnlyOnce("1 CONNECTED");
 	}
 
 	@Test
 	void queuedCommandThatTimesOutDidNotHappen() {
-		this.gateway.setDown(true);
+		this.network.setDown(true);
 		this.session.start();
 		CompletableFuture<Result> late = add(1);
 		pass(Duration.ofMillis(15_010));
 		assertThat(failure(late)).isInstanceOf(UnavailableException.class)
 			.hasMessageContaining("for more than 15000 ms")
 			.hasMessageContaining("connection refused");
-		this.gateway.setDown(false);
+		this.network.setDown(false);
 		CompletableFuture<Result> next = add(1);
 		pass(Duration.ofMillis(900));
 		assertThat(next).isCompletedWithValue(new LongMessages.Updated(true, 0, 1));
@@ -409,13 +478,13 @@ class SessionClientTests {
 	@Test
 	void sentCommandThatTimesOutHasAnUnknownOutcomeAndIsAppliedOnce() {
 		connect();
-		this.gateway.setApplyCommands(false);
+		this.network.drop(ClientFrame.Submit.class);
 		CompletableFuture<Result> late = add(1);
 		CompletableFuture<Result> read = this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);
 		pass(Duration.ofMillis(15_010));
-		assertThat(failure(late)).isInstanceOf(UnknownOutcomeException.class).hasMessageContaining("101/1");
+		assertThat(failure(late)).isInstanceOf(UnknownOutcomeException.class).hasMessageContaining("1/1");
 		assertThat(failure(read)).isInstanceOf(UnavailableException.class);
-		this.gateway.setApplyCommands(true);
+		this.network.dropNothing();
 		CompletableFuture<Result> next = add(1);
 		pass(Duration.ofSeconds(10));
 		assertThat(next).isCompletedWithValue(new LongMessages.Updated(true, 1, 2));
@@ -424,59 +493,55 @@ class SessionClientTests {
 	@Test
 	void lostCommandsAreSentAgainAlthoughTheLinkStays() {
 		connect();
-		this.gateway.setApplyCommands(false);
+		this.network.drop(ClientFrame.Submit.class);
 		CompletableFuture<Result> future = add(1);
-		this.gateway.settle();
-		this.gateway.setApplyCommands(true);
+		settle();
+		this.network.dropNothing();
 		pass(Duration.ofSeconds(6));
 		assertThat(future).isCompletedWithValue(new LongMessages.Updated(true, 0, 1));
-		assertThat(this.gateway.connections()).isEqualTo(2);
+		assertThat(this.network.connections()).isEqualTo(2);
 	}
 
 	@Test
 	void answersOfASlowClusterCountAlthoughTheyComeLate() {
-		connect();
-		slowDown(Duration.ofSeconds(6));
+		connectAndListen();
+		this.network.delayLog(Duration.ofSeconds(6));
 		CompletableFuture<Result> future = add(1);
 		pass(Duration.ofMinutes(1));
 		assertThat(future).isCompletedWithValue(new LongMessages.Updated(true, 0, 1));
-		assertThat(this.gateway.connections()).isEqualTo(1);
-		assertThat(this.log).containsExactly("101 CONNECTED", "event 1", "done 1");
+		assertThat(this.network.connections()).isEqualTo(1);
+		assertThat(this.log).containsExactly("1 CONNECTED", "event 1", "done 1");
 	}
 
 	@Test
 	void sessionComesBackOnANewLinkOfASlowCluster() {
 		connect();
-		slowDown(Duration.ofSeconds(6));
-		this.gateway.breakLinks();
+		this.network.delayLog(Duration.ofSeconds(6));
+		this.network.cut();
 		pass(Duration.ofMinutes(1));
-		assertThat(this.gateway.connections()).isEqualTo(2);
+		assertThat(this.network.connections()).isEqualTo(2);
 		assertThat(this.session.isLive()).isTrue();
-	}
-
-	private void slowDown(Duration latency) {
-		this.gateway.setCommits((task) -> this.timer.schedule(latency.toNanos(), task));
 	}
 
 	@Test
 	void silentLeaderIsLeft() {
 		connect();
-		this.gateway.setSilent(true);
+		this.network.dropAll();
 		pass(Duration.ofMillis(7450));
-		assertThat(this.gateway.connections()).isEqualTo(1);
-		this.gateway.setSilent(false);
+		assertThat(this.network.connections()).isEqualTo(1);
+		this.network.dropNothing();
 		pass(Duration.ofSeconds(5));
-		assertThat(this.gateway.connections()).isEqualTo(2);
+		assertThat(this.network.connections()).isEqualTo(2);
 		assertThat(this.session.isLive()).isTrue();
-		assertThat(this.log).containsExactly("101 CONNECTED");
+		assertThat(this.log).containsExactly("1 CONNECTED");
 	}
 
 	@Test
 	void silentMemberIsLeftSoon() {
-		this.gateway.setSilent(true);
+		this.network.dropAll();
 		this.session.start();
 		pass(Duration.ofMillis(2100));
-		assertThat(this.gateway.connections()).isEqualTo(2);
+		assertThat(this.network.connections()).isEqualTo(2);
 	}
 
 	@Test
@@ -484,97 +549,93 @@ class SessionClientTests {
 		connect();
 		this.log.clear();
 		ServerFrame.Applied first = applied(1, 2);
-		this.gateway.sendToAll(first);
-		this.gateway.sendToAll(first);
-		this.gateway.sendToAll(applied(2, 3));
-		this.gateway.settle();
+		this.network.inject(first);
+		this.network.inject(first);
+		this.network.inject(applied(2, 3));
+		settle();
 		assertThat(this.log).containsExactly("event 1", "event 2", "event 3");
 	}
 
 	@Test
 	void gapInTheEventsIsFilledByANewLink() {
-		connect();
-		this.gateway.setSilent(true);
-		this.gateway.emitToAll(changed(1));
-		this.gateway.settle();
+		connectAndListen();
+		addFromAnotherNode("a");
 		this.log.clear();
-		this.gateway.setSilent(false);
-		this.gateway.sendToAll(applied(5, 5));
-		this.gateway.settle();
+		this.network.inject(applied(5, 5));
 		pass(Duration.ofMillis(100));
-		this.gateway.emitToAll(changed(2));
-		this.gateway.settle();
+		addFromAnotherNode("b");
 		assertThat(this.log).containsExactly("event 2");
-		assertThat(this.gateway.received(ClientFrame.Resume.class))
-			.containsExactly(new ClientFrame.Resume(101, 1, Revision.LATEST));
+		assertThat(this.network.sent(ClientFrame.Resume.class))
+			.containsExactly(new ClientFrame.Resume(1, 1, Revision.LATEST));
 	}
 
 	@Test
 	void lossOfTheLastEventIsNoticedWithTheNextKeepAlive() {
 		connect();
-		this.gateway.sendToAll(new ServerFrame.Alive(1, null, 0, 0, 1, false));
+		this.network.inject(new ServerFrame.Alive(1, null, 0, 0, 1, false));
 		pass(Duration.ofMillis(100));
-		assertThat(this.gateway.received(ClientFrame.Resume.class)).extracting(ClientFrame.Resume::eventsSeen)
+		assertThat(this.network.sent(ClientFrame.Resume.class)).extracting(ClientFrame.Resume::eventsSeen)
 			.containsExactly(0L);
 	}
 
 	@Test
 	void keepAlivesThatOvertakeCommandsDoNotMakeThemCountAsLost() {
 		connect();
-		this.gateway.setApplyCommands(false);
-		this.gateway.setAnswerKeepAlives(false);
+		this.network.dropAll();
 		add(1);
 		for (int i = 0; i < 4; i++) {
 			pass(TIMEOUT.dividedBy(4));
-			List<ClientFrame.KeepAlive> sent = this.gateway.received(ClientFrame.KeepAlive.class);
-			this.gateway.sendToAll(new ServerFrame.Alive(sent.get(sent.size() - 1).number(), null, 0, 0).overtaking());
-			this.gateway.settle();
+			List<ClientFrame.KeepAlive> sent = this.network.sent(ClientFrame.KeepAlive.class);
+			this.network.inject(new ServerFrame.Alive(sent.get(sent.size() - 1).number(), null, 0, 0).overtaking());
+			settle();
 		}
 		assertThat(this.session.isLive()).isTrue();
-		assertThat(this.gateway.connections()).isEqualTo(1);
+		assertThat(this.network.connections()).isEqualTo(1);
 	}
 
 	@Test
 	void commandsThatTheLeaderHasDroppedAreSentAgainOnTheSameLink() {
 		connect();
 		add(1);
-		this.gateway.settle();
-		this.gateway.setApplyCommands(false);
+		settle();
+		this.network.drop(ClientFrame.Submit.class);
 		add(2);
 		add(3);
 		add(4);
-		this.gateway.settle();
-		this.gateway.setApplyCommands(true);
-		this.gateway.sendToAll(new ServerFrame.Resend(2));
-		this.gateway.settle();
+		settle();
+		this.network.dropNothing();
+		this.network.inject(new ServerFrame.Resend(2));
+		settle();
 		assertThat(this.log).filteredOn((line) -> line.startsWith("done"))
 			.containsExactly("done 1", "done 2", "done 3", "done 4");
-		assertThat(this.gateway.number(X)).isEqualTo(10);
-		assertThat(this.gateway.connections()).isEqualTo(1);
+		assertThat(number()).isEqualTo(10);
+		assertThat(this.network.connections()).isEqualTo(1);
 	}
 
 	@Test
 	void manyEventsAreAcknowledgedBeforeTheNextRegularKeepAlive() {
 		connect();
 		for (int i = 0; i < 3; i++) {
-			this.gateway.emitToAll(new Event.EntryChanged(X, 0, new byte[0], null, new byte[600_000], i));
-			this.gateway.settle();
+			this.network.inject(event(i + 1, new Event.EntryChanged(X, 0, new byte[0], null, new byte[600_000], i)));
+			settle();
 		}
-		assertThat(this.gateway.received(ClientFrame.KeepAlive.class)).extracting(ClientFrame.KeepAlive::eventsSeen)
+		assertThat(this.network.sent(ClientFrame.KeepAlive.class)).extracting(ClientFrame.KeepAlive::eventsSeen)
 			.containsExactly(2L);
 	}
 
 	@Test
 	void queriesBeyondTheWindowLeaveWhenOthersAreAnswered() {
-		this.session = new SessionClient(SessionConfig.of("test", "n1", this.timer), this.gateway, null);
+		this.session = new SessionClient(SessionConfig.of("test", "n1", this.process), this.network, null);
 		connect();
+		this.network.dropAll();
 		List<CompletableFuture<Result>> answers = new ArrayList<>();
 		for (int i = 0; i < 5000; i++) {
 			answers.add(this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE));
 		}
-		this.gateway.sendToAll(new ServerFrame.Busy("full"));
-		this.gateway.settle();
-		assertThat(this.gateway.received(ClientFrame.Ask.class)).hasSizeLessThan(4000);
+		this.network.inject(new ServerFrame.Busy("full"));
+		settle();
+		assertThat(this.network.sent(ClientFrame.Ask.class)).hasSizeLessThan(4000);
+		this.network.dropNothing();
 		pass(Duration.ofSeconds(2));
 		assertThat(answers).allMatch((answer) -> answer.isDone() && !answer.isCompletedExceptionally());
 	}
@@ -595,8 +656,8 @@ class SessionClientTests {
 			}
 
 		});
-		this.gateway.emitToAll(new Event.Resync());
-		this.gateway.settle();
+		this.network.inject(event(1, new Event.Resync()));
+		settle();
 		assertThat(this.log).containsExactlyInAnyOrder("Resync", "other Resync[]");
 	}
 
@@ -616,16 +677,16 @@ class SessionClientTests {
 			}
 
 		});
-		connect();
+		connectAndListen();
 		CompletableFuture<Result> future = add(1);
-		this.gateway.settle();
+		settle();
 		assertThat(future).isCompleted();
-		assertThat(this.log).containsExactly("101 CONNECTED", "event 1", "done 1");
+		assertThat(this.log).containsExactly("1 CONNECTED", "event 1", "done 1");
 	}
 
 	@Test
 	void closedSubscriptionGetsNothing() {
-		connect();
+		connectAndListen();
 		List<Event> events = new ArrayList<>();
 		try (var registration = this.session.subscribe(X, new EventHandler() {
 
@@ -640,22 +701,28 @@ class SessionClientTests {
 
 		})) {
 			add(1);
-			this.gateway.settle();
+			settle();
 		}
 		add(1);
-		this.gateway.settle();
+		settle();
 		assertThat(events).hasSize(1);
 	}
 
 	@Test
 	void refusalsAreExceptionsOfTheirOwn() {
 		connect();
+		this.network.dropAll();
 		CompletableFuture<Result> rejected = this.session.submit(new ElectionMessages.Anoint(X, "a"));
 		CompletableFuture<Result> present = this.session.submit(new ElectionMessages.Campaign(X, "a"));
 		CompletableFuture<Result> mismatch = this.session.submit(new Command.Create(X, List.of()));
 		CompletableFuture<Result> limit = this.session.submit(new MapMessages.Clear(X));
 		CompletableFuture<Result> query = this.session.query(new Query.ListSessions(), ReadConsistency.LINEARIZABLE);
-		this.gateway.settle();
+		refuse(1, ErrorCode.ILLEGAL.failure("no"));
+		refuse(2, ErrorCode.CANDIDATE_EXISTS.failure("it is there"));
+		refuse(3, ErrorCode.CONFIGURATION.failure("another one"));
+		refuse(4, ErrorCode.LIMIT.failure("too much"));
+		this.network.inject(new ServerFrame.Answer(1, 3000, ErrorCode.ILLEGAL.failure("no number")));
+		settle();
 		assertThat(failure(rejected)).isInstanceOf(CommandRejectedException.class).hasMessage("no");
 		assertThat(failure(present)).isInstanceOfSatisfying(CommandRejectedException.class,
 				(ex) -> assertThat(ex.code()).isEqualTo(ErrorCode.CANDIDATE_EXISTS.code()));
@@ -667,10 +734,11 @@ class SessionClientTests {
 	@Test
 	void commandOfAnUnknownSessionExpiresIt() {
 		connect();
+		this.network.dropAll();
 		CompletableFuture<Result> future = this.session.submit(new Command.Destroy(X));
-		this.gateway.settle();
+		refuse(1, ErrorCode.NO_SESSION.failure("who are you"));
 		assertThat(failure(future)).isInstanceOf(UnknownOutcomeException.class);
-		assertThat(this.log).startsWith("101 CONNECTED", "101 EXPIRED");
+		assertThat(this.log).startsWith("1 CONNECTED", "1 EXPIRED");
 	}
 
 	@Test
@@ -682,68 +750,68 @@ class SessionClientTests {
 		this.session.submit(new ElectionMessages.Campaign(X, "x".repeat(9_900)));
 		assertThat(failure(this.session.submit(new ElectionMessages.Campaign(X, "x".repeat(500)))))
 			.isInstanceOf(LimitExceededException.class);
-		this.gateway.settle();
+		settle();
 		CompletableFuture<Result> next = add(1);
-		this.gateway.settle();
+		settle();
 		assertThat(next).isCompleted();
 	}
 
 	@Test
 	void redirectIsFollowedAtOnce() {
-		this.gateway.refuseNext(new ServerFrame.Redirect("127.0.0.1:5001"));
+		this.network.refuseNext(new ServerFrame.Redirect("127.0.0.1:5001"));
 		connect();
-		assertThat(this.gateway.redirects()).containsExactly("127.0.0.1:5001");
-		assertThat(this.gateway.connections()).isEqualTo(2);
+		assertThat(this.network.redirects()).containsExactly("127.0.0.1:5001");
+		assertThat(this.network.connections()).isEqualTo(2);
 	}
 
 	@Test
 	void onlyTheLossOfALinkThatServedIsToldToTheConnector() {
-		this.gateway.setDown(true);
+		this.network.setDown(true);
 		this.session.start();
 		pass(Duration.ofSeconds(2));
-		assertThat(this.gateway.connections()).isGreaterThan(2);
-		assertThat(this.gateway.losses()).isZero();
-		this.gateway.setDown(false);
+		assertThat(this.network.connections()).isGreaterThan(2);
+		assertThat(this.network.losses()).isZero();
+		this.network.setDown(false);
 		pass(Duration.ofSeconds(2));
 		add(1);
 		pass(Duration.ofSeconds(1));
 		assertThat(this.session.isLive()).isTrue();
-		assertThat(this.gateway.losses()).isZero();
-		this.gateway.setDown(true);
-		this.gateway.breakLinks();
+		assertThat(this.network.losses()).isZero();
+		this.network.setDown(true);
+		this.network.cut();
 		pass(Duration.ofSeconds(2));
-		assertThat(this.gateway.losses()).isEqualTo(1);
+		assertThat(this.network.losses()).isEqualTo(1);
 	}
 
 	@Test
 	void leaderlessMembersAreAskedAgainSoonButNotAtOnce() {
 		for (int i = 0; i < 5; i++) {
-			this.gateway.refuseNext(new ServerFrame.Redirect(null));
+			this.network.refuseNext(new ServerFrame.Redirect(null));
 		}
 		this.session.start();
-		this.gateway.settle();
-		assertThat(this.gateway.connections()).isEqualTo(1);
+		settle();
+		assertThat(this.network.connections()).isEqualTo(1);
 		pass(Duration.ofSeconds(1));
 		assertThat(this.session.isLive()).isTrue();
-		assertThat(this.gateway.connections()).isEqualTo(6);
+		assertThat(this.network.connections()).isEqualTo(6);
 	}
 
 	@Test
 	void membersThatPointAtEachOtherAreNotAskedInALoop() {
 		for (int i = 0; i < 1000; i++) {
-			this.gateway.refuseNext(new ServerFrame.Redirect("127.0.0.1:5001"));
+			this.network.refuseNext(new ServerFrame.Redirect("127.0.0.1:5001"));
 		}
 		this.session.start();
-		this.gateway.settle();
+		settle();
 		pass(Duration.ofSeconds(10));
 		// 30 while an election is likely, and then at most two a second.
-		assertThat(this.gateway.connections()).isBetween(8, 46);
+		assertThat(this.network.connections()).isBetween(8, 46);
 	}
 
 	@Test
 	void refusalIsPartOfTheTimeout() {
 		for (int i = 0; i < 1000; i++) {
-			this.gateway.refuseNext(new ServerFrame.Rejected("wrong cluster"));
+			this.network.refuseNext(new ServerFrame.Rejected("wrong cluster"));
 		}
 		this.session.start();
 		CompletableFuture<Result> future = add(1);
@@ -755,31 +823,33 @@ class SessionClientTests {
 	void sessionThatNobodyAcceptsExpires() {
 		connect();
 		for (int i = 0; i < 1000; i++) {
-			this.gateway.refuseNext(new ServerFrame.Rejected("wrong cluster"));
+			this.network.refuseNext(new ServerFrame.Rejected("wrong cluster"));
 		}
-		this.gateway.breakLinks();
+		this.network.cut();
 		pass(Duration.ofSeconds(25));
-		assertThat(this.log).containsExactly("101 CONNECTED", "101 SUSPENDED", "101 EXPIRED");
+		assertThat(this.log).containsExactly("1 CONNECTED", "1 SUSPENDED", "1 EXPIRED");
 		assertThat(this.session.id()).isZero();
 	}
 
-	@Test
-	void otherClusterIsNeverJoined() {
+	// A member that has no id yet does not check the hello, so the session has to refuse.
+	@ParameterizedTest
+	@ValueSource(strings = { "another-id", "" })
+	void otherClusterIsNeverJoined(String clusterId) {
 		connect();
-		this.gateway.setClusterId("00000000-0000-0000-0000-000000000000");
-		this.gateway.expireAll(true);
+		this.member.clusterId(clusterId);
+		this.member.endSessions();
 		pass(Duration.ofSeconds(5));
 		assertThat(this.session.isLive()).isFalse();
-		assertThat(this.gateway.received(ClientFrame.Open.class)).hasSize(1);
+		assertThat(this.network.sent(ClientFrame.Open.class)).hasSize(1);
 	}
 
 	@Test
 	void busyLeaderIsLeftAlone() {
-		this.gateway.refuseNext(new ServerFrame.Busy("too much"));
+		this.network.refuseNext(new ServerFrame.Busy("too much"));
 		this.session.start();
-		this.gateway.settle();
+		settle();
 		pass(Duration.ofMillis(400));
-		assertThat(this.gateway.connections()).isEqualTo(1);
+		assertThat(this.network.connections()).isEqualTo(1);
 		pass(Duration.ofMillis(700));
 		assertThat(this.session.isLive()).isTrue();
 	}
@@ -787,15 +857,14 @@ class SessionClientTests {
 	@Test
 	void openIsRepeatedWithTheSameToken() {
 		this.session.start();
-		this.gateway.settleOne();
-		this.gateway.setSilent(true);
+		this.network.dropAll();
 		pass(Duration.ofSeconds(4));
-		this.gateway.setSilent(false);
+		this.network.dropNothing();
 		pass(Duration.ofSeconds(2));
 		assertThat(this.session.isLive()).isTrue();
-		List<ClientFrame.Open> opens = this.gateway.received(ClientFrame.Open.class);
+		List<ClientFrame.Open> opens = this.network.sent(ClientFrame.Open.class);
 		assertThat(opens).hasSize(2).extracting(ClientFrame.Open::token).containsOnly(opens.get(0).token());
-		assertThat(this.gateway.sessionCount()).isEqualTo(1);
+		assertThat(this.member.sessions()).hasSize(1);
 	}
 
 	@Test
@@ -805,37 +874,37 @@ class SessionClientTests {
 			add(1);
 		}
 		CompletableFuture<Result> read = this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);
-		this.gateway.settle();
+		settle();
 		assertThat(read).isCompletedWithValue(new Result.Number(5));
 	}
 
 	@Test
 	void queryOnlyWaitsForCommandsWhoseCallersHaveGoneOn() {
 		connect();
-		this.gateway.setApplyCommands(false);
+		this.network.drop(ClientFrame.Submit.class);
 		CompletableFuture<Result> blocking = this.session.submitAwaited(new LongMessages.Add(X, 1), null);
 		CompletableFuture<Result> beside = this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);
 		add(1);
 		this.session.submitAwaited(new LongMessages.Add(X, 1), null);
 		CompletableFuture<Result> behind = this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);
-		this.gateway.settle();
+		settle();
 		assertThat(blocking).isNotDone();
 		assertThat(beside).isCompletedWithValue(new Result.Number(0));
 		assertThat(behind).isNotDone();
-		assertThat(this.gateway.received(ClientFrame.Ask.class)).extracting(ClientFrame.Ask::independent)
+		assertThat(this.network.sent(ClientFrame.Ask.class)).extracting(ClientFrame.Ask::independent)
 			.containsExactly(true, false);
 	}
 
 	@Test
 	void queryFollowsACommandOfUnknownOutcome() {
 		connect();
-		this.gateway.setApplyCommands(false);
+		this.network.drop(ClientFrame.Submit.class);
 		CompletableFuture<Result> blocking = this.session.submitAwaited(new LongMessages.Add(X, 1), null);
 		pass(Duration.ofSeconds(16));
 		assertThat(failure(blocking)).isInstanceOf(UnknownOutcomeException.class);
 		this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);
-		this.gateway.settle();
-		assertThat(this.gateway.received(ClientFrame.Ask.class)).filteredOn(ClientFrame.Ask::linearizable)
+		settle();
+		assertThat(this.network.sent(ClientFrame.Ask.class)).filteredOn(ClientFrame.Ask::linearizable)
 			.extracting(ClientFrame.Ask::independent)
 			.containsExactly(false);
 	}
@@ -848,23 +917,23 @@ class SessionClientTests {
 		for (int i = 0; i < 6; i++) {
 			add(1).thenRun(() -> add(1));
 		}
-		this.gateway.settle();
-		assertThat(this.gateway.received(ClientFrame.Submit.class)).extracting((submit) -> submit.commands().size())
+		settle();
+		assertThat(this.network.sent(ClientFrame.Submit.class)).extracting((submit) -> submit.commands().size())
 			.containsExactly(1, 1, 6, 6);
 	}
 
 	@Test
 	void queryAnsweredTooEarlyIsAskedAgain() {
 		connect();
-		this.gateway.setApplyCommands(false);
+		this.network.drop(ClientFrame.Submit.class);
 		add(1);
 		CompletableFuture<Result> read = this.session.query(new LongMessages.Get(X), ReadConsistency.LINEARIZABLE);
-		this.gateway.settle();
-		assertThat(this.gateway.received(ClientFrame.Ask.class)).hasSize(1);
+		settle();
+		assertThat(this.network.sent(ClientFrame.Ask.class)).hasSize(1);
 		assertThat(read).isNotDone();
-		this.gateway.setApplyCommands(true);
-		this.gateway.breakLinks();
-		this.gateway.settle();
+		this.network.dropNothing();
+		this.network.cut();
+		settle();
 		pass(Duration.ofMillis(50));
 		assertThat(read).isCompletedWithValue(new Result.Number(1));
 	}
@@ -874,15 +943,15 @@ class SessionClientTests {
 		List<Long> indices = new ArrayList<>();
 		this.session = session((minIndex, session, query) -> {
 			indices.add(minIndex);
-			return CompletableFuture.completedFuture(this.gateway.readLocally(0, query));
+			return readLocally(0, query);
 		});
 		connect();
 		add(7);
-		this.gateway.settle();
+		settle();
 		CompletableFuture<Result> read = this.session.query(new LongMessages.Get(X), ReadConsistency.SEQUENTIAL);
 		assertThat(read).isCompletedWithValue(new Result.Number(7));
-		assertThat(indices).containsExactly(1001L);
-		assertThat(this.gateway.received(ClientFrame.Ask.class)).isEmpty();
+		assertThat(indices).containsExactly(this.member.appliedIndex());
+		assertThat(this.network.sent(ClientFrame.Ask.class)).isEmpty();
 	}
 
 	@Test
@@ -891,12 +960,12 @@ class SessionClientTests {
 		this.session = session((minIndex, session, query) -> local);
 		connect();
 		CompletableFuture<Result> read = this.session.query(new LongMessages.Get(X), ReadConsistency.SEQUENTIAL);
-		this.gateway.settle();
+		settle();
 		assertThat(read).isNotDone();
 		local.completeExceptionally(new IllegalStateException("not here"));
-		this.gateway.settle();
+		settle();
 		assertThat(read).isCompletedWithValue(new Result.Number(0));
-		assertThat(this.gateway.received(ClientFrame.Ask.class)).extracting(ClientFrame.Ask::linearizable)
+		assertThat(this.network.sent(ClientFrame.Ask.class)).extracting(ClientFrame.Ask::linearizable)
 			.containsExactly(false);
 	}
 
@@ -916,25 +985,23 @@ class SessionClientTests {
 		List<Long> sessions = new ArrayList<>();
 		this.session = session((minIndex, asking, query) -> {
 			sessions.add(asking);
-			return CompletableFuture.completedFuture(this.gateway.readLocally(events.get(), query));
+			return readLocally(events.get(), query);
 		});
-		connect();
+		connectAndListen();
 		this.session.query(new LongMessages.Get(X), ReadConsistency.SEQUENTIAL).join();
 		assertThat(sessions).containsExactly(this.session.id());
 		assertThat(this.session.isCaughtUp()).isTrue();
 		events.set(2);
 		this.session.query(new LongMessages.Get(X), ReadConsistency.SEQUENTIAL).join();
 		assertThat(this.session.isCaughtUp()).isFalse();
-		this.gateway.emitToAll(changed(1));
-		this.gateway.settle();
+		addFromAnotherNode("a");
 		assertThat(this.session.isCaughtUp()).isFalse();
-		this.gateway.emitToAll(changed(2));
-		this.gateway.settle();
+		addFromAnotherNode("b");
 		assertThat(this.session.isCaughtUp()).isTrue();
 		events.set(Long.MAX_VALUE);
 		this.session.query(new LongMessages.Get(X), ReadConsistency.SEQUENTIAL).join();
 		assertThat(this.session.isCaughtUp()).as("this member knows that the session has ended").isFalse();
-		this.gateway.expireAll(true);
+		this.member.endSessions();
 		pass(Duration.ofMillis(500));
 		assertThat(this.session.state()).isEqualTo(SessionState.CONNECTED);
 		assertThat(this.session.isCaughtUp()).isTrue();
@@ -953,63 +1020,84 @@ class SessionClientTests {
 		assertThat(failure(read)).isInstanceOf(UnavailableException.class);
 		assertThat(this.session.state()).isEqualTo(SessionState.CLOSED);
 		assertThat(this.session.id()).isZero();
-		assertThat(this.timer.pending()).isZero();
-		assertThat(this.gateway.closes()).isEqualTo(1);
-		this.gateway.settle();
-		assertThat(this.gateway.received(ClientFrame.Close.class)).hasSize(1);
-		assertThat(this.gateway.sessionCount()).isZero();
+		assertThat(this.process.eventLoops()).filteredOn((loop) -> loop.name().equals("atomix-session-n1"))
+			.first()
+			.matches(VirtualEventLoop::isStopped);
+		assertThat(this.network.closes()).isEqualTo(1);
+		settle();
+		assertThat(this.network.sent(ClientFrame.Close.class)).hasSize(1);
+		assertThat(this.member.sessions()).isEmpty();
 		this.log.clear();
 		connect();
-		assertThat(this.log).containsExactly("0 SUSPENDED", "102 CONNECTED");
+		assertThat(this.log).containsExactly("0 SUSPENDED", "2 CONNECTED");
 	}
 
-	private void connectPatiently() {
-		SessionConfig config = SessionConfigs
-			.withCloseTimeout(SessionConfig.of("test", "n1", this.timer).withTimeout(TIMEOUT), Duration.ofSeconds(30));
-		this.session = new SessionClient(config, this.gateway, null);
+	private void connectWithLongCloseTimeout() {
+		SessionConfig config = SessionConfigs.withCloseTimeout(
+				SessionConfig.of("test", "n1", this.process).withTimeout(TIMEOUT), Duration.ofSeconds(30));
+		this.session = new SessionClient(config, this.network, null);
 		connect();
 	}
 
 	private CompletableFuture<Void> stopUnanswered() {
-		this.gateway.setSilent(true);
-		CompletableFuture<Void> stopped = CompletableFuture.runAsync(this.session::stop);
-		await().until(() -> {
-			this.gateway.settle();
-			return !this.gateway.received(ClientFrame.Close.class).isEmpty();
-		});
-		this.gateway.setSilent(false);
+		this.network.dropAll();
+		CompletableFuture<Void> stopped = this.session.stopAsync();
+		assertThat(this.network.sent(ClientFrame.Close.class)).hasSize(1);
+		this.network.dropNothing();
 		return stopped;
 	}
 
 	@Test
+	void asynchronousStopClosesTheSessionOnTheCluster() {
+		connectWithLongCloseTimeout();
+		CompletableFuture<Void> stopped = this.session.stopAsync();
+		assertThat(stopped).isNotDone();
+		settle();
+		assertThat(stopped).isCompleted();
+		assertThat(this.member.sessions()).isEmpty();
+		assertThat(this.network.closes()).isEqualTo(1);
+	}
+
+	@Test
+	void asynchronousStopGivesUpAtTheCloseTimeout() {
+		connectWithLongCloseTimeout();
+		this.network.dropAll();
+		CompletableFuture<Void> stopped = this.session.stopAsync();
+		pass(Duration.ofMillis(29_999));
+		assertThat(stopped).isNotDone();
+		pass(Duration.ofMillis(1));
+		assertThat(stopped).isCompleted();
+		assertThat(this.session.state()).isEqualTo(SessionState.CLOSED);
+	}
+
+	@Test
 	void linkOpenedWhileTheSessionClosesIsNotBlamedForTheOneBefore() {
-		connectPatiently();
-		this.gateway.setAnswerKeepAlives(false);
+		connectWithLongCloseTimeout();
+		this.network.drop(ClientFrame.KeepAlive.class);
 		pass(Duration.ofMillis(5100));
 		CompletableFuture<Void> stopped = stopUnanswered();
-		this.gateway.breakLinks();
-		while (this.gateway.received(ClientFrame.Resume.class).isEmpty()) {
-			this.gateway.settleOne();
-		}
-		this.gateway.setSilent(true);
+		this.network.cut();
+		this.time.runUntil(() -> !this.network.sent(ClientFrame.Resume.class).isEmpty(), TIMEOUT);
+		this.network.dropAll();
 		pass(Duration.ofMillis(2500));
-		assertThat(this.gateway.received(ClientFrame.Close.class)).hasSize(2);
-		assertThat(this.gateway.connections()).isEqualTo(2);
-		this.gateway.setSilent(false);
-		this.gateway.expireAll(true);
-		this.gateway.settle();
-		assertThat(stopped).succeedsWithin(Duration.ofSeconds(15));
+		assertThat(this.network.sent(ClientFrame.Close.class)).hasSize(2);
+		assertThat(this.network.connections()).isEqualTo(2);
+		this.network.dropNothing();
+		this.member.endSessions();
+		settle();
+		assertThat(stopped).isCompleted();
 	}
 
 	@Test
 	void stopDoesNotWaitForASessionThatNobodyAccepts() {
-		connectPatiently();
-		this.timer.freeze(Duration.ofSeconds(25));
+		connectWithLongCloseTimeout();
+		this.process.suspend(Duration.ofSeconds(25));
+		pass(Duration.ofSeconds(25));
 		CompletableFuture<Void> stopped = stopUnanswered();
-		this.gateway.refuseNext(new ServerFrame.Rejected("wrong cluster"));
-		this.gateway.breakLinks();
-		this.gateway.settle();
-		assertThat(stopped).succeedsWithin(Duration.ofSeconds(15));
+		this.network.refuseNext(new ServerFrame.Rejected("wrong cluster"));
+		this.network.cut();
+		settle();
+		assertThat(stopped).isCompleted();
 		assertThat(this.session.state()).isEqualTo(SessionState.CLOSED);
 	}
 
@@ -1033,7 +1121,7 @@ class SessionClientTests {
 				failures.add(ex);
 			}
 		});
-		this.gateway.settle();
+		settle();
 		assertThat(failures).singleElement().asString().contains("would deadlock");
 	}
 
@@ -1044,12 +1132,22 @@ class SessionClientTests {
 		this.session.schedule(Duration.ofMillis(50), () -> runs.add("kept"));
 		this.session.schedule(Duration.ofMillis(50), () -> runs.add("cancelled")).close();
 		this.session.schedule(Duration.ofSeconds(Long.MAX_VALUE), () -> runs.add("never"));
-		this.timer.advance(Duration.ofMillis(60));
+		pass(Duration.ofMillis(60));
 		assertThat(runs).containsExactly("kept");
 	}
 
 	private static LongMessages.Changed changed(long value) {
 		return new LongMessages.Changed(X, false, value - 1, value, value);
+	}
+
+	private static ServerFrame.Applied event(long number, Event event) {
+		return new ServerFrame.Applied(2000 + number, List.of(new NumberedEvent(number, event)), List.of());
+	}
+
+	private void refuse(long sequence, Result failure) {
+		this.network.inject(
+				new ServerFrame.Applied(2000 + sequence, List.of(), List.of(new NumberedResult(sequence, failure))));
+		settle();
 	}
 
 	private static ServerFrame.Applied applied(long from, long to) {

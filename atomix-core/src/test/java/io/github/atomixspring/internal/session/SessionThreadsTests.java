@@ -28,8 +28,10 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.github.atomixspring.internal.protocol.ElectionMessages;
+import io.github.atomixspring.internal.gateway.MemoryMember;
+import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.Scheduler;
@@ -53,14 +55,18 @@ class SessionThreadsTests {
 
 	private static final PrimitiveId X = PrimitiveId.of(PrimitiveType.LONG, "x");
 
+	private static final Command REFUSED = new MapMessages.Clear(X);
+
 	/**
 	 * Less than an operation without an answer takes.
 	 */
 	private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(30);
 
-	private final FakeGateway gateway = new FakeGateway().start();
+	private final MemoryMember member = new MemoryMember(Scheduler.system("n1"), Duration.ZERO).lead();
 
-	private SessionClient session = new SessionClient(config(), this.gateway, null);
+	private final MemoryConnector network = new MemoryConnector(Scheduler.system("network"), this.member.gateway());
+
+	private SessionClient session = new SessionClient(config(), this.network, null);
 
 	private static SessionConfig config() {
 		return SessionConfigs.withCloseTimeout(SessionConfig.of("test", "threads", Scheduler.system("test"))
@@ -71,7 +77,7 @@ class SessionThreadsTests {
 	@AfterEach
 	void stop() {
 		this.session.close();
-		this.gateway.shutdown();
+		this.member.close();
 	}
 
 	private CompletableFuture<Result> add() {
@@ -98,7 +104,7 @@ class SessionThreadsTests {
 		this.session.stop();
 		// A pool says that it has ended a moment before its last thread has.
 		await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(threads()).isEmpty());
-		assertThat(this.gateway.sessionCount()).isZero();
+		await().atMost(AWAIT_TIMEOUT).untilAsserted(() -> assertThat(this.member.sessions()).isEmpty());
 	}
 
 	@Test
@@ -116,7 +122,7 @@ class SessionThreadsTests {
 	void stopIsBoundedWhenNobodyAnswers() throws Exception {
 		this.session.start();
 		this.session.await(add());
-		this.gateway.setSilent(true);
+		this.network.dropAll();
 		CompletableFuture<Result> pending = add();
 		long started = System.nanoTime();
 		this.session.stop();
@@ -177,8 +183,7 @@ class SessionThreadsTests {
 	@Test
 	void exposedFutureFailsWithTheExceptionOfTheOperation() {
 		this.session.start();
-		CompletableFuture<Result> exposed = this.session
-			.expose(this.session.submit(new ElectionMessages.Anoint(X, "a")));
+		CompletableFuture<Result> exposed = this.session.expose(this.session.submit(REFUSED));
 		assertThat(exposed).failsWithin(AWAIT_TIMEOUT)
 			.withThrowableThat()
 			.withCauseExactlyInstanceOf(CommandRejectedException.class);
@@ -209,10 +214,10 @@ class SessionThreadsTests {
 				throw new IllegalStateException("listeners may throw");
 			});
 			this.session.start();
-			await().atMost(AWAIT_TIMEOUT).until(() -> states.contains("101 CONNECTED"));
-			this.gateway.expireAll(true);
+			await().atMost(AWAIT_TIMEOUT).until(() -> states.contains("1 CONNECTED"));
+			this.member.endSessions();
 			await().atMost(AWAIT_TIMEOUT).until(() -> states.size() == 3);
-			assertThat(states).containsExactly("101 CONNECTED", "101 EXPIRED", "102 CONNECTED");
+			assertThat(states).containsExactly("1 CONNECTED", "1 EXPIRED", "2 CONNECTED");
 		}
 		finally {
 			never.countDown();
@@ -229,13 +234,14 @@ class SessionThreadsTests {
 
 	@Test
 	void interruptibleAwaitEndsButTheOperationGoesOn() {
-		this.gateway.setSilent(true);
+		this.network.dropAll();
 		this.session.start();
 		CompletableFuture<Result> pending = add();
 		Thread.currentThread().interrupt();
 		assertThatExceptionOfType(InterruptedException.class)
 			.isThrownBy(() -> this.session.awaitInterruptibly(pending));
-		this.gateway.setSilent(false);
+		this.network.dropNothing();
+		this.network.cut();
 		assertThat(this.session.await(pending)).isEqualTo(new LongMessages.Updated(true, 0, 1));
 	}
 
@@ -243,8 +249,8 @@ class SessionThreadsTests {
 	void awaitThrowsTheExceptionOfTheOperation() {
 		this.session.start();
 		assertThatExceptionOfType(CommandRejectedException.class)
-			.isThrownBy(() -> this.session.await(this.session.submit(new ElectionMessages.Anoint(X, "a"))))
-			.withMessage("no");
+			.isThrownBy(() -> this.session.await(this.session.submit(REFUSED)))
+			.withMessageContaining("Clear");
 	}
 
 	@Test
@@ -269,7 +275,7 @@ class SessionThreadsTests {
 			tasks.add(task);
 			throw new RejectedExecutionException("full");
 		};
-		this.session = new SessionClient(config().withCallbackExecutor(executor), this.gateway, null);
+		this.session = new SessionClient(config().withCallbackExecutor(executor), this.network, null);
 		this.session.start();
 		assertThat(this.session.expose(add())).succeedsWithin(AWAIT_TIMEOUT);
 		assertThat(tasks).isNotEmpty();
@@ -324,7 +330,7 @@ class SessionThreadsTests {
 		}
 		this.session.start();
 		await().atMost(AWAIT_TIMEOUT).until(() -> told.stream().filter(SessionState.CONNECTED::equals).count() == 3);
-		this.gateway.expireAll(true);
+		this.member.endSessions();
 		await().atMost(AWAIT_TIMEOUT).until(() -> told.stream().filter(SessionState.EXPIRED::equals).count() == 3);
 		CompletableFuture<Result> exposed = this.session.expose(add());
 		exposed.thenRun(() -> {
