@@ -237,7 +237,8 @@ abstract class AbstractServerTripwireTests {
 	}
 
 	/**
-	 * Creates the directory of the log with its metadata, without which Ratis would format the storage.
+	 * Creates the directory of the log with its metadata, without which Ratis would
+	 * format the storage.
 	 */
 	Path createLogDirectory() throws IOException {
 		Path log = Files.createDirectories(this.directory.resolve("current"));

@@ -32,17 +32,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries the state and the end of the log in memory from a division that is closed to
- * the next one. A takeover then takes no longer with more data, and needs no file that a
- * cleaner of temporary directories may have deleted.
+ * Passes the state and the log's tail in memory from a closed division to the next one.
+ * The duration of a takeover then does not depend on the amount of data, and it needs no
+ * file that a cleaner of temporary directories may have deleted.
  * <p>
- * The next division takes the state for its latest snapshot, and writes that in the
- * background. Until then the directory is not enough for another process, so this is only
- * for members that keep nothing beyond theirs. If no state could be retained, as after a
- * failure to apply an entry, the files are used.
+ * The next division treats the state as its latest snapshot, and writes that snapshot in
+ * the background. Until it is written, another process could not start from the
+ * directory, so this is only for members whose data does not outlive their process. If no
+ * state could be retained, as after a failure to apply an entry, the files are used.
  * <p>
- * The state follows the directory of its log. Used by the thread that opens and closes
- * divisions, and by their state machines meanwhile.
+ * The retained state belongs to the directory of its log, also when that is moved. Used
+ * by the thread that opens and closes divisions, and by their state machines in between.
  */
 public final class Carryover {
 
@@ -60,14 +60,14 @@ public final class Carryover {
 	private volatile @Nullable Path directory;
 
 	/**
-	 * The entry that the files must reach, if the division was closed while they were
-	 * incomplete and nothing could be retained.
+	 * The last index that the files must contain, if the division was closed with
+	 * incomplete files and nothing could be retained; otherwise -1.
 	 */
 	private volatile long required = RaftLog.INVALID_LOG_INDEX;
 
 	/**
-	 * Has the state retained whenever a division is closed whose files are incomplete.
-	 * Directories must be prepared by {@link #prepare} from now on.
+	 * From now on, retains the state whenever a division with incomplete files is closed.
+	 * Directories must then be prepared by {@link #prepare}.
 	 */
 	public void enable() {
 		this.enabled = true;
@@ -78,16 +78,16 @@ public final class Carryover {
 	}
 
 	/**
-	 * Has the state of the open division retained in any case when that is closed.
+	 * Requests that the state of the open division is retained when it closes, even if
+	 * its files are complete.
 	 */
 	public void request() {
 		this.requested = true;
 	}
 
 	/**
-	 * Moves the directory of a closed division to where no server finds it.
-	 * @param from the directory
-	 * @param to where it is to be
+	 * Seals the log of a closed division by moving its directory to where no server opens
+	 * it.
 	 * @return the last entry, with the index -1 if there is none
 	 * @throws IOException if that fails; the directory is not moved then
 	 */
@@ -108,9 +108,9 @@ public final class Carryover {
 	}
 
 	/**
-	 * Makes a sealed log that of a new group with one voter.
+	 * Turns a sealed log into the log of a new Raft group with a single voter.
 	 * @param from the directory of the sealed log
-	 * @param to the directory of the group
+	 * @param to the directory of the new group
 	 * @throws IOException if that fails
 	 */
 	public void inherit(Path from, Path to, PeerInfo voter) throws IOException {
@@ -153,8 +153,8 @@ public final class Carryover {
 	}
 
 	/**
-	 * Writes what the directory lacks of the retained log, but for the state, and lets go
-	 * of that. For a log that is set aside without being sealed.
+	 * Writes the retained tail and metadata back to the directory, and drops the retained
+	 * state. Used for a log that is set aside without being sealed.
 	 */
 	public void writeBack() {
 		Path path = this.directory;
@@ -172,7 +172,7 @@ public final class Carryover {
 	}
 
 	/**
-	 * Lets go of what is retained, as its log is deleted.
+	 * Drops the retained state and log.
 	 */
 	public void drop() {
 		this.retained = null;
@@ -190,7 +190,8 @@ public final class Carryover {
 		return this.retained;
 	}
 
-	// Ratis would take a log for whole that has lost its end.
+	// Ratis would open a log that has lost its tail as if it were complete. Needed up to
+	// Ratis 3.3.0.
 	private void checkFiles(Path path) {
 		if (this.required < 0) {
 			return;
@@ -203,8 +204,8 @@ public final class Carryover {
 	}
 
 	/**
-	 * Returns what the division that is being opened is to continue with.
-	 * @return that, or null if it is to load its files
+	 * Returns the state and log for the division that is being opened, or null if it must
+	 * load its files.
 	 */
 	@Nullable RetainedLog retained() {
 		return this.retained;
@@ -215,10 +216,11 @@ public final class Carryover {
 	}
 
 	/**
-	 * Takes note that a division is closed.
+	 * Records that a division was closed.
 	 * @param group its directory
-	 * @param log what is retained of it, or null
-	 * @param written the entry that its files must reach, or -1 if they are complete
+	 * @param log what was retained of it, or null
+	 * @param written the last index that its files must contain, or -1 if they are
+	 * complete
 	 */
 	void closed(Path group, @Nullable RetainedLog log, long written) {
 		this.requested = false;

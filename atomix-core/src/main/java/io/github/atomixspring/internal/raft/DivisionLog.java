@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  */
 class DivisionLog implements RaftLogAccess {
 
-	private static final long HAND_OVER_MILLIS = 1000;
+	private static final long STEP_DOWN_DELAY_MILLIS = 1000;
 
 	private final RaftServer.Division division;
 
@@ -91,7 +91,7 @@ class DivisionLog implements RaftLogAccess {
 			.build();
 		try {
 			return this.appender.submitClientRequestAsync(request)
-				.thenCompose(this::outlastHandOver)
+				.thenCompose(this::delayIfSteppingDown)
 				.thenApply(DivisionLog::index);
 		}
 		catch (IOException | RuntimeException ex) {
@@ -99,11 +99,13 @@ class DivisionLog implements RaftLogAccess {
 		}
 	}
 
-	// A failure ends the reign, and the next one would begin at once while this member
-	// still leads: all sessions would connect again and again, and then back off.
-	private CompletableFuture<RaftClientReply> outlastHandOver(RaftClientReply reply) {
+	// Delays the rejection of a write during a leadership transfer. A failed write ends
+	// the gateway's tenure, and the next one would begin at once while this member is
+	// still the leader. All sessions would reconnect in a loop, and then back off.
+	private CompletableFuture<RaftClientReply> delayIfSteppingDown(RaftClientReply reply) {
 		return (reply.getException() instanceof LeaderSteppingDownException)
-				? this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(HAND_OVER_MILLIS)).thenApply((elapsed) -> reply)
+				? this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(STEP_DOWN_DELAY_MILLIS))
+					.thenApply((elapsed) -> reply)
 				: CompletableFuture.completedFuture(reply);
 	}
 
@@ -121,8 +123,8 @@ class DivisionLog implements RaftLogAccess {
 
 	@Override
 	public CompletableFuture<Long> confirmLeadership() {
-		// First the check, which refuses a leader that has committed nothing in its term:
-		// it does not know yet what earlier leaders have committed.
+		// Start the check before reading the commit index. It fails for a leader that has
+		// committed nothing in its term, whose commit index may still be too low.
 		CompletableFuture<Void> confirmation = this.check.confirm();
 		long committed = this.division.getRaftLog().getLastCommittedIndex();
 		return confirmation.thenApply((confirmed) -> committed);
@@ -134,7 +136,8 @@ class DivisionLog implements RaftLogAccess {
 		return (peer != null) ? peer.getAddress() : null;
 	}
 
-	// A leader that steps down still names itself for a moment.
+	// For a moment after it has stepped down, a member still reports itself as the
+	// leader.
 	boolean isElecting() {
 		RaftPeerId self = this.division.getId();
 		RaftPeerId leader = KnownLeader.of(this.division);

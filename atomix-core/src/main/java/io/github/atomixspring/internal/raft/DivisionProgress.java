@@ -34,22 +34,22 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far a division has come at one moment and, if it leads, how far its followers have.
+ * The log indexes of a division at one moment and, on a leader, those of its followers.
  *
- * @param campaigning whether an election of its own is under way
- * @param start the index of the first entry in its log
- * @param last the index of the last one
- * @param flushed the index up to which its log is forced to disk
- * @param committed the index up to which its log is committed
- * @param others the other voters; empty if it does not lead
+ * @param campaigning whether it is a candidate with a running election
+ * @param start the first index in its log
+ * @param last the last index in its log
+ * @param flushed its flush index
+ * @param committed its commit index
+ * @param others the other voters; empty unless it is the leader
  */
 public record DivisionProgress(Role role, boolean campaigning, long start, long last, long flushed, long committed,
 		List<Voter> others) {
 
 	/**
-	 * Looks at a division. May wait for its log.
-	 * @param campaigning whether an election of its own is under way
-	 * @return its progress, or null if the members are being changed at the moment
+	 * Reads the progress of a division. May wait for the lock of its log.
+	 * @param campaigning whether it is a candidate with a running election
+	 * @return the progress, or null during a configuration change
 	 */
 	static @Nullable DivisionProgress of(RaftServer.Division division, boolean campaigning) {
 		DivisionInfo info = division.getInfo();
@@ -59,7 +59,8 @@ public record DivisionProgress(Role role, boolean campaigning, long start, long 
 			return null;
 		}
 		RaftLog log = division.getRaftLog();
-		// In this order: what is behind moves on in between.
+		// Read the lowest index first, so that committed <= flushed <= last holds
+		// although all of them keep advancing.
 		long committed = log.getLastCommittedIndex();
 		long flushed = log.getFlushIndex();
 		TermIndex last = log.getLastEntryTermIndex();
@@ -96,17 +97,16 @@ public record DivisionProgress(Role role, boolean campaigning, long start, long 
 	}
 
 	/**
-	 * Another voter as the leader sees it.
+	 * Another voter, as the leader sees it.
 	 *
-	 * @param peer the id of the peer
-	 * @param match the index up to which it has acknowledged the log
-	 * @param next the index of the entry that it is sent next
-	 * @param silentMillis how long it has not answered, or {@link #LOST}
+	 * @param match its match index
+	 * @param next its next index
+	 * @param silentMillis the time since its last reply, or {@link #LOST}
 	 */
 	record Voter(String peer, long match, long next, long silentMillis) {
 
 		/**
-		 * Stands for a voter to which the leader sends nothing any more.
+		 * Marks a voter for which the leader has no log appender.
 		 */
 		static final long LOST = Long.MAX_VALUE;
 

@@ -20,12 +20,12 @@ import io.github.atomixspring.cluster.StateDigest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the engine of a member knows of its state machine.
+ * The status of a member's state machine.
  *
- * @param snapshotIndex the index of the last snapshot, or -1
+ * @param snapshotIndex the index of the latest snapshot, or -1
  * @param digest the last computed digest of the state, or null
- * @param problem what is wrong and what to do, or null; the member goes on
- * @param installed how many snapshots of leaders it was given since it was made
+ * @param problem a problem that does not stop the member, with its remedy, or null
+ * @param installed how many snapshots from leaders this state machine has installed
  */
 public record EngineStatus(long snapshotIndex, @Nullable StateDigest digest, @Nullable String problem, int installed) {
 

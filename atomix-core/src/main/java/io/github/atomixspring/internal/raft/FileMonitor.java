@@ -34,12 +34,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices when files of a running member are deleted, and repairs them from memory. Used
- * by one thread.
+ * Detects when files of a running member are deleted, and restores them from memory. Not
+ * thread-safe.
  * <p>
- * Small files are written again, and a snapshot is taken anew. A segment of the log
- * cannot be replaced while it is open: a member with a {@link Carryover} starts its
- * server again for that, and any other reports a problem.
+ * Metadata files are rewritten, and a deleted snapshot is taken again. A log segment
+ * cannot be replaced while the log is open: a member with a {@link Carryover} restarts
+ * its server to do that, and any other member reports a problem.
  */
 public final class FileMonitor {
 
@@ -78,7 +78,8 @@ public final class FileMonitor {
 	 * Repairs the files of the directory itself, which a server needs to start.
 	 */
 	public void repairDirectory() {
-		// Another member's directory may be missing since its volume is not mounted.
+		// Without a carryover, a missing directory may be a volume that is not mounted,
+		// and must not be recreated.
 		if (this.carryover.isEnabled()
 				|| Files.isDirectory(this.storage.path().resolve(StorageDirectory.RAFT_DIRECTORY))) {
 			try {
@@ -91,9 +92,8 @@ public final class FileMonitor {
 	}
 
 	/**
-	 * Looks at the files if it is time for that.
-	 * @param node the server
-	 * @return why the server is to be started again, or null
+	 * Checks the files if the interval has passed.
+	 * @return why the server must be restarted, or null
 	 */
 	public @Nullable String check(RaftNode node) {
 		if (!this.checkTimer.isDue()) {
@@ -112,7 +112,7 @@ public final class FileMonitor {
 		return null;
 	}
 
-	// Returns whether the loss can be repaired by starting again.
+	// Returns true only for a lost segment that a restart can restore.
 	private boolean hasLostSegment(RatisStateMachine machine) {
 		DivisionFiles files = machine.files();
 		try {
@@ -157,7 +157,8 @@ public final class FileMonitor {
 		return this.storage.metadata().node();
 	}
 
-	// Cleaners go by age. This opens no file, which would release its lock.
+	// Cleaners delete files by their age. This must not open any file, as closing it
+	// would release the process's lock on it.
 	private void touch(File file) {
 		File[] children = (Files.isSymbolicLink(file.toPath())) ? null : file.listFiles();
 		if (children != null) {

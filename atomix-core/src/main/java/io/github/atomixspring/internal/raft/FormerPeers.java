@@ -26,8 +26,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Closes the connections to peers that have left. Ratis keeps them, and goes on dialing
- * their addresses. Needed up to Ratis 3.3.0. Used by one thread.
+ * Closes the connections to peers that were removed from the configuration. Ratis keeps
+ * them, and keeps dialing their addresses. Not thread-safe. Needed up to Ratis 3.3.0.
  */
 public final class FormerPeers {
 
@@ -40,7 +40,7 @@ public final class FormerPeers {
 	}
 
 	/**
-	 * Looks who has left since the last look.
+	 * Disconnects the peers that were removed since the last call.
 	 * @param server a server with at most one partition
 	 */
 	public void advance(RaftNode server) {
@@ -52,7 +52,7 @@ public final class FormerPeers {
 		this.known = division.getRaftConf().getCurrentPeers().stream().map(RaftPeer::getId).collect(Collectors.toSet());
 		gone.removeAll(this.known);
 		if (!gone.isEmpty()) {
-			// It takes Ratis some seconds to leave a dead connection.
+			// On a separate thread, as closing a dead connection blocks for some seconds.
 			Thread thread = new Thread(
 					() -> gone.forEach((peer) -> division.getRaftServer()
 						.getServerRpc()

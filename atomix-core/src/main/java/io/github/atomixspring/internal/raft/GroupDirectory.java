@@ -51,22 +51,23 @@ import org.slf4j.LoggerFactory;
 public final class GroupDirectory {
 
 	/**
-	 * The directory of the log in that of the group.
+	 * The name of the log directory within the directory of the group.
 	 */
 	static final String LOG = "current";
 
 	/**
-	 * The file of Ratis with the last configuration, in the directory of the log.
+	 * The name of Ratis's file with the last configuration, in the log directory.
 	 */
 	static final String CONFIGURATION = "raft-meta.conf";
 
 	/**
-	 * The directory of the segments that a state in memory covers, until a snapshot does.
+	 * The name of the directory for segments that a state in memory covers. They are kept
+	 * there until a snapshot covers them.
 	 */
 	static final String COVERED = "covered";
 
 	/**
-	 * With less free space than this, a server could not run until it has compacted its
+	 * With less free space than this, a server would fail before it could compact its
 	 * log.
 	 */
 	private static final long FULL_BYTES = 16 << 20;
@@ -86,11 +87,10 @@ public final class GroupDirectory {
 	}
 
 	/**
-	 * Makes the Raft logs of a member ready to be opened. Those that were opened before
-	 * must still be there: Ratis would make new ones, and a voter that forgot its votes
-	 * and what it acknowledged. Needed up to Ratis 3.3.0.
-	 * @param storage the directory of the member
-	 * @throws StorageException if that cannot be done, or if something is missing
+	 * Prepares the Raft logs of a member for opening. A log that was opened before must
+	 * still exist: Ratis would create an empty one, and the voter would have forgotten
+	 * its votes and acknowledgments. Needed up to Ratis 3.3.0.
+	 * @throws StorageException if a log is missing or cannot be prepared
 	 */
 	public static void prepareAll(StorageDirectory storage) {
 		if (storage.metadata().started()) {
@@ -99,8 +99,8 @@ public final class GroupDirectory {
 	}
 
 	/**
-	 * Makes the directories that Ratis has made durable.
-	 * @param storage the directory of the member
+	 * Forces the directories that Ratis has created to disk, which Ratis does not do.
+	 * Needed up to Ratis 3.3.0.
 	 * @throws StorageException if that fails
 	 */
 	public static void forceAll(StorageDirectory storage) {
@@ -115,10 +115,10 @@ public final class GroupDirectory {
 	}
 
 	/**
-	 * Makes it ready for a server: clears away what a process left that was killed,
-	 * checks that the rest is whole, and forces it to disk. Ratis takes what it finds for
-	 * durable. Needed up to Ratis 3.3.0.
-	 * @throws StorageException if it cannot be used
+	 * Prepares the directory for a server: cleans up after a killed process, checks that
+	 * the rest is complete, and forces it to disk. Ratis regards every entry that it
+	 * finds as flushed. Needed up to Ratis 3.3.0.
+	 * @throws StorageException if the directory cannot be used
 	 */
 	void prepare() {
 		Path meta = this.log.resolve(TermRecovery.FILE);
@@ -133,11 +133,11 @@ public final class GroupDirectory {
 				makeRoom();
 			}
 			SnapshotLeftovers.clear(this.snapshots);
-			checkBegin();
+			checkLogStart();
 			SnapshotLeftovers.clearInstallations(this.path);
 			TermRecovery.recover(this.path);
-			clearLogBeforeGap();
-			clearOvertakenLog();
+			deleteSegmentsBeforeGap();
+			deleteLogEndingBeforeSnapshot();
 			DurableFiles.forceAll(this.path);
 		}
 		catch (IOException ex) {
@@ -146,8 +146,8 @@ public final class GroupDirectory {
 	}
 
 	/**
-	 * Forces the names of its files to disk, and those of the directories above them. A
-	 * server may have it open.
+	 * Forces the log directory and its parents to disk, which makes the names of their
+	 * files durable. May be called while a server has the log open.
 	 * @throws StorageException if that fails
 	 */
 	void forceNames() {
@@ -163,10 +163,9 @@ public final class GroupDirectory {
 	}
 
 	/**
-	 * Returns how far it reaches.
-	 * @return the index of the last entry, or of the snapshot if that is later; -1 if
-	 * there is neither
-	 * @throws StorageException if it cannot be read
+	 * Returns the last index of the log or of the latest snapshot, whichever is greater,
+	 * or -1 if there is neither.
+	 * @throws StorageException if the directory cannot be read
 	 */
 	public long lastIndex() {
 		try {
@@ -178,10 +177,10 @@ public final class GroupDirectory {
 	}
 
 	/**
-	 * Makes it ready for a server, and returns where it ends.
+	 * Prepares the directory for a server, and returns its last entry.
 	 * @return the last entry of the log or the snapshot, with the index -1 if there is
 	 * neither
-	 * @throws IOException if not all of it can be read
+	 * @throws IOException if the log is damaged or cannot be read
 	 */
 	public LogPosition end() throws IOException {
 		prepare();
@@ -199,9 +198,9 @@ public final class GroupDirectory {
 
 	/**
 	 * Makes a peer the only voter, whatever the log says. The configuration gets the
-	 * index behind the log, where that peer writes the same one when it has elected
-	 * itself.
-	 * @throws IOException if it cannot be written
+	 * index after the end of the log, where that peer appends the same configuration once
+	 * it has elected itself.
+	 * @throws IOException if the configuration cannot be written
 	 */
 	public void setOnlyVoter(PeerInfo peer) throws IOException {
 		SnapshotFile.replace(this.log.resolve(CONFIGURATION), onlyVoter(peer, lastIndex() + 1)::writeTo);
@@ -216,9 +215,9 @@ public final class GroupDirectory {
 	}
 
 	/**
-	 * Makes it ready for a server that has the state in memory. The segments that the
-	 * state covers are set aside, as Ratis would read them all.
-	 * @param applied the last entry that the state has applied
+	 * Prepares the directory for a server that gets its state from memory. The segments
+	 * that the state covers are set aside, as Ratis would read them all.
+	 * @param applied the last index applied to the state
 	 * @throws IOException if that fails
 	 */
 	void prepareForState(long applied) throws IOException {
@@ -232,7 +231,8 @@ public final class GroupDirectory {
 		SnapshotLeftovers.clearInstallations(this.path);
 		try (Stream<Path> files = Files.list(this.snapshots)) {
 			for (Path file : files.toList()) {
-				// To give it a digest again, it would be loaded beside the state.
+				// Restoring the MD5 file would load the snapshot into the heap beside the
+				// state, so the snapshot is deleted instead.
 				if (SnapshotLeftovers.SNAPSHOT.matcher(file.getFileName().toString()).matches()
 						&& !MD5FileUtil.getDigestFileForFile(file.toFile()).exists()) {
 					Files.deleteIfExists(file);
@@ -256,13 +256,13 @@ public final class GroupDirectory {
 	}
 
 	/**
-	 * Deletes a log that ends before the last snapshot, which has all of it. So it is
-	 * when a process ends before it has cleared the log behind a snapshot that came from
-	 * the leader. Ratis would go on with the last segment, and refuse every entry for
-	 * ever, since there is a gap. Needed up to Ratis 3.3.0. A log that is damaged may
-	 * have had more, and stays.
+	 * Deletes a log that ends before the latest snapshot, and so is covered by it. A
+	 * process leaves such a log if it dies between installing a leader's snapshot and
+	 * purging. Ratis would continue the open segment, and reject every entry because of
+	 * the gap. A damaged log is kept, as it may have reached further. Needed up to Ratis
+	 * 3.3.0.
 	 */
-	private void clearOvertakenLog() throws IOException {
+	private void deleteLogEndingBeforeSnapshot() throws IOException {
 		LogEnd end = LogEnd.read(this.log);
 		long snapshot = lastSnapshot();
 		if (!end.whole() || end.index() < 0 || end.index() >= snapshot
@@ -275,11 +275,11 @@ public final class GroupDirectory {
 	}
 
 	/**
-	 * Deletes the segments before a gap that the last snapshot covers. A snapshot from
-	 * the leader drops the pending purge of the one before it, and Ratis would refuse
-	 * that log at the next start. Needed up to Ratis 3.3.0.
+	 * Deletes the segments before a gap that the latest snapshot covers. Installing a
+	 * snapshot drops the pending purge of the previous one, and Ratis would refuse to
+	 * open the resulting log. Needed up to Ratis 3.3.0.
 	 */
-	private void clearLogBeforeGap() throws IOException {
+	private void deleteSegmentsBeforeGap() throws IOException {
 		long snapshot = lastSnapshot();
 		List<Segment> segments = Segment.list(this.log);
 		List<Long> ends = segments.stream().map(Segment::last).toList();
@@ -333,10 +333,10 @@ public final class GroupDirectory {
 	}
 
 	/**
-	 * Checks that the log reaches back to a snapshot or to its very beginning. Ratis
-	 * would wait for what is missing for ever. Needed up to Ratis 3.3.0.
+	 * Checks that the log begins at index 0 or connects to the latest snapshot. Ratis
+	 * would wait for the missing entries forever. Needed up to Ratis 3.3.0.
 	 */
-	private void checkBegin() throws IOException {
+	private void checkLogStart() throws IOException {
 		long first = Segment.list(this.log).stream().mapToLong(Segment::first).min().orElse(Long.MAX_VALUE);
 		long snapshot = lastSnapshot();
 		if (first != Long.MAX_VALUE && first > snapshot + 1) {

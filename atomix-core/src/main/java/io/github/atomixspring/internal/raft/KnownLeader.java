@@ -27,9 +27,9 @@ import org.apache.ratis.server.RaftServerConfigKeys;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom a member takes for the leader. A voter forgets a leader of whom it hears nothing,
- * since it stands for election then; a listener of Ratis never does. Needed up to Ratis
- * 3.3.0.
+ * Returns the leader that a division knows. A voter forgets a silent leader when it
+ * becomes a candidate, but a Ratis listener never does, so this class applies the same
+ * timeout to listeners. Needed up to Ratis 3.3.0.
  */
 final class KnownLeader {
 
@@ -38,8 +38,8 @@ final class KnownLeader {
 
 	/**
 	 * Returns the leader of a division.
-	 * @return the peer that leads, or null if none is known or a listener has not heard
-	 * of it for as long as voters wait at most
+	 * @return the leader, or null if none is known, or if a listener has not heard from
+	 * it for the maximum election timeout
 	 */
 	static @Nullable RaftPeerId of(RaftServer.Division division) {
 		DivisionInfo info = division.getInfo();

@@ -41,13 +41,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Limits the log of a division in bytes: has snapshots taken when the log has grown or
- * the disk is nearly full, and purges the log behind them. Ratis does the same by numbers
- * of entries.
+ * Limits the size of a division's log in bytes. It triggers a snapshot when the log has
+ * grown or the disk is nearly full, and purges the entries that the snapshot covers.
+ * Ratis's own compaction only counts entries. Needed up to Ratis 3.3.0.
  * <p>
- * A disk is <em>tight</em> while the next snapshots and a burst of writes would reach
- * into the reserve, at which writes are refused. Snapshots are then taken early and at
- * full speed, and neither entries nor an older snapshot are kept behind them.
+ * A disk is <em>tight</em> if the next snapshots and a burst of writes would reach into
+ * the reserve, where writes are refused. Snapshots are then taken early and unthrottled,
+ * and neither covered entries nor an older snapshot are kept.
  */
 final class LogCompaction {
 
@@ -56,28 +56,29 @@ final class LogCompaction {
 	private static final long MIB = 1 << 20;
 
 	/**
-	 * What may be written while a snapshot is taken.
+	 * How many bytes the log may grow by while a snapshot is taken.
 	 */
 	private static final long BURST_BYTES = 64 * MIB;
 
 	/**
-	 * How much is applied at full speed while snapshots are written.
+	 * How many bytes may be applied during a snapshot before applying is slowed down. The
+	 * snapshot keeps the values that they replace in the heap.
 	 */
-	private static final long REPLACED_BYTES = Runtime.getRuntime().maxMemory() / 32;
+	private static final long MAX_REPLACED_BYTES = Runtime.getRuntime().maxMemory() / 32;
 
 	/**
-	 * What an entry counts for besides its content. Ratis keeps about that much in the
-	 * heap for each entry of the log.
+	 * The overhead that is added to the size of each entry. Ratis keeps about that much
+	 * in the heap for each entry of the log.
 	 */
-	private static final int ENTRY_BYTES = 200;
+	private static final int ENTRY_OVERHEAD_BYTES = 200;
 
 	/**
-	 * How long applying waits for a snapshot for each MiB, and at most, while writes are
-	 * about to fill the disk or the heap.
+	 * While writes are about to fill the disk or the heap, applying waits this long for
+	 * the running snapshot after each MiB, and never longer at a time.
 	 */
 	private static final long BACKPRESSURE_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
-	private static final long PURGE_SECONDS = 10;
+	private static final long PURGE_TIMEOUT_SECONDS = 10;
 
 	private final Interval retryWhileFull = new Interval(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
@@ -96,22 +97,22 @@ final class LogCompaction {
 	private final Runnable takeSnapshot;
 
 	/**
-	 * The room on the disk above the reserve, when it was last measured.
+	 * The free disk space above the reserve, as last measured.
 	 */
 	private volatile long spare = Long.MAX_VALUE;
 
 	/**
 	 * Whether there may be segments or snapshots to delete once the disk is tight.
 	 */
-	private volatile boolean retaining = true;
+	private volatile boolean purgeableWhenTight = true;
 
 	/**
 	 * Whether there may be segments to delete once other members have caught up.
 	 */
-	private volatile boolean waiting = true;
+	private volatile boolean keptForLaggingMembers = true;
 
 	/**
-	 * What was applied since the disk was measured; used by the apply thread only.
+	 * The bytes applied since the disk was last measured; used by the apply thread only.
 	 */
 	private long unmeasured;
 
@@ -131,15 +132,16 @@ final class LogCompaction {
 	}
 
 	/**
-	 * Takes note of an entry. Called by the apply thread while it holds no lock.
-	 * @param size the size of its content
+	 * Counts an applied entry, and compacts or slows down if necessary. Called by the
+	 * apply thread while it holds no lock.
+	 * @param size the size of the entry's data
 	 */
 	void applied(int size) {
-		long bytes = size + ENTRY_BYTES;
-		// While a snapshot is written, it keeps the values in the heap that are replaced.
+		long bytes = size + ENTRY_OVERHEAD_BYTES;
+		// A snapshot in progress keeps the values in the heap that later entries replace.
 		long replaced = (this.snapshots.isWriting()) ? this.snapshots.bytesSinceBegin() * this.limits.partitions() : 0;
-		this.snapshots.applied(bytes,
-				isTight() || this.snapshots.isRequired() || replaced > Math.min(BURST_BYTES / 4, REPLACED_BYTES / 2));
+		this.snapshots.applied(bytes, isTight() || this.snapshots.isRequired()
+				|| replaced > Math.min(BURST_BYTES / 4, MAX_REPLACED_BYTES / 2));
 		this.unmeasured += bytes;
 		if (this.unmeasured < MIB / 4) {
 			return;
@@ -151,20 +153,21 @@ final class LogCompaction {
 		if (log != null) {
 			SegmentedLogs.evict(log);
 		}
-		if (this.retaining && isTight()) {
+		if (this.purgeableWhenTight && isTight()) {
 			purge();
 		}
 		if (isSnapshotDue()) {
 			this.takeSnapshot.run();
 		}
-		if (isVeryTight() || replaced > REPLACED_BYTES) {
+		if (isVeryTight() || replaced > MAX_REPLACED_BYTES) {
 			await(this.snapshots.lastWrite(), BACKPRESSURE_NANOS * Math.min(measured, MIB) / MIB);
 		}
 	}
 
 	/**
-	 * Looks for work that no entry brings about: the disk may have been filled by others,
-	 * or a member may have caught up. Called about once a second, and does not block.
+	 * Checks for work that is not triggered by an entry: another process may have filled
+	 * the disk, or a lagging member may have caught up. Called about once a second; does
+	 * not block.
 	 */
 	void check() {
 		this.spare = this.snapshots.spare();
@@ -174,11 +177,11 @@ final class LogCompaction {
 		if (retry) {
 			this.snapshots.forgetSize();
 		}
-		boolean purgeable = this.waiting || (this.retaining && isTight());
+		boolean purgeable = this.keptForLaggingMembers || (this.purgeableWhenTight && isTight());
 		if ((retry || purgeable || isSnapshotDue()) && this.scheduled.compareAndSet(false, true)) {
 			this.snapshots.execute(() -> {
 				this.scheduled.set(false);
-				await(purge(), TimeUnit.SECONDS.toNanos(PURGE_SECONDS));
+				await(purge(), TimeUnit.SECONDS.toNanos(PURGE_TIMEOUT_SECONDS));
 				if (retry || isSnapshotDue()) {
 					this.takeSnapshot.run();
 				}
@@ -190,7 +193,8 @@ final class LogCompaction {
 		if (this.snapshots.isWriting() || this.snapshots.isPausing()) {
 			return false;
 		}
-		// In proportion to the state, so that a large one is not written all the time.
+		// The threshold grows with the state, so that a large state is not written
+		// continuously.
 		long state = this.snapshots.lastBytes();
 		long limit = (isTight()) ? Math.max(this.limits.segmentBytes(), (isVeryTight()) ? 0 : state / 4)
 				: Math.max(this.limits.intervalBytes(), 2 * state);
@@ -215,7 +219,7 @@ final class LogCompaction {
 	 */
 	void snapshotWritten() {
 		this.spare = this.snapshots.spare();
-		await(purge(), TimeUnit.SECONDS.toNanos(PURGE_SECONDS));
+		await(purge(), TimeUnit.SECONDS.toNanos(PURGE_TIMEOUT_SECONDS));
 	}
 
 	private CompletableFuture<?> purge() {
@@ -240,8 +244,8 @@ final class LogCompaction {
 			long index = this.limits.purgeIndex(covered, log.getNextIndex() - 1, slowestCommit(this.division),
 					(tight) ? 0 : this.limits.segmentBytes(), (tight) ? 0 : most);
 			long kept = covered.stream().filter((segment) -> segment.last() > index).mapToLong(Segment::bytes).sum();
-			this.retaining = !tight || kept > 0;
-			this.waiting = kept > this.limits.segmentBytes();
+			this.purgeableWhenTight = !tight || kept > 0;
+			this.keptForLaggingMembers = kept > this.limits.segmentBytes();
 			return (index >= 0) ? SegmentedLogs.purge(log, index).thenRun(() -> deleteUpTo(index))
 					: CompletableFuture.completedFuture(null);
 		}
@@ -253,8 +257,8 @@ final class LogCompaction {
 		}
 	}
 
-	// Ratis forgets the rest of a purge when one file is missing, and a whole purge when
-	// it is given a snapshot. Needed up to Ratis 3.3.0.
+	// Ratis abandons the rest of a purge if one file is missing, and a whole pending
+	// purge when it installs a snapshot. Needed up to Ratis 3.3.0.
 	private void deleteUpTo(long index) {
 		try {
 			for (Segment segment : Segment.list(this.directory)) {
@@ -277,7 +281,8 @@ final class LogCompaction {
 		for (CommitInfoProto info : division.getCommitInfos()) {
 			commits.put(RaftPeerId.valueOf(info.getServer().getId()), info.getCommitIndex());
 		}
-		// A leader also names the members that it is adding.
+		// The commit infos of a leader also include the peers that it is adding. A member
+		// without a commit info counts as having nothing.
 		RatisPeers.listOf(division.getRaftConf())
 			.forEach((peer) -> commits.putIfAbsent(RaftPeerId.valueOf(peer.id()), RaftLog.INVALID_LOG_INDEX));
 		commits.remove(division.getId());

@@ -34,7 +34,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Computes the state at the end of a log that no server has open. It also applies the
- * entries that were not known to be committed, as the leader may have answered them.
+ * entries that this member did not know to be committed, as the leader may have committed
+ * and answered them.
  */
 public final class LogReplay {
 

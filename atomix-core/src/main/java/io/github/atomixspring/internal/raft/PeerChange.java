@@ -36,27 +36,27 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Follows a change of the peers of a partition to its end, on the member that leads it.
+ * Monitors a configuration change of one partition on its leader, until the change ends.
  * <p>
- * There are two states from which a leader of Ratis 3.3.0 does not recover, and this one
- * gives up its leadership: the next one starts over. As long as there are writes, it
- * waits for ever for a peer that died while it was added, and refuses all other changes
- * and every hand-over. And when a change has failed, it may have stopped sending the log
- * to an old peer. Needed up to Ratis 3.3.0.
+ * A Ratis leader does not recover from two states, so this class makes it step down, and
+ * the next leader starts afresh. First, as long as there are writes, it waits forever for
+ * a new peer that has died while catching up, and rejects all other changes and
+ * leadership transfers. Second, after a failed change it may have stopped replicating to
+ * an existing peer. Needed up to Ratis 3.3.0.
  */
 final class PeerChange {
 
 	private static final Logger logger = LoggerFactory.getLogger(PeerChange.class);
 
-	private static final long LOOK_MILLIS = 500;
+	private static final long CHECK_INTERVAL_MILLIS = 500;
 
 	private final RaftServer.Division division;
 
 	private final List<PeerInfo> before;
 
-	private final Set<String> newcomers;
+	private final Set<String> newPeers;
 
-	private final Supplier<CompletableFuture<Void>> resignation;
+	private final Supplier<CompletableFuture<Void>> stepDownAction;
 
 	private final Scheduler scheduler;
 
@@ -66,57 +66,60 @@ final class PeerChange {
 
 	/**
 	 * Creates an instance.
-	 * @param division the division, which leads
-	 * @param before the peers before the change
-	 * @param resignation makes the division give up its leadership
+	 * @param division the division of the leader
+	 * @param stepDownAction makes the leader step down
 	 */
 	PeerChange(RaftServer.Division division, List<PeerInfo> before, List<PeerInfo> after, Scheduler scheduler,
-			Supplier<CompletableFuture<Void>> resignation) {
+			Supplier<CompletableFuture<Void>> stepDownAction) {
 		this.division = division;
 		this.before = List.copyOf(before);
-		this.newcomers = after.stream().map(PeerInfo::id).collect(Collectors.toSet());
-		before.forEach((peer) -> this.newcomers.remove(peer.id()));
+		this.newPeers = after.stream().map(PeerInfo::id).collect(Collectors.toSet());
+		before.forEach((peer) -> this.newPeers.remove(peer.id()));
 		this.scheduler = scheduler;
-		this.resignation = resignation;
+		this.stepDownAction = stepDownAction;
 		RaftProperties properties = division.getRaftServer().getProperties();
-		// Without writes Ratis itself gives up, after one election timeout less.
+		// Longer than Ratis takes to time the change out by itself when there are no
+		// writes.
 		this.silenceTimeoutMillis = RaftServerConfigKeys.stagingTimeout(properties).toLong(TimeUnit.MILLISECONDS)
 				+ 2 * RaftServerConfigKeys.Rpc.timeoutMax(properties).toLong(TimeUnit.MILLISECONDS);
 	}
 
 	/**
-	 * Follows the change.
-	 * @param change completes when Ratis has made the change, or fails
-	 * @return completes when it is made; fails with {@link UnavailableException} if
-	 * nothing was changed, and otherwise if that is not known
+	 * Monitors the change.
+	 * @param change the future that Ratis has returned for it
+	 * @return completes when the change is committed; fails with
+	 * {@link UnavailableException} if nothing was changed, and with another exception if
+	 * the outcome is unknown
 	 */
 	CompletableFuture<Void> follow(CompletableFuture<Void> change) {
-		if (!this.newcomers.isEmpty()) {
-			look(change);
+		if (!this.newPeers.isEmpty()) {
+			watchNewPeers(change);
 		}
-		// Not on the thread of Ratis: it forgets a change that is begun there.
+		// Continue on another thread. Ratis completes the future under its monitor and
+		// before it has cleared the pending change, so the next change could not start
+		// there. Needed up to Ratis 3.3.0.
 		return change
 			.handleAsync((done, failure) -> (failure != null) ? failed(AtomixException.unwrap(failure))
 					: CompletableFuture.<Void>completedFuture(null))
 			.thenCompose((outcome) -> outcome);
 	}
 
-	private void look(CompletableFuture<Void> change) {
-		later().thenRunAsync(() -> {
+	private void watchNewPeers(CompletableFuture<Void> change) {
+		nextCheck().thenRunAsync(() -> {
 			if (change.isDone()) {
 				return;
 			}
 			List<String> silent = followers().stream()
 				.filter((follower) -> follower.getLastRpcElapsedTimeMs() > this.silenceTimeoutMillis)
 				.map(PeerChange::id)
-				.filter(this.newcomers::contains)
+				.filter(this.newPeers::contains)
 				.toList();
 			if (!silent.isEmpty() && isUnchanged()) {
-				resign("node '" + PeerInfo.nodeOf(silent.get(0)) + "' stopped answering while it was added")
-					.thenRun(() -> look(change));
+				stepDown("node '" + PeerInfo.nodeOf(silent.get(0)) + "' stopped answering while it was added")
+					.thenRun(() -> watchNewPeers(change));
 			}
 			else {
-				look(change);
+				watchNewPeers(change);
 			}
 		}).exceptionally((failure) -> {
 			logger.warn("{} cannot watch its change of members", this.division.getMemberId(), failure);
@@ -125,13 +128,16 @@ final class PeerChange {
 	}
 
 	private CompletableFuture<Void> failed(Throwable failure) {
-		if (unserved().isEmpty()) {
+		if (peersWithoutAppender().isEmpty()) {
 			return failure(failure);
 		}
-		// That is so for a moment, too, when Ratis replaces what sends the log.
-		return later().thenApplyAsync((elapsed) -> unserved())
-			.thenCompose((unserved) -> (unserved.isEmpty()) ? CompletableFuture.completedFuture(null)
-					: resign("a change of members failed, after which the leader sent nothing to " + unserved))
+		// Check again later: a peer is also without an appender for a moment while Ratis
+		// restarts that.
+		return nextCheck().thenApplyAsync((elapsed) -> peersWithoutAppender())
+			.thenCompose(
+					(peersWithoutAppender) -> (peersWithoutAppender.isEmpty()) ? CompletableFuture.completedFuture(null)
+							: stepDown("a change of members failed, after which the leader sent nothing to "
+									+ peersWithoutAppender))
 			.thenCompose((done) -> failure(failure));
 	}
 
@@ -143,19 +149,19 @@ final class PeerChange {
 					: new IllegalStateException(text, failure));
 	}
 
-	private CompletableFuture<Void> resign(String why) {
+	private CompletableFuture<Void> stepDown(String why) {
 		this.reason = why + "; the leadership was given up, so that the next leader can go on";
 		logger.warn("{} gives up its leadership: {}", this.division.getMemberId(), why);
-		return this.resignation.get().exceptionally((failure) -> {
+		return this.stepDownAction.get().exceptionally((failure) -> {
 			logger.warn("{} could not give up its leadership", this.division.getMemberId(), failure);
 			return null;
 		});
 	}
 
 	/**
-	 * Returns whether this member knows that the change has not begun. What has begun may
-	 * still be committed after the leadership was lost.
-	 * @return whether the peers are those of before
+	 * Returns whether the configuration is still the one from before the change. Once the
+	 * joint configuration is in the log, it may be committed even after this member has
+	 * lost the leadership.
 	 */
 	private boolean isUnchanged() {
 		return !RatisPeers.isChanging(this.division.getRaftConf())
@@ -163,19 +169,19 @@ final class PeerChange {
 	}
 
 	/**
-	 * Returns the peers that this member ought to send the log and does not.
-	 * @return their ids
+	 * Returns the ids of the peers in the configuration for which this leader has no log
+	 * appender.
 	 */
-	private List<String> unserved() {
+	private List<String> peersWithoutAppender() {
 		if (!this.division.getInfo().isLeader()) {
 			return List.of();
 		}
-		Set<String> served = followers().stream().map(PeerChange::id).collect(Collectors.toSet());
-		served.add(this.division.getId().toString());
+		Set<String> withAppender = followers().stream().map(PeerChange::id).collect(Collectors.toSet());
+		withAppender.add(this.division.getId().toString());
 		return RatisPeers.listOf(this.division.getRaftConf())
 			.stream()
 			.map(PeerInfo::id)
-			.filter((peer) -> !served.contains(peer))
+			.filter((peer) -> !withAppender.contains(peer))
 			.toList();
 	}
 
@@ -187,8 +193,8 @@ final class PeerChange {
 		return follower.getId().getId().toStringUtf8();
 	}
 
-	private CompletableFuture<Void> later() {
-		return this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+	private CompletableFuture<Void> nextCheck() {
+		return this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(CHECK_INTERVAL_MILLIS));
 	}
 
 }

@@ -38,22 +38,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices members of which Ratis hears nothing, and gives it new connections to those
- * that are there all the same.
+ * Replaces Ratis's connections to peers that are silent on them but reachable on a new
+ * connection.
  * <p>
- * A connection that was cut off is of no use when the network is whole again until TCP
- * repeats what was lost, which it does the more rarely the longer that lasts, and Ratis
- * goes on waiting for it. So silent members are asked over connections of our own, which
- * are new after each question without an answer. Needed up to Ratis 3.3.0. Used by one
- * thread.
+ * After a network partition has healed, an old connection stays useless until TCP's next
+ * retransmission, whose interval grows with the length of the partition. Ratis just keeps
+ * waiting. So this class probes silent peers over separate connections, which are
+ * reopened after each unanswered probe. Not thread-safe. Needed up to Ratis 3.3.0.
  */
 public final class PeerReconnector {
 
 	private static final Logger logger = LoggerFactory.getLogger(PeerReconnector.class);
 
 	/**
-	 * How long a member is silent before it is asked. Each new connection has twice as
-	 * long to prove itself as the one before: perhaps only a machine is busy.
+	 * How long a peer may be silent before it is probed. The timeout doubles after each
+	 * reconnect, as the cause may just be a busy machine.
 	 */
 	private static final long SILENCE_TIMEOUT = TimeUnit.SECONDS.toNanos(3);
 
@@ -74,7 +73,7 @@ public final class PeerReconnector {
 	}
 
 	/**
-	 * Looks who is silent, and takes the next step with them.
+	 * Finds the silent peers, and probes or reconnects those that are due.
 	 */
 	public void advance(RaftNode server) {
 		advance(server.divisions());
@@ -95,7 +94,7 @@ public final class PeerReconnector {
 		Map<RaftPeerId, Silence> before = new HashMap<>(this.silences);
 		this.silences.clear();
 		for (RaftServer.Division division : divisions) {
-			for (RaftPeer peer : silent(division)) {
+			for (RaftPeer peer : silentPeers(division)) {
 				Silence silence = before.getOrDefault(peer.getId(), new Silence(peer));
 				if (this.silences.putIfAbsent(peer.getId(), silence) == null) {
 					silence.advance(division);
@@ -106,7 +105,7 @@ public final class PeerReconnector {
 		before.values().forEach(Silence::end);
 	}
 
-	private static List<RaftPeer> silent(RaftServer.Division division) {
+	private static List<RaftPeer> silentPeers(RaftServer.Division division) {
 		if (division.getInfo().isLeader()) {
 			long limit = RaftServerConfigKeys.Rpc.timeoutMax(division.getRaftServer().getProperties())
 				.toLong(TimeUnit.MILLISECONDS);
@@ -120,7 +119,8 @@ public final class PeerReconnector {
 				.map(ProtoUtils::toRaftPeer)
 				.toList();
 		}
-		// Followers hear the leader only. Without one, all have to hear each other.
+		// A follower only needs its connection to the leader. Without a leader, an
+		// election needs the connections to all voters.
 		return (KnownLeader.of(division) != null) ? List.of()
 				: division.getRaftConf()
 					.getCurrentPeers()
@@ -130,7 +130,7 @@ public final class PeerReconnector {
 	}
 
 	/**
-	 * The time in which nothing is heard of a member.
+	 * One period during which a peer is silent.
 	 */
 	private final class Silence {
 
@@ -145,9 +145,9 @@ public final class PeerReconnector {
 		private @Nullable CompletableFuture<Boolean> reconnection;
 
 		/**
-		 * The division whose leader has told of it.
+		 * The leading division for which the silence was logged, or null.
 		 */
-		private RaftServer.@Nullable Division told;
+		private RaftServer.@Nullable Division loggedFor;
 
 		Silence(RaftPeer peer) {
 			this.peer = peer;
@@ -165,8 +165,8 @@ public final class PeerReconnector {
 			if (this.reconnection != null || now() - this.deadline < 0) {
 				return;
 			}
-			if (this.told == null && division.getInfo().isLeader()) {
-				this.told = division;
+			if (this.loggedFor == null && division.getInfo().isLeader()) {
+				this.loggedFor = division;
 				logger.warn("Member '{}' leads and hears nothing of member '{}' at {}", PeerReconnector.this.node,
 						name(), this.peer.getAddress());
 			}
@@ -174,7 +174,8 @@ public final class PeerReconnector {
 				.term(this.peer.getAddress(), division.getGroup().getGroupId().getUuid().toString(),
 						this.peer.getId().toString())
 				.thenAcceptAsync((term) -> reconnect(division.getRaftServer()),
-						// It takes Ratis some seconds to leave a dead connection.
+						// On a separate thread, as closing a dead connection blocks for
+						// some seconds.
 						(task) -> new Thread(task, "atomix-reconnect-" + PeerReconnector.this.node).start())
 				.handle((done, failure) -> failure == null);
 		}
@@ -186,7 +187,7 @@ public final class PeerReconnector {
 		}
 
 		void end() {
-			RaftServer.Division division = this.told;
+			RaftServer.Division division = this.loggedFor;
 			if (division != null && division.getInfo().isLeader()
 					&& RatisPeers.contains(division.getRaftConf(), this.peer.getId().toString())) {
 				logger.info("Member '{}' hears member '{}' again, after {} s", PeerReconnector.this.node, name(),

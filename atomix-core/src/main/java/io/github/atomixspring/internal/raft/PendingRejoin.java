@@ -23,17 +23,17 @@ import io.github.atomixspring.internal.peer.JoinRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * That this member is to leave the cluster and to come back as a new incarnation, with
- * the log that it has, because it gets a vote or loses it. May be used by any thread.
+ * Records that this member is being promoted or demoted. It then leaves the cluster, and
+ * rejoins with its log as a new incarnation. Thread-safe.
  * <p>
- * Ratis 3.3.0 cannot change the role of a peer: if the leader changes before the change
- * is committed, it finds the same peer among the voters and among the listeners, and
- * nobody leads ever again. Needed up to Ratis 3.3.0.
+ * Ratis cannot safely change the role of a peer. If the leader changes during the joint
+ * configuration, each new leader finds the same peer among both the voters and the
+ * listeners, and fails to start. Needed up to Ratis 3.3.0.
  */
 public final class PendingRejoin {
 
 	/**
-	 * How long a member that was told to expect its removal takes one for that.
+	 * For how long after {@link #expect} a removal counts as part of the rejoin.
 	 */
 	private static final long REMOVAL_TIMEOUT = TimeUnit.MINUTES.toNanos(1);
 
@@ -46,15 +46,15 @@ public final class PendingRejoin {
 	}
 
 	/**
-	 * The member will be removed, and is to come back then.
-	 * @param role the role in which it comes back, one of {@link JoinRequest}
+	 * Records that the member is about to be removed, and must rejoin afterward.
+	 * @param role the role in which it rejoins, a constant of {@link JoinRequest}
 	 */
 	public void expect(int role) {
 		this.request = new Request(role, false, this.nanoClock.getAsLong());
 	}
 
 	/**
-	 * Returns whether a removal of the member means that it is to come back.
+	 * Returns whether the member must rejoin if it is removed now.
 	 */
 	public boolean isExpected() {
 		Request current = this.request;
@@ -62,8 +62,8 @@ public final class PendingRejoin {
 	}
 
 	/**
-	 * The member is to leave now.
-	 * @param role the role in which it comes back, one of {@link JoinRequest}
+	 * Records that the member must leave now, and rejoin.
+	 * @param role the role in which it rejoins, a constant of {@link JoinRequest}
 	 */
 	public void begin(int role) {
 		this.request = new Request(role, true, this.nanoClock.getAsLong());
@@ -78,8 +78,7 @@ public final class PendingRejoin {
 	}
 
 	/**
-	 * Returns the role in which the member comes back.
-	 * @return the role, one of {@link JoinRequest}
+	 * Returns the role in which the member rejoins, a constant of {@link JoinRequest}.
 	 */
 	public int role() {
 		Request current = this.request;
@@ -87,18 +86,17 @@ public final class PendingRejoin {
 	}
 
 	/**
-	 * The member has left, or is not to come back.
+	 * Clears the request, because the member has left or the rejoin was canceled.
 	 */
 	public void end() {
 		this.request = null;
 	}
 
 	/**
-	 * What is to happen.
+	 * A request to rejoin.
 	 *
-	 * @param role the role in which the member comes back
-	 * @param now whether it leaves now
-	 * @param since the monotonic time at which it was told
+	 * @param now whether the member must leave now
+	 * @param since the monotonic time of the request
 	 */
 	private record Request(int role, boolean now, long since) {
 

@@ -71,9 +71,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftNode implements Consensus {
 
-	private static final long READY_PAUSE_MILLIS = 50;
+	private static final long NOT_READY_RETRY_MILLIS = 50;
 
-	private static final long RESIGN_MILLIS = 3000;
+	private static final long STEP_DOWN_TIMEOUT_MILLIS = 3000;
 
 	private final RaftServer server;
 
@@ -138,7 +138,8 @@ public final class RaftNode implements Consensus {
 		RaftServer.Builder builder = RaftServer.newBuilder()
 			.setThreadGroup(threads)
 			.setServerId(RaftPeerId.valueOf(peer))
-			// The default formats. Whether there must be a log is checked before.
+			// The default option formats the storage. Whether a log must exist has been
+			// checked before.
 			.setOption(RaftStorage.StartupOption.RECOVER)
 			.setStateMachineRegistry(divisions)
 			.setProperties(properties)
@@ -163,7 +164,7 @@ public final class RaftNode implements Consensus {
 		finally {
 			if (!started) {
 				port.close(built.getNow(null));
-				endEviction(peer);
+				stopLeakedEvictionThreads(peer);
 				threads.endAll();
 				replication.close();
 				MemberMetricRegistries.close(peer);
@@ -172,15 +173,16 @@ public final class RaftNode implements Consensus {
 	}
 
 	/**
-	 * Builds a server that loads its only group, or none.
+	 * Builds a server that loads its only group, or no group if there are several.
 	 * <p>
-	 * Ratis would load all groups that it finds in the directory, in any order, with the
-	 * addresses in their logs, and the first address it hears of a peer counts for all
-	 * groups. If there are several, it looks for them where none are; they are added
-	 * afterwards with the addresses of now. Needed up to Ratis 3.3.0.
-	 * @param builder the builder, complete but for the group
-	 * @param properties the properties in the builder
-	 * @throws IOException if it cannot be built
+	 * Ratis would load every group that it finds in the directory, with the peer
+	 * addresses from their logs, and it uses the first address that it sees for a peer in
+	 * all groups. With several groups, the server is therefore built on an empty
+	 * directory, and the groups are added afterward with the current addresses. Needed up
+	 * to Ratis 3.3.0.
+	 * @param builder the builder, complete except for the group
+	 * @param properties the properties that the builder uses
+	 * @throws IOException if the server cannot be built
 	 */
 	private static RaftServer build(RaftServer.Builder builder, RaftProperties properties, List<RaftGroup> groups)
 			throws IOException {
@@ -204,11 +206,11 @@ public final class RaftNode implements Consensus {
 	}
 
 	/**
-	 * Ends the thread of a log that could not be opened. Ratis starts it before and then
-	 * loses it. Needed up to Ratis 3.3.0.
-	 * @param peer the id of the peer
+	 * Stops the cache eviction thread of a log that could not be opened. Ratis starts the
+	 * thread before it opens the log, and does not stop it after a failure. Needed up to
+	 * Ratis 3.3.0.
 	 */
-	private static void endEviction(String peer) {
+	private static void stopLeakedEvictionThreads(String peer) {
 		Thread.getAllStackTraces()
 			.keySet()
 			.stream()
@@ -217,8 +219,9 @@ public final class RaftNode implements Consensus {
 	}
 
 	/**
-	 * Keeps Ratis from ending the process, which it would do when the port is in use or a
-	 * thread of anyone has thrown. Needed up to Ratis 3.3.0.
+	 * Keeps Ratis from exiting the JVM, as it would when the port is in use or when any
+	 * thread has an uncaught exception. The first use of {@link ExitUtils} replaces the
+	 * JVM's default exception handler, so that is restored. Needed up to Ratis 3.3.0.
 	 */
 	private static void disableExit() {
 		UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
@@ -227,9 +230,10 @@ public final class RaftNode implements Consensus {
 	}
 
 	/**
-	 * Returns the peers with which a listener waits to be added. With none at all, Ratis
-	 * takes it for a voter until it starts again. Needed up to Ratis 3.3.0.
-	 * @param peer its id
+	 * Returns the initial peers of a listener that waits to be added: only itself.
+	 * Started without any peers, it would have the role of a follower until its next
+	 * restart. Needed up to Ratis 3.3.0.
+	 * @param peer the id of the listener
 	 */
 	public static List<PeerInfo> peersOfNewListener(String peer, String address) {
 		return List.of(new PeerInfo(peer, address, true));
@@ -367,7 +371,7 @@ public final class RaftNode implements Consensus {
 			return this.server.getDivision(current.get(partition));
 		}
 		catch (IOException ex) {
-			// Only while it is being closed.
+			// The division is being closed.
 			return null;
 		}
 	}
@@ -387,7 +391,7 @@ public final class RaftNode implements Consensus {
 	}
 
 	/**
-	 * Has the logs compacted where that is due. To be called about once a second; does
+	 * Compacts the logs that are due for it. Should be called about once a second; does
 	 * not block.
 	 */
 	public void compactLogs() {
@@ -420,19 +424,19 @@ public final class RaftNode implements Consensus {
 	}
 
 	/**
-	 * Returns whether a division has an election of its own under way. A candidate whose
-	 * election has failed, since it could not write its vote, never begins another one.
-	 * Needed up to Ratis 3.3.0.
+	 * Returns whether a division is a candidate whose election thread is alive. A
+	 * candidate whose election has thrown, for example because it could not persist its
+	 * vote, never starts another. Needed up to Ratis 3.3.0.
 	 */
 	private boolean isCampaigning(RaftServer.Division division) {
 		return division.getInfo().isCandidate() && this.threads.isAlive(division.getMemberId() + "-LeaderElection");
 	}
 
 	/**
-	 * Returns whether the log of a partition is still being written. Its thread survives
-	 * an error, but does nothing any more. Needed up to Ratis 3.3.0.
-	 * @param partition the number of the partition
-	 * @return whether it is, as far as is known
+	 * Returns whether the log worker of a partition is still running. After an
+	 * {@link Error}, its pool thread stays alive but idle, so this inspects the thread's
+	 * stack. Needed up to Ratis 3.3.0.
+	 * @return false only if the worker is known to have stopped
 	 */
 	public boolean isWriting(int partition) {
 		RaftServer.Division division = division(partition);
@@ -482,10 +486,10 @@ public final class RaftNode implements Consensus {
 			.setServersInNewConf(peers(changed, false))
 			.setListenersInNewConf(peers(changed, true))
 			.build();
-		PeerChange following = new PeerChange(division, current, changed, this.scheduler,
-				() -> requestTransfer(division, null, RESIGN_MILLIS));
+		PeerChange monitor = new PeerChange(division, current, changed, this.scheduler,
+				() -> requestTransfer(division, null, STEP_DOWN_TIMEOUT_MILLIS));
 		try {
-			return following.follow(this.server
+			return monitor.follow(this.server
 				.setConfigurationAsync(new SetConfigurationRequest(this.clientId, this.server.getId(),
 						division.getMemberId().getGroupId(), CallId.getAndIncrement(), arguments))
 				.thenAccept(RaftNode::check));
@@ -513,8 +517,7 @@ public final class RaftNode implements Consensus {
 			.stream()
 			.sorted(Comparator.comparingLong(CommitInfoProto::getCommitIndex).reversed())
 			.map((info) -> RaftPeerId.valueOf(info.getServer().getId()))
-			// Without listeners: the configuration names the voters unless asked
-			// otherwise.
+			// Excludes listeners, as getPeer() only finds voters.
 			.filter((id) -> !id.equals(this.server.getId()) && configuration.getPeer(id) != null)
 			.findFirst()
 			.orElse(null);
@@ -525,22 +528,21 @@ public final class RaftNode implements Consensus {
 	private CompletableFuture<Void> transfer(RaftServer.Division division, RaftPeerId successor, long timeoutMillis) {
 		long deadline = this.scheduler.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
 		return requestTransfer(division, successor, timeoutMillis).exceptionallyCompose((failure) -> {
-			long left = TimeUnit.NANOSECONDS.toMillis(deadline - this.scheduler.nanoTime()) - READY_PAUSE_MILLIS;
+			long left = TimeUnit.NANOSECONDS.toMillis(deadline - this.scheduler.nanoTime()) - NOT_READY_RETRY_MILLIS;
 			if (left <= 0 || !(AtomixException.unwrap(failure) instanceof LeaderNotReadyException)) {
 				return CompletableFuture.failedFuture(failure);
 			}
-			// A leader of this moment, which will be ready with its first entry.
-			return this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(READY_PAUSE_MILLIS))
+			// The leader was just elected, and is ready once its first entry is applied.
+			return this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(NOT_READY_RETRY_MILLIS))
 				.thenComposeAsync((elapsed) -> transfer(division, successor, left));
 		});
 	}
 
 	/**
-	 * Has a division give its leadership away.
-	 * @param successor who is to have it; null for whoever is elected, which Ratis does
-	 * even while members are being changed
-	 * @param timeoutMillis how long that may take
-	 * @return completes when it is given away, or fails
+	 * Asks a division to transfer its leadership.
+	 * @param successor the next leader, or null to just step down, which Ratis allows
+	 * even during a configuration change
+	 * @return completes when the leadership is transferred or given up
 	 */
 	private CompletableFuture<Void> requestTransfer(RaftServer.Division division, @Nullable RaftPeerId successor,
 			long timeoutMillis) {

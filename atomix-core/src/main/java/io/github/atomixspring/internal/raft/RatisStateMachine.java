@@ -58,14 +58,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Puts the {@link ReplicatedState} into Ratis: one instance for each division that is
- * built.
+ * Adapts the {@link ReplicatedState} to Ratis. Each start of a division gets a new
+ * instance.
  * <p>
- * Applying and reading exclude each other by one lock. Nothing here returns an unfinished
- * future to Ratis or throws out of {@link #applyTransaction} for what an entry holds: the
- * first stops snapshots for good, the second closes the division on every member and
- * again after each restart, which is what a member is for that the others have outgrown.
- * What is thrown for lack of memory closes that of this member, which is rebuilt.
+ * One lock serializes applying and reading. {@link #applyTransaction} never returns an
+ * incomplete future, which would block Ratis's snapshots permanently. It also does not
+ * throw because of an entry's content, which would close the division on every member,
+ * and again after each restart. The exception is an unknown feature level, which stops
+ * this member on purpose. An {@link OutOfMemoryError} closes only this member's division,
+ * which is then restarted.
  */
 class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalReader, FeatureLevelSource {
 
@@ -83,7 +84,7 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 
 	private final int known;
 
-	private volatile @Nullable TermWatermark leaderships;
+	private volatile @Nullable TermWatermark leaderTerms;
 
 	private volatile @Nullable LogCompaction compaction;
 
@@ -107,8 +108,8 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	private long appliedIndex = -1;
 
 	/**
-	 * Whether an entry was applied in part only: the state is wrong then, and only
-	 * another instance can go on, from the last snapshot. Guarded by the lock.
+	 * Whether the state must not be used anymore, because an entry was only partly
+	 * applied or the state was passed to the next division. Guarded by the lock.
 	 */
 	private boolean broken;
 
@@ -129,9 +130,8 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	}
 
 	/**
-	 * Sets where the state comes from if it is not loaded, and where it goes when the
-	 * division is closed.
-	 * @param newCarryover that of the partition
+	 * Sets the carryover of the partition, which may provide the initial state, and may
+	 * receive the state when the division closes.
 	 */
 	void use(Carryover newCarryover) {
 		this.carryover = newCarryover;
@@ -140,7 +140,7 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	@Override
 	public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
 		super.initialize(server, groupId, storage);
-		this.leaderships = TermWatermark.ofLeaderships(storage.getStorageDir().getRoot().toPath());
+		this.leaderTerms = TermWatermark.ofLeaderships(storage.getStorageDir().getRoot().toPath());
 		this.snapshots.open(storage);
 		RaftServer.Division division = server.getDivision(groupId);
 		this.files = new DivisionFiles(division, storage, this.snapshots);
@@ -165,7 +165,7 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 			this.snapshots.installed();
 		}
 		catch (IOException ex) {
-			throw notForced(ex);
+			throw fsyncFailed(ex);
 		}
 		load();
 		getLifeCycle().startAndTransition(() -> {
@@ -173,8 +173,8 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	}
 
 	/**
-	 * Called when the whole snapshot of a leader has come, and before it is put in place
-	 * and the log behind it is deleted.
+	 * Called when the last chunk of a leader's snapshot has arrived, before Ratis moves
+	 * the snapshot into place and purges the log.
 	 */
 	@Override
 	public void pause() {
@@ -183,10 +183,10 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 			this.snapshots.received();
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException(notForced(ex));
+			throw new UncheckedIOException(fsyncFailed(ex));
 		}
-		// It still is if the snapshot for which it was paused could not be put in place.
-		// Needed up to Ratis 3.3.0.
+		// The state machine is still paused if Ratis failed to move the previous snapshot
+		// into place. Needed up to Ratis 3.3.0.
 		if (getLifeCycleState() != LifeCycle.State.PAUSED) {
 			getLifeCycle().transition(LifeCycle.State.PAUSING);
 			getLifeCycle().transition(LifeCycle.State.PAUSED);
@@ -206,7 +206,7 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 		}
 	}
 
-	private IOException notForced(IOException failure) {
+	private IOException fsyncFailed(IOException failure) {
 		this.failures.failed("The snapshot of the leader cannot be forced to disk: " + failure, failure);
 		return failure;
 	}
@@ -291,8 +291,8 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 			applied(termIndex.getIndex());
 		}
 		catch (RuntimeException | Error ex) {
-			// For lack of memory, which the other members may have, or since they have
-			// outgrown this one.
+			// Either this member is out of memory, or the entry raises the feature level
+			// beyond what this release knows.
 			this.broken = true;
 			this.failures.failed("Log entry " + termIndex + " could not be applied: " + ex, ex);
 			throw ex;
@@ -362,9 +362,9 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	}
 
 	/**
-	 * Answers a query if the index is applied here. A follower hears of a commit only
-	 * with the next entry or heartbeat, so that it is faster to ask the leader than to
-	 * wait.
+	 * Answers a query if the index is already applied, and fails otherwise. A follower
+	 * learns of a commit only with the next entry or heartbeat, so asking the leader is
+	 * faster than waiting.
 	 */
 	@Override
 	public CompletableFuture<Answer> read(long minIndex, long session, Query query) {
@@ -387,8 +387,8 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 
 	@Override
 	public CompletableFuture<Message> query(Message request) {
-		// Queries come over links only; an exception here would close the caller's
-		// stream.
+		// Queries arrive over session links, not through Ratis. An exception here would
+		// close the caller's stream.
 		return CompletableFuture.completedFuture(Message.EMPTY);
 	}
 
@@ -417,7 +417,8 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 			}
 			CompletableFuture<Long> before = this.snapshots.lastWrite();
 			if (this.snapshots.isWriting() && !before.isDone()) {
-				// It is of an earlier state.
+				// The snapshot in progress is of an earlier state, so take another after
+				// it.
 				return before.handle((index, failure) -> index).thenCompose((index) -> snapshotNow());
 			}
 			this.snapshots.forgetSize();
@@ -442,8 +443,8 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	}
 
 	/**
-	 * Takes note that the division has started, so that what it was begun with is out of
-	 * date.
+	 * Called when the division has started. Drops the carryover that it started from,
+	 * which is outdated from now on.
 	 */
 	void started() {
 		this.lock.lock();
@@ -459,7 +460,7 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	}
 
 	/**
-	 * Has the log compacted if that is due. Does not block.
+	 * Compacts the log if that is due. Does not block.
 	 */
 	void compact() {
 		LogCompaction current = this.compaction;
@@ -477,16 +478,14 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	}
 
 	/**
-	 * Sets what is wrong with the files.
-	 * @param problem that, or null
+	 * Sets the problem with the division's files, or clears it with null.
 	 */
 	void report(@Nullable String problem) {
 		this.fileProblem = problem;
 	}
 
 	/**
-	 * Returns what is wrong with the files or the snapshots.
-	 * @return that, or null
+	 * Returns the problem with the files or the snapshots, or null.
 	 */
 	@Nullable String problem() {
 		String problem = this.fileProblem;
@@ -534,23 +533,23 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	}
 
 	/**
-	 * Called when this member is elected, before it sends anything as the leader, or when
-	 * it has heard of another one.
+	 * Called when this member is elected, before it sends anything as the leader, and
+	 * when it learns of another leader.
 	 */
 	@Override
 	public void notifyLeaderChanged(RaftGroupMemberId groupMemberId, RaftPeerId newLeaderId) {
 		if (groupMemberId.getPeerId().equals(newLeaderId)) {
-			markLeadership(groupMemberId);
+			recordLeaderTerm(groupMemberId);
 		}
 		else {
 			this.listener.notLeading();
 		}
 	}
 
-	private void markLeadership(RaftGroupMemberId id) {
+	private void recordLeaderTerm(RaftGroupMemberId id) {
 		try {
 			long term = getServer().join().getDivision(id.getGroupId()).getInfo().getCurrentTerm();
-			Objects.requireNonNull(this.leaderships).raise(term);
+			Objects.requireNonNull(this.leaderTerms).raise(term);
 		}
 		catch (IOException ex) {
 			this.failures.failed("The term of a leadership cannot be marked: " + ex, ex);
@@ -580,11 +579,11 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 		this.listener.notLeading();
 		Queue<Waiting> left;
 		boolean first;
-		ReplicatedState whole;
+		ReplicatedState intact;
 		this.lock.lock();
 		try {
 			first = !this.closed;
-			whole = (this.broken) ? null : this.state;
+			intact = (this.broken) ? null : this.state;
 			this.closed = true;
 			left = new ArrayDeque<>(this.waiting);
 			this.waiting.clear();
@@ -594,18 +593,18 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 		}
 		left.forEach((waiter) -> waiter.task.abandoned());
 		if (first && this.carryover.isEnabled()) {
-			retain(whole);
+			retain(intact);
 		}
 		this.snapshots.close();
 		super.close();
 	}
 
 	// Ratis closes the log after the state machine.
-	private void retain(@Nullable ReplicatedState whole) {
+	private void retain(@Nullable ReplicatedState intact) {
 		DivisionFiles current = files();
 		boolean complete = current.areComplete();
-		RetainedLog retained = (whole != null && (!complete || this.carryover.isRequested()))
-				? current.retain(whole, getLastAppliedTermIndex(), this::releaseState) : null;
+		RetainedLog retained = (intact != null && (!complete || this.carryover.isRequested()))
+				? current.retain(intact, getLastAppliedTermIndex(), this::releaseState) : null;
 		if (retained != null) {
 			this.snapshots.abandon();
 		}

@@ -22,8 +22,8 @@ import io.github.atomixspring.cluster.Role;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells when a server that runs is to be closed and started again, since Ratis would not
- * go on well with it.
+ * Decides when a running Ratis server must be restarted, because of a state that Ratis
+ * cannot leave by itself.
  */
 public final class RestartPolicy {
 
@@ -33,10 +33,8 @@ public final class RestartPolicy {
 	}
 
 	/**
-	 * Returns why a server is to be started again.
-	 * @param node the server
+	 * Returns why a server must be restarted, or null if it need not be.
 	 * @param engines the engines of its divisions, by partition
-	 * @return the reason, or null
 	 */
 	public static @Nullable String reason(Consensus node, List<ReplicaEngine> engines) {
 		if (isDemoted(node, engines.size())) {
@@ -45,8 +43,8 @@ public final class RestartPolicy {
 		return hasManySnapshots(node, engines) ? "was given " + MAX_INSTALLATIONS + " snapshots" : null;
 	}
 
-	// With each installed snapshot Ratis leaks the entries that were on their way to the
-	// log. Needed up to Ratis 3.3.0.
+	// With each installed snapshot, Ratis leaks the entries that it had appended but not
+	// applied. Needed up to Ratis 3.3.0.
 	private static boolean hasManySnapshots(Consensus node, List<ReplicaEngine> engines) {
 		for (int partition = 0; partition < engines.size(); partition++) {
 			RaftStatus status = node.status(partition);
@@ -58,18 +56,19 @@ public final class RestartPolicy {
 		return false;
 	}
 
-	// Ratis takes the vote of a running server only from its configuration, and closes it
-	// as soon as it stands for election. Needed up to Ratis 3.3.0.
+	// Ratis demotes a running voter only in the configuration. It keeps the role of a
+	// follower, and closes its division at its next election timeout. Needed up to Ratis
+	// 3.3.0.
 	private static boolean isDemoted(Consensus node, int partitions) {
-		boolean votes = false;
+		boolean hasVoterRole = false;
 		for (int partition = 0; partition < partitions; partition++) {
 			RaftStatus status = node.status(partition);
 			if (status == null || !status.isSettled() || !status.isListener()) {
 				return false;
 			}
-			votes |= status.role() != Role.LISTENER;
+			hasVoterRole |= status.role() != Role.LISTENER;
 		}
-		return votes;
+		return hasVoterRole;
 	}
 
 }

@@ -29,15 +29,18 @@ import io.github.atomixspring.internal.raft.Stall.Remedy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Notices a division that takes part in name only: heartbeats come and go, but something
- * that ought to move stands still. Ratis itself looks at heartbeats only. Needed up to
- * Ratis 3.3.0. Times are those that were observed, so that a process that was paused
- * suspects nobody. Not thread-safe.
+ * Detects a division that exchanges heartbeats but makes no progress: its election, flush
+ * index, commit index or a follower's match index stands still. Ratis itself only checks
+ * heartbeats. Needed up to Ratis 3.3.0.
+ * <p>
+ * Only time that the caller has observed counts, so a process that was paused suspects
+ * nobody. Not thread-safe.
  */
 public final class StallDetector {
 
 	/**
-	 * All limits are multiples of the unit. A disk is slow if it is so twice within this.
+	 * This and the following limits are multiples of the unit. A disk counts as slow if
+	 * two flushes within this window are slow.
 	 */
 	private static final int SLOW_WINDOW = 30;
 
@@ -51,12 +54,13 @@ public final class StallDetector {
 
 	private static final int MATCH_LIMIT = 15;
 
-	private static final int HAND_OVER_PAUSE = 10;
+	private static final int TRANSFER_INTERVAL = 10;
 
 	/**
-	 * A new leader talks to a follower again. If that did not help, it is the follower.
+	 * A new leader opens new connections to a stalled follower. If that has not helped,
+	 * the follower is at fault, and another transfer would be useless.
 	 */
-	private static final int SAME_FOLLOWER_PAUSE = 600;
+	private static final int SAME_FOLLOWER_TRANSFER_INTERVAL = 600;
 
 	private final long unit;
 
@@ -78,14 +82,15 @@ public final class StallDetector {
 
 	private long slowUntil = Long.MIN_VALUE;
 
-	private long handOverDue;
+	private long nextTransferAt;
 
-	private final Map<String, Long> followerDue = new HashMap<>();
+	private final Map<String, Long> nextTransferAtByFollower = new HashMap<>();
 
 	/**
 	 * Creates a detector.
-	 * @param unit the time in nanoseconds that an entry may take, with room to spare
-	 * @param directory the directory of the member, for texts
+	 * @param unit a generous bound, in nanoseconds, of the time that committing an entry
+	 * takes
+	 * @param directory the directory of the member, for messages
 	 */
 	public StallDetector(long unit, String directory) {
 		this.unit = unit;
@@ -93,7 +98,7 @@ public final class StallDetector {
 	}
 
 	/**
-	 * Forgets what stood still, since there is another server.
+	 * Resets the timers after the server was restarted.
 	 */
 	public void restarted() {
 		this.campaign = new ProgressTimer();
@@ -104,10 +109,9 @@ public final class StallDetector {
 	}
 
 	/**
-	 * Takes the next look.
-	 * @param progress what the division has reached
-	 * @param elapsed the time since the last look in nanoseconds
-	 * @return what stands still, or null
+	 * Evaluates the next observation.
+	 * @param elapsed the nanoseconds since the previous one
+	 * @return the stall, or null if there is none
 	 */
 	public @Nullable Stall observe(DivisionProgress progress, long elapsed) {
 		this.now += elapsed;
@@ -128,8 +132,9 @@ public final class StallDetector {
 	}
 
 	/**
-	 * Returns whether the disk is slow: for longer just now, or again and again.
-	 * @param flushing how long written entries have not been forced
+	 * Returns whether the disk is slow: one flush has taken very long, or several have
+	 * taken long.
+	 * @param flushing for how long appended entries have been waiting for their flush
 	 */
 	private boolean isSlow(long flushing) {
 		boolean crossed = flushing > this.unit && !this.slowFlush;
@@ -162,25 +167,25 @@ public final class StallDetector {
 			stall = (stall != null) ? stall : lagging;
 		}
 		if (stall == null && slow && this.slowFlush) {
-			Voter successor = best(answering, progress.flushed() + 1);
-			if (successor != null && this.now >= this.handOverDue) {
-				this.handOverDue = this.now + HAND_OVER_PAUSE * this.unit;
+			Voter successor = mostAdvanced(answering, progress.flushed() + 1);
+			if (successor != null && this.now >= this.nextTransferAt) {
+				this.nextTransferAt = this.now + TRANSFER_INTERVAL * this.unit;
 				return new Stall(Remedy.HAND_OVER, slowDisk(), successor.peer());
 			}
 		}
 		return stall;
 	}
 
-	// A majority answers and nothing moves all the same: entries do not pass where
-	// heartbeats do.
+	// Detects that a majority answers heartbeats but acknowledges no entries.
 	private @Nullable Stall observeCommits(DivisionProgress progress, List<Voter> answering, long elapsed) {
-		List<Voter> able = answering.stream().filter((voter) -> voter.next() >= progress.start()).toList();
-		boolean majority = able.size() + 1 > (progress.others().size() + 1) / 2;
-		// Also while a follower catches up something moves.
+		List<Voter> replicable = answering.stream().filter((voter) -> voter.next() >= progress.start()).toList();
+		boolean majority = replicable.size() + 1 > (progress.others().size() + 1) / 2;
+		// The match indexes are included, so that a follower that is catching up counts
+		// as progress.
 		long moved = progress.committed() + progress.others().stream().mapToLong(Voter::match).sum();
-		long standing = this.commit.observe(moved, majority && progress.committed() < progress.flushed(), elapsed);
-		return (standing >= COMMIT_LIMIT * this.unit)
-				? new Stall(Remedy.RESTART, "It leads and hears of " + able.stream().map(Voter::node).toList()
+		long stalledFor = this.commit.observe(moved, majority && progress.committed() < progress.flushed(), elapsed);
+		return (stalledFor >= COMMIT_LIMIT * this.unit)
+				? new Stall(Remedy.RESTART, "It leads and hears of " + replicable.stream().map(Voter::node).toList()
 						+ ", but they acknowledge no entries: look for a network that loses large packets (MTU)", null)
 				: null;
 	}
@@ -189,29 +194,30 @@ public final class StallDetector {
 			long elapsed) {
 		boolean due = voter.isLost() || (answering.contains(voter) && voter.next() >= progress.start()
 				&& voter.match() < progress.committed());
-		long standing = this.matches.computeIfAbsent(voter.peer(), (peer) -> new ProgressTimer())
+		long stalledFor = this.matches.computeIfAbsent(voter.peer(), (peer) -> new ProgressTimer())
 			.observe(voter.match(), due, elapsed);
-		if (standing < ((voter.isLost()) ? LOST_LIMIT : MATCH_LIMIT) * this.unit) {
+		if (stalledFor < ((voter.isLost()) ? LOST_LIMIT : MATCH_LIMIT) * this.unit) {
 			return null;
 		}
 		String problem = (voter.isLost()) ? "It leads, but no longer sends entries to member '" + voter.node() + "'"
 				: "Member '" + voter.node() + "' answers, but acknowledges no entries";
-		Voter successor = best(answering.stream().filter((other) -> other != voter).toList(), progress.committed());
+		Voter successor = mostAdvanced(answering.stream().filter((other) -> other != voter).toList(),
+				progress.committed());
 		if (successor == null && voter.isLost()) {
 			return new Stall(Remedy.RESTART, problem, null);
 		}
-		if (successor == null || this.now < this.followerDue.getOrDefault(voter.peer(), 0L)) {
+		if (successor == null || this.now < this.nextTransferAtByFollower.getOrDefault(voter.peer(), 0L)) {
 			return new Stall(Remedy.NONE, problem, null);
 		}
-		this.followerDue.put(voter.peer(), this.now + SAME_FOLLOWER_PAUSE * this.unit);
+		this.nextTransferAtByFollower.put(voter.peer(), this.now + SAME_FOLLOWER_TRANSFER_INTERVAL * this.unit);
 		return new Stall(Remedy.HAND_OVER, problem, successor.peer());
 	}
 
-	private static @Nullable Voter best(List<Voter> voters, long least) {
-		Optional<Voter> best = voters.stream()
+	private static @Nullable Voter mostAdvanced(List<Voter> voters, long least) {
+		Optional<Voter> mostAdvanced = voters.stream()
 			.filter((voter) -> voter.match() >= least)
 			.max(Comparator.comparingLong(Voter::match));
-		return best.orElse(null);
+		return mostAdvanced.orElse(null);
 	}
 
 }
