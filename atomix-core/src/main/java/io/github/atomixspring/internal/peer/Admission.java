@@ -29,23 +29,20 @@ import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the gateway of the leader takes.
+ * Which commands the leader accepts, given the free disk space and memory of the members.
  *
- * @param level what it takes
- * @param reason why it does not take more; empty if it takes all
+ * @param reason why it refuses the others; empty if it accepts all
  */
 public record Admission(Level level, String reason) {
 
 	/**
-	 * Takes all commands.
+	 * Accepts all commands.
 	 */
 	public static final Admission ALL = new Admission(Level.ALL, "");
 
 	/**
-	 * Returns what is taken while there is a shortage.
-	 * @param level what is taken
-	 * @param shortage who has too little of what
-	 * @return what is taken, with a reason that says it
+	 * Returns the admission during a shortage.
+	 * @param shortage which member lacks what
 	 */
 	public static Admission during(Level level, String shortage) {
 		return new Admission(level,
@@ -54,8 +51,7 @@ public record Admission(Level level, String reason) {
 	}
 
 	/**
-	 * Joins what members have too little of.
-	 * @param shortages the texts; null stands for no shortage
+	 * Joins the descriptions of shortages, of which null stands for none.
 	 * @return the text, or null if there is no shortage
 	 */
 	public static @Nullable String join(@Nullable String... shortages) {
@@ -64,15 +60,14 @@ public record Admission(Level level, String reason) {
 	}
 
 	/**
-	 * Returns what is left of two admissions.
-	 * @return the one that takes less
+	 * Returns the stricter of two admissions.
 	 */
 	public Admission and(Admission other) {
 		return (other.level.compareTo(this.level) > 0) ? other : this;
 	}
 
 	/**
-	 * Returns whether a command is taken.
+	 * Returns whether a command is accepted.
 	 */
 	public boolean takes(Command command) {
 		return switch (this.level) {
@@ -84,14 +79,14 @@ public record Admission(Level level, String reason) {
 	}
 
 	/**
-	 * Returns what is said to commands that are not taken.
+	 * Returns the error code for refused commands.
 	 */
 	public ErrorCode code() {
 		return (this.level == Level.REMOVALS) ? ErrorCode.MEMORY : ErrorCode.STORAGE;
 	}
 
 	/**
-	 * Returns what is thrown where something is not taken.
+	 * Returns the exception for a refused operation.
 	 */
 	public UnavailableException toException() {
 		return (this.level == Level.REMOVALS) ? new InsufficientMemoryException(this.reason)
@@ -107,7 +102,7 @@ public record Admission(Level level, String reason) {
 	}
 
 	/**
-	 * What is taken, each less than the one before.
+	 * The accepted commands. Each level is stricter than the one before.
 	 */
 	public enum Level {
 
@@ -117,20 +112,18 @@ public record Admission(Level level, String reason) {
 		ALL,
 
 		/**
-		 * Commands that remove something or give it back; the others are refused by an
-		 * entry of the log.
+		 * Commands that remove or release something. A log entry refuses the others.
 		 */
 		REMOVALS,
 
 		/**
-		 * Commands that give something back; the others are refused by an entry of the
-		 * log.
+		 * Commands that release something. A log entry refuses the others.
 		 */
 		RELEASES,
 
 		/**
-		 * No commands, not even to refuse them: what room is left is for what keeps
-		 * sessions.
+		 * No commands, and no entries that refuse them. The remaining space is for the
+		 * entries that keep sessions alive.
 		 */
 		NONE
 

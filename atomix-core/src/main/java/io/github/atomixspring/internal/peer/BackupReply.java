@@ -26,49 +26,50 @@ import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 
 /**
- * What the leader of a partition did for a backup.
+ * Answers a {@link BackupRequest}.
  *
- * @param outcome {@link #DONE}, {@link #REFUSED}, {@link #NO_ROOM}, {@link #NO_MEMORY},
- * {@link #UNKNOWN}, or another number for what was not done and may be asked again
- * @param text the reason if it was not done
- * @param restored how many pieces are there
+ * @param outcome {@link #DONE}, {@link #REFUSED}, {@link #NO_ROOM}, {@link #NO_MEMORY} or
+ * {@link #UNKNOWN}; any other number means {@link #AGAIN}
+ * @param text the reason of a failure
+ * @param index the read index, if that was asked for
+ * @param restored how many pieces the partition has received
  * @param primitives how many primitives the partition has
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record BackupReply(int outcome, String text, long index, int restored, int primitives) {
 
 	/**
-	 * Nothing was done, but that may be different soon.
+	 * Nothing was done, and a retry may succeed.
 	 */
 	public static final int AGAIN = 0;
 
 	/**
-	 * It was done.
+	 * The request has succeeded.
 	 */
 	static final int DONE = 1;
 
 	/**
-	 * Nothing was done, and it must not be asked again.
+	 * Nothing was done, and a retry would not help.
 	 */
 	static final int REFUSED = 2;
 
 	/**
-	 * It may have been done.
+	 * The request may have taken effect.
 	 */
 	public static final int UNKNOWN = 3;
 
 	/**
-	 * Nothing was done: members have too little room on their disks.
+	 * Nothing was done, because members lack disk space.
 	 */
 	static final int NO_ROOM = 4;
 
 	/**
-	 * Nothing was done: members have too little memory.
+	 * Nothing was done, because members lack memory.
 	 */
 	static final int NO_MEMORY = 5;
 
 	/**
-	 * Checks the text: it may come from anyone.
+	 * Validates the fields, which come from the network.
 	 */
 	public BackupReply {
 		DescribeRequest.checkText(text);
@@ -108,8 +109,8 @@ public record BackupReply(int outcome, String text, long index, int restored, in
 	}
 
 	/**
-	 * Returns this answer if it says that it was done.
-	 * @throws AtomixException if it was not done or may not have been
+	 * Returns this reply if it reports success.
+	 * @throws AtomixException if the request has failed or its outcome is unknown
 	 */
 	public BackupReply orThrow() {
 		switch (this.outcome) {

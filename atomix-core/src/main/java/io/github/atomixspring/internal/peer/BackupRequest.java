@@ -22,25 +22,22 @@ import io.github.atomixspring.internal.protocol.LogEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the leader of a partition for an index that has all what was answered until now,
- * or to append a piece of a backup.
+ * Asks the leader of a partition for a read index, or to append a piece of a backup.
  *
  * @param version the version of the protocol
- * @param cluster the name of the cluster
- * @param partition the number of the partition
- * @param piece the piece; null to ask for the index
+ * @param piece the piece, or null to ask for the read index
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record BackupRequest(int version, String cluster, String clusterId, int partition,
 		LogEntry.@Nullable Restore piece) {
 
 	/**
-	 * The number of no piece: a state that gets it forgets the pieces it has.
+	 * The piece number that makes a partition discard the pieces that it has received.
 	 */
 	public static final int NO_PIECE = -1;
 
 	/**
-	 * Checks the texts: they may come from anyone.
+	 * Validates the fields, which come from the network.
 	 */
 	public BackupRequest {
 		DescribeRequest.checkText(cluster);

@@ -21,11 +21,10 @@ import java.util.Iterator;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 
 /**
- * The state of a partition at one log index, to be written.
+ * The state of a partition at one log index, ready to be written.
  *
- * @param parts its parts, which can be taken once
- * @param level its feature level
- * @param index its log index
+ * @param parts can be iterated once
+ * @param level the feature level of the state
  */
 public record CapturedState(Iterator<SnapshotPart> parts, int level, long index) {
 

@@ -20,17 +20,17 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 
 /**
- * What came of the wish to change the members.
+ * Answers a {@link ChangeRequest} or a {@link ReturnRequest}.
  *
- * @param outcome {@link #DONE}, {@link #REFUSED}, {@link #UNKNOWN}, or another number for
- * what was not done and may be asked again
- * @param text the reason if it was not done
+ * @param outcome {@link #DONE}, {@link #REFUSED} or {@link #UNKNOWN}; any other number
+ * means {@link #AGAIN}
+ * @param text the reason of a failure
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record ChangeReply(int outcome, String text) {
 
 	/**
-	 * Nothing was done, but that may be different soon.
+	 * Nothing was done, and a retry may succeed.
 	 */
 	static final int AGAIN = 0;
 
@@ -40,7 +40,7 @@ public record ChangeReply(int outcome, String text) {
 	public static final int DONE = 1;
 
 	/**
-	 * Nothing was done, and it must not be asked again.
+	 * Nothing was done, and a retry would not help.
 	 */
 	public static final int REFUSED = 2;
 
@@ -50,7 +50,7 @@ public record ChangeReply(int outcome, String text) {
 	public static final int UNKNOWN = 3;
 
 	/**
-	 * Checks the text: it may come from anyone.
+	 * Validates the fields, which come from the network.
 	 */
 	public ChangeReply {
 		DescribeRequest.checkText(text);
@@ -73,8 +73,7 @@ public record ChangeReply(int outcome, String text) {
 	}
 
 	/**
-	 * Makes a text of any origin one that may be sent.
-	 * @return one line of it
+	 * Shortens a text to one line that the receiver accepts.
 	 */
 	public static String printable(String text) {
 		String line = text.replaceAll("\\p{Cntrl}+", " ");

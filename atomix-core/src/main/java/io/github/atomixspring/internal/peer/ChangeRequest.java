@@ -21,15 +21,12 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the leader to add a member, to remove one, or to give or take a vote.
+ * Asks the leader of a partition to add, remove, promote or demote a member.
  *
  * @param version the version of the protocol
- * @param cluster the name of the cluster
- * @param node the id of the node
- * @param address the address of the node as {@code host:port}; null to remove it
- * @param forced whether to remove it although there may be no majority without it
- * @param repeated whether this was asked before and not answered
- * @param partition the number of the partition whose leader is asked
+ * @param address the address of the node as {@code host:port}, or null to remove it
+ * @param forced whether to remove it even if no majority of the remaining voters runs
+ * @param repeated whether an earlier attempt had an unknown outcome
  * @param kind {@link #BY_ADDRESS}, {@link #ADD_LISTENER}, {@link #PROMOTE} or
  * {@link #DEMOTE}
  */
@@ -38,27 +35,27 @@ public record ChangeRequest(int version, String cluster, String clusterId, Strin
 		boolean forced, boolean repeated, int partition, int kind) {
 
 	/**
-	 * Adds a member with a vote if there is an address, and else removes one.
+	 * Adds a voter if there is an address, and otherwise removes a member.
 	 */
 	public static final int BY_ADDRESS = 0;
 
 	/**
-	 * Adds a member without a vote.
+	 * Adds a listener.
 	 */
 	public static final int ADD_LISTENER = 1;
 
 	/**
-	 * Gives a member a vote.
+	 * Makes a listener a voter.
 	 */
 	public static final int PROMOTE = 2;
 
 	/**
-	 * Takes the vote of a member.
+	 * Makes a voter a listener.
 	 */
 	public static final int DEMOTE = 3;
 
 	/**
-	 * Checks the texts: they come from anyone and go to the log.
+	 * Validates the fields, which come from the network.
 	 */
 	public ChangeRequest {
 		DescribeRequest.checkText(cluster);
@@ -73,7 +70,7 @@ public record ChangeRequest(int version, String cluster, String clusterId, Strin
 	}
 
 	/**
-	 * Returns a copy that says that it was asked before and not answered.
+	 * Returns a copy for the retry after an unknown outcome.
 	 */
 	public ChangeRequest again() {
 		return new ChangeRequest(this.version, this.cluster, this.clusterId, this.node, this.address, this.forced, true,
@@ -81,8 +78,7 @@ public record ChangeRequest(int version, String cluster, String clusterId, Strin
 	}
 
 	/**
-	 * Returns the request for another partition.
-	 * @param number the number of the partition
+	 * Returns the same request for another partition.
 	 */
 	public ChangeRequest of(int number) {
 		return new ChangeRequest(this.version, this.cluster, this.clusterId, this.node, this.address, this.forced,

@@ -17,20 +17,14 @@
 package io.github.atomixspring.internal.peer;
 
 /**
- * Compares names of clusters. White space around a name is no part of it: in a file of
- * properties nobody sees it. Earlier releases took it for one, and may have stored it.
+ * Compares cluster names without the white space around them, which is invisible in a
+ * properties file. Earlier releases kept that white space, and may have stored it.
  */
 public final class ClusterNames {
 
 	private ClusterNames() {
 	}
 
-	/**
-	 * Returns whether two names are those of one cluster.
-	 * @param one a name
-	 * @param other another one
-	 * @return whether they differ in nothing but white space around them
-	 */
 	public static boolean areSame(String one, String other) {
 		return one.strip().equals(other.strip());
 	}

@@ -22,8 +22,8 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 /**
  * Answers a {@link CommitRequest}.
  *
- * @param index the index of an entry that is committed and was on the disk of that
- * member, or -1 if none is known
+ * @param index the commit index that the peer last reported, up to which its disk had the
+ * log, or -1 if none is known
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record CommitReply(long index) {

@@ -20,9 +20,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 
 /**
- * Asks a member how far it knows another one to have come.
- *
- * @param peer the peer id of the incarnation it is about
+ * Asks a member for the last commit index that it has heard from another peer.
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record CommitRequest(String group, String peer) {

@@ -23,15 +23,15 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks a member to describe itself. It says who asks, so that both sides can warn of a
+ * Asks a member to describe itself. It names the sender, so that both sides can warn of a
  * wrong configuration.
  *
  * @param version the version of the protocol
- * @param cluster the name of the cluster of the one who asks
- * @param clusterId the id of its cluster, or null if it has none yet
- * @param node its id
- * @param members its configured members in the {@linkplain NodeDescription#describe(List)
- * form in which they are compared}; none if they are not to be compared
+ * @param clusterId the id of the sender's cluster, or null if it has none yet
+ * @param node the id of the sender
+ * @param members the sender's configured members in
+ * {@linkplain NodeDescription#describe(List) text form}; empty if they are not to be
+ * compared
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record DescribeRequest(int version, String cluster, @Nullable String clusterId, String node,
@@ -40,7 +40,7 @@ public record DescribeRequest(int version, String cluster, @Nullable String clus
 	static final int MAX_TEXT = 1024;
 
 	/**
-	 * Checks the texts: they come from anyone and go to the log.
+	 * Validates the fields, which come from the network.
 	 */
 	public DescribeRequest {
 		checkText(cluster);
@@ -50,7 +50,7 @@ public record DescribeRequest(int version, String cluster, @Nullable String clus
 	}
 
 	/**
-	 * Checks a text of another member.
+	 * Validates a text from the network, which may end up in log messages.
 	 * @throws IllegalArgumentException if it is missing, too long or not printable
 	 */
 	static void checkText(@Nullable String text) {

@@ -26,22 +26,19 @@ import io.github.atomixspring.internal.protocol.RegistryClaim;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What nodes that find each other by a registry tell each other again and again. Question
- * and answer have the same form.
+ * The state that nodes with a registry exchange periodically. Request and reply have the
+ * same form.
  *
- * @param cluster the name of the cluster
- * @param peer who says this
- * @param revision the revision of the record that it knows
- * @param level the feature level that its software knows
- * @param pauses whether it serves nothing without a lease
- * @param leaving whether it is being stopped
- * @param connected whether its last call of the registry was answered
- * @param lease for how many more milliseconds the lease of its group surely lasts
- * @param log the state of its log
- * @param lead what only the leader knows, or null if it does not lead
- * @param claim what it says about its registry, or null if it has read no entry
+ * @param peer the sender
+ * @param revision the revision of the cluster record that the sender knows
+ * @param level the greatest feature level that its software supports
+ * @param pauses whether it stops serving when the lease has ended
+ * @param leaving whether it is shutting down
+ * @param connected whether its last call of the registry has succeeded
+ * @param lease for how many more milliseconds the lease of its group is certain to last
+ * @param lead what only the leader knows, or null if the sender does not lead
+ * @param claim what it has read in its registry, or null if it has read no entry
  * @param superseded the end of a log that it has kept from an earlier membership, or null
- * if it has none
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record Gossip(String cluster, PeerInfo peer, long revision, int level, boolean pauses, boolean leaving,
@@ -55,53 +52,54 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	}
 
 	/**
-	 * Returns whether the node has yet to show that it uses the registry of the cluster.
-	 * @return false also for a node of a release that cannot show it
+	 * Returns whether the node has not yet proven that it uses the registry of the
+	 * cluster.
+	 * @return false also for a node of a release that sends no claim
 	 */
 	public boolean lacksProof() {
 		return this.claim != null && !this.claim.proven();
 	}
 
 	/**
-	 * Returns whether the node has a log with entries, be it a superseded one.
+	 * Returns whether the node has a log with entries, including a superseded log.
 	 */
 	public boolean hasData() {
 		return this.log.index() >= 0 || this.superseded != null;
 	}
 
 	/**
-	 * The log of a node.
+	 * The Raft log of a node.
 	 *
 	 * @param group the id of its Raft group, or null if it has none
 	 * @param stage {@link #CLOSED}, {@link #WAITING}, {@link #VOTING} or {@link #SEALED}
-	 * @param term the term of its last entry, if it is sealed
-	 * @param index the index of its last entry if it is sealed, or else of the last one
-	 * that is applied; -1 for none
-	 * @param voters the peers of its last configuration
-	 * @param formerVoters those before, if that configuration is a joint one
-	 * @param upToTerm whether it has applied an entry of the latest term that it knows
+	 * @param term the term of the last entry, if the log is sealed
+	 * @param index the index of the last entry if the log is sealed, or else the applied
+	 * index; -1 for none
+	 * @param voters the voters of the latest configuration
+	 * @param formerVoters the voters of the old configuration during joint consensus
+	 * @param upToTerm whether the node has applied an entry of its current term
 	 */
 	@JsonFormat(shape = Shape.ARRAY)
 	public record Log(@Nullable String group, int stage, long term, long index, List<String> voters,
 			List<String> formerVoters, boolean upToTerm) {
 
 		/**
-		 * No server has it open at the moment.
+		 * No server has the log open.
 		 */
 		public static final int CLOSED = 0;
 
 		/**
-		 * It takes entries, and answers no candidate yet.
+		 * The node accepts entries, but answers no candidate yet.
 		 */
 		public static final int WAITING = 1;
 
 		/**
-		 * It takes part in its group.
+		 * The node takes part in replication and elections.
 		 */
 		public static final int VOTING = 2;
 
 		/**
-		 * It will never take part in its group again.
+		 * The node has left the group permanently, so the log can no longer change.
 		 */
 		public static final int SEALED = 3;
 
@@ -151,12 +149,12 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	}
 
 	/**
-	 * What the leader knows.
+	 * What only the leader knows.
 	 *
 	 * @param level the feature level of the cluster
-	 * @param full whether there are as many voters as wanted
-	 * @param newcomer the peer that it is giving a vote to, if any
-	 * @param spares the peers that it could give a vote to
+	 * @param full whether the cluster has the configured number of voters
+	 * @param newcomer the peer that is being added as a voter, or null
+	 * @param spares the peers that could be added as voters
 	 */
 	@JsonFormat(shape = Shape.ARRAY)
 	public record Lead(long term, int level, boolean full, @Nullable String newcomer, List<String> spares) {

@@ -20,8 +20,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 /**
- * The ids of the Raft groups of a cluster. Each member derives them from the id of the
- * cluster, so that nobody has to tell them; they must never change.
+ * The ids of the Raft groups of a cluster. Each member derives them from the cluster id,
+ * so they are never sent, and the derivation must never change.
  */
 public final class GroupIds {
 

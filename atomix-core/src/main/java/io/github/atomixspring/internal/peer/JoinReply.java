@@ -23,24 +23,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Answers a {@link JoinRequest}.
  *
- * @param accepted whether the member is a peer now
- * @param reason why not, or null
+ * @param accepted whether the sender is in the configuration now
+ * @param reason why it is not, or null
  * @param leader the id of the node to ask instead, or null
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record JoinReply(boolean accepted, @Nullable String reason, @Nullable String leader) {
 
-	/**
-	 * Returns an answer to one who is a peer.
-	 */
 	public static JoinReply yes() {
 		return new JoinReply(true, null, null);
 	}
 
-	/**
-	 * Returns an answer to one who is no peer.
-	 * @param reason why not
-	 */
 	public static JoinReply no(String reason) {
 		return new JoinReply(false, reason, null);
 	}

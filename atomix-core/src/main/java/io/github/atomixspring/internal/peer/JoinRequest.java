@@ -21,16 +21,13 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the leader to take a new incarnation of a member into the cluster and to drop the
- * one before.
+ * Asks the leader of a partition to add a new incarnation of a member, in place of the
+ * previous one.
  *
  * @param version the version of the protocol
- * @param cluster the name of the cluster
- * @param node the id of the node
- * @param peer the id of its new incarnation
- * @param partition the number of the partition whose leader is asked
- * @param role {@link #AS_BEFORE}, or {@link #VOTER} or {@link #LISTENER} of one that was
- * told to come back in this role
+ * @param peer the peer id of the new incarnation
+ * @param role {@link #AS_BEFORE}, or {@link #VOTER} or {@link #LISTENER} from a member
+ * that was told to rejoin in that role
  * @param address the address of the node as {@code host:port}; null from an earlier
  * release
  */
@@ -39,23 +36,22 @@ public record JoinRequest(int version, String cluster, String clusterId, String 
 		int role, @Nullable String address) {
 
 	/**
-	 * With a vote if the incarnation before had one or, if there was none, if the
-	 * configuration says so.
+	 * The role of the previous incarnation, or the configured role if there was none.
 	 */
 	public static final int AS_BEFORE = 0;
 
 	/**
-	 * With a vote.
+	 * Joins as a voter.
 	 */
 	public static final int VOTER = 1;
 
 	/**
-	 * Without a vote.
+	 * Joins as a listener.
 	 */
 	public static final int LISTENER = 2;
 
 	/**
-	 * Checks the texts and the role: they come from anyone and go to the log.
+	 * Validates the fields, which come from the network.
 	 */
 	public JoinRequest {
 		DescribeRequest.checkText(cluster);
@@ -68,10 +64,6 @@ public record JoinRequest(int version, String cluster, String clusterId, String 
 		checkRole(role);
 	}
 
-	/**
-	 * Checks a role.
-	 * @throws IllegalArgumentException if there is none such
-	 */
 	static void checkRole(int role) {
 		if (role < AS_BEFORE || role > LISTENER) {
 			throw new IllegalArgumentException("unknown role: " + role);

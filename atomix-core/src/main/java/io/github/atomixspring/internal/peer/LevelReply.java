@@ -22,14 +22,14 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 /**
  * Answers a {@link LevelRequest}.
  *
- * @param peer the id of the incarnation that answers
- * @param level the level for which its directory is ready
+ * @param peer the peer id of the member that answers
+ * @param level the feature level for which its directory is marked
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record LevelReply(String peer, int level) {
 
 	/**
-	 * Checks the text: it may come from anyone.
+	 * Validates the fields, which come from the network.
 	 */
 	public LevelReply {
 		DescribeRequest.checkText(peer);

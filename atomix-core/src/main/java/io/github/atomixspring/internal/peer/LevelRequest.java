@@ -20,16 +20,14 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 
 /**
- * Asks a member to make its directory ready for a feature level: software that does not
- * know it refuses the directory from then on.
- *
- * @param cluster the name of the cluster
+ * Asks a member to mark its directory for a feature level. Software that does not support
+ * the level refuses the directory from then on.
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record LevelRequest(String cluster, String clusterId, int level) {
 
 	/**
-	 * Checks the texts: they may come from anyone.
+	 * Validates the fields, which come from the network.
 	 */
 	public LevelRequest {
 		DescribeRequest.checkText(cluster);

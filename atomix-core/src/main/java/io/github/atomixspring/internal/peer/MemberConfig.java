@@ -27,7 +27,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the parts of a member read of its configuration.
+ * The part of a member's configuration that the packages below the server need.
  */
 public interface MemberConfig {
 
@@ -42,7 +42,7 @@ public interface MemberConfig {
 	Member self();
 
 	/**
-	 * Returns the configured members, this one and listeners as well.
+	 * Returns the configured members, including this one and the listeners.
 	 */
 	List<Member> members();
 
@@ -57,7 +57,7 @@ public interface MemberConfig {
 	String bindHost();
 
 	/**
-	 * Returns the least time without a leader before an election; the most is twice that.
+	 * Returns the minimum election timeout. The maximum is twice that.
 	 */
 	Duration effectiveElectionTimeout();
 
@@ -67,13 +67,12 @@ public interface MemberConfig {
 	long snapshotThreshold();
 
 	/**
-	 * Returns the settings of Ratis that win over all others.
+	 * Returns the Ratis settings of the user, which override all others.
 	 */
 	Map<String, String> raftProperties();
 
 	/**
-	 * Returns what protects all connections.
-	 * @return the protection, or null for plain text
+	 * Returns the TLS settings of all connections, or null for plain text.
 	 */
 	@Nullable TlsConfig tls();
 
@@ -83,14 +82,14 @@ public interface MemberConfig {
 	int partitions();
 
 	/**
-	 * Returns how many bytes must be free on the disk for the member to take writes.
-	 * @return the number, or zero for no limit
+	 * Returns how many bytes must be free on the disk for the member to accept writes, or
+	 * 0 for no limit.
 	 */
 	long minFreeSpace();
 
 	/**
-	 * Returns how many percent of the heap may be in use for the member to take writes.
-	 * @return the percentage; 0 or 100 for no limit
+	 * Returns the percentage of the heap up to which the member accepts writes, or 0 or
+	 * 100 for no limit.
 	 */
 	int maxHeapUse();
 

@@ -46,9 +46,9 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other members. Connections are kept as long as something is answered on them: one
- * that was cut off would stay dead long after the network is whole again. Answers come on
- * one thread.
+ * Sends the requests of the {@link NodeService} to other members. A connection is
+ * replaced when it stops bringing answers, since one that was cut would stay dead long
+ * after the network has recovered. All answers arrive on one thread.
  */
 public final class NodeClient implements AutoCloseable, TermClient, GossipClient {
 
@@ -57,17 +57,17 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	private static final Duration TERM_TIMEOUT = Duration.ofSeconds(1);
 
 	/**
-	 * How long a connection may fail to bring an answer until another one is opened: long
-	 * enough to open one on a slow machine.
+	 * How long a connection may bring no answer before it is replaced. It is long enough
+	 * to connect on a slow machine.
 	 */
 	private static final long MAX_SILENCE = TimeUnit.SECONDS.toNanos(3);
 
 	/**
-	 * The header with the id of the node that asks.
+	 * The header with the node id of the sender.
 	 */
 	public static final Metadata.Key<String> NODE = Metadata.Key.of("atomix-node", Metadata.ASCII_STRING_MARSHALLER);
 
-	private final ClientInterceptor introduction;
+	private final ClientInterceptor senderHeader;
 
 	private final @Nullable SslContext ssl;
 
@@ -81,22 +81,20 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 
 	/**
 	 * Creates a client.
-	 * @param node the id of the node that asks
-	 * @param tls protects the connections, or null for plain text
+	 * @param node the id of this node
+	 * @param tls the TLS settings, or null for plain text
 	 */
 	public NodeClient(String node, @Nullable TlsConfig tls, Scheduler scheduler) {
 		this.scheduler = scheduler;
 		this.threads = new CallThreads("atomix-calls-" + node);
 		Metadata headers = new Metadata();
 		headers.put(NODE, node);
-		this.introduction = MetadataUtils.newAttachHeadersInterceptor(headers);
+		this.senderHeader = MetadataUtils.newAttachHeadersInterceptor(headers);
 		this.ssl = GrpcTls.client(tls);
 	}
 
 	/**
 	 * Asks a member to describe itself.
-	 * @param request who asks
-	 * @param timeout how long to wait
 	 */
 	public CompletableFuture<NodeDescription> describe(Member member, DescribeRequest request, Duration timeout) {
 		return call(member, NodeService.DESCRIBE, NodeService.DESCRIBE_REQUEST.encode(request), NodeService.DESCRIPTION,
@@ -104,8 +102,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	}
 
 	/**
-	 * Asks a member to take this incarnation into the cluster.
-	 * @return the answer
+	 * Asks a member to add this incarnation to the cluster.
 	 */
 	public CompletableFuture<JoinReply> join(Member member, JoinRequest request) {
 		return call(member, NodeService.JOIN, NodeService.JOIN_REQUEST.encode(request), NodeService.JOIN_REPLY,
@@ -113,10 +110,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	}
 
 	/**
-	 * Asks the leader to add or to remove a member.
-	 * @param leader the member that leads
-	 * @param timeout how long to wait
-	 * @return the answer
+	 * Asks the leader of a partition to change its configuration.
 	 */
 	public CompletableFuture<ChangeReply> change(Member leader, ChangeRequest request, Duration timeout) {
 		return call(leader, NodeService.CHANGE, NodeService.CHANGE_REQUEST.encode(request), NodeService.CHANGE_REPLY,
@@ -124,9 +118,8 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	}
 
 	/**
-	 * Has a member come back in another role.
-	 * @param timeout how long to wait
-	 * @return the answer; fails if the member does not know such requests
+	 * Tells a member to rejoin in another role.
+	 * @return the answer; fails if the member's release does not know the request
 	 */
 	public CompletableFuture<ChangeReply> rejoin(Member member, ReturnRequest request, Duration timeout) {
 		return call(member, NodeService.RETURN, NodeService.RETURN_REQUEST.encode(request), NodeService.CHANGE_REPLY,
@@ -134,10 +127,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	}
 
 	/**
-	 * Asks the leader of a partition for what a backup needs.
-	 * @param leader the member that leads
-	 * @param timeout how long to wait
-	 * @return the answer
+	 * Asks the leader of a partition for a step of a backup or a restore.
 	 */
 	public CompletableFuture<BackupReply> backup(Member leader, BackupRequest request, Duration timeout) {
 		return call(leader, NodeService.BACKUP, NodeService.BACKUP_REQUEST.encode(request), NodeService.BACKUP_REPLY,
@@ -146,8 +136,6 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 
 	/**
 	 * Asks a member to mark its directory for a feature level.
-	 * @param timeout how long to wait
-	 * @return the answer
 	 */
 	public CompletableFuture<LevelReply> level(Member member, LevelRequest request, Duration timeout) {
 		return call(member, NodeService.LEVEL, NodeService.LEVEL_REQUEST.encode(request), NodeService.LEVEL_REPLY,
@@ -155,10 +143,8 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	}
 
 	/**
-	 * Asks a member how far it knows another one to have come.
-	 * @param request the incarnation it is about
-	 * @param timeout how long to wait
-	 * @return the answer; fails if it is of a release that cannot tell
+	 * Asks a member for the last commit index that it has heard from another peer.
+	 * @return the answer; fails if the member's release does not know the request
 	 */
 	public CompletableFuture<CommitReply> commit(Member member, CommitRequest request, Duration timeout) {
 		return call(member, NodeService.COMMIT, NodeService.COMMIT_REQUEST.encode(request), NodeService.COMMIT_REPLY,
@@ -172,7 +158,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 					NodeService.GOSSIP_MESSAGE, timeout);
 		}
 		catch (IllegalArgumentException ex) {
-			// The address is whatever that node has said.
+			// The address comes from another node, and may be malformed.
 			return CompletableFuture.failedFuture(ex);
 		}
 	}
@@ -199,12 +185,12 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	}
 
 	private <T> CompletableFuture<T> call(Member member, MethodDescriptor<byte[], byte[]> method, byte[] request,
-			MessageCodec<T> wire, Duration timeout) {
-		return call(member.address(), method, request, wire, timeout);
+			MessageCodec<T> codec, Duration timeout) {
+		return call(member.address(), method, request, codec, timeout);
 	}
 
 	private <T> CompletableFuture<T> call(String address, MethodDescriptor<byte[], byte[]> method, byte[] request,
-			MessageCodec<T> wire, Duration timeout) {
+			MessageCodec<T> codec, Duration timeout) {
 		CompletableFuture<T> future = new CompletableFuture<>();
 		if (this.closed) {
 			future.completeExceptionally(new IllegalStateException("closed"));
@@ -220,13 +206,13 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 		}
 		CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
 		ClientCalls.asyncUnaryCall(channel.newCall(method, options), request,
-				new Completer<>(address, this.ssl != null, future, wire));
+				new Completer<>(address, this.ssl != null, future, codec));
 		future.whenComplete((answer, failure) -> {
 			if (failure == null) {
 				connection.heardAt = this.scheduler.nanoTime();
 			}
 			else if (connection.isSilent(this.scheduler.nanoTime()) && this.connections.remove(address, connection)) {
-				// Others may still wait for an answer that takes longer.
+				// A graceful shutdown lets slower calls on this connection finish.
 				channel.shutdown();
 			}
 		});
@@ -245,7 +231,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 		return GrpcTls.apply(this.threads.configure(NettyChannelBuilder.forTarget(address)), this.ssl)
 			.proxyDetector((target) -> null)
 			.disableRetry()
-			.intercept(this.introduction)
+			.intercept(this.senderHeader)
 			.build();
 	}
 
@@ -260,15 +246,12 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 		this.threads.close();
 	}
 
-	/**
-	 * A connection to a member.
-	 */
 	private static final class Connection {
 
 		private final ManagedChannel channel;
 
 		/**
-		 * When the last answer came, or when it was opened.
+		 * When the last answer arrived, or when the connection was opened.
 		 */
 		private volatile long heardAt;
 
@@ -283,11 +266,6 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 
 	}
 
-	/**
-	 * Completes a future with the answer of a call.
-	 *
-	 * @param <T> the type of the answer
-	 */
 	private static final class Completer<T> implements StreamObserver<byte[]> {
 
 		private final String address;
@@ -296,15 +274,15 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 
 		private final CompletableFuture<T> future;
 
-		private final MessageCodec<T> wire;
+		private final MessageCodec<T> codec;
 
 		private byte @Nullable [] answer;
 
-		Completer(String address, boolean tls, CompletableFuture<T> future, MessageCodec<T> wire) {
+		Completer(String address, boolean tls, CompletableFuture<T> future, MessageCodec<T> codec) {
 			this.address = address;
 			this.tls = tls;
 			this.future = future;
-			this.wire = wire;
+			this.codec = codec;
 		}
 
 		@Override
@@ -325,7 +303,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 				return;
 			}
 			try {
-				this.future.complete(this.wire.decode(bytes));
+				this.future.complete(this.codec.decode(bytes));
 			}
 			catch (ProtocolException ex) {
 				this.future.completeExceptionally(ex);

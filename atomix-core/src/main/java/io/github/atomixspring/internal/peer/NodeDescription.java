@@ -34,36 +34,30 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member says about itself to another.
+ * The answer to a {@link DescribeRequest}. The fields from {@code role} to {@code digest}
+ * describe the first partition.
  *
  * @param version the version of the protocol
- * @param cluster the name of its cluster
- * @param clusterId the id of its cluster, or null if it has none yet
- * @param node its id
- * @param peer the id of its incarnation
+ * @param clusterId the id of the member's cluster, or null if it has none yet
+ * @param peer the peer id of its incarnation
  * @param phase the name of its {@link NodeMetadata.Phase}
- * @param peers the peers of its cluster, as far as it knows
+ * @param peers the Raft configuration, as far as the member knows it
  * @param members its configured members in {@linkplain #describe(List) text form}
  * @param state the name of its {@link NodeState}
- * @param problem what is wrong, or null
  * @param role the name of its {@link Role}
- * @param leader the id of the leading node, or null
- * @param lastIndex the index of the last log entry
- * @param commitIndex the index of the last committed entry
- * @param appliedIndex the index of the last applied entry
+ * @param leader the node id of the leader, or null
  * @param snapshotIndex the index of the last snapshot, or -1
- * @param digestIndex the index of the last digest
- * @param digest the last digest, or null
+ * @param digestIndex the index at which the digest was computed
  * @param partitions the number of partitions; 0 from an earlier release stands for 1
- * @param more the state of each partition but the first, which is described above
- * @param level the greatest feature level that it knows; 0 in the description of a member
- * who knows nothing of levels stands for the first one
+ * @param more the descriptions of all partitions but the first
+ * @param level the greatest feature level that its software supports; 0 from a release
+ * without levels stands for the base level
  * @param freeSpace how many bytes are free on its disk, or -1
- * @param requiredSpace how many it needs to take writes, or 0
- * @param shortage why it takes no writes for lack of room, or null
- * @param usedMemory how many bytes of its heap are used for what lives long
- * @param memoryLimit how many it may use to take writes, or 0
- * @param memoryShortage why it takes no writes for lack of memory, or null
+ * @param requiredSpace how many bytes must be free for it to accept writes, or 0
+ * @param shortage why it refuses writes for lack of disk space, or null
+ * @param usedMemory how many bytes of its heap hold long-lived objects
+ * @param memoryLimit up to how many such bytes it accepts writes, or 0
+ * @param memoryShortage why it refuses writes for lack of memory, or null
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record NodeDescription(int version, String cluster, @Nullable String clusterId, String node, String peer,
@@ -79,7 +73,7 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 	public static final int VERSION = 1;
 
 	/**
-	 * Checks what must be there: the answer may come from anyone.
+	 * Validates the fields, which come from the network.
 	 */
 	public NodeDescription {
 		DescribeRequest.checkText(cluster);
@@ -97,9 +91,9 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 	}
 
 	/**
-	 * Returns the description of a member.
+	 * Describes this member.
 	 * @param members the configured members
-	 * @param level the greatest feature level that it knows
+	 * @param level the greatest feature level that this software supports
 	 */
 	public static NodeDescription of(NodeMetadata metadata, List<PeerInfo> peers, List<Member> members,
 			NodeStatus status, int level) {
@@ -118,9 +112,9 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 	}
 
 	/**
-	 * Returns members in the form in which they are compared.
-	 * @return {@code id=host:port} of each, of those without a vote followed by
-	 * {@code (listener)}, sorted
+	 * Returns members in the text form in which member lists are compared.
+	 * @return the sorted {@code id=host:port}, followed by {@code (listener)} for
+	 * listeners
 	 */
 	public static List<String> describe(List<Member> members) {
 		return members.stream()
@@ -129,24 +123,21 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 			.toList();
 	}
 
-	/**
-	 * Returns whether the member is in a phase.
-	 */
 	public boolean isIn(NodeMetadata.Phase expected) {
 		return expected.name().equals(this.phase);
 	}
 
 	/**
-	 * Returns whether the member can be taken in now: its Raft server runs. The leader
-	 * sends a snapshot at once, and one that comes before the division is made as a whole
-	 * stops that division for good.
+	 * Returns whether the member can be added now, because its Raft server has started.
+	 * The leader sends a snapshot at once, and one that arrives while Ratis is still
+	 * creating the division stops that division permanently.
 	 */
 	public boolean waitsToJoin() {
 		return isIn(NodeMetadata.Phase.JOINING) && NodeState.JOINING.name().equals(this.state);
 	}
 
 	/**
-	 * Returns whether the member believes to lead.
+	 * Returns whether the member believes that it leads the first partition.
 	 */
 	public boolean leads() {
 		return Role.LEADER.name().equals(this.role);
@@ -166,16 +157,12 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 	}
 
 	/**
-	 * Returns what the member has too little of.
-	 * @return why it takes no writes, or null
+	 * Returns why the member refuses writes, or null.
 	 */
 	public @Nullable String shortages() {
 		return Admission.join(this.shortage, this.memoryShortage);
 	}
 
-	/**
-	 * Returns the status of the member.
-	 */
 	public NodeStatus toStatus(List<Member> configured) {
 		NodeState nodeState = find(NodeState.values(), this.state, NodeState.FAILED);
 		Stream<PartitionDescription> all = Stream.concat(
@@ -187,7 +174,7 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 	}
 
 	private @Nullable StorageStatus storage() {
-		// A release that does not tell leaves zeros.
+		// An earlier release does not send these fields, which are zero then.
 		return (this.freeSpace != 0 || this.requiredSpace != 0)
 				? new StorageStatus(this.freeSpace, this.requiredSpace, this.shortage) : null;
 	}
@@ -198,10 +185,7 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 	}
 
 	/**
-	 * Returns the value of a name, which may come from another release.
-	 * @param <E> the type of the values
-	 * @param values all values
-	 * @param otherwise the value of a name that is not known
+	 * Returns the constant of a name, or a default for a name of a newer release.
 	 */
 	static <E extends Enum<E>> E find(E[] values, String name, E otherwise) {
 		return Arrays.stream(values).filter((value) -> value.name().equals(name)).findFirst().orElse(otherwise);

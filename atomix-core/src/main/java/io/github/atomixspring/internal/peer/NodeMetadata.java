@@ -22,23 +22,19 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the directory of a member says about its owner.
+ * The identity and the membership of the member that owns a directory.
  *
- * @param format the version of the format of the directory
- * @param cluster the name of the cluster
+ * @param format the format version of the directory
  * @param clusterId the id of the cluster, or null while the phase is {@link Phase#NEW}
- * @param node the id of the node
- * @param peer the id of this incarnation of the node in the consensus: new in each new
- * directory, because a voter that lost its directory forgot its votes
- * @param phase how far the member has come
- * @param started whether the Raft log of the member was opened before: from then on it
- * must be there
- * @param peers the peers of the cluster, as far as known
- * @param partitions the number of partitions, which is fixed with the formation; 0 in the
- * file of an earlier release stands for 1
- * @param level the greatest {@link FeatureLevel} for which the directory is ready, and
- * which software must know to use it; 0 stands for the first one
- * @param role the role in which a member that waits to be taken in asks for that, one of
+ * @param peer the Raft peer id of this incarnation of the node. Each new directory gets a
+ * new one, because a voter that has lost its directory has forgotten its votes
+ * @param started whether the Raft log was ever opened, after which it must exist
+ * @param peers the last known Raft configuration
+ * @param partitions the number of partitions, which is fixed when the cluster is formed;
+ * 0 in the file of an earlier release stands for 1
+ * @param level the {@link FeatureLevel} for which the directory is marked, and which
+ * software must support to use it; 0 stands for the base level
+ * @param role the role in which a joining member asks to be added, as in
  * {@link JoinRequest}
  */
 public record NodeMetadata(int format, String cluster, @Nullable String clusterId, String node, String peer,
@@ -59,9 +55,6 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 	 */
 	private static final int SINGLE_FORMAT = 1;
 
-	/**
-	 * Copies the peers.
-	 */
 	public NodeMetadata {
 		peers = List.copyOf(peers);
 		partitions = Math.max(1, partitions);
@@ -70,10 +63,6 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 
 	/**
 	 * Returns the metadata of a new directory.
-	 * @param cluster the name of the cluster
-	 * @param node the id of the node
-	 * @param peer the id of the incarnation
-	 * @param partitions the number of partitions
 	 */
 	public static NodeMetadata create(String cluster, String node, String peer, int partitions) {
 		return new NodeMetadata(formatOf(partitions, FeatureLevel.BASE), cluster, null, node, peer, Phase.NEW, false,
@@ -111,8 +100,7 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 	}
 
 	/**
-	 * Returns a copy that knows the cluster.
-	 * @param id the id of the cluster
+	 * Returns a copy for a member that knows the id of its cluster.
 	 */
 	public NodeMetadata with(String id, Phase newPhase, List<PeerInfo> newPeers) {
 		return new NodeMetadata(this.format, this.cluster, id, this.node, this.peer, newPhase, this.started, newPeers,
@@ -120,9 +108,8 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 	}
 
 	/**
-	 * Returns a copy for a new incarnation, which has the log and asks to be taken in.
-	 * @param newPeer the id of the new incarnation
-	 * @param newRole the role for which it asks
+	 * Returns a copy for a new incarnation, which keeps the log and asks to join in a
+	 * role.
 	 */
 	public NodeMetadata reborn(String newPeer, int newRole) {
 		return new NodeMetadata(this.format, this.cluster, this.clusterId, this.node, newPeer, Phase.JOINING,
@@ -138,22 +125,22 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 	}
 
 	/**
-	 * How far a member has come.
+	 * How far a member is on its way into a cluster.
 	 */
 	public enum Phase {
 
 		/**
-		 * Has no data and never took part in a vote.
+		 * The member has no data and has never voted.
 		 */
 		NEW,
 
 		/**
-		 * Knows its cluster and waits for the leader to add it.
+		 * The member knows its cluster and waits for the leader to add it.
 		 */
 		JOINING,
 
 		/**
-		 * Is or was a peer of its cluster.
+		 * The member is or was in the configuration of its cluster.
 		 */
 		FORMED
 

@@ -33,150 +33,77 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 
 /**
- * The service by which members talk to each other outside the consensus, on the same
- * port.
+ * The gRPC service for the requests between members that are not part of Raft. It shares
+ * the port with Raft, and {@link Handler} describes its methods.
  */
 public final class NodeService {
 
-	/**
-	 * The name of the service.
-	 */
 	static final String NAME = "atomix.Node";
 
 	private static final Marshaller<byte[]> BYTES = new BytesMarshaller();
 
 	/**
-	 * Describes the member.
+	 * The method of {@link Handler#describe}.
 	 */
 	public static final MethodDescriptor<byte[], byte[]> DESCRIBE = method("Describe");
 
 	/**
-	 * Takes a new incarnation of a member into the cluster.
+	 * The method of {@link Handler#join}.
 	 */
 	public static final MethodDescriptor<byte[], byte[]> JOIN = method("Join");
 
-	/**
-	 * Adds a member to the cluster or removes one.
-	 */
 	static final MethodDescriptor<byte[], byte[]> CHANGE = method("Change");
 
-	/**
-	 * Has the member come back in another role.
-	 */
 	static final MethodDescriptor<byte[], byte[]> RETURN = method("Return");
 
-	/**
-	 * Marks the directory of the member for a feature level.
-	 */
 	static final MethodDescriptor<byte[], byte[]> LEVEL = method("Level");
 
 	/**
-	 * Tells the term of the member.
+	 * The method of {@link Handler#term}.
 	 */
 	public static final MethodDescriptor<byte[], byte[]> TERM = method("Term");
 
-	/**
-	 * Tells how far another member had come.
-	 */
 	static final MethodDescriptor<byte[], byte[]> COMMIT = method("Commit");
 
-	/**
-	 * Does what backups need of the leader of a partition.
-	 */
 	static final MethodDescriptor<byte[], byte[]> BACKUP = method("Backup");
 
-	/**
-	 * Tells how a node with a registry is.
-	 */
 	static final MethodDescriptor<byte[], byte[]> GOSSIP = method("Gossip");
 
-	/**
-	 * Encodes how nodes with a registry are.
-	 */
 	static final MessageCodec<Gossip> GOSSIP_MESSAGE = MessageCodec.of(Gossip.class);
 
-	/**
-	 * Encodes what backups need.
-	 */
 	static final MessageCodec<BackupRequest> BACKUP_REQUEST = MessageCodec.of(BackupRequest.class);
 
-	/**
-	 * Encodes what was done for backups.
-	 */
 	static final MessageCodec<BackupReply> BACKUP_REPLY = MessageCodec.of(BackupReply.class);
 
-	/**
-	 * Encodes requests for the term.
-	 */
 	static final MessageCodec<TermRequest> TERM_REQUEST = MessageCodec.of(TermRequest.class);
 
-	/**
-	 * Encodes terms.
-	 */
 	static final MessageCodec<TermReply> TERM_REPLY = MessageCodec.of(TermReply.class);
 
-	/**
-	 * Encodes questions for how far another member had come.
-	 */
 	static final MessageCodec<CommitRequest> COMMIT_REQUEST = MessageCodec.of(CommitRequest.class);
 
-	/**
-	 * Encodes how far another member had come.
-	 */
 	static final MessageCodec<CommitReply> COMMIT_REPLY = MessageCodec.of(CommitReply.class);
 
-	/**
-	 * Encodes requests for a feature level.
-	 */
 	static final MessageCodec<LevelRequest> LEVEL_REQUEST = MessageCodec.of(LevelRequest.class);
 
-	/**
-	 * Encodes the levels of directories.
-	 */
 	static final MessageCodec<LevelReply> LEVEL_REPLY = MessageCodec.of(LevelReply.class);
 
-	/**
-	 * Encodes descriptions.
-	 */
 	static final MessageCodec<NodeDescription> DESCRIPTION = MessageCodec.of(NodeDescription.class);
 
-	/**
-	 * Encodes requests for a description.
-	 */
 	static final MessageCodec<DescribeRequest> DESCRIBE_REQUEST = MessageCodec.of(DescribeRequest.class);
 
-	/**
-	 * Encodes requests to join.
-	 */
 	static final MessageCodec<JoinRequest> JOIN_REQUEST = MessageCodec.of(JoinRequest.class);
 
-	/**
-	 * Encodes answers to those who want to join.
-	 */
 	static final MessageCodec<JoinReply> JOIN_REPLY = MessageCodec.of(JoinReply.class);
 
-	/**
-	 * Encodes changes of members.
-	 */
 	static final MessageCodec<ChangeRequest> CHANGE_REQUEST = MessageCodec.of(ChangeRequest.class);
 
-	/**
-	 * Encodes what has members come back.
-	 */
 	static final MessageCodec<ReturnRequest> RETURN_REQUEST = MessageCodec.of(ReturnRequest.class);
 
-	/**
-	 * Encodes what came of changes of members.
-	 */
 	static final MessageCodec<ChangeReply> CHANGE_REPLY = MessageCodec.of(ChangeReply.class);
 
 	private NodeService() {
 	}
 
-	/**
-	 * Returns the definition of the service.
-	 * @param handler answers the requests
-	 */
 	public static ServerServiceDefinition define(Handler handler) {
 		return ServerServiceDefinition.builder(NAME)
 			.addMethod(DESCRIBE,
@@ -208,7 +135,7 @@ public final class NodeService {
 			.build();
 	}
 
-	private static <T> void answer(StreamObserver<byte[]> observer, MessageCodec<T> wire, Call<T> call) {
+	private static <T> void answer(StreamObserver<byte[]> observer, MessageCodec<T> codec, Call<T> call) {
 		CompletableFuture<T> future;
 		try {
 			future = call.run();
@@ -222,7 +149,7 @@ public final class NodeService {
 				observer.onError(Status.INTERNAL.withDescription(failure.toString()).asRuntimeException());
 				return;
 			}
-			observer.onNext(wire.encode(result));
+			observer.onNext(codec.encode(result));
 			observer.onCompleted();
 		});
 	}
@@ -243,70 +170,52 @@ public final class NodeService {
 
 		/**
 		 * Describes this member.
-		 * @param request who asks
 		 */
 		NodeDescription describe(DescribeRequest request);
 
 		/**
-		 * Takes a new incarnation of a member into the cluster if this member leads.
-		 * @return the answer
+		 * Adds a new incarnation of a member to the cluster, if this member leads.
 		 */
 		CompletableFuture<JoinReply> join(JoinRequest request);
 
 		/**
-		 * Adds a member to the cluster or removes one if this member leads.
-		 * @return the answer
+		 * Adds, removes, promotes or demotes a member, if this member leads.
 		 */
 		CompletableFuture<ChangeReply> change(ChangeRequest request);
 
 		/**
-		 * Has this member come back in another role.
-		 * @param request the request of the leader
-		 * @return whether it will
+		 * Prepares this member to rejoin in another role.
 		 */
 		ChangeReply rejoin(ReturnRequest request);
 
 		/**
-		 * Does what a backup needs of this member, which leads a partition.
-		 * @return what was done
+		 * Performs a step of a backup or a restore, if this member leads the partition.
 		 */
 		CompletableFuture<BackupReply> backup(BackupRequest request);
 
 		/**
-		 * Tells the term that this member has now.
-		 * @param request which incarnation is asked
+		 * Returns the current term of this member.
 		 */
 		TermReply term(TermRequest request);
 
 		/**
-		 * Tells how far this member knows another one to have come.
-		 * @param request the incarnation it is about
-		 * @return the index of an entry that it had
+		 * Returns the last commit index that this member has heard from another peer.
 		 */
 		CommitReply commit(CommitRequest request);
 
 		/**
-		 * Marks the directory of this member.
-		 * @param request the cluster and its next feature level
-		 * @return for which level the directory is ready
+		 * Marks the directory of this member for a feature level.
 		 */
 		LevelReply level(LevelRequest request);
 
 		/**
-		 * Tells how this node is.
-		 * @param caller how the one is that asks
-		 * @return the answer
+		 * Answers the state of another node with the state of this one.
 		 * @throws IllegalArgumentException if this node has no registry
 		 */
 		Gossip gossip(Gossip caller);
 
 	}
 
-	/**
-	 * A request that is being answered.
-	 *
-	 * @param <T> the type of the answer
-	 */
 	private interface Call<T> {
 
 		CompletableFuture<T> run();

@@ -26,32 +26,24 @@ import io.github.atomixspring.cluster.StateDigest;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member says about itself in a partition.
+ * The part of a {@link NodeDescription} for a partition other than the first.
  *
- * @param partition the number of the partition
- * @param role the name of its {@link Role}
- * @param leader the id of the leading node, or null
- * @param lastIndex the index of the last log entry
- * @param commitIndex the index of the last committed entry
- * @param appliedIndex the index of the last applied entry
+ * @param role the name of the member's {@link Role}
+ * @param leader the node id of the leader, or null
  * @param snapshotIndex the index of the last snapshot, or -1
- * @param digestIndex the index of the last digest
- * @param digest the last digest, or null
+ * @param digestIndex the index at which the digest was computed
  */
 @JsonFormat(shape = Shape.ARRAY)
 record PartitionDescription(int partition, String role, @Nullable String leader, long term, long lastIndex,
 		long commitIndex, long appliedIndex, long snapshotIndex, long digestIndex, @Nullable String digest) {
 
 	/**
-	 * Checks what must be there: the answer may come from anyone.
+	 * Validates the fields, which come from the network.
 	 */
 	PartitionDescription {
 		Objects.requireNonNull(role, "role");
 	}
 
-	/**
-	 * Returns the description of a status.
-	 */
 	static PartitionDescription of(PartitionStatus status) {
 		StateDigest digest = status.digest();
 		return new PartitionDescription(status.partition(), status.role().name(), status.leader(), status.term(),

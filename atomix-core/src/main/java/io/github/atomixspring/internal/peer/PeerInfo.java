@@ -20,12 +20,12 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 
 /**
- * A peer of the consensus: one incarnation of a node.
+ * A Raft peer, which is one incarnation of a node.
  *
- * @param id the id, {@code node@incarnation}, with colons of the node as {@code %3A}:
- * Ratis puts it into the names of its management beans, which cannot have any
+ * @param id the peer id, {@code node@incarnation}. Colons in the node id are written as
+ * {@code %3A}, since Ratis puts the id into JMX names, which cannot have any
  * @param address the address as {@code host:port}
- * @param listener whether it has no vote
+ * @param listener whether the peer has no vote
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record PeerInfo(String id, String address, boolean listener) {
@@ -33,7 +33,7 @@ public record PeerInfo(String id, String address, boolean listener) {
 	private static final String COLON = "%3A";
 
 	/**
-	 * Checks the texts: they may come from anyone.
+	 * Validates the fields, which come from the network.
 	 */
 	public PeerInfo {
 		DescribeRequest.checkText(id);
@@ -45,33 +45,24 @@ public record PeerInfo(String id, String address, boolean listener) {
 	}
 
 	/**
-	 * Returns the id of a peer.
-	 * @param node the id of the node
-	 * @param incarnation what tells this incarnation of the node from others
+	 * Returns the peer id of an incarnation of a node.
 	 */
 	public static String idOf(String node, String incarnation) {
 		return node.replace(":", COLON) + "@" + incarnation;
 	}
 
 	/**
-	 * Returns the id of the node of a peer.
-	 * @param peer the id of the peer
+	 * Returns the node id in a peer id.
 	 */
 	public static String nodeOf(String peer) {
 		int at = peer.lastIndexOf('@');
 		return ((at < 0) ? peer : peer.substring(0, at)).replace(COLON, ":");
 	}
 
-	/**
-	 * Returns the id of the node.
-	 */
 	public String node() {
 		return nodeOf(this.id);
 	}
 
-	/**
-	 * Describes the peer for the log.
-	 */
 	@Override
 	public String toString() {
 		return this.id + " at " + this.address + (this.listener ? " without a vote" : "");

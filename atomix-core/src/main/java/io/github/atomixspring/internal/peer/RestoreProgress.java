@@ -17,10 +17,10 @@
 package io.github.atomixspring.internal.peer;
 
 /**
- * How far a backup was brought back into a partition.
+ * The progress of a restore in one partition.
  *
- * @param restored how many pieces are there; {@link Integer#MAX_VALUE} once it is brought
- * back, 0 if a piece was refused
+ * @param restored how many pieces the partition has received; {@link Integer#MAX_VALUE}
+ * once the restore is complete, and 0 if a piece was refused
  * @param primitives how many primitives the partition has
  */
 public record RestoreProgress(int restored, int primitives) {

@@ -20,20 +20,19 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 
 /**
- * Tells a member that it gets a vote or loses it, for which it leaves the cluster and
- * comes back: a listener at once, one with a vote as soon as it is removed.
+ * Tells a member that it is promoted or demoted, for which it rejoins as a new
+ * incarnation. A listener does that at once, and a voter as soon as it has been removed.
  *
  * @param version the version of the protocol
- * @param cluster the name of the cluster
- * @param peer the id of the incarnation that is meant
- * @param role the role in which it is to come back, {@link JoinRequest#VOTER} or
- * {@link JoinRequest#LISTENER}, or {@link JoinRequest#AS_BEFORE} if it is not to
+ * @param peer the peer id of the receiver
+ * @param role {@link JoinRequest#VOTER} or {@link JoinRequest#LISTENER}, or
+ * {@link JoinRequest#AS_BEFORE} to cancel a rejoin
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record ReturnRequest(int version, String cluster, String clusterId, String peer, int role) {
 
 	/**
-	 * Checks the texts and the role: they come from anyone.
+	 * Validates the fields, which come from the network.
 	 */
 	public ReturnRequest {
 		DescribeRequest.checkText(cluster);

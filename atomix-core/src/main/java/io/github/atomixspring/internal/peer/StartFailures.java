@@ -33,13 +33,13 @@ import org.apache.ratis.server.storage.RaftStorage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns what Ratis throws at its start into exceptions that say what to do.
+ * Translates the failures of a starting Ratis server into exceptions that say what to do.
  */
 public final class StartFailures {
 
 	/**
-	 * What to do about a damaged directory. Perhaps a majority of the members reads it at
-	 * the same time: it must lose nothing if all of them follow it.
+	 * The advice for a damaged directory. A majority of the members may give it at the
+	 * same time, so following it on all of them must not lose data.
 	 */
 	public static final String REPLACE = "Delete the whole directory, but only while a majority of the members is up"
 			+ " without this one: it comes back as a replacement then. Otherwise keep the directories of all members,"
@@ -50,8 +50,7 @@ public final class StartFailures {
 
 	/**
 	 * Translates a failure.
-	 * @param config the configuration of the member
-	 * @param reported what the state machine said before, or null
+	 * @param reported the failure that the state machine has reported before, or null
 	 */
 	public static AtomixException translate(Throwable failure, MemberConfig config, @Nullable String reported) {
 		Path directory = config.directory().toAbsolutePath();
@@ -91,9 +90,7 @@ public final class StartFailures {
 	}
 
 	/**
-	 * Returns the exception for a file that the system does not give or take.
-	 * @param path the file or directory
-	 * @param cause what it says
+	 * Returns the exception for a file or a directory that cannot be read or written.
 	 */
 	public static StorageException unusable(Path path, IOException cause) {
 		return new StorageException(path, "cannot be read or written (" + cause + ")",
@@ -108,8 +105,7 @@ public final class StartFailures {
 	}
 
 	/**
-	 * Returns what is behind a failure.
-	 * @return its first cause
+	 * Describes the root cause of a failure.
 	 */
 	public static String root(Throwable failure) {
 		Throwable cause = failure;

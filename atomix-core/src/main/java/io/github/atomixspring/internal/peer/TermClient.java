@@ -24,9 +24,11 @@ import java.util.concurrent.CompletableFuture;
 public interface TermClient {
 
 	/**
-	 * Asks a member for its term.
-	 * @param peer its peer id; another incarnation must not answer for it
-	 * @return the term it has after it was asked; fails if it does not answer in time
+	 * Asks a member for its current term.
+	 * @param peer the peer id that must answer, so that no other incarnation answers for
+	 * it
+	 * @return a term that the member had after the call; fails if it does not answer in
+	 * time
 	 */
 	CompletableFuture<Long> term(String address, String group, String peer);
 

@@ -15,8 +15,8 @@
  */
 
 /**
- * What a member is before it runs, and what members ask each other outside the consensus.
- * Internal: public only for the other packages of this library.
+ * The identity and the configuration of a member, and the requests between members that
+ * are not part of Raft. Internal: public only for the other packages of this library.
  */
 @NullMarked
 package io.github.atomixspring.internal.peer;

@@ -44,9 +44,10 @@ import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the leaders of partitions what backups need of them, and answers when this member
- * is asked. The leader of the first partition must be this member; those of the others
- * may move meanwhile, and are looked for again for a while.
+ * Sends the requests of a backup or a restore to the leaders of the partitions, and
+ * answers such requests of other members. This member must lead the first partition. The
+ * leaders of the others may change meanwhile, so requests to them are retried for a
+ * while.
  */
 final class BackupCalls implements PartitionLeaders {
 
@@ -79,19 +80,18 @@ final class BackupCalls implements PartitionLeaders {
 
 	@Override
 	public CompletableFuture<Long> confirm(int partition) {
-		return (partition == 0) ? confirmHere(0) : withRetries(partition, () -> (isHere(partition))
+		return (partition == 0) ? confirmHere(0) : withRetries(partition, () -> (leadsHere(partition))
 				? confirmHere(partition) : call(partition, null).thenApply(BackupReply::index));
 	}
 
 	@Override
 	public CompletableFuture<RestoreProgress> restore(int partition, LogEntry.Restore piece) {
-		return (partition == 0) ? restoreHere(0, piece) : withRetries(partition, () -> (isHere(partition))
+		return (partition == 0) ? restoreHere(0, piece) : withRetries(partition, () -> (leadsHere(partition))
 				? restoreHere(partition, piece) : call(partition, piece).thenApply(BackupReply::progress));
 	}
 
 	/**
-	 * Does what another member asks for.
-	 * @return what was done
+	 * Answers the request of the member that coordinates a backup or a restore.
 	 */
 	CompletableFuture<BackupReply> answer(BackupRequest request) {
 		NodeMetadata metadata = this.storage.metadata();
@@ -110,12 +110,12 @@ final class BackupCalls implements PartitionLeaders {
 		return reply.exceptionally(BackupReply::failed);
 	}
 
-	private boolean isHere(int partition) {
+	private boolean leadsHere(int partition) {
 		return this.engines.get(partition).isLeading();
 	}
 
 	private CompletableFuture<Long> confirmHere(int partition) {
-		return (isHere(partition)) ? this.engines.get(partition).confirm()
+		return (leadsHere(partition)) ? this.engines.get(partition).confirm()
 				: CompletableFuture.failedFuture(new NotLeadingException(this.config.self().id(),
 						this.view.status().partitions().get(partition).leader()));
 	}
@@ -125,7 +125,7 @@ final class BackupCalls implements PartitionLeaders {
 		if (engine.level() >= FeatureLevel.RESTORE || !engine.isLeading()) {
 			return engine.restore(piece);
 		}
-		// Where there is no such level yet there is nothing to forget.
+		// Below the level RESTORE a partition has no pieces to discard.
 		return (piece.number() == BackupRequest.NO_PIECE) ? CompletableFuture.completedFuture(new RestoreProgress(0, 0))
 				: this.levels.require(partition, FeatureLevel.RESTORE).exceptionally((failure) -> {
 					throw new BackupException(

@@ -47,23 +47,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the state of the cluster to a file and brings it back, while the cluster runs.
- * What is brought back goes through the logs, so that all members have it at the same
- * index.
+ * Writes the state of the cluster to a file and restores it, while the cluster runs. A
+ * restore goes through the logs, so that all members apply it at the same index.
  * <p>
- * The member that leads the first partition writes the file. It is a replica of all
- * partitions: their leaders only tell it how far it must have come. The states are each
- * of one index of their log, but not of one moment. To bring them back, all leaders first
- * get all of it, and only then make it the state, one after the other: what would keep
- * one from it shows before any state has changed.
+ * The leader of the first partition writes the file from its own replicas. The leaders of
+ * the other partitions only tell it which index it must have applied. Each partition is
+ * captured at one log index, but the partitions are not captured at the same moment.
+ * <p>
+ * A restore has two phases. First all pieces are appended to all partitions, and then
+ * each partition switches to the new state. A partition that refuses therefore does so
+ * before any state has changed.
  */
 final class Backups {
 
 	private static final Logger logger = LoggerFactory.getLogger(Backups.class);
 
 	/**
-	 * How much goes with one entry of the log. One part of a snapshot may be as large as
-	 * a value, and goes in one piece.
+	 * The target size of one log entry. A snapshot part is never split, so an entry may
+	 * exceed this by the size of a value.
 	 */
 	private static final int MAX_PIECE_BYTES = 512 << 10;
 
@@ -89,10 +90,10 @@ final class Backups {
 	}
 
 	/**
-	 * Writes a backup. This member must lead the first partition.
-	 * @param target the file, which must not be there
-	 * @return the log index of the state of the first partition in it; those of all are
-	 * at least those of the last commands which were answered before the call
+	 * Writes a backup, which has every command that was answered before the call. This
+	 * member must lead the first partition.
+	 * @param target the file, which must not exist
+	 * @return the log index at which the first partition was captured
 	 */
 	CompletableFuture<Long> write(Path target) {
 		return this.leaders.confirm(0).thenCompose((index) -> {
@@ -137,16 +138,15 @@ final class Backups {
 	}
 
 	/**
-	 * Brings a backup back. This member must lead the first partition.
-	 * @param source the file
-	 * @param forced whether to do it although there are primitives
-	 * @return completes when the state of the cluster is that of the backup
+	 * Restores a backup. This member must lead the first partition.
+	 * @param forced whether to replace a state that has primitives
+	 * @return completes when all partitions have the state of the backup
 	 */
 	CompletableFuture<Void> restore(Path source, boolean forced) {
-		return this.leaders.confirm(0).thenAcceptAsync((index) -> bringBack(source, forced), this.executor);
+		return this.leaders.confirm(0).thenAcceptAsync((index) -> restoreFrom(source, forced), this.executor);
 	}
 
-	private void bringBack(Path source, boolean forced) {
+	private void restoreFrom(Path source, boolean forced) {
 		Restoration restoration = new Restoration(source, forced, read(source));
 		restoration.send();
 		restoration.complete();
@@ -169,7 +169,7 @@ final class Backups {
 	}
 
 	/**
-	 * A backup on its way back. Used by one thread.
+	 * One restore in progress. Used by one thread.
 	 */
 	private final class Restoration {
 
@@ -182,7 +182,7 @@ final class Backups {
 		private final List<ReplicatedState> states;
 
 		/**
-		 * How many pieces the partitions have.
+		 * How many pieces each partition was sent.
 		 */
 		private final int[] sent;
 
@@ -194,7 +194,7 @@ final class Backups {
 		}
 
 		/**
-		 * Sends all of it to all partitions, which changes no state.
+		 * Appends all pieces to all partitions, which changes no primitive yet.
 		 */
 		void send() {
 			for (int partition = 0; partition < this.states.size(); partition++) {
@@ -205,7 +205,7 @@ final class Backups {
 					}
 				}
 				catch (RuntimeException ex) {
-					forget(0);
+					discardPieces(0);
 					throw ex;
 				}
 			}
@@ -235,7 +235,7 @@ final class Backups {
 		}
 
 		/**
-		 * Makes it the state of all partitions.
+		 * Switches all partitions to the state that they were sent.
 		 */
 		void complete() {
 			for (int partition = 0; partition < this.states.size(); partition++) {
@@ -244,7 +244,7 @@ final class Backups {
 							Integer.MAX_VALUE);
 				}
 				catch (RuntimeException ex) {
-					forget(partition);
+					discardPieces(partition);
 					throw (partition == 0) ? ex
 							: new UnknownOutcomeException("operation of the cluster", "The backup " + this.source
 									+ " was brought back into the first " + partition + " of " + this.states.size()
@@ -278,10 +278,11 @@ final class Backups {
 		}
 
 		/**
-		 * Has partitions forget what they have of it: it would stay in their states.
+		 * Has partitions discard the pieces that they were sent, which would otherwise
+		 * stay in their states.
 		 * @param first the first of these partitions
 		 */
-		private void forget(int first) {
+		private void discardPieces(int first) {
 			for (int partition = first; partition < this.states.size(); partition++) {
 				if (this.sent[partition] > 0) {
 					int number = partition;

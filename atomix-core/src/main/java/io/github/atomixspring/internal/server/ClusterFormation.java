@@ -31,14 +31,15 @@ import io.github.atomixspring.internal.peer.PeerInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what a member without data does, from what the members say about themselves.
+ * Decides how a fixed member without data gets into a cluster, from the descriptions of
+ * the other members.
  * <p>
- * A new cluster is made only when all configured members answer and none has data, and
- * only by the one with the smallest id. Whoever finds a cluster takes part in it: as the
- * peer it was made with, or it asks to be taken in, for an incarnation that is gone or as
- * a member that is new. So members that lost their directories never make a second
- * history, however many they are. Listeners take no part in that and are not missed: they
- * ask to be taken in when there is a cluster.
+ * A new cluster is formed only when all configured voters answer and none has data, and
+ * only by the voter with the smallest id. A member that finds an existing cluster adopts
+ * it if the initial configuration names its incarnation, and otherwise asks to join.
+ * Members that have lost their directories therefore never start a second history,
+ * however many they are. Formation does not wait for listeners, which join once the
+ * cluster exists.
  */
 final class ClusterFormation {
 
@@ -46,11 +47,9 @@ final class ClusterFormation {
 	}
 
 	/**
-	 * Decides what to do.
-	 * @param config the configuration of the member
-	 * @param peer the id of the incarnation of the member
-	 * @param answers what other members said, by their ids; those that did not answer are
-	 * missing
+	 * Decides on the next step.
+	 * @param peer the peer id of this member
+	 * @param answers the descriptions of the members that have answered, by node id
 	 */
 	static Decision decide(ServerConfig config, String peer, Map<String, NodeDescription> answers) {
 		List<NodeDescription> valid = new ArrayList<>();
@@ -71,7 +70,7 @@ final class ClusterFormation {
 				}
 			}
 		}
-		// Also a listener may be what is left of a cluster.
+		// A listener may be the only reachable member of an existing cluster.
 		Decision existing = findCluster(peer, valid, problems);
 		if (existing != null) {
 			return existing;
@@ -99,10 +98,9 @@ final class ClusterFormation {
 	}
 
 	/**
-	 * Checks the answer of a member.
-	 * @param config the configuration of the one who asked
+	 * Checks the identity and the member list in an answer.
 	 * @param member the member that was asked
-	 * @return what does not match, or null
+	 * @return the mismatch, or null
 	 */
 	static @Nullable String check(ServerConfig config, Member member, NodeDescription answer) {
 		String problem = checkIdentity(config, member, answer);
@@ -110,10 +108,9 @@ final class ClusterFormation {
 	}
 
 	/**
-	 * Checks whether the member that was asked has answered, and has as many partitions.
-	 * @param config the configuration of the one who asked
-	 * @param member the member that was asked
-	 * @return who has answered instead, how it differs, or null
+	 * Checks that the member that was asked has answered, and has the same cluster name
+	 * and number of partitions.
+	 * @return the mismatch, or null
 	 */
 	static @Nullable String checkIdentity(ServerConfig config, Member member, NodeDescription answer) {
 		if (!ClusterNames.areSame(answer.cluster(), config.cluster())) {
@@ -133,10 +130,9 @@ final class ClusterFormation {
 	}
 
 	/**
-	 * Checks whether a member has the same members in its configuration. A cluster is
-	 * only made by those that have; afterwards they may differ while members come and go.
-	 * @param config the configuration of the one who asked
-	 * @return how the configurations differ, or null
+	 * Checks that another member is configured with the same members. Formation requires
+	 * that. Afterward the lists may differ while members are added and removed.
+	 * @return the mismatch, or null
 	 */
 	static @Nullable String checkMembers(ServerConfig config, NodeDescription answer) {
 		List<String> members = NodeDescription.describe(config.listed());
@@ -193,40 +189,39 @@ final class ClusterFormation {
 	}
 
 	/**
-	 * What to do.
+	 * The next step of a member without data.
 	 */
 	sealed interface Decision {
 
 	}
 
 	/**
-	 * Ask again later.
+	 * Poll again later.
 	 *
-	 * @param reachable the ids of this member and of those that answered as expected
-	 * @param missing the ids of those that did not answer
-	 * @param problem what does not match, or an empty text
+	 * @param reachable the ids of this member and of the voters that answered as expected
+	 * @param missing the ids of the voters that did not answer
+	 * @param problem the mismatches, or an empty string
 	 */
 	record Wait(List<String> reachable, List<String> missing, String problem) implements Decision {
 
 	}
 
 	/**
-	 * Make a cluster.
+	 * Form a new cluster.
 	 */
 	record Form(List<PeerInfo> peers) implements Decision {
 
 	}
 
 	/**
-	 * Take part in the cluster that was made with this member.
+	 * Enter a cluster whose configuration already names this incarnation.
 	 */
 	record Adopt(String clusterId, List<PeerInfo> peers) implements Decision {
 
 	}
 
 	/**
-	 * Ask the cluster to take this incarnation in: for the one before, or as a new
-	 * member.
+	 * Ask the leader to add this incarnation, as a replacement or as a new member.
 	 */
 	record Join(String clusterId) implements Decision {
 

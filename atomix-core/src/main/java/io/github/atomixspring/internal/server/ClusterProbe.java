@@ -39,8 +39,8 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks members for their status on behalf of a client. It has neither threads nor
- * connections until it is used. May be used by any thread.
+ * Asks the members for their status on behalf of a client. It has no threads and no
+ * connections until it is first used. Thread-safe.
  */
 public final class ClusterProbe {
 
@@ -53,7 +53,7 @@ public final class ClusterProbe {
 	private final Scheduler scheduler;
 
 	/**
-	 * Who is asked, given those whom the members have named.
+	 * Chooses the members to ask, given the members that the last answers have listed.
 	 */
 	private final UnaryOperator<List<Member>> members;
 
@@ -77,12 +77,10 @@ public final class ClusterProbe {
 
 	/**
 	 * Creates a probe of fixed members.
-	 * @param cluster the name of the cluster
 	 * @param node the id of the client
-	 * @param tls its credentials, or null
-	 * @param configured some members, whose addresses win over those that the cluster
-	 * knows
-	 * @param clusterId the id of the cluster, or null while the client does not know it
+	 * @param configured some of the members; their addresses override those that the
+	 * cluster reports
+	 * @param clusterId supplies null while the client does not know the id
 	 */
 	public static ClusterProbe ofMembers(String cluster, String node, @Nullable TlsConfig tls, Scheduler scheduler,
 			List<Member> configured, Supplier<@Nullable String> clusterId) {
@@ -92,11 +90,8 @@ public final class ClusterProbe {
 
 	/**
 	 * Creates a probe of the voters in a registry.
-	 * @param cluster the name of the cluster
 	 * @param node the id of the client
-	 * @param tls its credentials, or null
-	 * @param voters the present voters
-	 * @param clusterId the id of the cluster that the registry names, or null for none
+	 * @param clusterId supplies the id that the registry names, or null
 	 */
 	public static ClusterProbe ofVoters(String cluster, String node, @Nullable TlsConfig tls, Scheduler scheduler,
 			Supplier<List<Member>> voters, Supplier<@Nullable String> clusterId) {
@@ -134,9 +129,7 @@ public final class ClusterProbe {
 	}
 
 	/**
-	 * Asks all members.
-	 * @param timeout how long to wait
-	 * @return the answers
+	 * Asks all members, and waits for their answers up to a timeout.
 	 */
 	public ClusterReport report(Duration timeout) {
 		List<Member> asked = this.members.apply(this.named);

@@ -46,13 +46,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the members of the partitions that this member leads. May be used by any
- * thread.
+ * Changes the Raft configuration of the partitions that this member leads. Thread-safe.
  * <p>
- * A change is the joint consensus of Raft ("In Search of an Understandable Consensus
- * Algorithm", section 6), which first brings a new member up to date. Whoever gets a vote
- * or loses it leaves the cluster for a moment and {@linkplain PendingRejoin comes back}
- * as a new incarnation.
+ * A change uses joint consensus ("In Search of an Understandable Consensus Algorithm",
+ * section 6), after a new member has caught up. A member that is promoted or demoted
+ * leaves the configuration and {@linkplain PendingRejoin rejoins} as a new incarnation.
  */
 final class ConfigurationChanger {
 
@@ -60,15 +58,15 @@ final class ConfigurationChanger {
 
 	private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(1);
 
-	private static final long HAND_OVER_MILLIS = 3000;
+	private static final long TRANSFER_TIMEOUT_MILLIS = 3000;
 
 	private static final long COMMIT_SECONDS = 20;
 
 	/**
-	 * How many entries behind a member is good enough for a vote, as Ratis has it for new
-	 * members.
+	 * How many entries a listener may lag when it is promoted. Ratis allows a new peer
+	 * the same gap.
 	 */
-	private static final long CLOSE = 1000;
+	private static final long MAX_PROMOTION_LAG = 1000;
 
 	private final ServerConfig config;
 
@@ -95,18 +93,18 @@ final class ConfigurationChanger {
 	}
 
 	/**
-	 * Makes a change on the member that leads.
-	 * @return what came of it
+	 * Performs a change in one partition, or asks for a retry if this member does not
+	 * lead it.
 	 */
 	CompletableFuture<ChangeReply> perform(ChangeRequest request) {
-		RaftNode node = this.view.server();
+		RaftNode server = this.view.server();
 		RaftStatus status = this.view.raftStatus(request.partition());
 		NodeMetadata metadata = this.storage.metadata();
 		if (!metadata.belongsTo(request.cluster(), request.clusterId())) {
 			return reply(ChangeReply.refused("node '" + metadata.node() + "' belongs to cluster '" + metadata.cluster()
 					+ "' with the id " + metadata.clusterId()));
 		}
-		if (node == null || status == null || !status.leaderReady()) {
+		if (server == null || status == null || !status.leaderReady()) {
 			return reply(ChangeReply.again("node '" + metadata.node() + "' does not lead"));
 		}
 		if (status.isChanging()) {
@@ -114,10 +112,10 @@ final class ConfigurationChanger {
 		}
 		List<PeerInfo> peers = status.peers();
 		return switch (request.kind()) {
-			case ChangeRequest.PROMOTE -> promote(node, peers, request);
-			case ChangeRequest.DEMOTE -> demote(node, peers, request);
-			default -> (request.address() == null) ? remove(node, peers, request) : (request.partition() > 0)
-					? follow(node, peers, request) : add(node, peers, request, added(request));
+			case ChangeRequest.PROMOTE -> promote(server, peers, request);
+			case ChangeRequest.DEMOTE -> demote(server, peers, request);
+			default -> (request.address() == null) ? remove(server, peers, request) : (request.partition() > 0)
+					? addToOtherPartition(server, peers, request) : add(server, peers, request, added(request));
 		};
 	}
 
@@ -148,9 +146,9 @@ final class ConfigurationChanger {
 
 	private CompletableFuture<ChangeReply> add(RaftNode leader, ChangeRequest request, Member member,
 			NodeDescription answer) {
-		String stranger = ClusterFormation.checkIdentity(this.config, member, answer);
-		if (stranger != null) {
-			return reply(ChangeReply.refused(stranger));
+		String mismatch = ClusterFormation.checkIdentity(this.config, member, answer);
+		if (mismatch != null) {
+			return reply(ChangeReply.refused(mismatch));
 		}
 		if (answer.isIn(NodeMetadata.Phase.NEW)) {
 			return reply(ChangeReply.again("node '" + member.id()
@@ -179,11 +177,9 @@ final class ConfigurationChanger {
 	}
 
 	/**
-	 * Makes a change after which there is a member without a vote. All members must know
-	 * such, and none may go back to software that does not: it would not tell others of
-	 * them.
-	 * @param partition the number of the partition
-	 * @return what came of it
+	 * Raises the feature level to that of listeners, and then performs a change that
+	 * creates one. Older software would leave listeners out of what it tells other
+	 * members, so no member may run it or go back to it.
 	 */
 	private CompletableFuture<ChangeReply> withListeners(int partition,
 			Supplier<CompletableFuture<ChangeReply>> change) {
@@ -194,12 +190,10 @@ final class ConfigurationChanger {
 	}
 
 	/**
-	 * Adds a member to another partition that is one of the first.
-	 * @param leader the server, which leads the partition
-	 * @param peers the peers of the partition
-	 * @return what came of it
+	 * Adds a member of the first partition to another partition.
 	 */
-	private CompletableFuture<ChangeReply> follow(RaftNode leader, List<PeerInfo> peers, ChangeRequest request) {
+	private CompletableFuture<ChangeReply> addToOtherPartition(RaftNode leader, List<PeerInfo> peers,
+			ChangeRequest request) {
 		RaftStatus first = this.view.raftStatus(0);
 		PeerInfo added = (first != null) ? find(first.peers(), request) : null;
 		if (added == null) {
@@ -213,7 +207,7 @@ final class ConfigurationChanger {
 	private CompletableFuture<ChangeReply> promote(RaftNode leader, List<PeerInfo> peers, ChangeRequest request) {
 		PeerInfo peer = find(peers, request);
 		if (peer == null) {
-			return absent(peers, request);
+			return notInConfiguration(peers, request);
 		}
 		if (!peer.listener()) {
 			return reply(ChangeReply.done());
@@ -224,17 +218,17 @@ final class ConfigurationChanger {
 					return reply(ChangeReply.again("node '" + request.node() + "' does not answer"));
 				}
 				if (answer.isIn(NodeMetadata.Phase.JOINING)) {
-					return reply(onItsWay(answer));
+					return reply(rejoining(answer));
 				}
-				// A vote that is far behind would only hold up the others.
+				// A voter that lags far behind would delay commits.
 				RaftStatus status = leader.status(request.partition());
 				if (status == null || !answer.peer().equals(peer.id())
-						|| answer.lastIndex(request.partition()) + CLOSE < status.commitIndex()) {
+						|| answer.lastIndex(request.partition()) + MAX_PROMOTION_LAG < status.commitIndex()) {
 					return reply(ChangeReply.again("node '" + request.node() + "' is too far behind for a vote"));
 				}
 				logger.info("Node '{}' has node '{}' come back with a vote", this.config.self().id(), request.node());
-				return tell(peer, JoinRequest.VOTER)
-					.thenApply((told) -> (told.outcome() == ChangeReply.DONE) ? onItsWay(answer) : told);
+				return requestRejoin(peer, JoinRequest.VOTER)
+					.thenApply((notified) -> (notified.outcome() == ChangeReply.DONE) ? rejoining(answer) : notified);
 			})
 			.thenCompose(Function.identity());
 	}
@@ -242,31 +236,30 @@ final class ConfigurationChanger {
 	private CompletableFuture<ChangeReply> demote(RaftNode leader, List<PeerInfo> peers, ChangeRequest request) {
 		PeerInfo peer = find(peers, request);
 		if (peer == null) {
-			// It comes back to the other partitions after the first one.
-			return (request.partition() > 0) ? reply(ChangeReply.done()) : absent(peers, request);
+			// A demoted member rejoins the other partitions after the first one.
+			return (request.partition() > 0) ? reply(ChangeReply.done()) : notInConfiguration(peers, request);
 		}
 		return (peer.listener()) ? reply(ChangeReply.done())
-				: takeVote(leader, peers, request, "start the others first",
+				: removeVoter(leader, peers, request, "start the others first",
 						() -> withListeners(request.partition(), () -> demote(leader, peer, request)));
 	}
 
 	private CompletableFuture<ChangeReply> demote(RaftNode leader, PeerInfo peer, ChangeRequest request) {
-		return tell(peer, JoinRequest.LISTENER)
-			.thenCompose((told) -> (told.outcome() == ChangeReply.DONE)
+		return requestRejoin(peer, JoinRequest.LISTENER)
+			.thenCompose((notified) -> (notified.outcome() == ChangeReply.DONE)
 					? commit("takes the vote of node '" + request.node() + "' in partition " + request.partition(),
 							() -> leader.removePeer(request.partition(), request.node()))
-					: reply(told))
+					: reply(notified))
 			.thenApply((taken) -> (taken.outcome() == ChangeReply.DONE && request.partition() == 0)
-					? ChangeReply.unknown(comesBack(request.node(), null)) : taken);
+					? ChangeReply.unknown(describeRejoin(request.node(), null)) : taken);
 	}
 
 	/**
-	 * Tells a member how it is to come back.
-	 * @param peer its present incarnation
-	 * @param role the role, one of {@link JoinRequest}
-	 * @return done if it knows, or why not
+	 * Tells a member in which role it has to rejoin.
+	 * @param role one of the roles of {@link JoinRequest}
+	 * @return done if the member has accepted that
 	 */
-	private CompletableFuture<ChangeReply> tell(PeerInfo peer, int role) {
+	private CompletableFuture<ChangeReply> requestRejoin(PeerInfo peer, int role) {
 		Member member = this.memberList.member(peer);
 		NodeMetadata metadata = this.storage.metadata();
 		ReturnRequest request = new ReturnRequest(NodeDescription.VERSION, metadata.cluster(),
@@ -280,26 +273,26 @@ final class ConfigurationChanger {
 	}
 
 	/**
-	 * Answers for a node that is no peer: it may be about to come back.
-	 * @return the answer
+	 * Answers a request about a node that is not in the configuration. It may be
+	 * rejoining.
 	 */
-	private CompletableFuture<ChangeReply> absent(List<PeerInfo> peers, ChangeRequest request) {
-		ChangeReply unknown = (request.repeated()) ? ChangeReply.unknown(comesBack(request.node(), null))
+	private CompletableFuture<ChangeReply> notInConfiguration(List<PeerInfo> peers, ChangeRequest request) {
+		ChangeReply unknown = (request.repeated()) ? ChangeReply.unknown(describeRejoin(request.node(), null))
 				: noMember(peers, request);
 		return this.memberList.find(request.node())
 			.map((member) -> this.client.describe(member, this.view.request(), DESCRIBE_TIMEOUT)
 				.handle((answer,
 						failure) -> (failure == null && answer.isIn(NodeMetadata.Phase.JOINING)
-								&& Objects.equals(answer.clusterId(), request.clusterId())) ? onItsWay(answer)
+								&& Objects.equals(answer.clusterId(), request.clusterId())) ? rejoining(answer)
 										: unknown))
 			.orElseGet(() -> reply(unknown));
 	}
 
-	private static ChangeReply onItsWay(NodeDescription node) {
-		return ChangeReply.unknown(comesBack(node.node(), node.problem()));
+	private static ChangeReply rejoining(NodeDescription server) {
+		return ChangeReply.unknown(describeRejoin(server.node(), server.problem()));
 	}
 
-	private static String comesBack(String node, @Nullable String problem) {
+	private static String describeRejoin(String node, @Nullable String problem) {
 		return "node '" + node + "' is on its way back into the cluster" + ((problem != null) ? ": " + problem : "");
 	}
 
@@ -317,48 +310,46 @@ final class ConfigurationChanger {
 			return (request.repeated() || request.partition() > 0) ? reply(ChangeReply.done())
 					: reply(noMember(peers, request));
 		}
-		// It may expect to come back, from a change of its vote that was given up.
-		Supplier<CompletableFuture<ChangeReply>> removal = () -> tell(peer, JoinRequest.AS_BEFORE)
-			.thenCompose((told) -> commit("removes node '" + request.node() + "' from partition " + request.partition(),
-					() -> leader.removePeer(request.partition(), request.node())));
+		// The member may still expect to rejoin, after a demotion that was abandoned.
+		Supplier<CompletableFuture<ChangeReply>> removal = () -> requestRejoin(peer, JoinRequest.AS_BEFORE).thenCompose(
+				(notified) -> commit("removes node '" + request.node() + "' from partition " + request.partition(),
+						() -> leader.removePeer(request.partition(), request.node())));
 		return (peer.listener()) ? removal.get()
-				: takeVote(leader, peers, request, "start the others first, or force the removal", removal);
+				: removeVoter(leader, peers, request, "start the others first, or force the removal", removal);
 	}
 
 	/**
-	 * Makes a change by which a member loses its vote, if the others can do without.
-	 * @param leader the server of this member, which leads
-	 * @param remedy what to do if they cannot
-	 * @return what came of it
+	 * Performs a change that removes a voter, if a majority of the remaining voters runs.
+	 * If the voter is this member, it transfers the leadership and asks for a retry.
+	 * @param remedy what the operator can do if there would be no majority
 	 */
-	private CompletableFuture<ChangeReply> takeVote(RaftNode leader, List<PeerInfo> peers, ChangeRequest request,
+	private CompletableFuture<ChangeReply> removeVoter(RaftNode leader, List<PeerInfo> peers, ChangeRequest request,
 			String remedy, Supplier<CompletableFuture<ChangeReply>> change) {
-		List<PeerInfo> rest = peers.stream()
+		List<PeerInfo> remaining = peers.stream()
 			.filter((peer) -> !peer.listener() && !peer.node().equals(request.node()))
 			.toList();
-		if (rest.isEmpty()) {
+		if (remaining.isEmpty()) {
 			return reply(ChangeReply.refused("node '" + request.node() + "' is the only member"
 					+ ((peers.size() > 1) ? " with a vote: give another one a vote first" : "")));
 		}
-		CompletableFuture<@Nullable String> danger = (request.forced()) ? CompletableFuture.completedFuture(null)
-				: danger(request, rest);
-		return danger.thenCompose((text) -> {
+		CompletableFuture<@Nullable String> objection = (request.forced()) ? CompletableFuture.completedFuture(null)
+				: checkMajority(request, remaining);
+		return objection.thenCompose((text) -> {
 			if (text != null) {
 				return reply(ChangeReply.refused(text + remedy));
 			}
-			return (request.node().equals(this.config.self().id())) ? handOver(leader, request.partition())
+			return (request.node().equals(this.config.self().id())) ? transferLeadership(leader, request.partition())
 					: change.get();
 		});
 	}
 
 	/**
-	 * Asks those who would be left whether they are there.
-	 * @param rest who would be left with a vote
-	 * @return why the rest would have no majority, or null
+	 * Asks the remaining voters whether they run.
+	 * @return why they would have no majority, or null
 	 */
-	private CompletableFuture<@Nullable String> danger(ChangeRequest request, List<PeerInfo> rest) {
+	private CompletableFuture<@Nullable String> checkMajority(ChangeRequest request, List<PeerInfo> remaining) {
 		List<CompletableFuture<Boolean>> answers = new ArrayList<>();
-		for (PeerInfo peer : rest) {
+		for (PeerInfo peer : remaining) {
 			if (peer.node().equals(this.config.self().id())) {
 				answers.add(CompletableFuture.completedFuture(true));
 				continue;
@@ -369,28 +360,28 @@ final class ConfigurationChanger {
 		}
 		return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0])).thenApply((done) -> {
 			List<PeerInfo> up = new ArrayList<>();
-			for (int i = 0; i < rest.size(); i++) {
+			for (int i = 0; i < remaining.size(); i++) {
 				if (answers.get(i).join()) {
-					up.add(rest.get(i));
+					up.add(remaining.get(i));
 				}
 			}
-			if (up.size() > rest.size() / 2) {
+			if (up.size() > remaining.size() / 2) {
 				return null;
 			}
-			return "without node '" + request.node() + "' the members with a vote would be " + nodes(rest)
+			return "without node '" + request.node() + "' the members with a vote would be " + nodes(remaining)
 					+ ", of which only " + nodes(up) + " run, no majority: ";
 		});
 	}
 
-	private static CompletableFuture<ChangeReply> handOver(RaftNode leader, int partition) {
-		return leader.transferLeadership(partition, null, HAND_OVER_MILLIS)
+	private static CompletableFuture<ChangeReply> transferLeadership(RaftNode leader, int partition) {
+		return leader.transferLeadership(partition, null, TRANSFER_TIMEOUT_MILLIS)
 			.thenApply((done) -> ChangeReply.again("the leadership is being handed over"))
 			.exceptionally((ex) -> ChangeReply.again("the leadership cannot be handed over: " + ex.getMessage()));
 	}
 
 	private CompletableFuture<ChangeReply> commit(String what, Supplier<CompletableFuture<Void>> change) {
 		logger.info("Node '{}' {}", this.config.self().id(), what);
-		return outcome(what, this.levels.alone(change));
+		return outcome(what, this.levels.exclusively(change));
 	}
 
 	private CompletableFuture<ChangeReply> outcome(String what, CompletableFuture<Void> change) {

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Has the members compute the digests of their states now and then, for the partitions
- * that this member leads. Used by one thread.
+ * Periodically has all members compute a digest of their state, for the partitions that
+ * this member leads. Used by one thread.
  */
 final class DigestChecks {
 
@@ -41,12 +41,12 @@ final class DigestChecks {
 		this.timer = context.interval(TimeUnit.MINUTES.toNanos(1));
 	}
 
-	void advance(RaftNode node) {
+	void advance(RaftNode server) {
 		if (!this.timer.isDue()) {
 			return;
 		}
 		for (int partition = 0; partition < this.context.engines().size(); partition++) {
-			RaftStatus status = node.status(partition);
+			RaftStatus status = server.status(partition);
 			if (status != null && status.leaderReady()) {
 				this.context.engines().get(partition).verify().exceptionally(this::notVerified);
 			}

@@ -94,7 +94,7 @@ final class ElasticMembership implements Membership {
 		this.elasticNode = new ElasticNode(context.config(), elastic, context.engines().get(0),
 				new DirectoryLogStorage(context.config(), context.storage(), context.engines().get(0).carryover(),
 						elastic.backupDirectory()),
-				AsyncRegistry.of(elastic.registry(), this.self, context.scheduler()), context.client(), levels::alone);
+				AsyncRegistry.of(elastic.registry(), this.self, context.scheduler()), context.client(), levels::exclusively);
 		this.peers = new PeerReconnector(this.self, context.client(), context.scheduler());
 		this.verifications = new DigestChecks(context);
 		this.formerPeers = new FormerPeers(this.self);

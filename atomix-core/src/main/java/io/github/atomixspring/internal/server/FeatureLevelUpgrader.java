@@ -47,24 +47,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Raises the {@link FeatureLevel} of the cluster when all its members know the next one
- * and no client is too old for it, and keeps members out that do not know the present
- * one. May be used by any thread.
+ * Raises the {@link FeatureLevel} of the cluster when all members support the next level
+ * and no client is too old for it, and keeps out members that do not support the present
+ * level. Thread-safe.
  * <p>
- * A level is raised in three steps. All members, listeners among them, must describe
- * themselves and announce that they know it. Then all must mark their directories, which
- * older software refuses from then on: none of them can be taken back to it. Only then it
- * goes to the log. Members do not change meanwhile. If one does not answer, nothing
- * happens. A leader does so by itself when it has found all members ready twice, and at
- * once when the level is needed.
+ * A level is raised in three steps. First all members, including listeners, must report
+ * that they support it. Then all must mark their directories, which older software
+ * refuses from then on, so that no member can be rolled back. Only then is the level
+ * appended to the log. The configuration does not change meanwhile, and nothing happens
+ * if a member does not answer. A leader raises the level by itself after two successful
+ * checks in a row, and at once when a feature needs it.
  */
 final class FeatureLevelUpgrader {
 
 	private static final Logger logger = LoggerFactory.getLogger(FeatureLevelUpgrader.class);
 
 	/**
-	 * How often a leader looks whether the level can be raised: so long at least an
-	 * upgrade can be taken back.
+	 * How often a leader checks whether the level can be raised. An upgrade can be rolled
+	 * back for at least this long.
 	 */
 	private static final long INTERVAL = TimeUnit.MINUTES.toNanos(1);
 
@@ -91,9 +91,9 @@ final class FeatureLevelUpgrader {
 	private final Interval timer;
 
 	/**
-	 * Whether all members knew the next level when this one last looked as the leader.
+	 * Whether all members supported the next level at the last check of this leader.
 	 */
-	private volatile boolean ripe;
+	private volatile boolean readyAtLastCheck;
 
 	private final AtomicBoolean busy = new AtomicBoolean();
 
@@ -114,19 +114,19 @@ final class FeatureLevelUpgrader {
 	}
 
 	/**
-	 * Raises the levels of the partitions that this member leads if it is time for it.
+	 * Checks the levels of the partitions that this member leads, if a check is due.
 	 */
 	void advance() {
 		if (this.timer.isDue()) {
-			look();
+			check();
 		}
 	}
 
 	/**
-	 * Looks whether the levels can be raised, and does so if they could already when it
-	 * last looked.
+	 * Checks whether the levels can be raised, and raises them if the previous check has
+	 * succeeded, too.
 	 */
-	void look() {
+	void check() {
 		int next = level() + 1;
 		List<Integer> own = IntStream.range(0, this.engines.size())
 			.filter((partition) -> this.engines.get(partition).isLeading()
@@ -134,22 +134,23 @@ final class FeatureLevelUpgrader {
 			.boxed()
 			.toList();
 		if (own.isEmpty()) {
-			this.ripe = false;
+			this.readyAtLastCheck = false;
 			return;
 		}
-		CompletableFuture<@Nullable String> lacking = whoLacks(Math.min(next, knownLevel()));
+		CompletableFuture<@Nullable String> lacking = findUnsupported(Math.min(next, knownLevel()));
 		for (int partition : own) {
-			// An old member has an old session, too, and is to be named as a member.
+			// An old member also has an old session, and the message should name it as a
+			// member.
 			lacking = lacking.thenCombine(this.engines.get(partition).findOldClients(),
 					(member, client) -> (member != null) ? member : client);
 		}
 		lacking.thenCompose((lack) -> {
 			if (lack != null) {
-				this.ripe = false;
+				this.readyAtLastCheck = false;
 				return this.<Void>failed(lack);
 			}
-			if (!this.ripe) {
-				this.ripe = true;
+			if (!this.readyAtLastCheck) {
+				this.readyAtLastCheck = true;
 				return CompletableFuture.<Void>completedFuture(null);
 			}
 			return CompletableFuture.allOf(own.stream()
@@ -165,9 +166,7 @@ final class FeatureLevelUpgrader {
 	}
 
 	/**
-	 * Returns what keeps a level from being raised.
-	 * @param failure how {@link #require} failed
-	 * @return the text
+	 * Returns the message of a failure, without the wrappers of futures.
 	 */
 	static String message(Throwable failure) {
 		return String.valueOf(AtomixException.unwrap(failure).getMessage());
@@ -179,10 +178,10 @@ final class FeatureLevelUpgrader {
 	}
 
 	/**
-	 * Brings a partition to a level. This member must lead it.
-	 * @param partition the number of the partition
-	 * @return completes when it has the level; fails with {@link UnavailableException} if
-	 * a member does not know it or does not answer, or members are being changed
+	 * Raises a partition to a level. This member must lead it.
+	 * @return completes when the partition has the level; fails with
+	 * {@link UnavailableException} if a member does not support it or does not answer, or
+	 * if the configuration is changing
 	 */
 	CompletableFuture<Void> require(int partition, int level) {
 		ReplicaEngine engine = this.engines.get(partition);
@@ -193,7 +192,7 @@ final class FeatureLevelUpgrader {
 			return failed("this software knows feature levels up to " + engine.knownLevel());
 		}
 		int next = engine.level() + 1;
-		return alone(() -> raise(partition, engine, next)).thenCompose((raised) -> require(partition, level));
+		return exclusively(() -> raise(partition, engine, next)).thenCompose((raised) -> require(partition, level));
 	}
 
 	private CompletableFuture<Void> raise(int partition, ReplicaEngine engine, int level) {
@@ -205,8 +204,8 @@ final class FeatureLevelUpgrader {
 			return failed("members are being changed");
 		}
 		List<PeerInfo> peers = status.peers();
-		return all(peers, (peer) -> announces(peer, level))
-			.thenCompose((known) -> all(peers, (peer) -> marks(peer, level)))
+		return all(peers, (peer) -> checkSupport(peer, level))
+			.thenCompose((known) -> all(peers, (peer) -> requestMark(peer, level)))
 			.thenCompose((marked) -> {
 				RaftStatus now = this.view.raftStatus(partition);
 				if (now == null || now.isChanging() || !now.peers().equals(peers)) {
@@ -227,14 +226,14 @@ final class FeatureLevelUpgrader {
 	}
 
 	/**
-	 * Makes the members of a partition that has nothing in its log ready for the greatest
-	 * level that they all know. This member must lead it.
-	 * @param partition the number of the partition
-	 * @return completes with that level; fails if a member does not answer, or only knows
-	 * the levels that need no preparation
+	 * Prepares the members of a new partition for the greatest level that they all
+	 * support. This member must lead the partition.
+	 * @return completes with that level; fails if a member does not answer, or supports
+	 * only levels that need no preparation
 	 */
 	CompletableFuture<Integer> prepare(int partition) {
-		// A member that leads several new partitions must not exclude itself.
+		// The partitions are prepared in turn, or they would fail on each other's
+		// exclusion.
 		CompletableFuture<Void> done = new CompletableFuture<>();
 		return this.lastPreparation.getAndSet(done)
 			.thenCompose((turn) -> prepare(partition, knownLevel()))
@@ -244,27 +243,27 @@ final class FeatureLevelUpgrader {
 	private CompletableFuture<Integer> prepare(int partition, int level) {
 		RaftStatus status = this.view.raftStatus(partition);
 		List<PeerInfo> peers = (status != null) ? status.peers() : List.of();
-		CompletableFuture<Integer> prepared = alone(() -> peers.isEmpty() ? failed("there are no members yet")
-				: all(peers, (peer) -> announces(peer, level))
-					.thenCompose((known) -> all(peers, (peer) -> marks(peer, level)))
+		CompletableFuture<Integer> prepared = exclusively(() -> peers.isEmpty() ? failed("there are no members yet")
+				: all(peers, (peer) -> checkSupport(peer, level))
+					.thenCompose((known) -> all(peers, (peer) -> requestMark(peer, level)))
 					.thenApply((marked) -> level));
-		// A cluster begins at the level of restoring without any preparation.
+		// A new cluster starts at the level RESTORE without any preparation.
 		return (level > FeatureLevel.RESTORE + 1)
 				? prepared.exceptionallyCompose((failure) -> prepare(partition, level - 1)) : prepared;
 	}
 
 	/**
-	 * Says whether all members know a level.
-	 * @return completes with null if they do, else with what keeps one from it
+	 * Checks whether all members support a level.
+	 * @return completes with null if they do, or else with the reason
 	 */
-	CompletableFuture<@Nullable String> whoLacks(int level) {
+	CompletableFuture<@Nullable String> findUnsupported(int level) {
 		RaftStatus status = this.view.raftStatus(0);
 		List<PeerInfo> peers = (status != null) ? status.peers() : List.of();
-		return all(peers, (peer) -> announces(peer, level))
+		return all(peers, (peer) -> checkSupport(peer, level))
 			.<@Nullable String>handle((done, failure) -> (failure != null) ? reason(failure) : null);
 	}
 
-	private CompletableFuture<Void> announces(PeerInfo peer, int level) {
+	private CompletableFuture<Void> checkSupport(PeerInfo peer, int level) {
 		if (isSelf(peer)) {
 			return CompletableFuture.completedFuture(null);
 		}
@@ -282,7 +281,7 @@ final class FeatureLevelUpgrader {
 			.thenCompose((outcome) -> outcome);
 	}
 
-	private CompletableFuture<Void> marks(PeerInfo peer, int level) {
+	private CompletableFuture<Void> requestMark(PeerInfo peer, int level) {
 		if (isSelf(peer)) {
 			this.storage.raise(level);
 			return CompletableFuture.completedFuture(null);
@@ -292,8 +291,8 @@ final class FeatureLevelUpgrader {
 
 	/**
 	 * Has a member mark its directory for a level.
-	 * @param peer the id of its incarnation
-	 * @return completes when the mark is on its disk, or fails
+	 * @param peer the peer id that must answer
+	 * @return completes when the mark is durable
 	 */
 	CompletableFuture<Void> mark(Member member, String peer, int level) {
 		if (level == FeatureLevel.BASE) {
@@ -315,9 +314,7 @@ final class FeatureLevelUpgrader {
 	}
 
 	/**
-	 * Marks the directory of this member.
-	 * @param request who asks for it
-	 * @return the level for which the directory is ready
+	 * Marks the directory of this member, as a leader asks.
 	 */
 	LevelReply mark(LevelRequest request) {
 		NodeMetadata metadata = this.storage.metadata();
@@ -328,8 +325,7 @@ final class FeatureLevelUpgrader {
 	}
 
 	/**
-	 * Returns the level that this member announces.
-	 * @return the greatest level that it knows
+	 * Returns the greatest level that the software of this member supports.
 	 */
 	int knownLevel() {
 		return this.engines.get(0).knownLevel();
@@ -343,9 +339,7 @@ final class FeatureLevelUpgrader {
 	}
 
 	/**
-	 * Returns why a member cannot be taken into the cluster.
-	 * @param answer what it says about itself
-	 * @return the reason, or null if it can
+	 * Returns why the software of a node is too old to join, or null if it is not.
 	 */
 	@Nullable String objection(NodeDescription answer) {
 		int level = requiredLevel();
@@ -361,13 +355,12 @@ final class FeatureLevelUpgrader {
 	}
 
 	/**
-	 * Makes a change of the members or of the level of this cluster, unless there is
-	 * another one under way.
-	 * @param <T> the type of the outcome
-	 * @return the outcome; fails with {@link UnavailableException} if there is another
-	 * one
+	 * Runs a change of the configuration or of the feature level, unless another one is
+	 * in progress.
+	 * @return the outcome; fails with {@link UnavailableException} if another change is
+	 * in progress
 	 */
-	<T> CompletableFuture<T> alone(Supplier<CompletableFuture<T>> change) {
+	<T> CompletableFuture<T> exclusively(Supplier<CompletableFuture<T>> change) {
 		if (!this.busy.compareAndSet(false, true)) {
 			return failed("another change of members or of the feature level is under way");
 		}
@@ -378,12 +371,13 @@ final class FeatureLevelUpgrader {
 		catch (RuntimeException ex) {
 			outcome = CompletableFuture.failedFuture(ex);
 		}
-		// Whatever comes of it: the next one looks at the configuration again.
+		// The exclusion ends with any outcome, since the next change reads the
+		// configuration again.
 		CompletableFuture<Void> released = this.config.scheduler()
 			.orTimeout(outcome.copy(), TimeUnit.SECONDS.toNanos(CHANGE_SECONDS))
 			.handle((done, failure) -> false)
 			.thenAccept(this.busy::set);
-		// Whoever hears of the outcome may begin the next change at once.
+		// The exclusion ends first, so that the caller can begin its next change at once.
 		CompletableFuture<T> result = outcome;
 		return released.thenCompose((free) -> result);
 	}
@@ -392,9 +386,9 @@ final class FeatureLevelUpgrader {
 		return peer.id().equals(this.storage.metadata().peer());
 	}
 
-	private static CompletableFuture<Void> all(List<PeerInfo> peers, Question question) {
+	private static CompletableFuture<Void> all(List<PeerInfo> peers, PeerRequest request) {
 		List<CompletableFuture<Void>> answers = new ArrayList<>();
-		peers.forEach((peer) -> answers.add(question.ask(peer)));
+		peers.forEach((peer) -> answers.add(request.ask(peer)));
 		return CompletableFuture.allOf(answers.toArray(new CompletableFuture<?>[0]));
 	}
 
@@ -403,9 +397,9 @@ final class FeatureLevelUpgrader {
 	}
 
 	/**
-	 * Asks a peer for something.
+	 * A request to one peer.
 	 */
-	private interface Question {
+	private interface PeerRequest {
 
 		CompletableFuture<Void> ask(PeerInfo peer);
 

@@ -77,14 +77,14 @@ final class JoinHandler {
 			return done(JoinReply.no(PeerRequestHandler.versionMismatch(this.config, "node '" + request.node() + "'",
 					request.version())));
 		}
-		RaftNode current = this.view.server();
+		RaftNode server = this.view.server();
 		RaftStatus status = this.view.raftStatus(request.partition());
 		NodeMetadata metadata = this.storage.metadata();
 		if (!metadata.belongsTo(request.cluster(), request.clusterId())) {
 			return done(JoinReply.no("node '" + metadata.node() + "' belongs to cluster '" + metadata.cluster()
 					+ "' with the id " + metadata.clusterId()));
 		}
-		if (current == null || status == null) {
+		if (server == null || status == null) {
 			return done(JoinReply.no("node '" + metadata.node() + "' does not take part at the moment"));
 		}
 		if (!status.leaderReady()) {
@@ -101,7 +101,7 @@ final class JoinHandler {
 			return done(JoinReply.yes());
 		}
 		if (request.partition() > 0) {
-			return follow(current, request);
+			return addToOtherPartition(server, request);
 		}
 		PeerInfo former = status.peers()
 			.stream()
@@ -119,14 +119,14 @@ final class JoinHandler {
 			case JoinRequest.LISTENER -> true;
 			default -> (former != null) ? former.listener() : member.listener();
 		};
-		return takeIn(current, member, request, listener);
+		return verifyAndAdmit(server, member, request, listener);
 	}
 
 	/**
-	 * Returns who asks to be taken in.
-	 * @param former its incarnation before, or null if there is none
-	 * @return the member at the address at which it must answer, or null if there is none
-	 * such
+	 * Returns the member that asks to join.
+	 * @param former its previous incarnation, or null
+	 * @return the member with the address at which it must answer, or null if it is
+	 * unknown
 	 */
 	private @Nullable Member find(JoinRequest request, @Nullable PeerInfo former) {
 		Member configured = this.config.others()
@@ -143,24 +143,22 @@ final class JoinHandler {
 	}
 
 	/**
-	 * Takes an incarnation into another partition that is a member of the first one.
-	 * @param current the server
-	 * @return the answer
+	 * Adds a member of the first partition to another partition.
 	 */
-	private CompletableFuture<JoinReply> follow(RaftNode current, JoinRequest request) {
+	private CompletableFuture<JoinReply> addToOtherPartition(RaftNode server, JoinRequest request) {
 		RaftStatus first = this.view.raftStatus(0);
 		PeerInfo peer = (first != null)
 				? first.peers().stream().filter((other) -> other.id().equals(request.peer())).findFirst().orElse(null)
 				: null;
 		return (peer != null)
-				? takeIn(current, Member.parse(peer.node() + "=" + peer.address()), request, peer.listener())
+				? verifyAndAdmit(server, Member.parse(peer.node() + "=" + peer.address()), request, peer.listener())
 				: done(JoinReply.no("the leader of partition " + request.partition() + " has yet to hear that node '"
 						+ request.node() + "' is a member"));
 	}
 
-	private CompletableFuture<JoinReply> takeIn(RaftNode current, Member member, JoinRequest request,
+	private CompletableFuture<JoinReply> verifyAndAdmit(RaftNode server, Member member, JoinRequest request,
 			boolean listener) {
-		// Only the incarnation that really runs at the configured address gets the vote.
+		// Only the incarnation that really runs at the configured address is added.
 		return this.client.describe(member, this.view.request(), VERIFY_TIMEOUT).thenCompose((answer) -> {
 			if (!answer.peer().equals(request.peer()) || !answer.isIn(NodeMetadata.Phase.JOINING)) {
 				return done(JoinReply.no("at " + member.address() + " answers another incarnation"));
@@ -172,7 +170,7 @@ final class JoinHandler {
 			return this.config.scheduler()
 				.completeOnTimeout(
 						this.admission
-							.admit(current, request.partition(), member,
+							.admit(server, request.partition(), member,
 									new PeerInfo(request.peer(), member.address(), listener))
 							.thenApply((changed) -> JoinReply.yes()),
 						JoinReply.no("the change of members takes its time"), JOIN_TIMEOUT);
@@ -191,11 +189,11 @@ final class JoinHandler {
 		}
 		switch (request.role()) {
 			case JoinRequest.VOTER -> {
-				RaftNode current = this.view.server();
-				if (current == null) {
+				RaftNode server = this.view.server();
+				if (server == null) {
 					return ChangeReply.again("node '" + metadata.node() + "' is starting its server");
 				}
-				if (hasVote(current)) {
+				if (hasVote(server)) {
 					return ChangeReply.refused("node '" + metadata.node()
 							+ "' has a vote in some partitions and none in others: demote it, then promote it");
 				}

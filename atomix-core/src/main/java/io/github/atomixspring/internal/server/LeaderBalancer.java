@@ -42,13 +42,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Spreads the leaders of the partitions over the members. Used by one thread.
+ * Spreads the leadership of the partitions over the members. Used by one thread.
  * <p>
- * The member that leads most partitions hands one over to a member that leads at least
- * two less, if that one runs and is not far behind. All members see nearly the same
- * leaders, so that only one hands over at a time, and no partition goes back and forth:
- * each step makes the difference smaller. The first partition stays where it is, so that
- * its leader can be chosen by hand.
+ * The member that leads the most partitions transfers one to a member that leads at least
+ * two fewer, if that member is healthy and not far behind. All members see nearly the
+ * same leaders, so only one of them transfers at a time. Each transfer reduces the
+ * imbalance, so no partition moves back and forth. The first partition is never moved, so
+ * that an operator can choose its leader.
  */
 final class LeaderBalancer {
 
@@ -58,10 +58,10 @@ final class LeaderBalancer {
 
 	private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(1);
 
-	private static final long HAND_OVER_MILLIS = 3000;
+	private static final long TRANSFER_TIMEOUT_MILLIS = 3000;
 
 	/**
-	 * How many entries a member may lack that is to lead.
+	 * How many entries the next leader may lag.
 	 */
 	private static final long MAX_GAP = 1000;
 
@@ -92,11 +92,9 @@ final class LeaderBalancer {
 	}
 
 	/**
-	 * Takes the next step if it is time for it.
-	 * @param node the server
-	 * @param partitions the number of partitions
+	 * Begins a transfer if one is due and none is in progress.
 	 */
-	void advance(RaftNode node, int partitions) {
+	void advance(RaftNode server, int partitions) {
 		CompletableFuture<Boolean> last = this.running;
 		if (last != null) {
 			if (!last.isDone()) {
@@ -110,35 +108,34 @@ final class LeaderBalancer {
 		if (partitions < 2 || !this.backOff.isOver() || !this.timer.isDue()) {
 			return;
 		}
-		List<@Nullable String> leaders = leaders(node, partitions);
+		List<@Nullable String> leaders = leaders(server, partitions);
 		List<String> all = this.memberList.members()
 			.stream()
 			.filter((member) -> !member.listener())
 			.map(Member::id)
 			.toList();
 		if (decide(this.self, leaders, all) != null) {
-			this.running = balance(node, leaders).exceptionally((failure) -> {
+			this.running = balance(server, leaders).exceptionally((failure) -> {
 				logger.info("Node '{}' could not hand over a partition and will try again later", this.self, failure);
 				return false;
 			});
 		}
 	}
 
-	private static List<@Nullable String> leaders(RaftNode node, int partitions) {
+	private static List<@Nullable String> leaders(RaftNode server, int partitions) {
 		List<@Nullable String> leaders = new ArrayList<>();
 		for (int partition = 0; partition < partitions; partition++) {
-			RaftStatus status = node.status(partition);
+			RaftStatus status = server.status(partition);
 			leaders.add((status != null) ? status.leaderNode() : null);
 		}
 		return leaders;
 	}
 
 	/**
-	 * Asks the others whether they run, and hands over one partition.
-	 * @param node the server
-	 * @return whether it was handed over, or need not be
+	 * Asks the other voters for their health, and transfers one partition.
+	 * @return whether the transfer has succeeded or was not needed
 	 */
-	private CompletableFuture<Boolean> balance(RaftNode node, List<@Nullable String> leaders) {
+	private CompletableFuture<Boolean> balance(RaftNode server, List<@Nullable String> leaders) {
 		List<CompletableFuture<@Nullable NodeDescription>> answers = new ArrayList<>();
 		for (Member member : this.memberList.members()) {
 			if (!member.id().equals(this.self) && !member.listener()) {
@@ -160,32 +157,31 @@ final class LeaderBalancer {
 			candidates.add(this.self);
 			Move move = decide(this.self, leaders, candidates);
 			NodeDescription receiver = (move != null) ? live.get(move.receiver()) : null;
-			return (move != null && receiver != null) ? handOver(node, move, receiver)
+			return (move != null && receiver != null) ? transfer(server, move, receiver)
 					: CompletableFuture.completedFuture(true);
 		});
 	}
 
-	private CompletableFuture<Boolean> handOver(RaftNode node, Move move, NodeDescription receiver) {
-		RaftStatus status = node.status(move.partition());
+	private CompletableFuture<Boolean> transfer(RaftNode server, Move move, NodeDescription receiver) {
+		RaftStatus status = server.status(move.partition());
 		if (status == null || !status.leaderReady() || !status.contains(receiver.peer())) {
 			return CompletableFuture.completedFuture(true);
 		}
-		if (node.lastIndex(move.partition()) - receiver.lastIndex(move.partition()) > MAX_GAP) {
+		if (server.lastIndex(move.partition()) - receiver.lastIndex(move.partition()) > MAX_GAP) {
 			return CompletableFuture.completedFuture(true);
 		}
 		logger.info("Node '{}' hands the leadership of partition {} over to node '{}', which leads fewer", this.self,
 				move.partition(), move.receiver());
-		return this.scheduler.orTimeout(
-				node.transferLeadership(move.partition(), receiver.peer(), HAND_OVER_MILLIS).thenApply((done) -> true),
-				TimeUnit.MILLISECONDS.toNanos(2 * HAND_OVER_MILLIS));
+		return this.scheduler
+			.orTimeout(server.transferLeadership(move.partition(), receiver.peer(), TRANSFER_TIMEOUT_MILLIS)
+				.thenApply((done) -> true), TimeUnit.MILLISECONDS.toNanos(2 * TRANSFER_TIMEOUT_MILLIS));
 	}
 
 	/**
-	 * Decides what a member hands over.
-	 * @param self the id of the member
+	 * Decides which partition this member transfers.
 	 * @param leaders the leader of each partition, or null where there is none
-	 * @param live the members that may lead, with this one
-	 * @return what to hand over to whom, or null if nothing
+	 * @param live the members that may lead, including this one
+	 * @return the transfer, or null for none
 	 */
 	static @Nullable Move decide(String self, List<@Nullable String> leaders, Collection<String> live) {
 		Map<String, Integer> counts = new TreeMap<>();
@@ -194,7 +190,7 @@ final class LeaderBalancer {
 		for (int partition = 0; partition < leaders.size(); partition++) {
 			String leader = leaders.get(partition);
 			if (leader == null) {
-				// After the election it may look different.
+				// The election may change the balance.
 				return null;
 			}
 			counts.merge(leader, 1, Integer::sum);
@@ -202,7 +198,7 @@ final class LeaderBalancer {
 				last = partition;
 			}
 		}
-		// Of members with the same count the one with the smallest id, on all alike.
+		// Ties go to the smallest id, so that all members decide alike.
 		Comparator<Map.Entry<String, Integer>> byCount = Map.Entry.comparingByValue();
 		Map.Entry<String, Integer> giver = counts.entrySet()
 			.stream()
@@ -217,10 +213,7 @@ final class LeaderBalancer {
 	}
 
 	/**
-	 * What to hand over.
-	 *
-	 * @param partition the number of the partition
-	 * @param receiver the id of the node that is to lead it
+	 * A transfer of the leadership of a partition to a node.
 	 */
 	record Move(int partition, String receiver) {
 

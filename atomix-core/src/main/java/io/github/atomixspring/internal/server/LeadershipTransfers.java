@@ -45,11 +45,10 @@ final class LeadershipTransfers {
 	}
 
 	/**
-	 * Hands the leaderships of all partitions that this member leads to another member.
-	 * @param target the id of its node
-	 * @param timeout how long that may take
-	 * @return completes when it leads them; fails if this member leads none, if there is
-	 * no such member, or if it does not lead in time
+	 * Transfers all partitions that this member leads.
+	 * @param target the id of the next leader's node
+	 * @return completes when that node leads them; fails if this member leads none, if
+	 * there is no such voter, or after the timeout
 	 */
 	CompletableFuture<Void> transfer(String target, Duration timeout) {
 		List<CompletableFuture<Void>> transfers = new ArrayList<>();
@@ -69,12 +68,10 @@ final class LeadershipTransfers {
 	}
 
 	/**
-	 * Hands the leadership of a partition to another member.
-	 * @param target the id of its node
-	 * @param partition the number of the partition
-	 * @param timeout how long that may take
-	 * @return completes when it leads; fails if this member does not lead, if there is no
-	 * such member or partition, or if it does not lead in time
+	 * Transfers one partition.
+	 * @param target the id of the next leader's node
+	 * @return completes when that node leads; fails if this member does not lead, if
+	 * there is no such voter or partition, or after the timeout
 	 */
 	CompletableFuture<Void> transfer(String target, int partition, Duration timeout) {
 		int count = this.config.partitions();

@@ -27,12 +27,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Adds a fixed member to a partition that this member leads, whether the newcomer or an
- * operator has asked for that. May be used by any thread.
+ * Adds a fixed member to a partition that this member leads, whether the new member or an
+ * operator has asked for that. Thread-safe.
  * <p>
- * The newcomer marks its directory for the feature level of the cluster, which fails if
- * its software does not know that level. The level cannot be raised between the mark and
- * the change of members, since a raise would not ask a node that is no member yet.
+ * The new member marks its directory for the feature level of the cluster, which fails if
+ * its software does not support that level. The level must not be raised between the mark
+ * and the change of the configuration, since a raise only asks the present members.
  */
 final class MemberAdmission {
 
@@ -49,23 +49,20 @@ final class MemberAdmission {
 
 	/**
 	 * Adds an incarnation of a node, in place of an earlier one if there is one.
-	 * @param leader the server of this member
-	 * @param partition the number of the partition
-	 * @param member where the newcomer answers
-	 * @param added its incarnation
+	 * @param member the address at which the new member answers
 	 * @return completes when the change is committed; fails with
 	 * {@link UnavailableException} if nothing was changed
 	 */
 	CompletableFuture<Void> admit(Consensus leader, int partition, Member member, PeerInfo added) {
-		// Members whose software knows no listeners would not tell others of them.
+		// Software that does not support listeners would hide them from other members.
 		CompletableFuture<Void> ready = (added.listener()) ? this.levels.require(partition, FeatureLevel.LISTENERS)
 				: CompletableFuture.completedFuture(null);
-		return ready.thenCompose((known) -> this.levels
-			.alone(() -> this.levels.mark(member, added.id(), this.levels.requiredLevel()).thenCompose((marked) -> {
-				logger.info("Node '{}' takes {} of node '{}' into partition {}{}", this.node, added.id(), added.node(),
-						partition, (added.listener()) ? " as a listener" : "");
-				return leader.addPeer(partition, added);
-			})));
+		return ready.thenCompose((known) -> this.levels.exclusively(
+				() -> this.levels.mark(member, added.id(), this.levels.requiredLevel()).thenCompose((marked) -> {
+					logger.info("Node '{}' takes {} of node '{}' into partition {}{}", this.node, added.id(),
+							added.node(), partition, (added.listener()) ? " as a listener" : "");
+					return leader.addPeer(partition, added);
+				})));
 	}
 
 }

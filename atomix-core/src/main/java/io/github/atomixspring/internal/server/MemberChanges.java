@@ -38,9 +38,8 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds members to the cluster and removes them, gives them votes and takes them, one at a
- * time. Any member can be asked and goes to the one that leads. May be used by any
- * thread.
+ * Carries an operator's change of the members to the leaders of all partitions, and
+ * retries until a timeout. It works on any member. Thread-safe.
  */
 final class MemberChanges {
 
@@ -116,8 +115,8 @@ final class MemberChanges {
 	}
 
 	/**
-	 * Asks the leaders of all partitions, one after the other, each until there is an
-	 * outcome or no time is left.
+	 * Asks the leaders of the partitions in turn, each until it has decided or the time
+	 * is up.
 	 */
 	private final class Attempts {
 
@@ -130,7 +129,7 @@ final class MemberChanges {
 		private volatile ChangeRequest request;
 
 		/**
-		 * Whether something is done or may be.
+		 * Whether any partition has committed the change, or may have.
 		 */
 		private volatile boolean begun;
 
@@ -152,9 +151,9 @@ final class MemberChanges {
 				case ChangeReply.UNKNOWN -> {
 					this.begun = true;
 					this.request = this.request.again();
-					again(reply.text());
+					retry(reply.text());
 				}
-				default -> again(reply.text());
+				default -> retry(reply.text());
 			}
 		}
 
@@ -179,7 +178,7 @@ final class MemberChanges {
 			}
 		}
 
-		private void again(String reason) {
+		private void retry(String reason) {
 			if (remaining() > TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS)) {
 				MemberChanges.this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS))
 					.thenRunAsync(this::next)

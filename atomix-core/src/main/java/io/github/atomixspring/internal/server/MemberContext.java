@@ -27,17 +27,12 @@ import io.github.atomixspring.internal.storage.StorageDirectory;
 /**
  * What the parts of a running member share.
  *
- * @param config its configuration
- * @param engines the engines of its partitions
- * @param client asks them
- * @param view what is known of the member
+ * @param engines the engines, by partition
+ * @param client sends requests to other members
  */
 record MemberContext(ServerConfig config, List<ReplicaEngine> engines, StorageDirectory storage, MemberList memberList,
 		NodeClient client, MemberView view) {
 
-	/**
-	 * Copies the engines.
-	 */
 	MemberContext {
 		engines = List.copyOf(engines);
 	}

@@ -31,9 +31,9 @@ import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who the members are: those of the cluster as this member knows it, and before there is
- * one those of the configuration. An address in the configuration counts for more than
- * the one under which a member was once added. May be used by any thread.
+ * The members of the cluster: those of the Raft configuration, or the configured ones
+ * before this member is in a cluster. A configured address overrides the address under
+ * which a member was once added. Thread-safe.
  */
 final class MemberList {
 
@@ -50,17 +50,12 @@ final class MemberList {
 		this.storage = storage;
 	}
 
-	/**
-	 * Sets the server.
-	 * @param current the server, or null if there is none
-	 */
 	void setServer(@Nullable RaftNode current) {
 		this.node = current;
 	}
 
 	/**
-	 * Lets a registry say who the members are.
-	 * @param voters those that it names
+	 * Takes the members from a registry instead.
 	 */
 	void follow(Supplier<List<Member>> voters) {
 		this.source = voters;
@@ -80,14 +75,13 @@ final class MemberList {
 		}
 		RaftNode current = this.node;
 		RaftStatus status = (current != null) ? current.status(0) : null;
-		// The directory is only written now and then.
+		// The peers in the metadata may lag behind the Raft configuration.
 		List<PeerInfo> peers = (status != null) ? status.peers() : List.of();
 		return ((peers.isEmpty()) ? metadata.peers() : peers).stream().map(this::member).toList();
 	}
 
 	/**
-	 * Returns who can be asked about the cluster: its members and those that are
-	 * configured, but not this one.
+	 * Returns the members of the cluster and the configured ones, except for this member.
 	 */
 	List<Member> others() {
 		Map<String, Member> others = new LinkedHashMap<>();
@@ -98,27 +92,22 @@ final class MemberList {
 	}
 
 	/**
-	 * Returns a member by its id.
-	 * @param id the id of the node
-	 * @return one of {@link #others()}
+	 * Returns one of the {@link #others()} by its node id.
 	 */
 	Optional<Member> find(String id) {
 		return others().stream().filter((member) -> member.id().equals(id)).findFirst();
 	}
 
 	/**
-	 * Returns the peer at the address that is configured now: addresses may change
-	 * between two starts.
-	 * @return the peer to be reached
+	 * Returns a peer with its configured address, which may change between two starts.
 	 */
 	PeerInfo current(PeerInfo peer) {
 		return new PeerInfo(peer.id(), member(peer).address(), peer.listener());
 	}
 
 	/**
-	 * Returns the member that a peer is.
-	 * @return the member, at the address that is configured now, but with a vote if and
-	 * only if the cluster has given it one
+	 * Returns a peer as a member, with its configured address and its role in the
+	 * cluster.
 	 */
 	Member member(PeerInfo peer) {
 		Member member = this.config.members()

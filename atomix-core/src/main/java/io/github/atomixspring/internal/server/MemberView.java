@@ -46,7 +46,7 @@ import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of a member while it runs. May be used by any thread.
+ * The status of a running member, and its present Raft server. Thread-safe.
  */
 final class MemberView {
 
@@ -66,7 +66,7 @@ final class MemberView {
 
 	private volatile Condition condition = new Condition(NodeState.STOPPED, null, null, false);
 
-	private volatile @Nullable RaftNode node;
+	private volatile @Nullable RaftNode server;
 
 	private volatile @Nullable String stall;
 
@@ -82,79 +82,59 @@ final class MemberView {
 		this.headroom = headroom;
 	}
 
-	/**
-	 * Sets the state.
-	 * @param problem what is wrong, or null
-	 */
 	void set(NodeState state, @Nullable String problem) {
 		this.condition = new Condition(state, problem, null, false);
 	}
 
 	/**
 	 * Sets the state of a node with a registry.
-	 * @param standing where it stands
 	 */
-	void set(ElasticStatus standing) {
-		this.condition = new Condition(standing.state(), standing.problem(), (standing.voter()) ? null
-				: new PartitionStatus(0, Role.NONE, standing.leader(), 0, NO_INDEX, NO_INDEX, NO_INDEX, NO_INDEX, null),
-				standing.awaitsLeader());
+	void set(ElasticStatus elastic) {
+		this.condition = new Condition(elastic.state(), elastic.problem(), (elastic.voter()) ? null
+				: new PartitionStatus(0, Role.NONE, elastic.leader(), 0, NO_INDEX, NO_INDEX, NO_INDEX, NO_INDEX, null),
+				elastic.awaitsLeader());
 	}
 
 	/**
-	 * Sets what stands still though the server runs.
-	 * @param problem what stands still, or null
+	 * Sets what makes no progress although the server runs, or null.
 	 */
 	void setStall(@Nullable String problem) {
 		this.stall = problem;
 	}
 
-	/**
-	 * Returns what stands still though the server runs.
-	 * @return what stands still, or null
-	 */
 	@Nullable String stall() {
 		return this.stall;
 	}
 
 	/**
-	 * Sets what is wrong with the cluster though this member takes part.
-	 * @param problem what is wrong, or null
+	 * Sets a problem of the cluster that does not keep this member from working, or null.
 	 */
 	void setWarning(@Nullable String problem) {
 		this.warning = problem;
 	}
 
-	/**
-	 * Sets the server.
-	 * @param current the server, or null if there is none
-	 */
 	void setServer(@Nullable RaftNode current) {
-		this.node = current;
+		this.server = current;
 		this.memberList.setServer(current);
 	}
 
 	/**
-	 * Returns the server.
-	 * @return the server, or null if there is none
+	 * Returns the present server, or null while none runs.
 	 */
 	@Nullable RaftNode server() {
-		return this.node;
+		return this.server;
 	}
 
 	/**
-	 * Returns the division of a partition.
-	 * @param partition the number of the partition
-	 * @return the division, or null if there is none
+	 * Returns a fresh status of a partition, or null while no server has its group open.
 	 */
 	@Nullable RaftStatus raftStatus(int partition) {
-		RaftNode current = this.node;
+		RaftNode current = this.server;
 		return (current != null) ? current.status(partition) : null;
 	}
 
 	/**
-	 * Returns another member that leads a partition.
-	 * @param partition the number of the partition
-	 * @return the leader, or empty if this member knows of none
+	 * Returns the leader of a partition, if one is known and it is another member.
 	 */
 	Optional<Member> leader(int partition) {
 		RaftStatus status = raftStatus(partition);
@@ -163,7 +143,8 @@ final class MemberView {
 	}
 
 	/**
-	 * Returns who asks when this member asks others.
+	 * Returns a describe request with the configured members, which the receiver compares
+	 * with its own.
 	 */
 	DescribeRequest request() {
 		return new DescribeRequest(NodeDescription.VERSION, this.config.cluster(), this.storage.metadata().clusterId(),
@@ -171,16 +152,13 @@ final class MemberView {
 	}
 
 	/**
-	 * Returns a request of this member that does not compare configurations.
+	 * Returns a describe request for which the receiver compares no member lists.
 	 */
 	DescribeRequest requestWithoutMembers() {
 		return new DescribeRequest(NodeDescription.VERSION, this.config.cluster(), this.storage.metadata().clusterId(),
 				this.config.self().id(), List.of());
 	}
 
-	/**
-	 * Returns the status of the member.
-	 */
 	NodeStatus status() {
 		Condition current = this.condition;
 		NodeMetadata metadata = this.storage.metadata();
@@ -196,7 +174,7 @@ final class MemberView {
 						: engineStatus.problem();
 			}
 			partitions.add((current.withoutVote() != null) ? current.withoutVote() : status(partition, engineStatus,
-					(current.state() != NodeState.FAILED) ? this.node : null, current.awaitsLeader()));
+					(current.state() != NodeState.FAILED) ? this.server : null, current.awaitsLeader()));
 		}
 		if (problem == null && current.state() == NodeState.RUNNING) {
 			problem = this.warning;
@@ -219,8 +197,7 @@ final class MemberView {
 
 	/**
 	 * Asks all members for their status.
-	 * @param timeout how long to wait
-	 * @return completes in time, whatever members do
+	 * @return completes within the timeout, also if members do not answer
 	 */
 	CompletableFuture<ClusterReport> report(Duration timeout) {
 		DescribeRequest request = request();
@@ -252,10 +229,9 @@ final class MemberView {
 	/**
 	 * The state of the member.
 	 *
-	 * @param problem what is wrong, or null
-	 * @param withoutVote what stands in the place of its partition, on a node with a
-	 * registry that has no vote
-	 * @param awaitsLeader whether no leader serves, whichever one Ratis knows
+	 * @param withoutVote the status to show for the partition of a registry node that is
+	 * no voter, or else null
+	 * @param awaitsLeader whether no leader serves, even if Raft still names one
 	 */
 	private record Condition(NodeState state, @Nullable String problem, @Nullable PartitionStatus withoutVote,
 			boolean awaitsLeader) {

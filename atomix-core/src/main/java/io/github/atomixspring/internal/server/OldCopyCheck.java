@@ -34,12 +34,13 @@ import io.github.atomixspring.internal.raft.GroupDirectory;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 
 /**
- * Notices at the start of a member that its directory is an older copy, with which it has
- * forgotten what it acknowledged.
+ * Detects at the start of a member that its directory was restored from an older copy, so
+ * that it has forgotten entries that it acknowledged.
  * <p>
- * All members know how far each other one has come: how much of what is committed was on
- * its disk. They forget it when they start themselves, and members of earlier releases do
- * not tell it. Copies that were brought back for all members at once are fine.
+ * Each member knows the commit index that every other member last reported, and that much
+ * was on the other member's disk. A member forgets these indexes when it restarts, and
+ * earlier releases do not report them. Restoring the directories of all members at once
+ * is therefore not refused.
  */
 final class OldCopyCheck {
 
@@ -58,9 +59,9 @@ final class OldCopyCheck {
 	}
 
 	/**
-	 * Checks the directory before its server is built.
-	 * @param answers what the other members that answer have said about themselves
-	 * @throws StorageException if one of them knows that this member had more
+	 * Checks the directory before its server starts.
+	 * @param answers the descriptions of the other members that have answered
+	 * @throws StorageException if one of them knows that this member had a longer log
 	 */
 	void check(Collection<NodeDescription> answers) {
 		NodeMetadata metadata = this.storage.metadata();
@@ -75,7 +76,7 @@ final class OldCopyCheck {
 		for (int partition = 0; partition < metadata.partitions(); partition++) {
 			String group = GroupIds.of(Objects.requireNonNull(metadata.clusterId()), partition).toString();
 			long known = known(asked, new CommitRequest(group, metadata.peer()));
-			// 0 is also what is said of a member that has not answered yet.
+			// Ratis also reports 0 for a member that has not answered yet.
 			if (known <= 0) {
 				continue;
 			}

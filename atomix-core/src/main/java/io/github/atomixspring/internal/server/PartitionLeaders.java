@@ -22,23 +22,22 @@ import io.github.atomixspring.internal.peer.RestoreProgress;
 import io.github.atomixspring.internal.protocol.LogEntry;
 
 /**
- * What backups need of the leaders of the partitions, wherever they are.
+ * The operations that a backup or a restore needs from the leaders of the partitions,
+ * whichever members those are.
  */
 interface PartitionLeaders {
 
 	/**
-	 * Asks for an index that is not before that of the last command which was answered
-	 * before the call.
-	 * @param partition the number of the partition
+	 * Asks for a read index, which covers every command that was answered before the
+	 * call.
 	 * @return the index; fails if the leader is not found
 	 */
 	CompletableFuture<Long> confirm(int partition);
 
 	/**
-	 * Has a piece of a backup appended.
-	 * @param partition the number of the partition
-	 * @return how far the backup was brought back after it; fails if the leader is not
-	 * found, if it does not take the piece, or if it is not known whether it did
+	 * Appends a piece of a backup.
+	 * @return the progress after that piece; fails if the leader is not found, refuses
+	 * the piece, or does not answer
 	 */
 	CompletableFuture<RestoreProgress> restore(int partition, LogEntry.Restore piece);
 

@@ -51,8 +51,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a member answers to others that ask it outside the consensus. May be used by any
- * thread.
+ * Answers the requests of other members that are not part of Raft. Thread-safe.
  */
 final class PeerRequestHandler implements NodeService.Handler {
 

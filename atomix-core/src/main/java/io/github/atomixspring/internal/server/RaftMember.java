@@ -54,11 +54,11 @@ import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A member of the cluster. It can be started and stopped again and again.
+ * A member of the cluster. It can be started again after a stop, until it is closed.
  */
 public final class RaftMember implements AutoCloseable {
 
-	private static final Duration HAND_OVER = Duration.ofSeconds(2);
+	private static final Duration TRANSFER_TIMEOUT = Duration.ofSeconds(2);
 
 	private final ServerConfig config;
 
@@ -93,13 +93,9 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Creates a member with engines, on a disk and with a heap whose room is told by
-	 * others.
-	 * @param config the configuration
+	 * Creates a member with given engines and probes.
 	 * @param engines the state machine and the gateway of each partition
-	 * @param filter decides which messages reach it, or null if all do
-	 * @param space tells the free space of its disk
-	 * @param heap tells the use of its heap
+	 * @param filter decides which messages reach the member, or null if all do
 	 */
 	RaftMember(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter, SpaceProbe space,
 			HeapProbe heap) {
@@ -129,34 +125,30 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Stops the member: hands the leadership of the consensus over, stops serving and
-	 * closes the server. Takes at most about ten seconds, and up to the leave timeout
-	 * before that to give a vote back to a cluster with a registry. Does nothing if it
-	 * does not run.
+	 * Stops the member: transfers its Raft leadership, stops serving and closes the
+	 * server. That takes at most about ten seconds. A voter with a registry first waits
+	 * up to the leave timeout for another node to take its vote. Does nothing if the
+	 * member does not run.
 	 */
 	public void stop() {
-		stop(HAND_OVER);
+		stop(TRANSFER_TIMEOUT);
 	}
 
 	/**
-	 * Stops the member without a hand-over of its leadership. Does nothing if it does not
+	 * Stops the member without a transfer of its leadership. Does nothing if it does not
 	 * run.
 	 */
 	public void terminate() {
 		stop(Duration.ZERO);
 	}
 
-	/**
-	 * Stops the member.
-	 * @param handOver how long the hand-over of the leadership may take; zero for none
-	 */
-	private void stop(Duration handOver) {
+	private void stop(Duration transferTimeout) {
 		this.lock.lock();
 		try {
 			RunningMember current = this.running;
 			if (current != null) {
 				this.running = null;
-				current.stop(handOver);
+				current.stop(transferTimeout);
 			}
 		}
 		finally {
@@ -165,7 +157,7 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Stops the member for ever.
+	 * Stops the member permanently.
 	 */
 	@Override
 	public void close() {
@@ -205,9 +197,9 @@ public final class RaftMember implements AutoCloseable {
 
 	/**
 	 * Writes the state of the cluster to a file.
-	 * @param target the file, which must not be there
-	 * @return the log index of the state of the first partition; fails if this member
-	 * does not lead that
+	 * @param target the file, which must not exist
+	 * @return the log index of the first partition's state; fails if this member does not
+	 * lead that partition
 	 */
 	public CompletableFuture<Long> backup(Path target) {
 		RunningMember current = this.running;
@@ -215,11 +207,10 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Makes the state in a file that of the cluster.
-	 * @param source the file
-	 * @param forced whether to do it although there are primitives
-	 * @return completes when it is; fails if this member does not lead the first
-	 * partition
+	 * Replaces the state of the cluster with a backup.
+	 * @param forced whether to replace a state that has primitives
+	 * @return completes when the backup is restored; fails if this member does not lead
+	 * the first partition
 	 */
 	public CompletableFuture<Void> restore(Path source, boolean forced) {
 		RunningMember current = this.running;
@@ -231,12 +222,10 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Hands the leadership of the consensus to another member, with several partitions
-	 * those of all that this member leads.
-	 * @param target the id of its node
-	 * @param timeout how long that may take
-	 * @return completes when it leads; fails if this member does not lead, if there is no
-	 * such member, or if it does not lead in time
+	 * Transfers the Raft leadership of all partitions that this member leads.
+	 * @param target the id of the next leader's node
+	 * @return completes when that node leads; fails if this member does not lead, if
+	 * there is no such voter, or after the timeout
 	 */
 	public CompletableFuture<Void> transferLeadership(String target, Duration timeout) {
 		RunningMember current = this.running;
@@ -244,12 +233,10 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Hands the leadership of a partition to another member.
-	 * @param target the id of its node
-	 * @param partition the number of the partition
-	 * @param timeout how long that may take
-	 * @return completes when it leads; fails if this member does not lead, if there is no
-	 * such member or partition, or if it does not lead in time
+	 * Transfers the Raft leadership of one partition.
+	 * @param target the id of the next leader's node
+	 * @return completes when that node leads; fails if this member does not lead, if
+	 * there is no such voter or partition, or after the timeout
 	 */
 	public CompletableFuture<Void> transferLeadership(String target, int partition, Duration timeout) {
 		RunningMember current = this.running;
@@ -258,9 +245,8 @@ public final class RaftMember implements AutoCloseable {
 
 	/**
 	 * Adds a member to the cluster.
-	 * @param added the member, which must run and wait for that
-	 * @param timeout how long to try
-	 * @return completes when the member takes part
+	 * @param added the member, which must be running and waiting to join
+	 * @param timeout how long to retry
 	 */
 	public CompletableFuture<Void> addMember(Member added, Duration timeout) {
 		return changeMembers(MemberChange.add(added), timeout);
@@ -268,21 +254,16 @@ public final class RaftMember implements AutoCloseable {
 
 	/**
 	 * Removes a member from the cluster.
-	 * @param node the id of its node
-	 * @param forced whether to do it although there may be no majority without it
-	 * @param timeout how long to try
-	 * @return completes when the member takes no part any more
+	 * @param forced whether to remove it even if no majority of the remaining voters runs
+	 * @param timeout how long to retry
 	 */
 	public CompletableFuture<Void> removeMember(String node, boolean forced, Duration timeout) {
 		return changeMembers(MemberChange.remove(node, forced), timeout);
 	}
 
 	/**
-	 * Gives a member its vote or takes it.
-	 * @param node the id of its node
-	 * @param listener whether it is to have none
-	 * @param timeout how long to try
-	 * @return completes when the cluster counts its vote, or does not any more
+	 * Demotes a voter to a listener, or promotes a listener to a voter.
+	 * @param timeout how long to retry
 	 */
 	public CompletableFuture<Void> setListener(String node, boolean listener, Duration timeout) {
 		return changeMembers(MemberChange.setListener(node, listener), timeout);
@@ -301,9 +282,6 @@ public final class RaftMember implements AutoCloseable {
 			.failedFuture(new UnavailableException("Node '" + this.config.self().id() + "' is stopped", null));
 	}
 
-	/**
-	 * Returns the configuration.
-	 */
 	public ServerConfig config() {
 		return this.config;
 	}
@@ -326,15 +304,14 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Returns what the member has counted, of all partitions together.
-	 * @return the figures
+	 * Returns the sums of the statistics of all partitions.
 	 */
 	public ReplicaStatistics statistics() {
 		return this.engines.stream().map(ReplicaEngine::statistics).reduce(ReplicaStatistics::plus).orElseThrow();
 	}
 
 	/**
-	 * Returns the metrics of the Raft server, of the present one and of those after it.
+	 * Returns the metrics of the Raft server. They outlive its restarts.
 	 */
 	public RaftMetrics metrics() {
 		return this.metrics;
@@ -357,17 +334,14 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the connector for the session of this member with the first partition.
-	 * @return a new connector
+	 * Creates a connector for this member's session with the first partition.
 	 */
 	public Connector connector() {
 		return connector(0);
 	}
 
 	/**
-	 * Returns the connector for the session of this member with a partition.
-	 * @param partition the number of the partition
-	 * @return a new connector
+	 * Creates a connector for this member's session with a partition.
 	 */
 	public Connector connector(int partition) {
 		return new ReplicaConnector(this.engines.get(partition),
@@ -394,8 +368,7 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	/**
-	 * Writes to the registry that the voters who do not answer are gone.
-	 * @return completes when it is written
+	 * Writes to the registry that the voters that do not answer are gone.
 	 */
 	public CompletableFuture<Void> forceTakeover() {
 		return membership().map(MembershipRequests::forceTakeover)
@@ -425,9 +398,6 @@ public final class RaftMember implements AutoCloseable {
 		return (current != null) ? current.view().server() : null;
 	}
 
-	/**
-	 * Returns what raises the feature level while this member runs.
-	 */
 	FeatureLevelUpgrader levels() {
 		return Objects.requireNonNull(this.running).levels();
 	}

@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes the servers of a member in the background: that can take long.
+ * Closes the Raft servers of a member in the background, since that can take long.
  */
 final class ServerClosing {
 
@@ -54,8 +54,7 @@ final class ServerClosing {
 	}
 
 	/**
-	 * Closes a server on a thread of its own.
-	 * @param closing closes it
+	 * Runs the closing of a server on a thread of its own.
 	 */
 	void close(Runnable closing) {
 		CompletableFuture<Void> future = new CompletableFuture<>();
@@ -78,8 +77,9 @@ final class ServerClosing {
 	}
 
 	/**
-	 * Returns whether closing hangs, and logs once where.
-	 * @param timeout how long it may take
+	 * Reports a server that hangs while it closes, and logs the stacks of its threads
+	 * once.
+	 * @param timeout how long closing may take
 	 * @return the problem, or null
 	 */
 	@Nullable String problem(Duration timeout) {

@@ -35,13 +35,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the leader makes of the room that members have on their disks and in their heaps.
- * Used by one thread.
+ * Decides on a leader what follows from the free disk space and heap of the voters. Used
+ * by one thread.
  * <p>
- * The entries of a cluster are on the disks of a majority. As long as a majority has
- * room, one member without does no harm; a leader without room hands over to one that has
- * some. When those with room are too few, the leader takes no writes: the next one of
- * them that fails would end more than that.
+ * A commit needs the disks of a majority. While a majority has room, a single voter
+ * without room does no harm, and a leader without room transfers its leadership to a
+ * voter that has some. When the voters with room are no majority, the leader refuses
+ * writes, since a voter that then ran out of room would stop the whole cluster.
  */
 final class SpaceMonitor {
 
@@ -49,9 +49,9 @@ final class SpaceMonitor {
 
 	private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
-	private static final long HAND_OVER_INTERVAL = TimeUnit.SECONDS.toNanos(10);
+	private static final long TRANSFER_INTERVAL = TimeUnit.SECONDS.toNanos(10);
 
-	private static final long HAND_OVER_MILLIS = 3000;
+	private static final long TRANSFER_TIMEOUT_MILLIS = 3000;
 
 	private final Headroom headroom;
 
@@ -63,7 +63,7 @@ final class SpaceMonitor {
 
 	private final Interval timer;
 
-	private final Interval handOverTimer;
+	private final Interval transferTimer;
 
 	SpaceMonitor(MemberContext context, Headroom headroom, PeerMonitor peers, FeatureLevelUpgrader levels) {
 		this.headroom = headroom;
@@ -71,25 +71,23 @@ final class SpaceMonitor {
 		this.peers = peers;
 		this.levels = levels;
 		this.timer = context.interval(INTERVAL);
-		this.handOverTimer = context.interval(HAND_OVER_INTERVAL);
+		this.transferTimer = context.interval(TRANSFER_INTERVAL);
 	}
 
 	/**
-	 * Looks at this member, and at the others if it is time for that.
-	 * @param node the server, which runs
-	 * @param partitions the number of partitions
+	 * Measures this member, and polls the other voters if that is due.
 	 */
-	void check(RaftNode node, int partitions) {
+	void check(RaftNode server, int partitions) {
 		this.headroom.measure();
 		if (!this.timer.isDue()) {
 			return;
 		}
-		node.compactLogs();
+		server.compactLogs();
 		List<Integer> led = IntStream.range(0, partitions)
-			.filter((partition) -> leads(node, partition))
+			.filter((partition) -> leads(server, partition))
 			.boxed()
 			.toList();
-		RaftStatus status = (!led.isEmpty()) ? node.status(led.get(0)) : null;
+		RaftStatus status = (!led.isEmpty()) ? server.status(led.get(0)) : null;
 		if (status == null) {
 			this.headroom.others(Admission.ALL);
 			return;
@@ -103,13 +101,12 @@ final class SpaceMonitor {
 			led.forEach(this::allowRefusals);
 		}
 		if (!others.isEmpty()) {
-			judge(node, led, others, this.peers.poll(this.view.requestWithoutMembers()));
+			decide(server, led, others, this.peers.poll(this.view.requestWithoutMembers()));
 		}
 	}
 
 	/**
-	 * Raises the level of a young cluster so that commands can be refused one by one.
-	 * @param partition the number of the partition
+	 * Raises the feature level of a young cluster, so that it can refuse single commands.
 	 */
 	private void allowRefusals(int partition) {
 		this.levels.require(partition, FeatureLevel.REFUSALS).exceptionally((ex) -> {
@@ -118,14 +115,15 @@ final class SpaceMonitor {
 		});
 	}
 
-	private static boolean leads(RaftNode node, int partition) {
-		RaftStatus status = node.status(partition);
+	private static boolean leads(RaftNode server, int partition) {
+		RaftStatus status = server.status(partition);
 		return status != null && status.leaderReady();
 	}
 
-	private void judge(RaftNode node, List<Integer> led, List<PeerInfo> others, Map<String, NodeDescription> answers) {
+	private void decide(RaftNode server, List<Integer> led, List<PeerInfo> others,
+			Map<String, NodeDescription> answers) {
 		int majority = (others.size() + 1) / 2 + 1;
-		List<NodeDescription> roomy = new ArrayList<>();
+		List<NodeDescription> withRoom = new ArrayList<>();
 		List<String> shortages = new ArrayList<>();
 		List<String> silent = new ArrayList<>();
 		Admission.Level level = Admission.Level.REMOVALS;
@@ -139,26 +137,26 @@ final class SpaceMonitor {
 				level = (answer.shortage() != null) ? Admission.Level.RELEASES : level;
 			}
 			else {
-				roomy.add(answer);
+				withRoom.add(answer);
 			}
 		}
-		boolean selfRoomy = this.headroom.shortage() == null;
-		if (!selfRoomy && roomy.size() >= majority && this.handOverTimer.isDue()) {
-			led.forEach((partition) -> handOver(node, partition, roomy));
+		boolean selfHasRoom = this.headroom.shortage() == null;
+		if (!selfHasRoom && withRoom.size() >= majority && this.transferTimer.isDue()) {
+			led.forEach((partition) -> transferLeadership(server, partition, withRoom));
 		}
-		boolean tooFew = !shortages.isEmpty() && roomy.size() + (selfRoomy ? 1 : 0) < majority;
+		boolean tooFew = !shortages.isEmpty() && withRoom.size() + (selfHasRoom ? 1 : 0) < majority;
 		this.headroom.others(tooFew
 				? Admission.during(level,
 						String.join("; ", shortages) + (silent.isEmpty() ? "" : "; no answer from " + silent))
 				: Admission.ALL);
 	}
 
-	private void handOver(RaftNode node, int partition, List<NodeDescription> roomy) {
-		NodeDescription successor = roomy.stream()
+	private void transferLeadership(RaftNode server, int partition, List<NodeDescription> withRoom) {
+		NodeDescription successor = withRoom.stream()
 			.max(Comparator.comparingLong((answer) -> answer.lastIndex(partition)))
 			.orElseThrow();
 		logger.warn("{}: it hands the leadership over to '{}'", this.headroom.shortage(), successor.node());
-		node.transferLeadership(partition, successor.peer(), HAND_OVER_MILLIS).exceptionally((ex) -> {
+		server.transferLeadership(partition, successor.peer(), TRANSFER_TIMEOUT_MILLIS).exceptionally((ex) -> {
 			logger.warn("The leadership could not be handed over to '{}', which is tried again: {}", successor.node(),
 					String.valueOf(ex.getMessage()));
 			return null;

@@ -29,24 +29,24 @@ import io.github.atomixspring.internal.peer.NodeDescription;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers which other nodes count this member among several, though its own
- * configuration has it alone. Whoever started it without the list of members would have
- * two clusters of one name, which both lead. Safe for use by several threads.
+ * Detects that other nodes list this member as one of theirs, although it is configured
+ * alone. A member that was started without the member list would otherwise form a second
+ * cluster of the same name, and both would grant locks. Thread-safe.
  */
 final class SplitClusterDetector {
 
 	/**
-	 * How long a claim counts. Nodes that run repeat theirs every few seconds.
+	 * How long a listing counts. Running nodes repeat theirs every few seconds.
 	 */
 	static final long VALIDITY = TimeUnit.SECONDS.toNanos(30);
 
-	private static final int MAX_CLAIMS = 20;
+	private static final int MAX_LISTINGS = 20;
 
 	private final ServerConfig config;
 
 	private final LongSupplier nanoClock;
 
-	private final Map<String, Claim> claims = new TreeMap<>();
+	private final Map<String, Listing> listings = new TreeMap<>();
 
 	SplitClusterDetector(ServerConfig config, LongSupplier nanoClock) {
 		this.config = config;
@@ -54,9 +54,8 @@ final class SplitClusterDetector {
 	}
 
 	/**
-	 * Takes note of what another node says about itself.
-	 * @param request the request of that node
-	 * @param clusterId the id of the cluster of this member, or null if it has none yet
+	 * Records the member list in the request of another node.
+	 * @param clusterId the id of this member's cluster, or null if it has none yet
 	 */
 	void heard(DescribeRequest request, @Nullable String clusterId) {
 		String self = this.config.self().id();
@@ -65,24 +64,24 @@ final class SplitClusterDetector {
 			return;
 		}
 		boolean named = request.members().size() > 1 && request.members().stream().anyMatch(this::isThis);
-		// Who has the id of this cluster wants to be taken into it.
+		// A node that has the id of this cluster is joining it.
 		boolean joins = clusterId != null && clusterId.equals(request.clusterId());
-		synchronized (this.claims) {
+		synchronized (this.listings) {
 			removeOld();
 			if (!named || joins) {
-				this.claims.remove(request.node());
+				this.listings.remove(request.node());
 			}
-			else if (this.claims.size() < MAX_CLAIMS || this.claims.containsKey(request.node())) {
-				this.claims.put(request.node(),
-						new Claim(request.members(), request.clusterId(), this.nanoClock.getAsLong()));
+			else if (this.listings.size() < MAX_LISTINGS || this.listings.containsKey(request.node())) {
+				this.listings.put(request.node(),
+						new Listing(request.members(), request.clusterId(), this.nanoClock.getAsLong()));
 			}
 		}
 	}
 
 	/**
-	 * Returns whether a node means this one, which may not know its right id.
+	 * Returns whether a listed member has the id or the address of this one. The address
+	 * counts because this member may be configured with a wrong id.
 	 * @param member a member in {@linkplain NodeDescription#describe(List) text form}
-	 * @return whether it has the id or the address of this one
 	 */
 	private boolean isThis(String member) {
 		int equals = member.indexOf('=');
@@ -92,63 +91,63 @@ final class SplitClusterDetector {
 
 	private void removeOld() {
 		long now = this.nanoClock.getAsLong();
-		this.claims.values().removeIf((claim) -> now - claim.time() > VALIDITY);
+		this.listings.values().removeIf((listing) -> now - listing.time() > VALIDITY);
 	}
 
 	/**
-	 * Returns why this member must not make a cluster of its own.
+	 * Returns why this member must not form a cluster of its own.
 	 * @return the reason and the remedy, or null
 	 */
 	@Nullable String objection() {
-		String claimant = describe(false);
-		return (claimant != null && !this.config.single())
-				? claimant + ", but this one was configured without the others, and makes no cluster of its own."
+		String listedBy = describe(false);
+		return (listedBy != null && !this.config.single())
+				? listedBy + ", but this one was configured without the others, and makes no cluster of its own."
 						+ " Configure the same members (atomix.cluster.members) on all, or say that this node is to be"
 						+ " alone (atomix.cluster.single=true)"
 				: null;
 	}
 
 	/**
-	 * Returns what is wrong if this member has made a cluster of its own.
-	 * @return what is wrong and what to do, or null
+	 * Returns the problem of a member that has already formed a cluster of its own.
+	 * @return the problem and the remedy, or null if no other cluster lists this member
 	 */
 	@Nullable String contradiction() {
-		String claimant = describe(true);
-		return (claimant != null)
-				? claimant + ", but this one is a cluster of its own: it leads and gives locks beside them. To bring it"
+		String listedBy = describe(true);
+		return (listedBy != null)
+				? listedBy + ", but this one is a cluster of its own: it leads and gives locks beside them. To bring it"
 						+ " into theirs, stop it, delete its directory " + this.config.directory()
 						+ ", whose data is lost then, and start it with the same members (atomix.cluster.members)"
 				: null;
 	}
 
 	/**
-	 * Describes the claims.
-	 * @param formed whether only those of members of a cluster count: others may still
-	 * find this one
-	 * @return who has this member as one of which, or null
+	 * Says which nodes list this member.
+	 * @param formed whether to count only nodes that are in a cluster, as the others may
+	 * still join this one
+	 * @return the text, or null if there is no such node
 	 */
 	private @Nullable String describe(boolean formed) {
-		synchronized (this.claims) {
+		synchronized (this.listings) {
 			removeOld();
-			List<String> nodes = this.claims.entrySet()
+			List<String> nodes = this.listings.entrySet()
 				.stream()
-				.filter((claim) -> !formed || claim.getValue().clusterId() != null)
+				.filter((listing) -> !formed || listing.getValue().clusterId() != null)
 				.map(Map.Entry::getKey)
 				.toList();
 			return (nodes.isEmpty()) ? null
 					: "Nodes " + nodes + " of cluster '" + this.config.cluster()
 							+ "' have this node as one of the members "
-							+ Objects.requireNonNull(this.claims.get(nodes.get(0))).members();
+							+ Objects.requireNonNull(this.listings.get(nodes.get(0))).members();
 		}
 	}
 
 	/**
-	 * What a node has said.
+	 * The member list of another node that includes this member.
 	 *
-	 * @param clusterId the id of its cluster, or null if it has none yet
-	 * @param time when it said so
+	 * @param clusterId the id of that node's cluster, or null if it has none yet
+	 * @param time when the list was received
 	 */
-	private record Claim(List<String> members, @Nullable String clusterId, long time) {
+	private record Listing(List<String> members, @Nullable String clusterId, long time) {
 
 	}
 

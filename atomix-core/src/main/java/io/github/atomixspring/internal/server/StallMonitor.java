@@ -35,9 +35,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches whether the divisions of a member get on, says so if one does not, and does
- * what helps. It has a thread of its own: the supervision writes to the disk now and
- * then, which may be what stands still.
+ * Checks that the Raft groups of a member make progress, and reports and remedies a
+ * stall. It has a thread of its own, because the supervisor sometimes writes to the disk,
+ * and the disk may be what has stalled.
  */
 final class StallMonitor implements AutoCloseable {
 
@@ -45,9 +45,9 @@ final class StallMonitor implements AutoCloseable {
 
 	private static final Duration MIN_UNIT = Duration.ofSeconds(1);
 
-	private static final int LOOKS_PER_UNIT = 10;
+	private static final int CHECKS_PER_UNIT = 10;
 
-	private static final long HAND_OVER_MILLIS = 3000;
+	private static final long TRANSFER_TIMEOUT_MILLIS = 3000;
 
 	private final String self;
 
@@ -67,13 +67,11 @@ final class StallMonitor implements AutoCloseable {
 
 	private @Nullable String watchedGroup;
 
-	private long lastLook;
+	private long lastCheck;
 
 	/**
-	 * Creates a watch that does not look yet.
-	 * @param config the configuration of the member
-	 * @param view knows its server
-	 * @param failed takes a server that has to be built again, and the reason
+	 * Creates a monitor that is not started.
+	 * @param failed takes a server that must be replaced, and the reason
 	 */
 	StallMonitor(ServerConfig config, MemberView view, BiConsumer<RaftNode, String> failed) {
 		this.self = config.self().id();
@@ -81,7 +79,7 @@ final class StallMonitor implements AutoCloseable {
 		this.failed = failed;
 		Duration timeout = config.effectiveElectionTimeout();
 		long unit = ((timeout.compareTo(MIN_UNIT) > 0) ? timeout : MIN_UNIT).toNanos();
-		this.interval = unit / LOOKS_PER_UNIT;
+		this.interval = unit / CHECKS_PER_UNIT;
 		for (int partition = 0; partition < config.partitions(); partition++) {
 			this.detectors.add(new StallDetector(unit, config.directory().toString()));
 		}
@@ -89,12 +87,9 @@ final class StallMonitor implements AutoCloseable {
 		this.loop = this.scheduler.newEventLoop("atomix-" + this.self + "-stall-watch");
 	}
 
-	/**
-	 * Begins to look.
-	 */
 	void start() {
-		this.lastLook = this.scheduler.nanoTime();
-		this.loop.schedule(this.interval, () -> this.loop.repeat(this.interval, this::look));
+		this.lastCheck = this.scheduler.nanoTime();
+		this.loop.schedule(this.interval, () -> this.loop.repeat(this.interval, this::check));
 	}
 
 	@Override
@@ -102,18 +97,19 @@ final class StallMonitor implements AutoCloseable {
 		this.loop.stop();
 	}
 
-	private void look() {
+	private void check() {
 		long now = this.scheduler.nanoTime();
-		// A longer pause was one of this process, in which nothing could move.
-		long elapsed = Math.min(now - this.lastLook, 2 * this.interval);
-		this.lastLook = now;
-		RaftNode node = this.view.server();
+		// A longer gap means that this process was paused, and nothing could make
+		// progress.
+		long elapsed = Math.min(now - this.lastCheck, 2 * this.interval);
+		this.lastCheck = now;
+		RaftNode server = this.view.server();
 		try {
-			resetIfReplaced(node);
-			report((node != null) ? look(node, elapsed) : null);
+			resetIfReplaced(server);
+			report((server != null) ? check(server, elapsed) : null);
 		}
 		catch (RuntimeException ex) {
-			// A server that is being closed; the next look is at another one.
+			// The server is being closed, and the next check sees its successor.
 			logger.debug("The server of node '{}' cannot be watched just now", this.self, ex);
 		}
 	}
@@ -129,36 +125,36 @@ final class StallMonitor implements AutoCloseable {
 		}
 	}
 
-	private @Nullable String look(RaftNode node, long elapsed) {
+	private @Nullable String check(RaftNode server, long elapsed) {
 		String problem = null;
 		for (int partition = 0; partition < this.detectors.size(); partition++) {
-			DivisionProgress progress = node.progress(partition);
+			DivisionProgress progress = server.progress(partition);
 			Stall stall = (progress != null) ? this.detectors.get(partition).observe(progress, elapsed) : null;
 			if (stall != null) {
 				String text = (this.detectors.size() > 1) ? "Partition " + partition + ": " + stall.problem()
 						: stall.problem();
-				help(node, partition, stall, text);
+				remedy(server, partition, stall, text);
 				problem = (problem != null) ? problem : text;
 			}
 		}
 		return problem;
 	}
 
-	private void help(RaftNode node, int partition, Stall stall, String text) {
+	private void remedy(RaftNode server, int partition, Stall stall, String text) {
 		switch (stall.remedy()) {
 			case NONE -> {
 			}
-			case RESTART -> this.failed.accept(node, text);
+			case RESTART -> this.failed.accept(server, text);
 			case REOPEN_LOG -> {
-				if (!node.isWriting(partition)) {
-					this.failed.accept(node, "The thread that writes the Raft log has ended");
+				if (!server.isWriting(partition)) {
+					this.failed.accept(server, "The thread that writes the Raft log has ended");
 				}
 			}
 			case HAND_OVER -> {
 				String successor = Objects.requireNonNull(stall.successor());
 				logger.warn("Node '{}' hands the leadership over to '{}': {}", this.self, PeerInfo.nodeOf(successor),
 						text);
-				node.transferLeadership(partition, successor, HAND_OVER_MILLIS).exceptionally((ex) -> {
+				server.transferLeadership(partition, successor, TRANSFER_TIMEOUT_MILLIS).exceptionally((ex) -> {
 					logger.warn("The leadership could not be handed over to '{}', which is tried again: {}",
 							PeerInfo.nodeOf(successor), String.valueOf(ex.getMessage()));
 					return null;

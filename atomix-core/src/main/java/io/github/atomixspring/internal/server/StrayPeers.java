@@ -39,8 +39,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes from the partitions that this member leads those who are no members of the
- * first one: what is left when a change of members was broken off. Used by one thread.
+ * Removes peers from the partitions that this member leads if they are not members of the
+ * first partition. An interrupted change of members leaves such peers behind. Used by one
+ * thread.
  */
 final class StrayPeers {
 
@@ -74,22 +75,21 @@ final class StrayPeers {
 	}
 
 	/**
-	 * Takes the next step if it is time for it.
-	 * @param node the server
+	 * Begins a removal if a check is due and none is in progress.
 	 */
-	void advance(RaftNode node) {
+	void advance(RaftNode server) {
 		CompletableFuture<Void> last = this.running;
 		if ((last != null && !last.isDone()) || this.config.partitions() < 2 || !this.timer.isDue()) {
 			return;
 		}
 		this.running = null;
-		RaftStatus first = node.status(0);
+		RaftStatus first = server.status(0);
 		if (first == null || !first.isSettled()) {
 			return;
 		}
 		Set<String> members = nodes(first.peers());
 		for (int partition = 1; partition < this.config.partitions(); partition++) {
-			RaftStatus status = node.status(partition);
+			RaftStatus status = server.status(partition);
 			if (status != null && status.leaderReady() && status.isSettled()) {
 				for (String stray : nodes(status.peers())) {
 					if (!members.contains(stray)) {
@@ -106,7 +106,7 @@ final class StrayPeers {
 	}
 
 	private CompletableFuture<Void> remove(RaftStatus first, int partition, String stray) {
-		// This member may be behind: the leader of the first partition must say the same.
+		// This member may lag, so the leader of the first partition has to confirm.
 		Member asked = this.view.leader(0).orElse(null);
 		CompletableFuture<Boolean> confirmed;
 		if (first.leaderReady()) {

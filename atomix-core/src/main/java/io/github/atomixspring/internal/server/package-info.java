@@ -15,9 +15,9 @@
  */
 
 /**
- * The life of a member of the cluster: its formation, its changes, its feature levels,
- * its backups and its supervision. Internal: public only for the other packages of this
- * library.
+ * Runs a member of the cluster: formation, changes of members, feature levels, backups,
+ * and the supervision of its Raft server. Internal: public only for the other packages of
+ * this library.
  */
 @NullMarked
 package io.github.atomixspring.internal.server;

@@ -31,10 +31,10 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 
 /**
- * The format of a backup. That of a cluster with one partition is a snapshot. That of
- * others is one file, too, so that it is there as a whole or not at all: a magic number,
- * the version of the format, the number of partitions, and their snapshots one after the
- * other.
+ * The format of a backup. The backup of a cluster with one partition is a snapshot file.
+ * With several partitions it is also one file, so that it exists completely or not at
+ * all: a magic number, the format version, the number of partitions, and their snapshots
+ * in order.
  */
 public final class BackupFile {
 
@@ -46,10 +46,8 @@ public final class BackupFile {
 	}
 
 	/**
-	 * Writes a backup so that the file is either whole and durable or not there.
-	 * @param target the file
-	 * @param partitions the states by partition
-	 * @throws IOException if it cannot be written
+	 * Writes a backup atomically and durably.
+	 * @param partitions the states, by partition
 	 */
 	public static void write(Path target, List<CapturedState> partitions) throws IOException {
 		SnapshotFile.replace(target, (stream) -> {
@@ -78,9 +76,9 @@ public final class BackupFile {
 		try (BufferedInputStream stream = new BufferedInputStream(Files.newInputStream(source), 1 << 16)) {
 			stream.mark(Integer.BYTES);
 			DataInputStream header = new DataInputStream(stream);
-			boolean parted = header.readInt() == MAGIC;
+			boolean partitioned = header.readInt() == MAGIC;
 			int count = 1;
-			if (parted) {
+			if (partitioned) {
 				int version = header.readInt();
 				if (version != VERSION) {
 					throw new IOException("it has the format version " + version + " of a cluster with partitions, "
@@ -92,8 +90,8 @@ public final class BackupFile {
 				stream.reset();
 			}
 			if (count != partitions) {
-				// What it is at all comes first.
-				if (!parted) {
+				// A file that is no backup at all should be reported as that.
+				if (!partitioned) {
 					SnapshotFile.read(stream, FeatureLevel.LATEST);
 				}
 				throw new IOException("it is of a cluster with " + count + " partition(s), this one has " + partitions
@@ -104,7 +102,7 @@ public final class BackupFile {
 			for (int partition = 0; partition < count; partition++) {
 				states.add(SnapshotFile.read(stream, FeatureLevel.LATEST));
 			}
-			if (parted && stream.read() >= 0) {
+			if (partitioned && stream.read() >= 0) {
 				throw new IOException("it has more than its " + count + " partitions");
 			}
 			return states;

@@ -34,7 +34,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What it takes for a file to survive a power cut, and to be nobody else's business.
+ * File operations that survive a power cut, and that create files only for their owner.
  */
 public final class DurableFiles {
 
@@ -52,17 +52,16 @@ public final class DurableFiles {
 	}
 
 	/**
-	 * Returns whether files have owners and permissions, and directories can be forced to
+	 * Returns whether the file system has POSIX permissions and can force directories to
 	 * disk.
-	 * @param path the file or directory
 	 */
 	static boolean isPosix(Path path) {
 		return path.getFileSystem().supportedFileAttributeViews().contains("posix");
 	}
 
 	/**
-	 * Opens a file to be written again, which only its owner can read.
-	 * @throws IOException if it cannot be opened
+	 * Creates or truncates a file for writing. A new file is only accessible to its
+	 * owner.
 	 */
 	public static FileChannel create(Path file) throws IOException {
 		return open(file,
@@ -70,9 +69,7 @@ public final class DurableFiles {
 	}
 
 	/**
-	 * Opens a file, which only its owner can read if it is made by that.
-	 * @param options how to open it
-	 * @throws IOException if it cannot be opened
+	 * Opens a file. A new file is only accessible to its owner.
 	 */
 	public static FileChannel open(Path file, Set<? extends OpenOption> options) throws IOException {
 		return FileChannel.open(file, options, attributes(file, FILE));
@@ -84,10 +81,8 @@ public final class DurableFiles {
 	}
 
 	/**
-	 * Puts a file that was written and forced to disk in its place, durably.
-	 * @param temporary the file
-	 * @param target its place, in the same directory
-	 * @throws IOException if it fails
+	 * Atomically and durably renames a file that was forced to disk, within its
+	 * directory.
 	 */
 	public static void move(Path temporary, Path target) throws IOException {
 		Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
@@ -95,10 +90,9 @@ public final class DurableFiles {
 	}
 
 	/**
-	 * Makes a directory and those above it, where they are missing, durably. Only their
-	 * owner can look inside.
-	 * @param directory the directory; a link to one will do
-	 * @throws IOException if it cannot be made
+	 * Durably creates a directory and its missing parents, accessible only to their
+	 * owner.
+	 * @param directory may be a link to a directory
 	 */
 	public static void createDirectories(Path directory) throws IOException {
 		Path absolute = directory.toAbsolutePath();
@@ -121,9 +115,7 @@ public final class DurableFiles {
 	}
 
 	/**
-	 * Forces a directory to disk with all that is in it, whoever wrote it.
-	 * @param directory the directory, which need not exist
-	 * @throws IOException if something cannot be forced
+	 * Forces a directory and everything in it to disk, if it exists.
 	 */
 	public static void forceAll(Path directory) throws IOException {
 		if (!Files.isDirectory(directory)) {
@@ -141,7 +133,7 @@ public final class DurableFiles {
 				forceDirectory(path);
 			}
 			else if (Files.isRegularFile(path)) {
-				// Elsewhere only who could write it can force a file.
+				// Other file systems only force a file that is open for writing.
 				try (FileChannel channel = FileChannel.open(path,
 						isPosix(path) ? StandardOpenOption.READ : StandardOpenOption.WRITE)) {
 					channel.force(true);
@@ -151,17 +143,14 @@ public final class DurableFiles {
 	}
 
 	/**
-	 * Forces the entries of the directory of a file to disk, so that a rename to the file
-	 * is durable.
-	 * @throws IOException if it cannot be forced
+	 * Forces the directory of a file to disk, which makes a rename to that file durable.
 	 */
 	public static void forceDirectoryOf(Path file) throws IOException {
 		forceDirectory(Objects.requireNonNull(file.toAbsolutePath().getParent()));
 	}
 
 	/**
-	 * Forces the entries of a directory to disk, where the system can do that.
-	 * @throws IOException if they cannot be forced
+	 * Forces the entries of a directory to disk, where the file system supports that.
 	 */
 	public static void forceDirectory(Path directory) throws IOException {
 		if (isPosix(directory)) {

@@ -19,13 +19,13 @@ package io.github.atomixspring.internal.storage;
 import java.io.IOException;
 
 /**
- * Knows whether there is room for a snapshot.
+ * Tells whether the disk has room for a snapshot.
  */
 @FunctionalInterface
 public interface FreeSpace {
 
 	/**
-	 * As much as there may be needed.
+	 * Always has room.
 	 */
 	FreeSpace ENOUGH = (bytes) -> {
 	};
@@ -38,17 +38,17 @@ public interface FreeSpace {
 	void require(long bytes) throws IOException;
 
 	/**
-	 * Measures how much can be written before writes are refused.
-	 * @return the bytes; negative while they are refused, {@link Long#MAX_VALUE} if that
-	 * is not known
+	 * Measures how many bytes can be written before the member refuses writes.
+	 * @return the bytes; negative while it refuses them, {@link Long#MAX_VALUE} if
+	 * unknown
 	 */
 	default long spare() {
 		return Long.MAX_VALUE;
 	}
 
 	/**
-	 * Returns the room for a snapshot that frees the disk, and may use most of the
-	 * reserve for that.
+	 * Returns the limit for a snapshot that lets the log be purged. Such a snapshot may
+	 * use most of the reserve.
 	 */
 	default FreeSpace withReserve() {
 		return this;

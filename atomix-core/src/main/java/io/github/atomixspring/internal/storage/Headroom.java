@@ -27,9 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The room that a member has on its disk and in its heap, what it knows of that of the
- * others, and what it takes accordingly. It is measured again and again by one thread and
- * may be asked by any.
+ * The free disk space and heap of a member, the shortages of the other members, and the
+ * resulting {@link Admission}. One thread measures periodically, and any thread may read.
  */
 public final class Headroom implements FreeSpace {
 
@@ -40,23 +39,17 @@ public final class Headroom implements FreeSpace {
 	private final MemoryGuard heap;
 
 	/**
-	 * What may be taken since the other members that have room are too few.
+	 * Restricted if the other members with room are too few for a majority.
 	 */
 	private volatile Admission others = Admission.ALL;
 
-	/**
-	 * Creates an instance.
-	 * @param config the configuration of the member
-	 * @param space measures its disk
-	 * @param heap measures its heap
-	 */
 	public Headroom(MemberConfig config, SpaceProbe space, HeapProbe heap) {
 		this.disk = new StorageGuard(config, space);
 		this.heap = new MemoryGuard(config, heap, config.scheduler()::nanoTime);
 	}
 
 	/**
-	 * Measures. Used by one thread.
+	 * Measures the disk and the heap. Used by one thread.
 	 */
 	public void measure() {
 		this.disk.measure();
@@ -64,9 +57,7 @@ public final class Headroom implements FreeSpace {
 	}
 
 	/**
-	 * Takes note of what is known of the other members.
-	 * @param admission what may be taken, restricted if those that have room are too few
-	 * for a majority
+	 * Sets the admission that follows from the shortages of the other members.
 	 */
 	public void others(Admission admission) {
 		Admission before = this.others;
@@ -77,24 +68,22 @@ public final class Headroom implements FreeSpace {
 	}
 
 	/**
-	 * Returns what may be taken.
-	 * @return what may be taken, as far as is known
+	 * Returns the strictest admission of the disk, the heap and the other members.
 	 */
 	public Admission admission() {
 		return this.disk.admission().and(this.others).and(this.heap.admission());
 	}
 
 	/**
-	 * Returns why this member takes no writes, or would take none if it led.
-	 * @return what it has too little of, or null
+	 * Returns why this member refuses writes, or would refuse them as the leader, or
+	 * null.
 	 */
 	public @Nullable String shortage() {
 		return Admission.join(this.disk.status().shortage(), this.heap.status().shortage());
 	}
 
 	/**
-	 * Returns what is wrong.
-	 * @return the shortage of this member or else that of others, or null
+	 * Returns the shortage of this member, or else that of the other members, or null.
 	 */
 	public @Nullable String problem() {
 		String shortage = shortage();
@@ -102,24 +91,18 @@ public final class Headroom implements FreeSpace {
 		return (shortage == null && known.isRestricted()) ? known.reason() : shortage;
 	}
 
-	/**
-	 * Returns the room of this member on its disk.
-	 */
 	public StorageStatus storage() {
 		return this.disk.status();
 	}
 
-	/**
-	 * Returns the use of the heap of this member.
-	 */
 	public MemoryStatus memory() {
 		return this.heap.status();
 	}
 
 	/**
-	 * Checks that there is room on the disk for a file that can wait.
-	 * @param bytes about how many bytes it still has
-	 * @throws IOException if it would take more than half of what is required to be free
+	 * Checks that the disk has room for a file that could also be written later.
+	 * @param bytes about how many bytes are still to be written
+	 * @throws IOException if less than half of the required free space would be left
 	 */
 	@Override
 	public void require(long bytes) throws IOException {

@@ -17,17 +17,14 @@
 package io.github.atomixspring.internal.storage;
 
 /**
- * Tells the use of the heap.
+ * Measures the heap.
  */
 public interface HeapProbe {
 
-	/**
-	 * Returns the present use.
-	 */
 	HeapUse use();
 
 	/**
-	 * Asks for a collection of garbage and waits for its end. That may do nothing.
+	 * Requests a garbage collection and waits for it. The JVM may ignore the request.
 	 */
 	void collect();
 

@@ -17,19 +17,18 @@
 package io.github.atomixspring.internal.storage;
 
 /**
- * The use of that part of the heap in which lives what lives long.
+ * The use of the part of the heap that holds long-lived objects.
  *
- * @param used how many bytes are used, garbage among them
- * @param collected how many were used after the last collection that looked at all of it,
- * zero before the first one
- * @param max how many there can be, zero if that is not known
+ * @param used how many bytes are used, including garbage
+ * @param collected how many were used after the last collection of that part, or zero
+ * before the first one
+ * @param max the maximum size, or zero if it is unknown
  */
 public record HeapUse(long used, long collected, long max) {
 
 	/**
-	 * Returns how much is no garbage, as far as is known.
-	 * @return the bytes: never more than what is used, also if the collection was long
-	 * ago
+	 * Estimates the bytes that are not garbage. The estimate never exceeds the used
+	 * bytes, also if the last collection was long ago.
 	 */
 	long live() {
 		return Math.min(this.used, this.collected);

@@ -28,9 +28,9 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The heap of this JVM without the spaces for what is new: the old or tenured generation,
- * or all of it if the collector knows no generations. Of all pools only these have a
- * threshold for their use. How much of a new generation is in use says nothing.
+ * Measures the old generation of this JVM, or the whole heap if the collector has no
+ * generations. These are the only pools that support a usage threshold. The use of the
+ * young generation says nothing about the size of the state.
  */
 public final class LongLivedHeap implements HeapProbe {
 

@@ -26,19 +26,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the heap of a member, so that writes are refused before there is no memory: an
- * entry that could not be applied would end the member, and the others with the same
- * state soon after it.
+ * Watches the heap of a member, so that writes are refused before memory runs out. An
+ * entry that cannot be applied would fail this member, and soon the others, which have
+ * the same state.
  * <p>
- * Only a collection tells what of the heap is garbage. A collector that finds nothing to
- * do in its old generation leaves it alone until it is full, and then it may be too late
- * to refuse; and after a shortage it may not look again for hours. So where the use of
- * the heap, with all garbage, leaves room for doubt and no collection came by itself, one
- * is asked for, so seldom that these take no more than a twentieth of the time; and at
- * once where a quarter of what is to stay free may be used, as the collector would soon.
+ * Only a garbage collection shows how much of the heap is live. A collector may leave the
+ * old generation alone until it is full, when it is too late to refuse writes, and after
+ * a shortage it may not collect again for hours. The guard therefore requests a
+ * collection: at once when the use exceeds the limit by a quarter of the space above it,
+ * and during a shortage whenever none has happened by itself, but for at most a twentieth
+ * of the time.
  * <p>
- * A shortage ends a good deal below where it began, so that it does not come and go. It
- * is measured again and again by one thread and may be asked by any.
+ * A shortage ends well below the limit at which it began, so that it does not flap. One
+ * thread measures periodically, and any thread may read.
  */
 class MemoryGuard {
 
@@ -49,7 +49,8 @@ class MemoryGuard {
 	private static final long MIN_PAUSE = TimeUnit.SECONDS.toNanos(1);
 
 	/**
-	 * How many times as long as a collection has taken no other is asked for.
+	 * The pause between two requested collections, as a multiple of the duration of the
+	 * last.
 	 */
 	private static final int PAUSE_FACTOR = 20;
 
@@ -63,7 +64,7 @@ class MemoryGuard {
 
 	private volatile MemoryStatus status = new MemoryStatus(0, 0, null);
 
-	private volatile Admission own = Admission.ALL;
+	private volatile Admission admission = Admission.ALL;
 
 	private long lastCollected;
 
@@ -71,12 +72,6 @@ class MemoryGuard {
 
 	private long nextCollection;
 
-	/**
-	 * Creates a guard.
-	 * @param config the configuration of the member
-	 * @param probe measures
-	 * @param nanoClock the monotonic time in nanoseconds
-	 */
 	MemoryGuard(MemberConfig config, HeapProbe probe, LongSupplier nanoClock) {
 		this.node = config.self().id();
 		this.percent = config.maxHeapUse();
@@ -85,9 +80,6 @@ class MemoryGuard {
 		this.nextCollection = nanoClock.getAsLong();
 	}
 
-	/**
-	 * Measures. Used by one thread.
-	 */
 	void measure() {
 		if (this.percent == 0 || this.percent == ALL_PERCENT) {
 			return;
@@ -97,7 +89,7 @@ class MemoryGuard {
 			collect();
 			use = this.probe.use();
 		}
-		judge(use);
+		updateStatus(use);
 	}
 
 	private long limit(HeapUse use) {
@@ -106,7 +98,7 @@ class MemoryGuard {
 
 	private long bound(HeapUse use) {
 		long limit = limit(use);
-		return this.own.isRestricted() ? limit - limit / 10 : limit;
+		return this.admission.isRestricted() ? limit - limit / 10 : limit;
 	}
 
 	private boolean isCollectionDue(HeapUse use) {
@@ -118,11 +110,11 @@ class MemoryGuard {
 		if (use.max() == 0) {
 			return false;
 		}
-		if (this.own.isRestricted()) {
-			// What was removed is only known when it was collected.
+		if (this.admission.isRestricted()) {
+			// Removed data only shows as free after a collection.
 			return use.used() > bound(use) && now - this.nextCollection >= 0;
 		}
-		// Until then the collector may get to it by itself, in its own way.
+		// Below this threshold, the collector may still run by itself.
 		long limit = limit(use);
 		return use.used() > limit + (use.max() - limit) / 4;
 	}
@@ -137,12 +129,12 @@ class MemoryGuard {
 				TimeUnit.NANOSECONDS.toMillis(end - start));
 	}
 
-	private void judge(HeapUse use) {
-		boolean before = this.own.isRestricted();
+	private void updateStatus(HeapUse use) {
+		boolean before = this.admission.isRestricted();
 		boolean tooMuch = use.max() > 0 && use.live() > bound(use);
 		String shortage = tooMuch ? describe(use) : null;
 		this.status = new MemoryStatus(use.live(), limit(use), shortage);
-		this.own = (shortage != null) ? Admission.during(Admission.Level.REMOVALS, shortage) : Admission.ALL;
+		this.admission = (shortage != null) ? Admission.during(Admission.Level.REMOVALS, shortage) : Admission.ALL;
 		if (shortage != null && !before) {
 			logger.warn("{}: it takes no writes but removals until there is more", shortage);
 		}
@@ -159,17 +151,10 @@ class MemoryGuard {
 				+ "larger heap (-Xmx)";
 	}
 
-	/**
-	 * Returns what may be taken.
-	 * @return what may be taken, as far as is known
-	 */
 	Admission admission() {
-		return this.own;
+		return this.admission;
 	}
 
-	/**
-	 * Returns the use of the heap.
-	 */
 	MemoryStatus status() {
 		return this.status;
 	}

@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.LongAdder;
 import io.github.atomixspring.metrics.ReplicaStatistics.SnapshotStatistics;
 
 /**
- * What a member counts of its snapshots, over all servers that are built for it.
+ * The snapshot statistics of a partition. They outlive the restarts of the Raft server.
  */
 public final class SnapshotCounts {
 

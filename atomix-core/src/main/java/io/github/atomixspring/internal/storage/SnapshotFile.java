@@ -45,9 +45,9 @@ import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format of a snapshot: a magic number and the version of the format, the CBOR of
- * each {@link SnapshotPart} after its length, a zero length, and the SHA-256 digest of
- * all before.
+ * The format of a snapshot: a magic number, the format version, each {@link SnapshotPart}
+ * as its length and its CBOR, a zero length, and the SHA-256 digest of all preceding
+ * bytes.
  */
 public final class SnapshotFile {
 
@@ -58,13 +58,13 @@ public final class SnapshotFile {
 	static final int VERSION = FeatureLevel.LATEST;
 
 	/**
-	 * After how many bytes there must be room for as many more.
+	 * After each such number of bytes, the disk must have room for as many more.
 	 */
 	private static final int CHECK_BYTES = 1 << 20;
 
 	private static final int MAGIC = 0x41544d58;
 
-	private static final MessageCodec<SnapshotPart> WIRE = MessageCodec.of(SnapshotPart.class);
+	private static final MessageCodec<SnapshotPart> CODEC = MessageCodec.of(SnapshotPart.class);
 
 	private SnapshotFile() {
 	}
@@ -80,12 +80,10 @@ public final class SnapshotFile {
 	}
 
 	/**
-	 * Writes a snapshot so that the file is either whole and durable or not there.
-	 * @param target the file
+	 * Writes a snapshot atomically and durably.
 	 * @param level the feature level of the state
-	 * @param room asked now and then whether there is room to go on
-	 * @return the MD5 digest of the file, by which Ratis checks a transfer
-	 * @throws IOException if it cannot be written
+	 * @param room checked periodically while the file is written
+	 * @return the MD5 digest of the file, with which Ratis checks a transfer
 	 */
 	public static byte[] write(Path target, int level, Iterator<SnapshotPart> parts, FreeSpace room)
 			throws IOException {
@@ -95,10 +93,7 @@ public final class SnapshotFile {
 	}
 
 	/**
-	 * Writes a file so that it is either whole and durable or not there.
-	 * @param target the file
-	 * @param content writes what is in it
-	 * @throws IOException if it cannot be written
+	 * Writes a file atomically and durably.
 	 */
 	public static void replace(Path target, Content content) throws IOException {
 		Path temporary = target.resolveSibling(target.getFileName() + ".part");
@@ -112,7 +107,7 @@ public final class SnapshotFile {
 			DurableFiles.move(temporary, target);
 		}
 		catch (IOException | RuntimeException ex) {
-			// What is left of it would take the room from the log.
+			// A partial file would take disk space from the log.
 			delete(temporary, ex);
 			throw ex;
 		}
@@ -130,8 +125,7 @@ public final class SnapshotFile {
 	/**
 	 * Writes a snapshot to a stream.
 	 * @param level the feature level of the state
-	 * @param room asked now and then whether there is room to go on
-	 * @throws IOException if it cannot be written
+	 * @param room checked periodically while the stream is written
 	 */
 	static void write(OutputStream stream, int level, Iterator<SnapshotPart> parts, FreeSpace room) throws IOException {
 		DigestOutputStream digesting = new DigestOutputStream(stream, sha256());
@@ -140,7 +134,7 @@ public final class SnapshotFile {
 		output.writeInt(level);
 		long unchecked = 0;
 		while (parts.hasNext()) {
-			byte[] bytes = WIRE.encode(parts.next());
+			byte[] bytes = CODEC.encode(parts.next());
 			output.writeInt(bytes.length);
 			output.write(bytes);
 			unchecked += bytes.length;
@@ -185,8 +179,8 @@ public final class SnapshotFile {
 	}
 
 	/**
-	 * Reads a snapshot from a stream, and nothing behind it.
-	 * @param known the greatest feature level that is known
+	 * Reads a snapshot from a stream, and leaves the bytes after it unread.
+	 * @param known the greatest supported feature level
 	 * @throws IOException if it is damaged or of a newer format
 	 */
 	public static ReplicatedState read(InputStream stream, int known) throws IOException {
@@ -201,7 +195,7 @@ public final class SnapshotFile {
 				throw new IOException("it has the format version " + version
 						+ ", but this software knows versions up to " + known + "; run the newer software again");
 			}
-			ReplicatedState state = ReplicatedState.restore(new Parts(input), known);
+			ReplicatedState state = ReplicatedState.restore(new PartReader(input), known);
 			byte[] expected = digesting.getMessageDigest().digest();
 			digesting.on(false);
 			if (!Arrays.equals(expected, input.readNBytes(expected.length))) {
@@ -221,7 +215,7 @@ public final class SnapshotFile {
 	 * Encodes a part as it is in a file.
 	 */
 	public static byte[] encode(SnapshotPart part) {
-		return WIRE.encode(part);
+		return CODEC.encode(part);
 	}
 
 	/**
@@ -233,7 +227,7 @@ public final class SnapshotFile {
 		try (DataOutputStream output = new DataOutputStream(
 				new DigestOutputStream(OutputStream.nullOutputStream(), digest))) {
 			while (parts.hasNext()) {
-				byte[] bytes = WIRE.encode(parts.next());
+				byte[] bytes = CODEC.encode(parts.next());
 				output.writeInt(bytes.length);
 				output.write(bytes);
 			}
@@ -258,14 +252,10 @@ public final class SnapshotFile {
 	}
 
 	/**
-	 * Writes what is in a file.
+	 * Writes the content of a file.
 	 */
 	public interface Content {
 
-		/**
-		 * Writes it.
-		 * @throws IOException if it cannot be written
-		 */
 		void write(OutputStream stream) throws IOException;
 
 	}
@@ -273,7 +263,7 @@ public final class SnapshotFile {
 	/**
 	 * Reads parts up to the zero length.
 	 */
-	private static final class Parts implements Iterator<SnapshotPart> {
+	private static final class PartReader implements Iterator<SnapshotPart> {
 
 		private final DataInputStream input;
 
@@ -281,7 +271,7 @@ public final class SnapshotFile {
 
 		private boolean ended;
 
-		Parts(DataInputStream input) {
+		PartReader(DataInputStream input) {
 			this.input = input;
 		}
 
@@ -290,13 +280,13 @@ public final class SnapshotFile {
 			if (this.next == null && !this.ended) {
 				try {
 					int length = this.input.readInt();
-					// Not limited otherwise: what was written must be readable, and no
-					// more is allocated than the file has.
+					// There is no upper limit, since whatever was written must be
+					// readable. readNBytes allocates no more than the file has.
 					if (length < 0) {
 						throw new IOException("a part has the length " + length);
 					}
 					this.ended = length == 0;
-					this.next = this.ended ? null : WIRE.decode(this.input.readNBytes(length));
+					this.next = this.ended ? null : CODEC.decode(this.input.readNBytes(length));
 				}
 				catch (IOException ex) {
 					throw new UncheckedIOException(ex);

@@ -21,7 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Tells the free space of disks.
+ * Measures free disk space.
  */
 @FunctionalInterface
 public interface SpaceProbe {
@@ -30,16 +30,14 @@ public interface SpaceProbe {
 	 * Asks the file system.
 	 */
 	SpaceProbe FILE_STORE = (directory) -> {
-		// Finding the store reads the table of all mounts, but only it tells a failure
-		// from a full disk.
+		// Looking up the file store reads the whole mount table, but only the store tells
+		// a failure from a full disk.
 		long free = directory.toFile().getUsableSpace();
 		return (free > 0) ? free : Files.getFileStore(directory).getUsableSpace();
 	};
 
 	/**
-	 * Returns how much this user can still write where a directory is.
-	 * @return the bytes
-	 * @throws IOException if that cannot be told
+	 * Returns how many bytes this user can still write to the file system of a directory.
 	 */
 	long free(Path directory) throws IOException;
 

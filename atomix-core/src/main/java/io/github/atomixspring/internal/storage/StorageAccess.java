@@ -32,21 +32,21 @@ import java.util.stream.Stream;
 import io.github.atomixspring.cluster.StorageException;
 
 /**
- * Sees to it that the directory of a member is one, and nobody else's.
+ * Creates the directory of a member, and makes sure that only this user can access it.
  */
 final class StorageAccess {
 
 	/**
-	 * What may be in the directory before it is that of a member: what a start leaves
-	 * that was cut short, and what file systems have by themselves.
+	 * The files that a new directory may already contain: leftovers of an interrupted
+	 * start, and files that the file system creates.
 	 */
-	private static final Pattern HARMLESS = Pattern.compile("\\..*|lost\\+found|atomix\\..*|probe.*\\.tmp");
+	private static final Pattern ALLOWED_FILES = Pattern.compile("\\..*|lost\\+found|atomix\\..*|probe.*\\.tmp");
 
 	private StorageAccess() {
 	}
 
 	/**
-	 * Makes the directory if it is not there.
+	 * Creates the directory if necessary, checks it, and restricts its permissions.
 	 * @throws IOException if it is not accessible
 	 * @throws StorageException if it must not be used
 	 */
@@ -54,13 +54,12 @@ final class StorageAccess {
 		create(directory);
 		checkContent(directory);
 		if (DurableFiles.isPosix(directory)) {
-			tighten(directory);
+			restrictToOwner(directory);
 		}
 	}
 
 	/**
-	 * Makes a directory if it is not there, and checks that it belongs to this user.
-	 * @throws IOException if it cannot be made or written
+	 * Creates a directory if necessary, and checks that it belongs to this user.
 	 */
 	static void create(Path directory) throws IOException {
 		try {
@@ -91,9 +90,8 @@ final class StorageAccess {
 	}
 
 	/**
-	 * Checks that a directory that is used for the first time has nothing of others:
-	 * their files would be shut away.
-	 * @throws IOException if it cannot be read
+	 * Checks that a directory that is used for the first time has no foreign files, which
+	 * the new permissions would make inaccessible.
 	 */
 	private static void checkContent(Path directory) throws IOException {
 		if (Files.exists(directory.resolve(StorageDirectory.METADATA_FILE))
@@ -103,7 +101,7 @@ final class StorageAccess {
 		List<String> foreign;
 		try (Stream<Path> files = Files.list(directory)) {
 			foreign = files.map((file) -> file.getFileName().toString())
-				.filter((name) -> !HARMLESS.matcher(name).matches())
+				.filter((name) -> !ALLOWED_FILES.matcher(name).matches())
 				.sorted()
 				.limit(3)
 				.toList();
@@ -114,21 +112,21 @@ final class StorageAccess {
 		}
 	}
 
-	private static void tighten(Path directory) throws IOException {
+	private static void restrictToOwner(Path directory) throws IOException {
 		Files.setPosixFilePermissions(directory, DurableFiles.DIRECTORY);
 		for (String own : List.of(StorageDirectory.METADATA_FILE, StorageDirectory.LOCK_FILE,
 				StorageDirectory.RAFT_DIRECTORY, StorageDirectory.REMOVED_DIRECTORY)) {
 			Path path = directory.resolve(own);
 			if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-				Files.walkFileTree(path, new Tightening());
+				Files.walkFileTree(path, new OwnerOnlyVisitor());
 			}
 		}
 	}
 
 	/**
-	 * Leaves files and directories to their owner. Links are not followed.
+	 * Restricts files and directories to their owner. Links are not followed.
 	 */
-	private static final class Tightening extends SimpleFileVisitor<Path> {
+	private static final class OwnerOnlyVisitor extends SimpleFileVisitor<Path> {
 
 		@Override
 		public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) throws IOException {

@@ -57,7 +57,7 @@ import tools.jackson.databind.json.JsonMapper;
 public final class StorageDirectory implements AutoCloseable {
 
 	/**
-	 * The file that says to whom the directory belongs.
+	 * The file with the {@link NodeMetadata}.
 	 */
 	static final String METADATA_FILE = "atomix.json";
 
@@ -72,7 +72,7 @@ public final class StorageDirectory implements AutoCloseable {
 	public static final String RAFT_DIRECTORY = "raft";
 
 	/**
-	 * The subdirectory of what was removed.
+	 * The subdirectory to which Ratis moves removed groups.
 	 */
 	public static final String REMOVED_DIRECTORY = "removed";
 
@@ -101,11 +101,8 @@ public final class StorageDirectory implements AutoCloseable {
 	}
 
 	/**
-	 * Opens the directory of a member and creates it if needed.
-	 * @param path the directory
-	 * @param cluster the name of the cluster
-	 * @param node the id of the node
-	 * @param partitions the number of partitions of the cluster
+	 * Opens and locks the directory of a member, and creates it if necessary.
+	 * @param uuids supplies the random part of new peer ids
 	 * @throws StorageException if it cannot be used
 	 * @throws ClusterMismatchException if it belongs to another cluster or node, or has
 	 * another number of partitions
@@ -143,11 +140,11 @@ public final class StorageDirectory implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the name of a cluster as a directory has it, which members of earlier
-	 * releases expect.
-	 * @param path the directory, which need not be there
-	 * @param cluster the name
-	 * @return the name in the directory if it is the same but for white space around it
+	 * Returns a cluster name as it is stored in a directory, since members of earlier
+	 * releases compare it including white space.
+	 * @param path the directory, which need not exist
+	 * @return the stored name if it differs only in surrounding white space, or else the
+	 * given one
 	 */
 	public static String nameIn(Path path, String cluster) {
 		try {
@@ -155,7 +152,7 @@ public final class StorageDirectory implements AutoCloseable {
 			return (stored != null && ClusterNames.areSame(stored.cluster(), cluster)) ? stored.cluster() : cluster;
 		}
 		catch (IOException | StorageException ex) {
-			// The start says so.
+			// Opening the directory reports the failure.
 			return cluster;
 		}
 	}
@@ -181,10 +178,9 @@ public final class StorageDirectory implements AutoCloseable {
 	}
 
 	/**
-	 * Marks the directory durably: software that does not know this level refuses it from
-	 * then on.
-	 * @param level the feature level
-	 * @throws StorageException if it cannot be written
+	 * Durably marks the directory for a feature level. Software that does not support the
+	 * level refuses the directory from then on.
+	 * @throws StorageException if the mark cannot be written
 	 */
 	public synchronized void raise(int level) {
 		if (level > this.metadata.level()) {
@@ -194,8 +190,7 @@ public final class StorageDirectory implements AutoCloseable {
 
 	/**
 	 * Returns the directory of the Raft log and the snapshots of a partition.
-	 * @param known the metadata, which know the cluster
-	 * @param partition the number of the partition
+	 * @param known metadata that has a cluster id
 	 */
 	public Path groupDirectory(NodeMetadata known, int partition) {
 		String clusterId = Objects.requireNonNull(known.clusterId());
@@ -215,9 +210,8 @@ public final class StorageDirectory implements AutoCloseable {
 	}
 
 	/**
-	 * Makes the directory, its lock and its metadata again if they were deleted.
+	 * Recreates the directory, its lock file and its metadata if they were deleted.
 	 * @return the files that were missing; none if the directory is closed
-	 * @throws IOException if one cannot be written
 	 * @throws StorageException if another user or process has taken the directory
 	 */
 	public synchronized List<Path> repair() throws IOException {
@@ -358,8 +352,8 @@ public final class StorageDirectory implements AutoCloseable {
 	}
 
 	/**
-	 * Makes this member a new incarnation, which keeps the log.
-	 * @param role the role in which it asks to be taken in
+	 * Gives this member a new peer id. The log is kept.
+	 * @param role the role in which it asks to join
 	 * @throws StorageException if the metadata cannot be written
 	 */
 	public synchronized void rebirth(int role) {

@@ -27,12 +27,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches the room on the disk of a member, so that writes are refused before the disk is
- * full: one that could not be written would close the log of the member.
+ * Watches the free disk space of a member, so that writes are refused before the disk is
+ * full. A failed write would close the Raft log.
  * <p>
- * Below the required space the member takes no writes; below a quarter of it no commands
- * at all. Both end a good deal above where they began, so that they do not come and go.
- * It is measured again and again by one thread and may be asked by any.
+ * Below the required space the member refuses writes, and below a quarter of it all
+ * commands. Both restrictions end well above the limits at which they began, so that they
+ * do not flap. One thread measures periodically, and any thread may read.
  */
 class StorageGuard {
 
@@ -41,7 +41,7 @@ class StorageGuard {
 	private static final long UNKNOWN = -1;
 
 	/**
-	 * What a Raft server needs to start.
+	 * The free space that a Raft server needs to start.
 	 */
 	private static final long LAST_RESERVE = 4 << 20;
 
@@ -55,13 +55,8 @@ class StorageGuard {
 
 	private volatile StorageStatus status;
 
-	private volatile Admission own = Admission.ALL;
+	private volatile Admission admission = Admission.ALL;
 
-	/**
-	 * Creates a guard.
-	 * @param config the configuration of the member
-	 * @param probe measures
-	 */
 	StorageGuard(MemberConfig config, SpaceProbe probe) {
 		this.node = config.self().id();
 		this.directory = config.directory().toAbsolutePath();
@@ -70,25 +65,22 @@ class StorageGuard {
 		this.status = new StorageStatus(UNKNOWN, this.required, null);
 	}
 
-	/**
-	 * Measures. Used by one thread.
-	 */
 	void measure() {
 		long free;
 		try {
 			free = this.probe.free(this.directory);
 		}
 		catch (IOException ex) {
-			// It may be gone as a whole, which the log will tell.
+			// The whole directory may be gone, which the next write to the log reports.
 			logger.debug("The free space of {} is not known", this.directory, ex);
 			this.status = new StorageStatus(UNKNOWN, this.required, this.status.shortage());
 			return;
 		}
-		Admission before = this.own;
+		Admission before = this.admission;
 		Admission.Level level = level(before.level(), free);
 		String shortage = (level != Admission.Level.ALL) ? describe(free) : null;
 		this.status = new StorageStatus(free, this.required, shortage);
-		this.own = (shortage != null) ? Admission.during(level, shortage) : Admission.ALL;
+		this.admission = (shortage != null) ? Admission.during(level, shortage) : Admission.ALL;
 		if (level != before.level()) {
 			report(level, free);
 		}
@@ -119,56 +111,48 @@ class StorageGuard {
 	}
 
 	/**
-	 * Returns a number of bytes for people.
-	 * @param bytes the number
-	 * @return the text
+	 * Formats a number of bytes for a message.
 	 */
 	static String megabytes(long bytes) {
 		return String.format(Locale.ROOT, "%.1f MB", bytes / (double) (1 << 20));
 	}
 
-	/**
-	 * Returns what may be taken.
-	 * @return what may be taken, as far as is known
-	 */
 	Admission admission() {
-		return this.own;
+		return this.admission;
 	}
 
-	/**
-	 * Returns the room of this member.
-	 */
 	StorageStatus status() {
 		return this.status;
 	}
 
 	/**
-	 * Checks that there is room for a file that can wait.
-	 * @param bytes about how many bytes it still has
-	 * @throws IOException if it would take more than half of what is required to be free
+	 * Checks that there is room for a file that could also be written later.
+	 * @param bytes about how many bytes are still to be written
+	 * @throws IOException if less than half of the required free space would be left
 	 */
 	void require(long bytes) throws IOException {
 		require(bytes, this.required / 2);
 	}
 
 	/**
-	 * Checks that there is room for a file after which more is deleted.
-	 * @param bytes about how many bytes it still has
-	 * @throws IOException if it would leave too little for the log to go on
+	 * Checks that there is room for a file that allows more to be deleted than it takes.
+	 * @param bytes about how many bytes are still to be written
+	 * @throws IOException if too little would be left for the log
 	 */
 	void requireOfReserve(long bytes) throws IOException {
 		require(bytes, Math.min(this.required / 2, LAST_RESERVE));
 	}
 
 	/**
-	 * Measures how much can be written before writes are refused, or is missing until
-	 * they are taken again. May be called by any thread.
-	 * @return the bytes, or {@link Long#MAX_VALUE} if that is not known
+	 * Measures how many bytes can be written before writes are refused. May be called by
+	 * any thread.
+	 * @return the bytes, negative for those that must be freed first, or
+	 * {@link Long#MAX_VALUE} if unknown
 	 */
 	long spare() {
 		try {
 			return this.probe.free(this.directory) - this.required
-					- ((this.own.isRestricted()) ? this.required / 4 : 0);
+					- ((this.admission.isRestricted()) ? this.required / 4 : 0);
 		}
 		catch (IOException ex) {
 			logger.debug("The free space of {} is not known", this.directory, ex);

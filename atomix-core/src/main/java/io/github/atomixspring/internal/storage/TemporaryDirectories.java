@@ -38,7 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The directories of members that keep nothing beyond their process.
+ * The directories of members whose data does not outlive their process.
  */
 public final class TemporaryDirectories {
 
@@ -47,7 +47,8 @@ public final class TemporaryDirectories {
 	private static final String PREFIX = "atomix-temporary-";
 
 	/**
-	 * In a container each process has the id of the one before.
+	 * Includes the start time, since a process in a container has the same pid as its
+	 * predecessor.
 	 */
 	private static final String OWN_PREFIX = PREFIX + ProcessHandle.current().pid() + "-"
 			+ ProcessHandle.current().info().startInstant().map(Instant::toEpochMilli).orElse(0L) + "-";
@@ -64,14 +65,14 @@ public final class TemporaryDirectories {
 	}
 
 	/**
-	 * Deletes the directories that killed processes of this user have left.
-	 * @param own the directory of this member, beside which they are
+	 * Deletes the directories that killed processes of this user have left behind.
+	 * @param own the directory of this member, whose siblings are checked
 	 */
 	public static void deleteLeftovers(Path own) {
 		try (DirectoryStream<Path> all = Files.newDirectoryStream(Objects.requireNonNull(own.getParent()),
 				PREFIX + "*")) {
 			for (Path other : all) {
-				// To look at a lock of this process would release it.
+				// Opening and closing a lock file of this process would release its lock.
 				if (!other.getFileName().toString().startsWith(OWN_PREFIX)) {
 					deleteIfUnused(other, Files.getOwner(own));
 				}
@@ -102,7 +103,7 @@ public final class TemporaryDirectories {
 	}
 
 	/**
-	 * Deletes a directory with all that is in it, if it is there.
+	 * Deletes a directory recursively, if it exists.
 	 * @throws StorageException if that fails
 	 */
 	public static void delete(Path directory) {

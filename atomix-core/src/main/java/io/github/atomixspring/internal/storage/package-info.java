@@ -15,8 +15,8 @@
  */
 
 /**
- * What a member keeps: its directory, its snapshots, and the room on its disk and in its
- * heap. Internal: public only for the other packages of this library.
+ * The directory of a member, the formats of snapshots and backups, and the limits of its
+ * disk and its heap. Internal: public only for the other packages of this library.
  */
 @NullMarked
 package io.github.atomixspring.internal.storage;

@@ -104,7 +104,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		Path backup = this.directory.resolve("backup");
 		RaftMember leader = newLeader();
 		leader.backup(backup).join();
-		assertThat(leader.levels().whoLacks(2).join())
+		assertThat(leader.levels().findUnsupported(2).join())
 			.isEqualTo("node 'n3' runs software that knows the feature level 1, not 2: run the newer software on it");
 		assertNotRestored(backup, "cannot be brought back yet",
 				"node 'n3' runs software that knows the feature level 1, not 2: run the newer software");
@@ -181,7 +181,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		start("n4", NEWER);
 		Awaitility.await().atMost(PATIENCE).until(() -> node("n4").status().state() == NodeState.JOINING);
 		CompletableFuture<Void> raise = new CompletableFuture<>();
-		Awaitility.await().atMost(PATIENCE).until(() -> !leader.levels().alone(() -> raise).isDone());
+		Awaitility.await().atMost(PATIENCE).until(() -> !leader.levels().exclusively(() -> raise).isDone());
 		Awaitility.await()
 			.atMost(PATIENCE)
 			.untilAsserted(() -> assertThat(failure(leader.addMember(added, SOON)))
@@ -236,9 +236,9 @@ class FeatureLevelUpgraderIntegrationTests {
 		awaitMember("n3");
 		RaftMember leader = leader();
 		FeatureLevelUpgrader levels = leader.levels();
-		levels.look();
+		levels.check();
 		Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
-			levels.look();
+			levels.check();
 			assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine().level()).isEqualTo(2));
 		});
 	}

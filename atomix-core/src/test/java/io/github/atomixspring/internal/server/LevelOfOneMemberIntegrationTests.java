@@ -76,7 +76,7 @@ class LevelOfOneMemberIntegrationTests {
 			assertThat(member.engine().level()).isEqualTo(FeatureLevel.RESTORE);
 			client.leave();
 			Awaitility.await().until(() -> {
-				member.levels().look();
+				member.levels().check();
 				return member.engine().level() >= FeatureLevel.RENEWAL;
 			});
 		}
