@@ -661,15 +661,16 @@ public final class AtomixReplica extends AbstractNode {
 			ElasticConfig elastic = (this.registry != null)
 					? new ElasticConfig(this.registry, this.options, this.leaveTimeout, this.backupDirectory) : null;
 			List<Member> all = knownMembers();
-			Path directory = (elastic != null) ? ElasticConfig.directoryIn(this.storageDirectory)
-					: Objects.requireNonNullElse(this.storageDirectory, Path.of("data", "atomix"));
 			Member self = thisMember(all);
+			Scheduler scheduler = Scheduler.system(self.id());
+			Path directory = (elastic != null) ? ElasticConfig.directoryIn(this.storageDirectory, scheduler.randomUuid())
+					: Objects.requireNonNullElse(this.storageDirectory, Path.of("data", "atomix"));
 			String bind = (this.bindHost != null) ? this.bindHost : self.host();
 			clusterName(ServerConfig.storedName(clusterName(), directory));
 			TlsConfig tls = (elastic != null) ? tlsForAnyHost() : tls();
 			ServerConfig server = new ServerConfig(clusterName(), self, all, directory, bind, sessionTimeout(),
 					this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure, tls, partitions(),
-					this.minFreeSpace, this.maxHeapUse, this.single, elastic, Scheduler.system(self.id()));
+					this.minFreeSpace, this.maxHeapUse, this.single, elastic, scheduler);
 			return new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()));
 		}
 

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.elastic;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
@@ -56,8 +57,8 @@ public record ElasticConfig(ClusterRegistry registry, RegistryOptions options, D
 	 * Returns a directory for a node that does not exist yet.
 	 * @param parent where it is to be, or null for the temporary files of the system
 	 */
-	public static Path directoryIn(@Nullable Path parent) {
-		return TemporaryDirectories.name((parent != null) ? parent : Path.of(System.getProperty("java.io.tmpdir")));
+	public static Path directoryIn(@Nullable Path parent, UUID random) {
+		return TemporaryDirectories.name((parent != null) ? parent : Path.of(System.getProperty("java.io.tmpdir")), random);
 	}
 
 	/**

@@ -111,7 +111,7 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 	 * Returns a copy for a new incarnation, which keeps the log and asks to join in a
 	 * role.
 	 */
-	public NodeMetadata reborn(String newPeer, int newRole) {
+	public NodeMetadata withNewIncarnation(String newPeer, int newRole) {
 		return new NodeMetadata(this.format, this.cluster, this.clusterId, this.node, newPeer, Phase.JOINING,
 				this.started, List.of(), this.partitions, this.level, newRole);
 	}

@@ -121,7 +121,7 @@ public final class DirectoryLogStorage implements LogStorage {
 
 	@Override
 	public void replacePeerId() {
-		this.storage.rebirth(JoinRequest.AS_BEFORE);
+		this.storage.newIncarnation(JoinRequest.AS_BEFORE);
 	}
 
 	@Override

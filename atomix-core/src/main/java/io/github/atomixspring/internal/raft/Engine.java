@@ -42,9 +42,11 @@ import org.apache.ratis.statemachine.StateMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine and the gateway of a member.
+ * The engine of a partition on Ratis.
  */
 public class Engine extends AbstractEngine implements ReplicaEngine {
+
+	private final PartitionLevels levels;
 
 	private final PartitionBackups backups;
 
@@ -61,21 +63,17 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	private volatile String clusterId = "";
 
 	/**
-	 * Creates the engine of one of several partitions with the software of some time.
-	 * @param cluster the name of the cluster
-	 * @param node the id of the node
-	 * @param partitions the number of partitions of the cluster
-	 * @param known the greatest feature level that the software knows
+	 * Creates an engine.
+	 * @param known the greatest supported feature level, which tests lower to act as an older release
 	 */
 	Engine(String cluster, String node, int partitions, int known, Scheduler scheduler) {
 		super(cluster, node, partitions, known, scheduler);
+		this.levels = new PartitionLevels(this, gateway());
 		this.backups = new PartitionBackups(this, gateway());
 	}
 
 	/**
-	 * Creates the engines of all partitions of a member.
-	 * @param config its configuration
-	 * @return the engines by partition
+	 * Creates the engines of a member, by partition.
 	 */
 	public static List<ReplicaEngine> of(MemberConfig config) {
 		return IntStream.range(0, config.partitions())
@@ -95,10 +93,7 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	}
 
 	/**
-	 * Creates a state machine.
-	 * @param listener told of what it does
-	 * @param failures told when it cannot go on
-	 * @param level the greatest feature level that it knows
+	 * Creates the state machine. Tests override this to delay its steps.
 	 */
 	RatisStateMachine create(SnapshotStore snapshots, DivisionListener listener, FailureListener failures, int level) {
 		return new RatisStateMachine(snapshots, listener, failures, level);
@@ -120,7 +115,8 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 
 	@Override
 	public void stop() {
-		// First, so that no link waits here for a leader.
+		// The log is cleared first, so that no link waits here for the end of an
+		// election.
 		this.log = null;
 		gateway().notLeading();
 	}
@@ -159,21 +155,6 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	}
 
 	@Override
-	public CompletableFuture<Integer> raise(int next) {
-		CompletableFuture<@Nullable String> holdouts = (next == FeatureLevel.RENEWAL)
-				? gateway().legacyClients().prepareRaise() : CompletableFuture.completedFuture(null);
-		return holdouts.thenCompose(
-				(found) -> (found != null) ? CompletableFuture.failedFuture(new UnavailableException(found, null))
-						: gateway().append(new LogEntry.Raise(next), Integer.BYTES, ReplicatedState::level));
-	}
-
-	@Override
-	public CompletableFuture<@Nullable String> findOldClients() {
-		return (level() + 1 == FeatureLevel.RENEWAL) ? gateway().legacyClients().findHoldouts()
-				: CompletableFuture.completedFuture(null);
-	}
-
-	@Override
 	public CompletableFuture<Long> takeSnapshot() {
 		RatisStateMachine current = this.stateMachine;
 		return (current != null && this.log != null) ? current.snapshotNow()
@@ -181,18 +162,13 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	}
 
 	@Override
-	public CompletableFuture<Long> confirm() {
-		return this.backups.confirm();
+	public PartitionLevels levels() {
+		return this.levels;
 	}
 
 	@Override
-	public CompletableFuture<CapturedState> capture(long index) {
-		return this.backups.capture(index);
-	}
-
-	@Override
-	public CompletableFuture<RestoreProgress> restore(LogEntry.Restore piece) {
-		return this.backups.restore(piece);
+	public PartitionBackups backups() {
+		return this.backups;
 	}
 
 	@Override
@@ -245,7 +221,7 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	public Admission admission() {
 		Headroom current = this.headroom;
 		Admission admission = (current != null) ? current.admission() : Admission.ALL;
-		// Earlier releases do not know the entries that refuse.
+		// Earlier releases cannot apply the entries that refuse single commands.
 		return (admission.isRestricted() && level() < FeatureLevel.REFUSALS)
 				? new Admission(Admission.Level.NONE, admission.reason()) : admission;
 	}
@@ -255,11 +231,12 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 		RatisStateMachine current = this.stateMachine;
 		DivisionLog served = this.log;
 		if (current != null && served != null && served.isReady()) {
-			// It may have been told before the division was served: a single member leads
-			// while it is still being started.
+			// The state machine may have reported the leadership before the division was
+			// served, since a single member leads while it is still starting.
 			current.notifyLeaderReady();
 			if (!served.isReady()) {
-				// The leadership was lost in between, perhaps before the gateway began.
+				// The leadership was lost meanwhile, perhaps before the gateway began to
+				// serve.
 				gateway().notLeading();
 			}
 		}

@@ -115,7 +115,7 @@ final class BackupCalls implements PartitionLeaders {
 	}
 
 	private CompletableFuture<Long> confirmHere(int partition) {
-		return (leadsHere(partition)) ? this.engines.get(partition).confirm()
+		return (leadsHere(partition)) ? this.engines.get(partition).backups().confirm()
 				: CompletableFuture.failedFuture(new NotLeadingException(this.config.self().id(),
 						this.view.status().partitions().get(partition).leader()));
 	}
@@ -123,14 +123,14 @@ final class BackupCalls implements PartitionLeaders {
 	private CompletableFuture<RestoreProgress> restoreHere(int partition, LogEntry.Restore piece) {
 		ReplicaEngine engine = this.engines.get(partition);
 		if (engine.level() >= FeatureLevel.RESTORE || !engine.isLeading()) {
-			return engine.restore(piece);
+			return engine.backups().restore(piece);
 		}
 		// Below the level RESTORE a partition has no pieces to discard.
 		return (piece.number() == BackupRequest.NO_PIECE) ? CompletableFuture.completedFuture(new RestoreProgress(0, 0))
 				: this.levels.require(partition, FeatureLevel.RESTORE).exceptionally((failure) -> {
 					throw new BackupException(
 							"The backup cannot be brought back yet: " + FeatureLevelUpgrader.message(failure), failure);
-				}).thenCompose((raised) -> engine.restore(piece));
+				}).thenCompose((raised) -> engine.backups().restore(piece));
 	}
 
 	private CompletableFuture<BackupReply> call(int partition, LogEntry.@Nullable Restore piece) {

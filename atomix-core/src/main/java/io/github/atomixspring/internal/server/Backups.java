@@ -113,7 +113,7 @@ final class Backups {
 
 	private CompletableFuture<CapturedState> capture(int partition, long index) {
 		return this.config.scheduler()
-			.orTimeout(this.engines.get(partition).capture(index), TimeUnit.SECONDS.toNanos(CAPTURE_SECONDS))
+			.orTimeout(this.engines.get(partition).backups().capture(index), TimeUnit.SECONDS.toNanos(CAPTURE_SECONDS))
 			.exceptionally((failure) -> {
 				if (failure instanceof TimeoutException) {
 					throw new UnavailableException("Node '" + this.config.self().id()

@@ -55,12 +55,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The membership of a node that finds its cluster by a registry.
+ * The membership of a server that finds its cluster by a registry. It connects the
+ * {@link ElasticNode} to the Ratis server.
  */
 final class ElasticMembership implements Membership {
 
 	/**
-	 * Why nobody else changes the members.
+	 * The reason for refusing all manual changes of the members.
 	 */
 	private static final String AUTOMATIC = "the members of a cluster with a registry (atomix.cluster.registry) are not changed"
 			+ " by hand: start or stop nodes that use the registry";
@@ -68,9 +69,9 @@ final class ElasticMembership implements Membership {
 	private static final Logger logger = LoggerFactory.getLogger(ElasticMembership.class);
 
 	/**
-	 * How many entries a new voter or a survivor applies in a moment.
+	 * How many entries after the last snapshot can be replayed without a noticeable delay.
 	 */
-	private static final long SHORT_LOG = 5000;
+	private static final long MAX_REPLAYED_ENTRIES = 5000;
 
 	private final MemberContext context;
 
@@ -78,9 +79,9 @@ final class ElasticMembership implements Membership {
 
 	private final ElasticNode elasticNode;
 
-	private final PeerReconnector peers;
+	private final PeerReconnector reconnector;
 
-	private final DigestChecks verifications;
+	private final DigestChecks digests;
 
 	private final Interval watchTimer;
 
@@ -95,8 +96,8 @@ final class ElasticMembership implements Membership {
 				new DirectoryLogStorage(context.config(), context.storage(), context.engines().get(0).carryover(),
 						elastic.backupDirectory()),
 				AsyncRegistry.of(elastic.registry(), this.self, context.scheduler()), context.client(), levels::exclusively);
-		this.peers = new PeerReconnector(this.self, context.client(), context.scheduler());
-		this.verifications = new DigestChecks(context);
+		this.reconnector = new PeerReconnector(this.self, context.client(), context.scheduler());
+		this.digests = new DigestChecks(context);
 		this.formerPeers = new FormerPeers(this.self);
 		context.memberList().follow(this.elasticNode::voters);
 		this.watchTimer = context.interval(TimeUnit.SECONDS.toNanos(1));
@@ -115,38 +116,38 @@ final class ElasticMembership implements Membership {
 	}
 
 	@Override
-	public void started(RaftNode node) {
-		this.elasticNode.started(node);
+	public void started(RaftNode server) {
+		this.elasticNode.started(server);
 		this.context.view().set(NodeState.FORMING, null);
 	}
 
 	@Override
-	public @Nullable String reasonToRestart(RaftNode node) {
+	public @Nullable String reasonToRestart(RaftNode server) {
 		return (this.elasticNode.mustStartAgain()) ? "has to join again, since the cluster has gone on without it,"
-				: RestartPolicy.reason(node, this.context.engines());
+				: RestartPolicy.reason(server, this.context.engines());
 	}
 
 	@Override
-	public void advance(RaftNode node) throws IOException {
-		ElasticStatus standing = this.elasticNode.advance(node);
-		this.context.view().set(standing);
+	public void advance(RaftNode server) throws IOException {
+		ElasticStatus status = this.elasticNode.advance(server);
+		this.context.view().set(status);
 		if (this.watchTimer.isDue()) {
-			if (standing.voter()) {
-				this.peers.advance(node);
+			if (status.voter()) {
+				this.reconnector.advance(server);
 			}
 			else {
-				this.peers.reset();
+				this.reconnector.reset();
 			}
-			this.formerPeers.advance(node);
-			this.verifications.advance(node);
+			this.formerPeers.advance(server);
+			this.digests.advance(server);
 			keepLogShort();
 		}
 	}
 
-	// Here the log is applied again with each pod that goes, while others wait for it.
+	// Each new voter replays the log while the rollout waits for it.
 	private void keepLogShort() {
 		NodeStatus status = this.context.view().status();
-		if (status.leader() != null && status.appliedIndex() - status.snapshotIndex() > SHORT_LOG
+		if (status.leader() != null && status.appliedIndex() - status.snapshotIndex() > MAX_REPLAYED_ENTRIES
 				&& this.snapshotTimer.isDue()) {
 			// A failure shows in the log and the status.
 			this.context.engines().get(0).takeSnapshot();

@@ -141,7 +141,7 @@ final class FeatureLevelUpgrader {
 		for (int partition : own) {
 			// An old member also has an old session, and the message should name it as a
 			// member.
-			lacking = lacking.thenCombine(this.engines.get(partition).findOldClients(),
+			lacking = lacking.thenCombine(this.engines.get(partition).levels().findOldClients(),
 					(member, client) -> (member != null) ? member : client);
 		}
 		lacking.thenCompose((lack) -> {
@@ -213,7 +213,7 @@ final class FeatureLevelUpgrader {
 				}
 				logger.info("Node '{}' raises the feature level of cluster '{}' to {}", this.config.self().id(),
 						this.config.cluster(), level);
-				return engine.raise(level)
+				return engine.levels().raise(level)
 					.thenCompose((reached) -> (reached >= level) ? CompletableFuture.<Void>completedFuture(null)
 							: failed("the level " + level + " was refused"));
 			});

@@ -120,7 +120,7 @@ final class FixedMembership implements Membership {
 			new OldCopyCheck(storage, this.context.memberList(), this.context.client()).check(answers);
 		}
 		if (this.rejoin.isDue()) {
-			storage.rebirth(this.rejoin.role());
+			storage.newIncarnation(this.rejoin.role());
 			this.rejoin.end();
 		}
 		NodeMetadata metadata = storage.metadata();

@@ -32,8 +32,8 @@ import io.github.atomixspring.internal.raft.ServingEngine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Links the session of a member: in process while this member leads, else to the leader
- * as this member knows it.
+ * Connects the session of a member: in process while this member leads, and otherwise to
+ * the leader that this member knows.
  */
 public class ReplicaConnector implements Connector {
 
@@ -67,7 +67,7 @@ public class ReplicaConnector implements Connector {
 	private @Nullable String leader(Optional<LeaderFinder> gossip) {
 		String leader = this.engine.remoteLeader();
 		if (leader == null) {
-			// What another member said is only worth a try if this one does not know.
+			// A redirect is only followed if this member knows no leader itself.
 			leader = (this.engine.isLeading()) ? null : gossip.map(LeaderFinder::find).orElse(this.hint);
 			this.hint = null;
 		}
@@ -96,12 +96,12 @@ public class ReplicaConnector implements Connector {
 
 	@Override
 	public void members(List<String> addresses) {
-		// Its own member knows them.
+		// This member knows the Raft configuration itself.
 	}
 
 	@Override
 	public void lost() {
-		// Its own member knows who leads.
+		// This member learns of the next leader from Raft.
 	}
 
 	@Override

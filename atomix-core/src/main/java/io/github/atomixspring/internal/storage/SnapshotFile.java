@@ -70,16 +70,6 @@ public final class SnapshotFile {
 	}
 
 	/**
-	 * Writes a snapshot so that the file is either whole and durable or not there.
-	 * @param target the file
-	 * @param level the feature level of the state
-	 * @throws IOException if it cannot be written
-	 */
-	static void write(Path target, int level, Iterator<SnapshotPart> parts) throws IOException {
-		write(target, level, parts, FreeSpace.ENOUGH);
-	}
-
-	/**
 	 * Writes a snapshot atomically and durably.
 	 * @param level the feature level of the state
 	 * @param room checked periodically while the file is written

@@ -356,8 +356,8 @@ public final class StorageDirectory implements AutoCloseable {
 	 * @param role the role in which it asks to join
 	 * @throws StorageException if the metadata cannot be written
 	 */
-	public synchronized void rebirth(int role) {
-		update(this.metadata.reborn(newPeer(this.metadata.node(), this.uuids.get()), role));
+	public synchronized void newIncarnation(int role) {
+		update(this.metadata.withNewIncarnation(newPeer(this.metadata.node(), this.uuids.get()), role));
 	}
 
 	private static String newPeer(String node, UUID random) {

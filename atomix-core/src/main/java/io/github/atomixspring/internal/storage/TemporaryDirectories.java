@@ -60,8 +60,8 @@ public final class TemporaryDirectories {
 	 * Returns a directory that does not exist yet.
 	 * @param parent where it is to be
 	 */
-	public static Path name(Path parent) {
-		return parent.resolve(OWN_PREFIX + UUID.randomUUID());
+	public static Path name(Path parent, UUID random) {
+		return parent.resolve(OWN_PREFIX + random);
 	}
 
 	/**

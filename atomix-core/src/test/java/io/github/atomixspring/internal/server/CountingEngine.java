@@ -24,6 +24,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.StateDigest;
+import io.github.atomixspring.internal.gateway.PartitionBackups;
 import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.link.LinkAcceptor;
 import io.github.atomixspring.internal.link.LocalReader;
@@ -34,6 +35,7 @@ import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.raft.EngineStatus;
 import io.github.atomixspring.internal.raft.FailureListener;
 import io.github.atomixspring.internal.raft.LeadershipCheck;
+import io.github.atomixspring.internal.raft.PartitionLevels;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.metrics.ReplicaStatistics;
@@ -112,11 +114,6 @@ final class CountingEngine implements ReplicaEngine {
 	}
 
 	@Override
-	public CompletableFuture<String> findOldClients() {
-		return CompletableFuture.completedFuture(null);
-	}
-
-	@Override
 	public void stop() {
 		this.division = null;
 	}
@@ -154,6 +151,16 @@ final class CountingEngine implements ReplicaEngine {
 	}
 
 	@Override
+	public PartitionLevels levels() {
+		throw new UnsupportedOperationException();
+	}
+
+	@Override
+	public PartitionBackups backups() {
+		throw new UnsupportedOperationException();
+	}
+
+	@Override
 	public EngineStatus status() {
 		return new EngineStatus(-1, new StateDigest(texts().size(), Integer.toHexString(texts().hashCode())), null,
 				this.installations);
@@ -176,27 +183,7 @@ final class CountingEngine implements ReplicaEngine {
 	}
 
 	@Override
-	public CompletableFuture<Integer> raise(int next) {
-		return CompletableFuture.completedFuture(FeatureLevel.LATEST);
-	}
-
-	@Override
 	public CompletableFuture<Long> takeSnapshot() {
-		return CompletableFuture.failedFuture(new UnsupportedOperationException());
-	}
-
-	@Override
-	public CompletableFuture<Long> confirm() {
-		return CompletableFuture.failedFuture(new UnsupportedOperationException());
-	}
-
-	@Override
-	public CompletableFuture<CapturedState> capture(long index) {
-		return CompletableFuture.failedFuture(new UnsupportedOperationException());
-	}
-
-	@Override
-	public CompletableFuture<RestoreProgress> restore(LogEntry.Restore piece) {
 		return CompletableFuture.failedFuture(new UnsupportedOperationException());
 	}
 

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
+import io.github.atomixspring.internal.gateway.PartitionBackups;
 import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.link.LinkAcceptor;
 import io.github.atomixspring.internal.link.LocalReader;
@@ -29,6 +30,7 @@ import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.raft.EngineStatus;
 import io.github.atomixspring.internal.raft.FailureListener;
 import io.github.atomixspring.internal.raft.LeadershipCheck;
+import io.github.atomixspring.internal.raft.PartitionLevels;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.metrics.ReplicaStatistics;
@@ -71,11 +73,6 @@ final class DecoratedEngine implements ReplicaEngine {
 	}
 
 	@Override
-	public CompletableFuture<String> findOldClients() {
-		return this.engine.findOldClients();
-	}
-
-	@Override
 	public void stop() {
 		this.engine.stop();
 	}
@@ -111,6 +108,16 @@ final class DecoratedEngine implements ReplicaEngine {
 	}
 
 	@Override
+	public PartitionLevels levels() {
+		return this.engine.levels();
+	}
+
+	@Override
+	public PartitionBackups backups() {
+		return this.engine.backups();
+	}
+
+	@Override
 	public EngineStatus status() {
 		return this.engine.status();
 	}
@@ -131,28 +138,8 @@ final class DecoratedEngine implements ReplicaEngine {
 	}
 
 	@Override
-	public CompletableFuture<Integer> raise(int next) {
-		return this.engine.raise(next);
-	}
-
-	@Override
 	public CompletableFuture<Long> takeSnapshot() {
 		return this.engine.takeSnapshot();
-	}
-
-	@Override
-	public CompletableFuture<Long> confirm() {
-		return this.engine.confirm();
-	}
-
-	@Override
-	public CompletableFuture<CapturedState> capture(long index) {
-		return this.engine.capture(index);
-	}
-
-	@Override
-	public CompletableFuture<RestoreProgress> restore(LogEntry.Restore piece) {
-		return this.engine.restore(piece);
 	}
 
 	@Override

@@ -43,7 +43,7 @@ class SnapshotFileTests {
 
 	private Path write(ReplicatedState state) throws IOException {
 		Path file = this.directory.resolve("snapshot.1_2");
-		SnapshotFile.write(file, FeatureLevel.BASE, state.capture());
+		SnapshotFile.write(file, FeatureLevel.BASE, state.capture(), FreeSpace.ENOUGH);
 		return file;
 	}
 
@@ -122,7 +122,7 @@ class SnapshotFileTests {
 
 		};
 		assertThatExceptionOfType(IllegalStateException.class)
-			.isThrownBy(() -> SnapshotFile.write(file, FeatureLevel.BASE, failing));
+			.isThrownBy(() -> SnapshotFile.write(file, FeatureLevel.BASE, failing, FreeSpace.ENOUGH));
 		assertThat(Files.readAllBytes(file)).isEqualTo(before);
 	}
 

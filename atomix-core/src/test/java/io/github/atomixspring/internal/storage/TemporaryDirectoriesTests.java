@@ -35,7 +35,7 @@ class TemporaryDirectoriesTests {
 
 	@Test
 	void onlyWhatKilledProcessesHaveLeftIsDeleted(@TempDir Path parent) throws IOException {
-		Path own = TemporaryDirectories.name(parent);
+		Path own = TemporaryDirectories.name(parent, UUID.randomUUID());
 		Path fixed = parent.resolve("data");
 		Path killed = parent.resolve("atomix-temporary-1-1-killed");
 		Path starting = Files.createDirectory(parent.resolve("atomix-temporary-1-1-starting"));
