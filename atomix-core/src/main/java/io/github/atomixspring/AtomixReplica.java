@@ -663,7 +663,8 @@ public final class AtomixReplica extends AbstractNode {
 			List<Member> all = knownMembers();
 			Member self = thisMember(all);
 			Scheduler scheduler = Scheduler.system(self.id());
-			Path directory = (elastic != null) ? ElasticConfig.directoryIn(this.storageDirectory, scheduler.randomUuid())
+			Path directory = (elastic != null)
+					? ElasticConfig.directoryIn(this.storageDirectory, scheduler.randomUuid())
 					: Objects.requireNonNullElse(this.storageDirectory, Path.of("data", "atomix"));
 			String bind = (this.bindHost != null) ? this.bindHost : self.host();
 			clusterName(ServerConfig.storedName(clusterName(), directory));

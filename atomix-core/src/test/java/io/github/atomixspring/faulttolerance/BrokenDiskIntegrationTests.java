@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
@@ -87,7 +88,7 @@ class BrokenDiskIntegrationTests {
 		TestCluster cluster = TestCluster.builder(3)
 			.root(this.root)
 			.factory(TestMembers::withEngine)
-			.config((config) -> SmallLogs.configure(config).withMinFreeSpace(reserve))
+			.config((config) -> TestConfig.from(SmallLogs.configure(config)).withMinFreeSpace(reserve).build())
 			.build();
 		cluster.start();
 		cluster.awaitLeader();
@@ -272,7 +273,7 @@ class BrokenDiskIntegrationTests {
 		try (TestCluster cluster = TestCluster.builder(1)
 			.root(this.root)
 			.factory(TestMembers::withEngine)
-			.config((config) -> SmallLogs.configure(config).withMinFreeSpace(0))
+			.config((config) -> TestConfig.from(SmallLogs.configure(config)).withMinFreeSpace(0).build())
 			.build()) {
 			disk.setReadOnly(true);
 			assertReadOnly(cluster, disk);

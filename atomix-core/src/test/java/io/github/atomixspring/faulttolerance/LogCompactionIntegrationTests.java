@@ -27,6 +27,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.RaftMember;
 import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
@@ -69,8 +70,9 @@ class LogCompactionIntegrationTests {
 	private SessionClient session;
 
 	private void start(Map<String, String> settings) {
-		ServerConfig config = ServerConfig.of("test", "n1", List.of(this.self), this.directory)
-			.withRaftProperties(settings);
+		ServerConfig config = TestConfig.of("test", "n1", List.of(this.self), this.directory)
+			.withRaftProperties(settings)
+			.build();
 		this.member = TestMembers.withSpace((id) -> this.capacity - used()).create(config, new Firewall());
 		TestMembers.start(this.member);
 		this.session = new SessionClient(SessionConfig.of("test", "n1", Scheduler.system("test"))

@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.EngineSeams;
 import io.github.atomixspring.internal.server.RaftMember;
 import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
@@ -89,8 +90,10 @@ public final class Nodes implements AutoCloseable {
 	 * @return the changed configuration
 	 */
 	public static ServerConfig withCalmLeader(ServerConfig config) {
-		return config.withRaftProperties(
-				Map.of("raft.server.rpc.timeout.min", "4000ms", "raft.server.rpc.timeout.max", "6000ms"));
+		return TestConfig.from(config)
+			.withRaftProperties(
+					Map.of("raft.server.rpc.timeout.min", "4000ms", "raft.server.rpc.timeout.max", "6000ms"))
+			.build();
 	}
 
 	/**
@@ -117,7 +120,7 @@ public final class Nodes implements AutoCloseable {
 			Duration operationTimeout) {
 		Nodes nodes = new Nodes(TestCluster.builder(3)
 			.factory(factory)
-			.config((original) -> config.apply(original.withTimeouts(SESSION_TIMEOUT, null)))
+			.config((original) -> config.apply(TestConfig.from(original).withTimeouts(SESSION_TIMEOUT, null).build()))
 			.build(), sessionTimeout, operationTimeout);
 		boolean started = false;
 		try {

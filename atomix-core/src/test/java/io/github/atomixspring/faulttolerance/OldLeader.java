@@ -29,6 +29,7 @@ import java.util.function.Predicate;
 
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.linearizability.History;
 import io.github.atomixspring.linearizability.Operation;
@@ -124,8 +125,9 @@ final class OldLeader implements AutoCloseable {
 	 * @return the changed configuration
 	 */
 	private static ServerConfig withLongReign(ServerConfig config) {
-		return config.withRaftProperties(
-				Map.of("raft.server.rpc.timeout.min", "300ms", "raft.server.rpc.timeout.max", "2500ms"));
+		return TestConfig.from(config)
+			.withRaftProperties(Map.of("raft.server.rpc.timeout.min", "300ms", "raft.server.rpc.timeout.max", "2500ms"))
+			.build();
 	}
 
 	private Outcome play() throws Exception {

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
@@ -73,7 +74,7 @@ class PowerCutIntegrationTests {
 		TestCluster cluster = TestCluster.builder(size)
 			.root(this.root)
 			.factory(TestMembers::withEngine)
-			.config((config) -> SmallLogs.configure(config).withMinFreeSpace(0))
+			.config((config) -> TestConfig.from(SmallLogs.configure(config)).withMinFreeSpace(0).build())
 			.build();
 		cluster.start();
 		cluster.awaitLeader();

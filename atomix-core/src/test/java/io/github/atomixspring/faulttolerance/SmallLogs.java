@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.internal.server.EngineSeams;
 import io.github.atomixspring.internal.server.RaftMember;
 import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.server.RaftServer;
@@ -39,10 +40,11 @@ public final class SmallLogs {
 	}
 
 	public static ServerConfig configure(ServerConfig config) {
-		return Nodes.withCalmLeader(config)
+		return TestConfig.from(Nodes.withCalmLeader(config))
 			.withSnapshotThreshold(100)
 			.withRaftProperties(Map.of("raft.server.log.purge.gap", "1", "raft.server.log.purge.preservation.log.num",
-					"0", "raft.server.log.segment.size.max", "16KB", "raft.server.log.preallocated.size", "4KB"));
+					"0", "raft.server.log.segment.size.max", "16KB", "raft.server.log.preallocated.size", "4KB"))
+			.build();
 	}
 
 	/**

@@ -39,6 +39,7 @@ import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.server.RaftMember;
 import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import org.awaitility.Awaitility;
@@ -133,7 +134,7 @@ public final class TestCluster implements AutoCloseable {
 	 * Returns the configuration of a member.
 	 */
 	public ServerConfig config(String id) {
-		return this.customizer.apply(ServerConfig.of(this.name, id, this.members, directory(id)));
+		return this.customizer.apply(TestConfig.of(this.name, id, this.members, directory(id)).build());
 	}
 
 	/**
@@ -351,8 +352,8 @@ public final class TestCluster implements AutoCloseable {
 
 		private Factory factory = TestMembers::withEngine;
 
-		private UnaryOperator<ServerConfig> customizer = (config) -> config.withTimeouts(SESSION_TIMEOUT,
-				ELECTION_TIMEOUT);
+		private UnaryOperator<ServerConfig> customizer = (
+				config) -> TestConfig.from(config).withTimeouts(SESSION_TIMEOUT, ELECTION_TIMEOUT).build();
 
 		private Builder(int size) {
 			this.size = size;

@@ -58,7 +58,8 @@ public record ElasticConfig(ClusterRegistry registry, RegistryOptions options, D
 	 * @param parent where it is to be, or null for the temporary files of the system
 	 */
 	public static Path directoryIn(@Nullable Path parent, UUID random) {
-		return TemporaryDirectories.name((parent != null) ? parent : Path.of(System.getProperty("java.io.tmpdir")), random);
+		return TemporaryDirectories.name((parent != null) ? parent : Path.of(System.getProperty("java.io.tmpdir")),
+				random);
 	}
 
 	/**

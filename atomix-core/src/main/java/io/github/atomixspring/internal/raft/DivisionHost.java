@@ -21,7 +21,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.StateMachine;
 
 /**
- * The side of a partition's engine that Ratis uses. Only {@link RaftNodeFactory} calls it.
+ * The side of a partition's engine that Ratis uses. Only {@link RaftNodeFactory} calls
+ * it.
  */
 public interface DivisionHost {
 

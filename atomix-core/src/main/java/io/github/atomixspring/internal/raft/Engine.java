@@ -26,13 +26,9 @@ import io.github.atomixspring.internal.gateway.PartitionBackups;
 import io.github.atomixspring.internal.gateway.RaftLogAccess;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.peer.Admission;
-import io.github.atomixspring.internal.peer.CapturedState;
 import io.github.atomixspring.internal.peer.MemberConfig;
-import io.github.atomixspring.internal.peer.RestoreProgress;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.SnapshotCounts;
 import io.github.atomixspring.metrics.ReplicaStatistics;
@@ -64,7 +60,8 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 
 	/**
 	 * Creates an engine.
-	 * @param known the greatest supported feature level, which tests lower to act as an older release
+	 * @param known the greatest supported feature level, which tests lower to act as an
+	 * older release
 	 */
 	Engine(String cluster, String node, int partitions, int known, Scheduler scheduler) {
 		super(cluster, node, partitions, known, scheduler);

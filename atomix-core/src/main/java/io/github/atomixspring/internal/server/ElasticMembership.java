@@ -69,7 +69,8 @@ final class ElasticMembership implements Membership {
 	private static final Logger logger = LoggerFactory.getLogger(ElasticMembership.class);
 
 	/**
-	 * How many entries after the last snapshot can be replayed without a noticeable delay.
+	 * How many entries after the last snapshot can be replayed without a noticeable
+	 * delay.
 	 */
 	private static final long MAX_REPLAYED_ENTRIES = 5000;
 
@@ -95,7 +96,8 @@ final class ElasticMembership implements Membership {
 		this.elasticNode = new ElasticNode(context.config(), elastic, context.engines().get(0),
 				new DirectoryLogStorage(context.config(), context.storage(), context.engines().get(0).carryover(),
 						elastic.backupDirectory()),
-				AsyncRegistry.of(elastic.registry(), this.self, context.scheduler()), context.client(), levels::exclusively);
+				AsyncRegistry.of(elastic.registry(), this.self, context.scheduler()), context.client(),
+				levels::exclusively);
 		this.reconnector = new PeerReconnector(this.self, context.client(), context.scheduler());
 		this.digests = new DigestChecks(context);
 		this.formerPeers = new FormerPeers(this.self);

@@ -213,7 +213,8 @@ final class FeatureLevelUpgrader {
 				}
 				logger.info("Node '{}' raises the feature level of cluster '{}' to {}", this.config.self().id(),
 						this.config.cluster(), level);
-				return engine.levels().raise(level)
+				return engine.levels()
+					.raise(level)
 					.thenCompose((reached) -> (reached >= level) ? CompletableFuture.<Void>completedFuture(null)
 							: failed("the level " + level + " was refused"));
 			});

@@ -23,7 +23,6 @@ import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,28 +43,23 @@ import org.jspecify.annotations.Nullable;
  * The configuration of a member.
  *
  * @param cluster the name of the cluster, the same on all members
- * @param members all members, listeners as well, the same on all of them
- * @param directory the directory of this member and of no other
- * @param bindHost the host to which the server binds
- * @param sessionTimeout the session timeout, from which the default of the election
- * timeout is derived
- * @param electionTimeout the least time without a leader before an election, or null for
- * the default
+ * @param members all members including the listeners, the same on all of them
+ * @param directory the directory of this member alone
+ * @param sessionTimeout the session timeout, from which the default election timeout is
+ * derived
+ * @param electionTimeout the minimum election timeout, or null for the default
  * @param snapshotThreshold the number of log entries between two snapshots
- * @param raftProperties settings of Ratis that win over all others
- * @param insecure whether a server without TLS may bind to more than the loopback
- * interface
- * @param tls protects all connections, or null for plain text
+ * @param raftProperties the Ratis settings of the user, which override all others
+ * @param insecure whether a server without TLS may bind to another interface than
+ * loopback
+ * @param tls the TLS settings of all connections, or null for plain text
  * @param partitions the number of Raft groups, the same on all nodes
- * @param minFreeSpace how many bytes must be free where the directory is for the member
- * to take writes; zero for no limit
- * @param maxHeapUse how many percent of the heap may be in use for the member to take
- * writes; 0 or 100 for no limit
- * @param single whether a member without others is meant to be a cluster of its own,
- * whatever other nodes say
- * @param elastic how the member finds its cluster by a registry, or null if the members
- * are fixed
- * @param scheduler the scheduler of the node
+ * @param minFreeSpace how many bytes must be free on the disk for the member to accept
+ * writes, or 0 for no limit
+ * @param maxHeapUse the percentage of the heap up to which the member accepts writes, or
+ * 0 or 100 for no limit
+ * @param single whether this member forms a cluster alone even if other nodes list it
+ * @param elastic the settings of the registry, or null if the members are fixed
  */
 public record ServerConfig(String cluster, Member self, List<Member> members, Path directory, String bindHost,
 		Duration sessionTimeout, @Nullable Duration electionTimeout, long snapshotThreshold,
@@ -84,14 +78,14 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	public static final int MAX_PARTITIONS = 32;
 
 	/**
-	 * The default of the bytes that must be free on the disk: what may be on its way into
-	 * the log when the limit is reached, a segment of the log, and a reserve.
+	 * The default free disk space. It covers the entries in flight when the limit is
+	 * reached, a log segment, and a reserve.
 	 */
 	public static final long DEFAULT_MIN_FREE_SPACE = 64L << 20;
 
 	/**
-	 * The default of the percentage of the heap that may be in use: the rest is for what
-	 * is on its way into the state, for reads and for snapshots.
+	 * The default percentage of the heap that may be in use. The rest is for entries in
+	 * flight, reads and snapshots.
 	 */
 	public static final int DEFAULT_MAX_HEAP_USE = 80;
 
@@ -102,34 +96,6 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	private static final Duration MAX_DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
 	private static final Duration MIN_DEFAULT_ELECTION_TIMEOUT = Duration.ofMillis(300);
-
-	private static final Duration DEFAULT_SESSION_TIMEOUT = Duration.ofSeconds(10);
-
-	/**
-	 * Creates a configuration of a member of which nobody has said that it is meant to be
-	 * alone.
-	 * @param cluster the name of the cluster
-	 * @param members all members
-	 * @param directory the directory of this member
-	 * @param bindHost the host to which the server binds
-	 * @param electionTimeout the least time without a leader before an election, or null
-	 * @param snapshotThreshold the number of log entries between two snapshots
-	 * @param raftProperties settings of Ratis
-	 * @param insecure whether a server without TLS may bind to more than the loopback
-	 * interface
-	 * @param tls protects all connections, or null
-	 * @param partitions the number of Raft groups
-	 * @param minFreeSpace how many bytes must be free on the disk
-	 * @param maxHeapUse how many percent of the heap may be in use
-	 */
-	public ServerConfig(String cluster, Member self, List<Member> members, Path directory, String bindHost,
-			Duration sessionTimeout, @Nullable Duration electionTimeout, long snapshotThreshold,
-			Map<String, String> raftProperties, boolean insecure, @Nullable TlsConfig tls, int partitions,
-			long minFreeSpace, int maxHeapUse) {
-		this(cluster, self, members, directory, bindHost, sessionTimeout, electionTimeout, snapshotThreshold,
-				raftProperties, insecure, tls, partitions, minFreeSpace, maxHeapUse, false, null,
-				Scheduler.system(self.id()));
-	}
 
 	/**
 	 * Checks the components.
@@ -161,7 +127,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		check(maxHeapUse >= 0 && maxHeapUse <= 100,
 				"the use of the heap must be from 0 to 100 percent, not " + maxHeapUse);
 		check(snapshotThreshold > 0, "the snapshot threshold must be positive, not " + snapshotThreshold);
-		// Ratis takes the comma for a list and expands variables.
+		// Ratis splits the path at commas and expands variables in it.
 		String path = directory.toString();
 		check(!path.isBlank() && path.indexOf(',') < 0 && !path.contains("${"),
 				"the directory '" + path + "' must not be blank nor contain ',' or '${'");
@@ -169,21 +135,6 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		for (String key : raftProperties.keySet()) {
 			check(key.startsWith("raft."), "'" + key + "' is no setting of Ratis: those begin with 'raft.'");
 		}
-	}
-
-	/**
-	 * Returns a configuration with defaults.
-	 * @param cluster the name of the cluster
-	 * @param self the id of this member
-	 * @param members all members
-	 * @param directory the directory of this member
-	 * @return the configuration; it binds to the host of the member
-	 * @throws ClusterConfigurationException if something is wrong
-	 */
-	public static ServerConfig of(String cluster, String self, List<Member> members, Path directory) {
-		Member member = find(self, members);
-		return new ServerConfig(cluster, member, members, directory, member.host(), DEFAULT_SESSION_TIMEOUT, null,
-				DEFAULT_SNAPSHOT_THRESHOLD, Map.of(), false, null, 1, DEFAULT_MIN_FREE_SPACE, DEFAULT_MAX_HEAP_USE);
 	}
 
 	/**
@@ -200,112 +151,18 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	}
 
 	/**
-	 * Returns the name of a cluster as the directory of a member has it: earlier releases
-	 * took white space around it for a part of it.
-	 * @param cluster the name
-	 * @param directory the directory, which need not be there
-	 * @return the name, with white space around it if that is stored
+	 * Returns a cluster name as it is stored in a directory. Earlier releases kept the
+	 * white space around it.
+	 * @param directory the directory, which need not exist
 	 */
 	public static String storedName(String cluster, Path directory) {
 		return StorageDirectory.nameIn(directory, cluster);
 	}
 
 	/**
-	 * Returns a copy with timeouts.
-	 * @param session the session timeout
-	 * @param election the election timeout, or null for the default
-	 */
-	public ServerConfig withTimeouts(Duration session, @Nullable Duration election) {
-		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost, session, election,
-				this.snapshotThreshold, this.raftProperties, this.insecure, this.tls, this.partitions,
-				this.minFreeSpace, this.maxHeapUse, this.single, this.elastic, this.scheduler);
-	}
-
-	/**
-	 * Returns a copy with another host to bind to.
-	 * @param allowInsecure whether it need not be the loopback interface
-	 */
-	public ServerConfig withBindHost(String host, boolean allowInsecure) {
-		return new ServerConfig(this.cluster, this.self, this.members, this.directory, host, this.sessionTimeout,
-				this.electionTimeout, this.snapshotThreshold, this.raftProperties, allowInsecure, this.tls,
-				this.partitions, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic, this.scheduler);
-	}
-
-	/**
-	 * Returns a copy with another number of log entries between two snapshots.
-	 * @param threshold the number
-	 */
-	public ServerConfig withSnapshotThreshold(long threshold) {
-		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
-				this.sessionTimeout, this.electionTimeout, threshold, this.raftProperties, this.insecure, this.tls,
-				this.partitions, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic, this.scheduler);
-	}
-
-	/**
-	 * Returns a copy with more settings of Ratis.
-	 * @param properties the settings
-	 */
-	public ServerConfig withRaftProperties(Map<String, String> properties) {
-		Map<String, String> all = new HashMap<>(this.raftProperties);
-		all.putAll(properties);
-		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
-				this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, all, this.insecure, this.tls,
-				this.partitions, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic, this.scheduler);
-	}
-
-	/**
-	 * Returns a copy with TLS.
-	 * @param protection protects all connections, or null for plain text
-	 */
-	public ServerConfig withTls(@Nullable TlsConfig protection) {
-		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
-				this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure,
-				protection, this.partitions, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic,
-				this.scheduler);
-	}
-
-	/**
-	 * Returns a copy with another number of partitions.
-	 */
-	public ServerConfig withPartitions(int number) {
-		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
-				this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure,
-				this.tls, number, this.minFreeSpace, this.maxHeapUse, this.single, this.elastic, this.scheduler);
-	}
-
-	/**
-	 * Returns a copy with another limit for the free space of the disk.
-	 * @param bytes how many bytes must be free; zero for no limit
-	 */
-	public ServerConfig withMinFreeSpace(long bytes) {
-		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
-				this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure,
-				this.tls, this.partitions, bytes, this.maxHeapUse, this.single, this.elastic, this.scheduler);
-	}
-
-	/**
-	 * Returns a copy with another limit for the use of the heap.
-	 * @param percent how many percent may be in use; 0 or 100 for no limit
-	 */
-	public ServerConfig withMaxHeapUse(int percent) {
-		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
-				this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure,
-				this.tls, this.partitions, this.minFreeSpace, percent, this.single, this.elastic, this.scheduler);
-	}
-
-	/**
-	 * Returns a copy that says whether a member without others is meant to be alone.
-	 */
-	public ServerConfig withSingle(boolean alone) {
-		return new ServerConfig(this.cluster, this.self, this.members, this.directory, this.bindHost,
-				this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure,
-				this.tls, this.partitions, this.minFreeSpace, this.maxHeapUse, alone, this.elastic, this.scheduler);
-	}
-
-	/**
-	 * Returns the least time without a leader before an election; the most is twice that.
-	 * @return the configured time, or a quarter of the session timeout within 300 ms and
-	 * 1 s, so that a session outlives an election
+	 * Returns the minimum election timeout. The maximum is twice that.
+	 * @return the configured timeout, or else a quarter of the session timeout within 300
+	 * ms and 1 s, so that a session outlives an election
 	 */
 	@Override
 	public Duration effectiveElectionTimeout() {
@@ -320,25 +177,17 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	}
 
 	/**
-	 * Returns the members on which all configurations are to agree.
-	 * @return the members; none with a registry
+	 * Returns the members on which all configurations must agree, or none with a
+	 * registry.
 	 */
 	List<Member> listed() {
 		return (this.elastic != null) ? List.of() : this.members;
 	}
 
-	/**
-	 * Returns the other members.
-	 * @return the members but this
-	 */
 	List<Member> others() {
 		return this.members.stream().filter((member) -> !member.equals(this.self)).toList();
 	}
 
-	/**
-	 * Returns the members that make a new cluster.
-	 * @return the members with a vote
-	 */
 	List<Member> voters() {
 		return this.members.stream().filter((member) -> !member.listener()).toList();
 	}
@@ -367,8 +216,8 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	}
 
 	/**
-	 * Returns whether other hosts may know this member.
-	 * @return whether the host of its address is not that of the loopback interface
+	 * Returns whether other hosts may reach this member, because its address is not
+	 * loopback.
 	 */
 	boolean isReachable() {
 		try {
@@ -381,10 +230,11 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	}
 
 	/**
-	 * Looks whether the port is free. Ratis would find out, too, but logs it as an error
-	 * of its own with a stack trace before anyone can say what to do.
-	 * @throws ClusterConfigurationException if the host is not of this machine
-	 * @throws io.github.atomixspring.cluster.PortInUseException if the port is taken
+	 * Checks that the port is free. Ratis would find out, too, but would log a stack
+	 * trace before the failure can be explained.
+	 * @throws ClusterConfigurationException if the bind host is no address of this
+	 * machine
+	 * @throws io.github.atomixspring.cluster.PortInUseException if the port is in use
 	 */
 	void checkPort() {
 		try (ServerSocket socket = new ServerSocket()) {
@@ -419,8 +269,9 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	}
 
 	/**
-	 * Checks that nodes can connect to members.
-	 * @throws ClusterConfigurationException if one has a host to which nobody can
+	 * Checks that the hosts of members are legal names, since gRPC cannot connect to
+	 * others.
+	 * @throws ClusterConfigurationException if one is not
 	 */
 	public static void checkHosts(List<Member> members) {
 		for (Member member : members) {

@@ -35,6 +35,7 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -91,7 +92,9 @@ class PortNoiseIntegrationTests {
 
 	private SessionClient start(boolean tls) {
 		TlsConfig own = (tls) ? TlsConfig.of(this.authority.issue("n1", "127.0.0.1")) : null;
-		TestCluster started = TestCluster.builder(1).config((config) -> config.withTls(own)).build();
+		TestCluster started = TestCluster.builder(1)
+			.config((config) -> TestConfig.from(config).withTls(own).build())
+			.build();
 		this.opened.add(started);
 		this.cluster = started.start();
 		started.awaitLeader();

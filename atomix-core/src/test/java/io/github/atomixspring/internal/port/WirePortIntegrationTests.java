@@ -30,6 +30,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
 import io.github.atomixspring.internal.link.GrpcTls;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.internal.wire.Connection;
 import io.github.atomixspring.internal.wire.Greeting;
 import io.github.atomixspring.internal.wire.RecordingHandler;
@@ -61,7 +62,10 @@ class WirePortIntegrationTests {
 
 	@BeforeAll
 	static void start() {
-		secure = TestCluster.builder(1).config((config) -> config.withTls(MEMBER)).build().start();
+		secure = TestCluster.builder(1)
+			.config((config) -> TestConfig.from(config).withTls(MEMBER).build())
+			.build()
+			.start();
 	}
 
 	@AfterAll

@@ -23,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.internal.server.EngineSeams;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.testing.TestCluster;
@@ -45,9 +46,10 @@ class ApplyThreadIntegrationTests {
 
 	private final TestCluster cluster = TestCluster.builder(3)
 		.factory(EngineSeams.withReload((id) -> this.loaded.join()))
-		.config((config) -> config.withSnapshotThreshold(10)
+		.config((config) -> TestConfig.from(config.withSnapshotThreshold(10))
 			.withRaftProperties(Map.of("raft.server.log.purge.gap", "1", "raft.server.log.purge.preservation.log.num",
-					"0", "raft.server.log.segment.size.max", "64KB")))
+					"0", "raft.server.log.segment.size.max", "64KB"))
+			.build())
 		.build();
 
 	private final Atomix client = AtomixClient.builder()

@@ -24,6 +24,7 @@ import java.util.Map;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -49,11 +50,11 @@ class LogLimitsTests {
 	}
 
 	private static ServerConfig config() {
-		return ServerConfig.of("c", "n1", List.of(new Member("n1", "127.0.0.1", 5001)), Path.of("data"));
+		return TestConfig.of("c", "n1", List.of(new Member("n1", "127.0.0.1", 5001)), Path.of("data")).build();
 	}
 
 	private long purgeIndex(Map<String, String> settings, long needed, long least, long most) throws IOException {
-		return LogLimits.of(RaftSettings.of(config().withRaftProperties(settings)))
+		return LogLimits.of(RaftSettings.of(TestConfig.from(config()).withRaftProperties(settings).build()))
 			.purgeIndex(Segment.list(this.directory), END, needed, least, most);
 	}
 
@@ -88,7 +89,7 @@ class LogLimitsTests {
 
 	@Test
 	void partitionsShareTheLimits() {
-		LogLimits limits = LogLimits.of(RaftSettings.of(config().withPartitions(4)));
+		LogLimits limits = LogLimits.of(RaftSettings.of(TestConfig.from(config()).withPartitions(4).build()));
 		assertThat(limits.intervalBytes()).isEqualTo(16 << 20);
 		assertThat(limits.segmentBytes()).isEqualTo(2 << 20);
 	}

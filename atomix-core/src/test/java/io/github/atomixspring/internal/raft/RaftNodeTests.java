@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.port.PortServices;
 import io.github.atomixspring.internal.server.EngineSeams;
 import io.github.atomixspring.internal.server.Leftovers;
 import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.metrics.RaftMetric;
 import io.github.atomixspring.metrics.RaftMetricListener;
 import io.github.atomixspring.metrics.RaftMetrics;
@@ -123,9 +124,10 @@ class RaftNodeTests {
 	void logThatFailsWithAFullQueueLetsGoOfItsDirectory() throws Exception {
 		CompletableFuture<Void> disk = new CompletableFuture<>();
 		Member self = new Member("full", "127.0.0.1", FreePorts.find(1).get(0));
-		ServerConfig config = ServerConfig.of("test", self.id(), List.of(self), this.directory)
+		ServerConfig config = TestConfig.of("test", self.id(), List.of(self), this.directory)
 			.withRaftProperties(
-					Map.of("raft.server.log.queue.element-limit", "1", "raft.server.log.force.sync.num", "1"));
+					Map.of("raft.server.log.queue.element-limit", "1", "raft.server.log.force.sync.num", "1"))
+			.build();
 		// Without peers it waits for a leader, whose part the test plays.
 		RaftGroups groups = new RaftGroups(UUID.randomUUID().toString(), 1, List.of());
 		RaftNode node = RaftNode.start(config, "full@1", groups, (group) -> new BaseStateMachine() {
@@ -190,7 +192,7 @@ class RaftNodeTests {
 	private RaftNode start(String id, RaftMetrics metrics, StateMachine stateMachine) throws IOException {
 		int port = FreePorts.find(1).get(0);
 		Member self = new Member(id, "127.0.0.1", port);
-		ServerConfig config = ServerConfig.of("test", self.id(), List.of(self), this.directory);
+		ServerConfig config = TestConfig.of("test", self.id(), List.of(self), this.directory).build();
 		PeerInfo peer = new PeerInfo(id + "@1", "127.0.0.1:" + port);
 		return RaftNode.start(config, peer.id(), new RaftGroups(UUID.randomUUID().toString(), 1, List.of(peer)),
 				(group) -> stateMachine, NO_SERVICES, NO_PEERS, metrics);

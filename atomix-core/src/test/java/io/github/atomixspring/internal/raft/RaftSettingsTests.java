@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.replication.ReplicationRpcType;
 import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -42,8 +43,9 @@ class RaftSettingsTests {
 
 	private static final int MIB = 1 << 20;
 
-	private final ServerConfig config = ServerConfig.of("c", "n1", List.of(new Member("n1", "127.0.0.1", 5001)),
-			Path.of("data"));
+	private final ServerConfig config = TestConfig
+		.of("c", "n1", List.of(new Member("n1", "127.0.0.1", 5001)), Path.of("data"))
+		.build();
 
 	private final RaftProperties properties = RaftSettings.of(this.config);
 
@@ -70,7 +72,8 @@ class RaftSettingsTests {
 
 	@Test
 	void timeoutsAreDerivedFromTheElectionTimeout() {
-		RaftProperties slow = RaftSettings.of(this.config.withTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(3)));
+		RaftProperties slow = RaftSettings
+			.of(TestConfig.from(this.config).withTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(3)).build());
 		assertMillis(RaftServerConfigKeys.Rpc.timeoutMin(slow), 3000);
 		assertMillis(RaftServerConfigKeys.Rpc.timeoutMax(slow), 6000);
 		assertMillis(RaftServerConfigKeys.LeaderElection.leaderStepDownWaitTime(slow), 6000);
@@ -138,7 +141,7 @@ class RaftSettingsTests {
 	@Test
 	void passedThroughSettingsWin() {
 		RaftProperties changed = RaftSettings
-			.of(this.config.withRaftProperties(Map.of("raft.server.log.force.sync.num", "7")));
+			.of(TestConfig.from(this.config).withRaftProperties(Map.of("raft.server.log.force.sync.num", "7")).build());
 		assertThat(RaftServerConfigKeys.Log.forceSyncNum(changed)).isEqualTo(7);
 	}
 

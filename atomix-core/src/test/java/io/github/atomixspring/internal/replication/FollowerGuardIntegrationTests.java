@@ -31,7 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.testing.Firewall;
 import io.github.atomixspring.testing.TestCluster;
@@ -84,8 +84,9 @@ class FollowerGuardIntegrationTests {
 	private static final String NODE = "n1";
 
 	private final TestCluster cluster = TestCluster.builder(3)
-		.config((config) -> config.withTimeouts(Duration.ofMinutes(10),
-				Duration.ofSeconds(config.self().id().equals(NODE) ? 60 : 1)))
+		.config((config) -> TestConfig.from(config)
+			.withTimeouts(Duration.ofMinutes(10), Duration.ofSeconds(config.self().id().equals(NODE) ? 60 : 1))
+			.build())
 		.build();
 
 	private final List<Runnable> cleanUp = new ArrayList<>();
@@ -402,8 +403,9 @@ class FollowerGuardIntegrationTests {
 
 		Leader(Transport transport, long term) {
 			RaftServer.Division division = FollowerGuardIntegrationTests.this.follower;
-			Replication replication = new Replication(ServerConfig.of("test", "leader",
-					List.of(new Member("leader", "127.0.0.1", 1)), Path.of("unused")));
+			Replication replication = new Replication(
+					TestConfig.of("test", "leader", List.of(new Member("leader", "127.0.0.1", 1)), Path.of("unused"))
+						.build());
 			this.term = term;
 			this.channel = (transport == Transport.WIRE)
 					? replication.openWire(division.getGroup().getGroupId(), division.getPeer(), this)

@@ -31,6 +31,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.testing.FreePorts;
@@ -73,10 +74,11 @@ class ReplicationIntegrationTests {
 
 	private ServerConfig behindRelay(ServerConfig config) {
 		int port = this.ports.computeIfAbsent(config.self().id(), (id) -> FreePorts.find(1).get(0));
-		return config.withSnapshotThreshold(10)
+		return TestConfig.from(config.withSnapshotThreshold(10))
 			.withRaftProperties(Map.of("raft.grpc.server.port", Integer.toString(port), "raft.server.log.purge.gap",
 					"1", "raft.server.log.purge.preservation.log.num", "0", "raft.server.log.segment.size.max", "64KB",
-					"raft.server.log.appender.snapshot.chunk.size.max", "16KB"));
+					"raft.server.log.appender.snapshot.chunk.size.max", "16KB"))
+			.build();
 	}
 
 	@BeforeEach

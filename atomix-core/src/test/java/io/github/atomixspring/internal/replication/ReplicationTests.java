@@ -23,7 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,8 @@ class ReplicationTests {
 	@Test
 	void channelThatIsStillOpeningServesOneMoreTerm() throws IOException {
 		Member self = new Member("n1", "127.0.0.1", 1);
-		Replication replication = new Replication(ServerConfig.of("test", "n1", List.of(self), Path.of("unused")));
+		Replication replication = new Replication(
+				TestConfig.of("test", "n1", List.of(self), Path.of("unused")).build());
 		try (ServerSocket slow = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			RaftGroupId group = RaftGroupId.randomId();
 			RaftPeer peer = RaftPeer.newBuilder().setId("n2@1").setAddress("127.0.0.1:" + slow.getLocalPort()).build();

@@ -76,8 +76,9 @@ class BackupsTests {
 			.map((state) -> new CapturedState(state.capture(), state.level(), 1))
 			.toList();
 		BackupFile.write(this.file, states);
-		ServerConfig config = ServerConfig.of("test", "n1", List.of(new Member("n1", "127.0.0.1", 1)), this.directory)
-			.withPartitions(PARTITIONS);
+		ServerConfig config = TestConfig.of("test", "n1", List.of(new Member("n1", "127.0.0.1", 1)), this.directory)
+			.withPartitions(PARTITIONS)
+			.build();
 		List<ReplicaEngine> engines = IntStream.range(0, PARTITIONS)
 			.<ReplicaEngine>mapToObj((partition) -> new CountingEngine())
 			.toList();

@@ -55,7 +55,7 @@ class ClusterFormationTests {
 	private static final String CLUSTER_ID = "6a3f5c0e-8a52-4a86-9c0b-0d6b6ad0a001";
 
 	private static ServerConfig config(String self) {
-		return ServerConfig.of("c", self, MEMBERS, Path.of("data"));
+		return TestConfig.of("c", self, MEMBERS, Path.of("data")).build();
 	}
 
 	private static NodeDescription answer(String cluster, @Nullable String clusterId, String node, String peer,
@@ -151,7 +151,7 @@ class ClusterFormationTests {
 
 	@Test
 	void aSingleMemberFormsAtOnce() {
-		ServerConfig single = ServerConfig.of("c", "n1", MEMBERS.subList(0, 1), Path.of("data"));
+		ServerConfig single = TestConfig.of("c", "n1", MEMBERS.subList(0, 1), Path.of("data")).build();
 		assertThat(ClusterFormation.decide(single, "n1@1", Map.of()))
 			.isEqualTo(new ClusterFormation.Form(List.of(new PeerInfo("n1@1", "127.0.0.1:5001"))));
 	}

@@ -46,7 +46,9 @@ class DeadConnectionsIntegrationTests {
 
 	private ServerConfig behindRelay(ServerConfig config) {
 		int port = this.ports.computeIfAbsent(config.self().id(), (id) -> FreePorts.find(1).get(0));
-		return config.withRaftProperties(Map.of("raft.grpc.server.port", Integer.toString(port)));
+		return TestConfig.from(config)
+			.withRaftProperties(Map.of("raft.grpc.server.port", Integer.toString(port)))
+			.build();
 	}
 
 	@BeforeEach

@@ -84,7 +84,7 @@ class FailedStartIntegrationTests {
 
 	@Test
 	void aHostOfAnotherMachineIsNamed() {
-		ServerConfig config = this.cluster.config("n1").withBindHost("192.0.2.1", true);
+		ServerConfig config = TestConfig.from(this.cluster.config("n1")).withBindHost("192.0.2.1", true).build();
 		RaftMember member = new RaftMember(config, List.of(new CountingEngine()), null);
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(member::start)
 			.withMessageContaining("192.0.2.1")
@@ -130,8 +130,10 @@ class FailedStartIntegrationTests {
 	void aShortenedSegmentIsNamed() throws Exception {
 		this.cluster.close();
 		try (TestCluster small = TestMembers.counting(1)
-			.config((config) -> config.withRaftProperties(
-					Map.of("raft.server.log.segment.size.max", "64KB", "raft.server.log.preallocated.size", "16KB")))
+			.config((config) -> TestConfig.from(config)
+				.withRaftProperties(
+						Map.of("raft.server.log.segment.size.max", "64KB", "raft.server.log.preallocated.size", "16KB"))
+				.build())
 			.build()) {
 			small.start();
 			small.awaitLeader();

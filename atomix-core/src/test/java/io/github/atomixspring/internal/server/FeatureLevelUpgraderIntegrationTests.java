@@ -277,7 +277,8 @@ class FeatureLevelUpgraderIntegrationTests {
 
 	private void start(String id, int known) {
 		List<Member> listed = (id.equals("n4")) ? this.members : this.members.subList(0, 3);
-		ServerConfig config = ServerConfig.of("aging", id, listed, this.directory.resolve(id))
+		ServerConfig config = TestConfig.of("aging", id, listed, this.directory.resolve(id))
+			.build()
 			// No pause of a busy machine makes a leader fall.
 			.withTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(5));
 		RaftMember member = new RaftMember(config, List.of(TestEngines.create("aging", id, known)), null);

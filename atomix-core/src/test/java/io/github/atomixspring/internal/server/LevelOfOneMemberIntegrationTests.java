@@ -50,7 +50,7 @@ class LevelOfOneMemberIntegrationTests {
 
 	@Test
 	void allPartitionsOfANewClusterBeginAtTheLatestLevel() {
-		ServerConfig config = config().withPartitions(4);
+		ServerConfig config = TestConfig.from(config()).withPartitions(4).build();
 		List<ReplicaEngine> engines = Engine.of(config);
 		try (RaftMember member = new RaftMember(config, engines, null)) {
 			TestMembers.start(member);
@@ -89,7 +89,7 @@ class LevelOfOneMemberIntegrationTests {
 	}
 
 	private ServerConfig config() {
-		return ServerConfig.of("aging", "n1", this.members, this.directory);
+		return TestConfig.of("aging", "n1", this.members, this.directory).build();
 	}
 
 	private static final class OldClient implements LinkHandler {

@@ -42,9 +42,10 @@ class LoneMemberIntegrationTests {
 			Member listed = cluster.config("n2").self();
 			// Known by an address that others reach, so that it waits for them.
 			Member self = new Member("n2", "192.0.2.1", listed.port());
-			ServerConfig alone = ServerConfig
+			ServerConfig alone = TestConfig
 				.of(cluster.config("n2").cluster(), "n2", List.of(self), cluster.directory("n2"))
-				.withBindHost(listed.host(), false);
+				.withBindHost(listed.host(), false)
+				.build();
 			try (RaftMember member = member(alone)) {
 				member.start();
 				Awaitility.await()
@@ -55,7 +56,7 @@ class LoneMemberIntegrationTests {
 				assertThat(member.status().state()).isEqualTo(NodeState.FORMING);
 				assertThat(member.status().clusterId()).isNull();
 			}
-			try (RaftMember member = member(alone.withSingle(true))) {
+			try (RaftMember member = member(TestConfig.from(alone).withSingle(true).build())) {
 				TestMembers.start(member);
 				Awaitility.await()
 					.atMost(TestCluster.PATIENCE)
@@ -108,7 +109,7 @@ class LoneMemberIntegrationTests {
 	private static ServerConfig exclusively(TestCluster cluster, String id) {
 		ServerConfig config = cluster.config(id);
 		Member self = config.self();
-		return ServerConfig.of(config.cluster(), id, List.of(self), config.directory());
+		return TestConfig.of(config.cluster(), id, List.of(self), config.directory()).build();
 	}
 
 }

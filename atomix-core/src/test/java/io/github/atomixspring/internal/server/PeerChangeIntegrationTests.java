@@ -75,7 +75,7 @@ class PeerChangeIntegrationTests {
 		List<Member> members = new ArrayList<>(this.cluster.members());
 		members.add(this.added);
 		this.newcomer = TestMembers.createCounting(
-				withShortStaging(ServerConfig.of("test", "n4", members, this.directory.resolve("n4"))),
+				withShortStaging(TestConfig.of("test", "n4", members, this.directory.resolve("n4")).build()),
 				this.cluster.firewall());
 		this.cluster.awaitLeader();
 		this.newcomer.start();
@@ -91,8 +91,10 @@ class PeerChangeIntegrationTests {
 	}
 
 	private static ServerConfig withShortStaging(ServerConfig config) {
-		return config.withTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(2))
-			.withRaftProperties(Map.of("raft.server.staging.timeout", "2s"));
+		return TestConfig.from(config)
+			.withTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(2))
+			.withRaftProperties(Map.of("raft.server.staging.timeout", "2s"))
+			.build();
 	}
 
 	@AfterEach

@@ -70,7 +70,7 @@ class PeerMonitorTests {
 
 	@BeforeEach
 	void prepare() {
-		ServerConfig config = ServerConfig.of("shop", "a", MEMBERS, this.directory);
+		ServerConfig config = TestConfig.of("shop", "a", MEMBERS, this.directory).build();
 		this.storage = StorageDirectory.open(this.directory, "shop", "a", 1, UUID::randomUUID);
 		this.client = new NodeClient("a", null, Scheduler.system("a"));
 		MemberList memberList = new MemberList(config, this.storage);

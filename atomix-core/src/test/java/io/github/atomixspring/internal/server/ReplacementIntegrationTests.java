@@ -184,7 +184,7 @@ class ReplacementIntegrationTests {
 			Member stranger = new Member("n3", "127.0.0.1", FreePorts.find(1).get(0));
 			List<Member> members = new ArrayList<>(cluster.members());
 			members.add(stranger);
-			ServerConfig config = ServerConfig.of("other", "n3", members, this.temporary.resolve("n3"));
+			ServerConfig config = TestConfig.of("other", "n3", members, this.temporary.resolve("n3")).build();
 			try (RaftMember member = TestMembers.createCounting(config, cluster.firewall())) {
 				member.start();
 				Awaitility.await()

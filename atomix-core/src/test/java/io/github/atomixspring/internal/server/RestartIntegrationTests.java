@@ -63,7 +63,7 @@ class RestartIntegrationTests {
 		// Without a hand-over it takes as long until there is another leader.
 		Duration election = Duration.ofSeconds(10);
 		try (TestCluster cluster = TestMembers.counting(3)
-			.config((config) -> config.withTimeouts(election.multipliedBy(2), election))
+			.config((config) -> TestConfig.from(config).withTimeouts(election.multipliedBy(2), election).build())
 			.build()
 			.start()) {
 			Duration taken = handOver(cluster);

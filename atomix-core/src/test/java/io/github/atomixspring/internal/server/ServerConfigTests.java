@@ -43,7 +43,7 @@ class ServerConfigTests {
 
 	private static final Path DIRECTORY = Path.of("data");
 
-	private final ServerConfig config = ServerConfig.of("c", "n1", MEMBERS, DIRECTORY);
+	private final ServerConfig config = TestConfig.of("c", "n1", MEMBERS, DIRECTORY).build();
 
 	@Test
 	void bindsToTheHostOfTheMemberOnly() {
@@ -54,7 +54,7 @@ class ServerConfigTests {
 	@Test
 	void anUnknownNodeIsNamedWithTheMembers() {
 		assertThatExceptionOfType(ClusterConfigurationException.class)
-			.isThrownBy(() -> ServerConfig.of("c", "n4", MEMBERS, DIRECTORY))
+			.isThrownBy(() -> TestConfig.of("c", "n4", MEMBERS, DIRECTORY).build())
 			.withMessageContaining("'n4' is not among the members [n1, n2, n3]");
 	}
 
@@ -62,25 +62,27 @@ class ServerConfigTests {
 	void idsAndAddressesOfMembersMustDiffer() {
 		List<Member> ids = List.of(MEMBERS.get(0), new Member("n1", "127.0.0.1", 5002));
 		assertThatExceptionOfType(ClusterConfigurationException.class)
-			.isThrownBy(() -> ServerConfig.of("c", "n1", ids, DIRECTORY))
+			.isThrownBy(() -> TestConfig.of("c", "n1", ids, DIRECTORY).build())
 			.withMessageContaining("member 2 has the id 'n1'");
 		List<Member> addresses = List.of(MEMBERS.get(0), new Member("n2", "127.0.0.1", 5001));
 		assertThatExceptionOfType(ClusterConfigurationException.class)
-			.isThrownBy(() -> ServerConfig.of("c", "n1", addresses, DIRECTORY))
+			.isThrownBy(() -> TestConfig.of("c", "n1", addresses, DIRECTORY).build())
 			.withMessageContaining("'n1' and 'n2' have the same address 127.0.0.1:5001");
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "100,300", "2000,500", "4000,1000", "10000,1000", "3600000,1000" })
 	void electionTimeoutFollowsTheSessionTimeout(long session, long election) {
-		assertThat(this.config.withTimeouts(Duration.ofMillis(session), null).effectiveElectionTimeout())
-			.isEqualTo(Duration.ofMillis(election));
+		assertThat(TestConfig.from(this.config)
+			.withTimeouts(Duration.ofMillis(session), null)
+			.build()
+			.effectiveElectionTimeout()).isEqualTo(Duration.ofMillis(election));
 	}
 
 	@Test
 	void aSessionMustOutliveAnElection() {
-		assertThatExceptionOfType(ClusterConfigurationException.class)
-			.isThrownBy(() -> this.config.withTimeouts(Duration.ofSeconds(3), Duration.ofSeconds(2)))
+		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(
+				() -> TestConfig.from(this.config).withTimeouts(Duration.ofSeconds(3), Duration.ofSeconds(2)).build())
 			.withMessageContaining("at most half of the session timeout");
 	}
 
@@ -88,25 +90,26 @@ class ServerConfigTests {
 	@ValueSource(longs = { 0, -1 })
 	void timeoutsAndThresholdsMustBePositive(long value) {
 		assertThatExceptionOfType(ClusterConfigurationException.class)
-			.isThrownBy(() -> this.config.withTimeouts(Duration.ofMillis(value), null));
+			.isThrownBy(() -> TestConfig.from(this.config).withTimeouts(Duration.ofMillis(value), null).build());
+		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> TestConfig.from(this.config)
+			.withTimeouts(Duration.ofSeconds(10), Duration.ofMillis(value))
+			.build());
 		assertThatExceptionOfType(ClusterConfigurationException.class)
-			.isThrownBy(() -> this.config.withTimeouts(Duration.ofSeconds(10), Duration.ofMillis(value)));
-		assertThatExceptionOfType(ClusterConfigurationException.class)
-			.isThrownBy(() -> this.config.withSnapshotThreshold(value));
+			.isThrownBy(() -> TestConfig.from(this.config).withSnapshotThreshold(value).build());
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "a,b", "${user.home}/x" })
 	void directoriesThatRatisWouldMisreadAreRefused(String directory) {
 		assertThatExceptionOfType(ClusterConfigurationException.class)
-			.isThrownBy(() -> ServerConfig.of("c", "n1", MEMBERS, Path.of(directory)))
+			.isThrownBy(() -> TestConfig.of("c", "n1", MEMBERS, Path.of(directory)).build())
 			.withMessageContaining(directory);
 	}
 
 	@Test
 	void onlySettingsOfRatisArePassedThrough() {
 		assertThatExceptionOfType(ClusterConfigurationException.class)
-			.isThrownBy(() -> this.config.withRaftProperties(Map.of("rpc.timeout", "1s")))
+			.isThrownBy(() -> TestConfig.from(this.config).withRaftProperties(Map.of("rpc.timeout", "1s")).build())
 			.withMessageContaining("'rpc.timeout'");
 	}
 
@@ -114,18 +117,18 @@ class ServerConfigTests {
 	@ValueSource(strings = { "0.0.0.0", "192.0.2.1", "::" })
 	void anOpenPortWithoutTlsMustBeAskedFor(String host) {
 		assertThatExceptionOfType(ClusterConfigurationException.class)
-			.isThrownBy(() -> this.config.withBindHost(host, false).checkBindHost())
+			.isThrownBy(() -> TestConfig.from(this.config).withBindHost(host, false).build().checkBindHost())
 			.withMessageContaining(host)
 			.withMessageContaining("insecure=true");
-		this.config.withBindHost(host, true).checkBindHost();
+		TestConfig.from(this.config).withBindHost(host, true).build().checkBindHost();
 		TlsConfig tls = TlsConfig.of(new TestAuthority("authority").issue("n1", "127.0.0.1"));
-		this.config.withTls(tls).withBindHost(host, false).checkBindHost();
+		TestConfig.from(this.config.withTls(tls)).withBindHost(host, false).build().checkBindHost();
 	}
 
 	@Test
 	void anUnknownHostIsNamed() {
-		assertThatExceptionOfType(ClusterConfigurationException.class)
-			.isThrownBy(() -> this.config.withBindHost("no-such-host.invalid", true).checkBindHost())
+		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(
+				() -> TestConfig.from(this.config).withBindHost("no-such-host.invalid", true).build().checkBindHost())
 			.withMessageContaining("no-such-host.invalid");
 	}
 

@@ -36,7 +36,7 @@ class SplitClusterDetectorTests {
 
 	private static final List<String> THREE = List.of("a=127.0.0.1:5001", "b=127.0.0.1:5002", "c=127.0.0.1:5003");
 
-	private final ServerConfig config = ServerConfig.of("shop", "c", List.of(SELF), Path.of("data"));
+	private final ServerConfig config = TestConfig.of("shop", "c", List.of(SELF), Path.of("data")).build();
 
 	private final AtomicLong now = new AtomicLong();
 
@@ -81,7 +81,8 @@ class SplitClusterDetectorTests {
 		hear("c", null, null, THREE);
 		hear("a", null, null, List.of());
 		assertThat(this.claims.objection()).isNull();
-		SplitClusterDetector single = new SplitClusterDetector(this.config.withSingle(true), this.now::get);
+		SplitClusterDetector single = new SplitClusterDetector(TestConfig.from(this.config).withSingle(true).build(),
+				this.now::get);
 		single.heard(new DescribeRequest(1, "shop", null, "a", THREE), null);
 		assertThat(single.objection()).isNull();
 	}

@@ -45,7 +45,9 @@ class StallIntegrationTests {
 
 	private static TestCluster.Builder cluster(int size) {
 		return TestMembers.counting(size)
-			.config((config) -> config.withTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(1)));
+			.config((config) -> TestConfig.from(config)
+				.withTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(1))
+				.build());
 	}
 
 	private static List<String> others(TestCluster cluster, String id) {

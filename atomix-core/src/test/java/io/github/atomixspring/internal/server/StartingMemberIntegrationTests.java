@@ -75,8 +75,9 @@ class StartingMemberIntegrationTests {
 	}
 
 	private static RaftMember member(Path directory, String id, List<Member> members, ReplicaEngine engine) {
-		ServerConfig config = ServerConfig.of("late", id, members, directory.resolve(id))
-			.withTimeouts(Duration.ofSeconds(4), Duration.ofSeconds(1));
+		ServerConfig config = TestConfig.of("late", id, members, directory.resolve(id))
+			.withTimeouts(Duration.ofSeconds(4), Duration.ofSeconds(1))
+			.build();
 		return new RaftMember(config, List.of(engine), null);
 	}
 

@@ -55,7 +55,7 @@ class StrayPeersIntegrationTests {
 	void whoIsNoMemberOfTheFirstPartitionIsRemovedFromTheOthersByWhoeverLeadsThem() throws Exception {
 		try (TestCluster cluster = TestCluster.builder(3)
 			.factory(TestMembers::withEngine)
-			.config((config) -> config.withPartitions(PARTITIONS))
+			.config((config) -> TestConfig.from(config).withPartitions(PARTITIONS).build())
 			.build()
 			.start()) {
 			List<String> leaders = awaitSpread(cluster);

@@ -76,7 +76,7 @@ class SupervisionIntegrationTests {
 		Map<String, String> smallSegments = Map.of("raft.server.log.segment.size.max", "64KB",
 				"raft.server.log.preallocated.size", "16KB");
 		try (TestCluster cluster = TestMembers.counting(3)
-			.config((config) -> config.withRaftProperties(smallSegments))
+			.config((config) -> TestConfig.from(config).withRaftProperties(smallSegments).build())
 			.build()
 			.start()) {
 			String leader = cluster.awaitLeader();

@@ -156,7 +156,7 @@ class TlsIntegrationTests {
 			if (protection != null) {
 				this.configs.put(config.self().id(), protection);
 			}
-			return config.withTls(protection);
+			return TestConfig.from(config).withTls(protection).build();
 		}).build();
 		this.opened.add(0, cluster);
 		return cluster;

@@ -21,7 +21,7 @@ import java.util.List;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.peer.Admission;
-import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.InsufficientStorageException;
 import org.junit.jupiter.api.Test;
@@ -38,8 +38,9 @@ class HeadroomTests {
 	private long used;
 
 	private final Headroom headroom = new Headroom(
-			ServerConfig.of("c", "n1", List.of(new Member("n1", "127.0.0.1", 5001)), Path.of("data"))
-				.withMinFreeSpace(100),
+			TestConfig.of("c", "n1", List.of(new Member("n1", "127.0.0.1", 5001)), Path.of("data"))
+				.withMinFreeSpace(100)
+				.build(),
 			(directory) -> this.free, new HeapProbe() {
 
 				@Override

@@ -24,6 +24,7 @@ import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,8 +44,9 @@ class MemoryGuardTests {
 	private final MemoryGuard guard = guard(80);
 
 	private MemoryGuard guard(int percent) {
-		ServerConfig config = ServerConfig.of("c", "n1", List.of(new Member("n1", "127.0.0.1", 5001)), Path.of("data"))
-			.withMaxHeapUse(percent);
+		ServerConfig config = TestConfig.of("c", "n1", List.of(new Member("n1", "127.0.0.1", 5001)), Path.of("data"))
+			.withMaxHeapUse(percent)
+			.build();
 		return new MemoryGuard(config, this.heap, () -> this.now);
 	}
 

@@ -24,6 +24,7 @@ import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.server.TestConfig;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,8 +44,9 @@ class StorageGuardTests {
 	private final StorageGuard guard = guard(100);
 
 	private StorageGuard guard(long required) {
-		ServerConfig config = ServerConfig.of("c", "n1", List.of(new Member("n1", "127.0.0.1", 5001)), Path.of("data"))
-			.withMinFreeSpace(required);
+		ServerConfig config = TestConfig.of("c", "n1", List.of(new Member("n1", "127.0.0.1", 5001)), Path.of("data"))
+			.withMinFreeSpace(required)
+			.build();
 		return new StorageGuard(config, (directory) -> {
 			assertThat(directory).isEqualTo(DIRECTORY);
 			if (this.broken) {
