@@ -48,7 +48,7 @@ final class ClusterMaintenance {
 
 	private final LeaderBalancer balancer;
 
-	private final StrayPeers strays;
+	private final StrayPeerRemover strays;
 
 	private final PeerReconnector reconnector;
 
@@ -65,7 +65,7 @@ final class ClusterMaintenance {
 		this.health = health;
 		this.digests = new DigestChecks(context);
 		this.balancer = new LeaderBalancer(context);
-		this.strays = new StrayPeers(context, changer);
+		this.strays = new StrayPeerRemover(context, changer);
 		this.reconnector = new PeerReconnector(context.config().self().id(), context.client(), context.scheduler());
 		this.timer = context.interval(TimeUnit.SECONDS.toNanos(1));
 		this.watermarkTimer = context.interval(TimeUnit.SECONDS.toNanos(10));

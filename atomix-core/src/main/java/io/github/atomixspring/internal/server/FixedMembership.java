@@ -80,7 +80,7 @@ final class FixedMembership implements Membership {
 
 	private final ConfigurationChanger changer;
 
-	private final MemberChanges changes;
+	private final MemberChangeCoordinator changes;
 
 	FixedMembership(MemberContext context, FeatureLevelUpgrader levels, PeerMonitor peers) {
 		this.context = context;
@@ -92,7 +92,7 @@ final class FixedMembership implements Membership {
 		MemberAdmission admission = new MemberAdmission(context, levels);
 		this.joins = new JoinHandler(context, levels, admission, this.rejoin);
 		this.changer = new ConfigurationChanger(context, levels, admission);
-		this.changes = new MemberChanges(context, this.changer);
+		this.changes = new MemberChangeCoordinator(context, this.changer);
 		WaitReporter reporter = new WaitReporter(context);
 		this.finder = new ClusterFinder(context, peers, this.splitDetector, reporter);
 		this.joiner = new ClusterJoiner(context, reporter);
@@ -117,7 +117,7 @@ final class FixedMembership implements Membership {
 		if (storage.metadata().phase() == NodeMetadata.Phase.FORMED && !this.rejoin.isDue()) {
 			Collection<NodeDescription> answers = this.peers.askAll(this.context.view().request(), START_TIMEOUT);
 			this.removalCheck.check(answers);
-			new OldCopyCheck(storage, this.context.memberList(), this.context.client()).check(answers);
+			new StaleDirectoryCheck(storage, this.context.memberList(), this.context.client()).check(answers);
 		}
 		if (this.rejoin.isDue()) {
 			storage.newIncarnation(this.rejoin.role());

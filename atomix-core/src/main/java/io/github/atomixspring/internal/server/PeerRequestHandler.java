@@ -67,14 +67,14 @@ final class PeerRequestHandler implements NodeService.Handler {
 
 	private final FeatureLevelUpgrader levels;
 
-	private final BackupCalls backups;
+	private final PartitionLeaderClient backups;
 
 	private final MembershipRequests membership;
 
 	private final LogThrottle warnings;
 
 	PeerRequestHandler(MemberContext context, MembershipRequests membership, FeatureLevelUpgrader levels,
-			BackupCalls backups) {
+			PartitionLeaderClient backups) {
 		this.config = context.config();
 		this.storage = context.storage();
 		this.view = context.view();

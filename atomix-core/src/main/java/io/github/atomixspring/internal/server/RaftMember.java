@@ -44,7 +44,7 @@ import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.HeapProbe;
-import io.github.atomixspring.internal.storage.LongLivedHeap;
+import io.github.atomixspring.internal.storage.OldGenerationProbe;
 import io.github.atomixspring.internal.storage.SpaceProbe;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.metrics.ReplicaStatistics;
@@ -89,7 +89,7 @@ public final class RaftMember implements AutoCloseable {
 	}
 
 	RaftMember(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter) {
-		this(config, engines, filter, SpaceProbe.FILE_STORE, new LongLivedHeap());
+		this(config, engines, filter, SpaceProbe.FILE_STORE, new OldGenerationProbe());
 	}
 
 	/**

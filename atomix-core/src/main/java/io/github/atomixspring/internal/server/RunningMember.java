@@ -78,7 +78,7 @@ final class RunningMember {
 		ElasticConfig elastic = config.elastic();
 		this.membership = (elastic != null) ? new ElasticMembership(this.context, elastic, this.levels)
 				: new FixedMembership(this.context, this.levels, peers);
-		BackupCalls backupCalls = new BackupCalls(this.context, this.levels);
+		PartitionLeaderClient backupCalls = new PartitionLeaderClient(this.context, this.levels);
 		this.backups = new Backups(config, engines, backupCalls);
 		RaftNodeFactory servers = new RaftNodeFactory(config, engines, storage, headroom, client,
 				new PeerRequestHandler(this.context, this.membership, this.levels, backupCalls), filter, metrics);

@@ -53,7 +53,7 @@ public final class Supervisor<S extends Consensus> {
 
 	private final EventLoop loop;
 
-	private final ServerClosing closing;
+	private final ServerCloser closer;
 
 	private final BackOff backOff;
 
@@ -72,7 +72,7 @@ public final class Supervisor<S extends Consensus> {
 		this.config = config;
 		this.member = member;
 		this.loop = config.scheduler().newEventLoop("atomix-" + config.self().id() + "-supervisor");
-		this.closing = new ServerClosing(config.self().id(), config.scheduler());
+		this.closer = new ServerCloser(config.self().id(), config.scheduler());
 		this.backOff = new BackOff(config.scheduler()::nanoTime);
 	}
 
@@ -180,11 +180,11 @@ public final class Supervisor<S extends Consensus> {
 					current.reason(), current.cause());
 			closeServer();
 		}
-		String stuck = this.closing.problem(CLOSE_TIMEOUT);
+		String stuck = this.closer.problem(CLOSE_TIMEOUT);
 		if (stuck != null && current != null) {
 			this.member.report(NodeState.FAILED, current.reason() + ". " + stuck);
 		}
-		if (!this.closing.isDone() || !this.backOff.isOver()) {
+		if (!this.closer.isDone() || !this.backOff.isOver()) {
 			return;
 		}
 		this.failure.set(null);
@@ -234,7 +234,7 @@ public final class Supervisor<S extends Consensus> {
 		if (current != null) {
 			this.member.detach();
 			this.server = null;
-			this.closing.close(current::close);
+			this.closer.close(current::close);
 		}
 	}
 
@@ -243,14 +243,14 @@ public final class Supervisor<S extends Consensus> {
 	 * @param deadline the monotonic time until which to wait
 	 */
 	void awaitClosed(long deadline) {
-		this.closing.await(deadline);
+		this.closer.await(deadline);
 	}
 
 	/**
 	 * Runs a task once the last server is closed.
 	 */
 	public void whenClosed(Runnable task) {
-		this.closing.whenDone(task);
+		this.closer.whenDone(task);
 	}
 
 	/**

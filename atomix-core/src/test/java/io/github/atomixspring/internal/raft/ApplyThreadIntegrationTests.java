@@ -46,7 +46,8 @@ class ApplyThreadIntegrationTests {
 
 	private final TestCluster cluster = TestCluster.builder(3)
 		.factory(EngineSeams.withReload((id) -> this.loaded.join()))
-		.config((config) -> TestConfig.from(config.withSnapshotThreshold(10))
+		.config((config) -> TestConfig.from(config)
+			.withSnapshotThreshold(10)
 			.withRaftProperties(Map.of("raft.server.log.purge.gap", "1", "raft.server.log.purge.preservation.log.num",
 					"0", "raft.server.log.segment.size.max", "64KB"))
 			.build())

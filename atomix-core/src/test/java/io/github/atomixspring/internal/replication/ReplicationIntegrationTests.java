@@ -74,7 +74,8 @@ class ReplicationIntegrationTests {
 
 	private ServerConfig behindRelay(ServerConfig config) {
 		int port = this.ports.computeIfAbsent(config.self().id(), (id) -> FreePorts.find(1).get(0));
-		return TestConfig.from(config.withSnapshotThreshold(10))
+		return TestConfig.from(config)
+			.withSnapshotThreshold(10)
 			.withRaftProperties(Map.of("raft.grpc.server.port", Integer.toString(port), "raft.server.log.purge.gap",
 					"1", "raft.server.log.purge.preservation.log.num", "0", "raft.server.log.segment.size.max", "64KB",
 					"raft.server.log.appender.snapshot.chunk.size.max", "16KB"))

@@ -278,9 +278,9 @@ class FeatureLevelUpgraderIntegrationTests {
 	private void start(String id, int known) {
 		List<Member> listed = (id.equals("n4")) ? this.members : this.members.subList(0, 3);
 		ServerConfig config = TestConfig.of("aging", id, listed, this.directory.resolve(id))
-			.build()
-			// No pause of a busy machine makes a leader fall.
-			.withTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(5));
+			// The long timeout keeps a busy machine from deposing the leader.
+			.withTimeouts(Duration.ofSeconds(10), Duration.ofSeconds(5))
+			.build();
 		RaftMember member = new RaftMember(config, List.of(TestEngines.create("aging", id, known)), null);
 		this.nodes.put(id, member);
 		TestMembers.start(member);

@@ -106,7 +106,7 @@ class LoneMemberIntegrationTests {
 		return new RaftMember(config, List.of(new CountingEngine()), null);
 	}
 
-	private static ServerConfig exclusively(TestCluster cluster, String id) {
+	private static ServerConfig alone(TestCluster cluster, String id) {
 		ServerConfig config = cluster.config(id);
 		Member self = config.self();
 		return TestConfig.of(config.cluster(), id, List.of(self), config.directory()).build();

@@ -34,7 +34,7 @@ import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.Headroom;
-import io.github.atomixspring.internal.storage.LongLivedHeap;
+import io.github.atomixspring.internal.storage.OldGenerationProbe;
 import io.github.atomixspring.internal.storage.SpaceProbe;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.junit.jupiter.api.AfterEach;
@@ -75,7 +75,7 @@ class PeerMonitorTests {
 		this.client = new NodeClient("a", null, Scheduler.system("a"));
 		MemberList memberList = new MemberList(config, this.storage);
 		MemberView view = new MemberView(config, List.of(), this.storage, memberList, this.client,
-				new Headroom(config, SpaceProbe.FILE_STORE, new LongLivedHeap()));
+				new Headroom(config, SpaceProbe.FILE_STORE, new OldGenerationProbe()));
 		this.monitor = new PeerMonitor(memberList, view, (member, request, timeout) -> answer(member),
 				config.scheduler());
 	}

@@ -122,7 +122,7 @@ class ServerConfigTests {
 			.withMessageContaining("insecure=true");
 		TestConfig.from(this.config).withBindHost(host, true).build().checkBindHost();
 		TlsConfig tls = TlsConfig.of(new TestAuthority("authority").issue("n1", "127.0.0.1"));
-		TestConfig.from(this.config.withTls(tls)).withBindHost(host, false).build().checkBindHost();
+		TestConfig.from(this.config).withTls(tls).withBindHost(host, false).build().checkBindHost();
 	}
 
 	@Test

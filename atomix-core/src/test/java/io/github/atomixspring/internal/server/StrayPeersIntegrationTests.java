@@ -44,7 +44,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests of {@link StrayPeers}, in clusters where a change of members ended half way.
+ * Tests of {@link StrayPeerRemover}, in clusters where a change of members ended half
+ * way.
  */
 @Tag("slow")
 class StrayPeersIntegrationTests {

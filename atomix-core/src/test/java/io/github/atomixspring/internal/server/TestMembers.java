@@ -29,7 +29,7 @@ import io.github.atomixspring.internal.raft.ReplicaEngine;
 import io.github.atomixspring.internal.raft.TestEngines;
 import io.github.atomixspring.internal.storage.HeapProbe;
 import io.github.atomixspring.internal.storage.HeapUse;
-import io.github.atomixspring.internal.storage.LongLivedHeap;
+import io.github.atomixspring.internal.storage.OldGenerationProbe;
 import io.github.atomixspring.internal.storage.SpaceProbe;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.server.RaftServer;
@@ -77,7 +77,7 @@ public final class TestMembers {
 	 */
 	public static TestCluster.Factory withSpace(ToLongFunction<String> free) {
 		return (config, filter) -> create(config, filter, (directory) -> free.applyAsLong(config.self().id()),
-				new LongLivedHeap());
+				new OldGenerationProbe());
 	}
 
 	/**

@@ -211,7 +211,7 @@ class MemoryGuardTests {
 
 	@Test
 	void theHeapOfThisJvmIsMeasured() {
-		LongLivedHeap real = new LongLivedHeap();
+		OldGenerationProbe real = new OldGenerationProbe();
 		byte[][] kept = new byte[64][];
 		for (int i = 0; i < kept.length; i++) {
 			kept[i] = new byte[1 << 20];

@@ -31,9 +31,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Closes the Raft servers of a member in the background, since that can take long.
  */
-final class ServerClosing {
+final class ServerCloser {
 
-	private static final Logger logger = LoggerFactory.getLogger(ServerClosing.class);
+	private static final Logger logger = LoggerFactory.getLogger(ServerCloser.class);
 
 	private static final String STUCK = "The Raft server does not finish closing, so the member cannot come back:"
 			+ " check its disk, and restart its process while the others serve";
@@ -48,7 +48,7 @@ final class ServerClosing {
 
 	private boolean logged;
 
-	ServerClosing(String node, Scheduler scheduler) {
+	ServerCloser(String node, Scheduler scheduler) {
 		this.scheduler = scheduler;
 		this.node = node;
 	}

@@ -43,9 +43,9 @@ import org.slf4j.LoggerFactory;
  * first partition. An interrupted change of members leaves such peers behind. Used by one
  * thread.
  */
-final class StrayPeers {
+final class StrayPeerRemover {
 
-	private static final Logger logger = LoggerFactory.getLogger(StrayPeers.class);
+	private static final Logger logger = LoggerFactory.getLogger(StrayPeerRemover.class);
 
 	private static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(1);
 
@@ -65,7 +65,7 @@ final class StrayPeers {
 
 	private @Nullable CompletableFuture<Void> running;
 
-	StrayPeers(MemberContext context, ConfigurationChanger changer) {
+	StrayPeerRemover(MemberContext context, ConfigurationChanger changer) {
 		this.config = context.config();
 		this.storage = context.storage();
 		this.client = context.client();

@@ -42,7 +42,7 @@ import io.github.atomixspring.internal.storage.StorageDirectory;
  * earlier releases do not report them. Restoring the directories of all members at once
  * is therefore not refused.
  */
-final class OldCopyCheck {
+final class StaleDirectoryCheck {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
@@ -52,7 +52,7 @@ final class OldCopyCheck {
 
 	private final NodeClient client;
 
-	OldCopyCheck(StorageDirectory storage, MemberList memberList, NodeClient client) {
+	StaleDirectoryCheck(StorageDirectory storage, MemberList memberList, NodeClient client) {
 		this.storage = storage;
 		this.memberList = memberList;
 		this.client = client;

@@ -49,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * leaders of the others may change meanwhile, so requests to them are retried for a
  * while.
  */
-final class BackupCalls implements PartitionLeaders {
+final class PartitionLeaderClient implements PartitionLeaders {
 
 	private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
 
@@ -69,7 +69,7 @@ final class BackupCalls implements PartitionLeaders {
 
 	private final FeatureLevelUpgrader levels;
 
-	BackupCalls(MemberContext context, FeatureLevelUpgrader levels) {
+	PartitionLeaderClient(MemberContext context, FeatureLevelUpgrader levels) {
 		this.config = context.config();
 		this.engines = context.engines();
 		this.storage = context.storage();

@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ServerClosing}.
+ * Tests for {@link ServerCloser}.
  */
-class ServerClosingTests {
+class ServerCloserTests {
 
 	@Test
 	void serverThatDoesNotCloseIsAProblemWhileItLastsAndIsLoggedOnce() {
-		ServerClosing closing = new ServerClosing("stuck", Scheduler.system("stuck"));
+		ServerCloser closing = new ServerCloser("stuck", Scheduler.system("stuck"));
 		CompletableFuture<Void> closed = new CompletableFuture<>();
 		try (LogWatch log = new LogWatch()) {
 			closing.close(closed::join);

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * generations. These are the only pools that support a usage threshold. The use of the
  * young generation says nothing about the size of the state.
  */
-public final class LongLivedHeap implements HeapProbe {
+public final class OldGenerationProbe implements HeapProbe {
 
 	private final List<MemoryPoolMXBean> pools = ManagementFactory.getMemoryPoolMXBeans()
 		.stream()

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Carries an operator's change of the members to the leaders of all partitions, and
  * retries until a timeout. It works on any member. Thread-safe.
  */
-final class MemberChanges {
+final class MemberChangeCoordinator {
 
 	private static final long PAUSE_MILLIS = 200;
 
@@ -59,7 +59,7 @@ final class MemberChanges {
 
 	private final Scheduler scheduler;
 
-	MemberChanges(MemberContext context, ConfigurationChanger changer) {
+	MemberChangeCoordinator(MemberContext context, ConfigurationChanger changer) {
 		this.config = context.config();
 		this.storage = context.storage();
 		this.client = context.client();
@@ -158,7 +158,7 @@ final class MemberChanges {
 		}
 
 		private long remaining() {
-			return this.deadline - MemberChanges.this.scheduler.nanoTime();
+			return this.deadline - MemberChangeCoordinator.this.scheduler.nanoTime();
 		}
 
 		private @Nullable Void failed(Throwable failure) {
@@ -180,20 +180,20 @@ final class MemberChanges {
 
 		private void retry(String reason) {
 			if (remaining() > TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS)) {
-				MemberChanges.this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS))
+				MemberChangeCoordinator.this.scheduler.delay(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS))
 					.thenRunAsync(this::next)
 					.exceptionally(this::failed);
 			}
 			else if (this.begun) {
 				this.outcome.completeExceptionally(new UnknownOutcomeException("change of members",
-						"The members of cluster '" + MemberChanges.this.config.cluster()
+						"The members of cluster '" + MemberChangeCoordinator.this.config.cluster()
 								+ "' may have changed, or may still: look at them before you ask again. Last: "
 								+ reason,
 						null));
 			}
 			else {
 				this.outcome.completeExceptionally(new UnavailableException("The members of cluster '"
-						+ MemberChanges.this.config.cluster() + "' were not changed: " + reason, null));
+						+ MemberChangeCoordinator.this.config.cluster() + "' were not changed: " + reason, null));
 			}
 		}
 
