@@ -101,11 +101,12 @@ final class SharedClusterWarnings implements SmartInitializingSingleton {
 
 	private void warnOfOtherMembers(Development current) {
 		Optional<List<Member>> voters = this.node.registryStatus().map(RegistryStatus::voters);
-		warn(current, "on other hosts", voters.orElse(this.fixedMembers), (member) -> !isThisHost(member.host()));
+		warn(current, "joins a cluster on other hosts", voters.orElse(this.fixedMembers),
+				(member) -> !isThisHost(member.host()));
 		// Fixed members on this host, and a second instance under DevTools, are there on
 		// purpose.
 		if (current == Development.TEST && voters.isPresent()) {
-			warn(current, "of other instances", voters.get(),
+			warn(current, "joins a cluster of other instances", voters.get(),
 					(member) -> !member.id().equals(this.node.session().node()));
 		}
 	}
@@ -113,8 +114,7 @@ final class SharedClusterWarnings implements SmartInitializingSingleton {
 	private void warn(Development current, String description, List<Member> members, Predicate<Member> foreign) {
 		List<Member> others = members.stream().filter(foreign).toList();
 		if (!others.isEmpty() && this.warned.compareAndSet(false, true)) {
-			logger.warn("This instance runs " + current.description + " and joins a cluster " + description + ": "
-					+ others
+			logger.warn("This instance runs " + current.description + " and " + description + ": " + others
 					+ ". It shares their locks and data, can run their jobs and change their schedules, and can stall "
 					+ "them at a breakpoint. " + current.remedy);
 		}
