@@ -22,6 +22,7 @@ import java.util.List;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyFormCodec;
 import io.github.atomixspring.internal.keyform.UnsetFields;
+import io.github.atomixspring.internal.runtime.HibernateProxies;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,7 +122,7 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 
 	private Object unwrap(T value) {
 		try {
-			return Proxies.unwrap(value);
+			return HibernateProxies.unwrap(value);
 		}
 		catch (RuntimeException ex) {
 			throw refusal(value, new Loss("it is a proxy of Hibernate whose entity cannot be loaded",

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.atomixspring.internal.runtime.HibernateProxies;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamConstraintsException;
@@ -67,7 +68,7 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 			}
 		}
 		String place = at(path(steps));
-		if (Proxies.isNotLoaded(ex.getCause())) {
+		if (HibernateProxies.isNotLoaded(ex.getCause())) {
 			return new Loss(place + " is a lazy association that was not loaded before its session was closed",
 					"Load it first (with a fetch join, an entity graph or Hibernate.initialize), or store a record"
 							+ " with the data that you need",

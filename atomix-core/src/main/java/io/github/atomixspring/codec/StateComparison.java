@@ -36,6 +36,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.codec.Difference.Kind;
 import io.github.atomixspring.codec.Difference.Verdict;
+import io.github.atomixspring.internal.runtime.HibernateProxies;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -82,7 +83,7 @@ final class StateComparison {
 	}
 
 	private void compare(@Nullable Object written, @Nullable Object after, Place place) {
-		Object before = (written != null && written != after) ? Proxies.unwrapIfLoaded(written) : written;
+		Object before = (written != null && written != after) ? HibernateProxies.unwrapIfLoaded(written) : written;
 		if (before == after) {
 			return;
 		}
@@ -170,7 +171,7 @@ final class StateComparison {
 
 	private void compareIgnored(Field field, @Nullable Object before, @Nullable Object after, Place place) {
 		boolean storable = IgnoredFields.isStorable(field);
-		boolean same = (before == null || after == null || Proxies.isUnloaded(before)) ? before == after
+		boolean same = (before == null || after == null || HibernateProxies.isUnloaded(before)) ? before == after
 				: (storable ? isSame(before, after) : isRecreated(before, after));
 		if (!same) {
 			this.found.add(new Difference(place::path, storable ? Kind.IGNORED : Kind.NOT_STORABLE, Verdict.TOLERATED));
@@ -189,7 +190,7 @@ final class StateComparison {
 	 * itself.
 	 */
 	private boolean isRecreated(Object before, Object after) {
-		Object loaded = Proxies.unwrapIfLoaded(before);
+		Object loaded = HibernateProxies.unwrapIfLoaded(before);
 		if (this.visited.get(loaded) == after) {
 			return true;
 		}
@@ -204,7 +205,7 @@ final class StateComparison {
 	}
 
 	private void compareLeftOut(Field field, @Nullable Object before, @Nullable Object after, Place place) {
-		if (before == after || this.leftOut.contains(field) || (before != null && Proxies.mayLoad(before))) {
+		if (before == after || this.leftOut.contains(field) || (before != null && HibernateProxies.mayLoad(before))) {
 			return;
 		}
 		if (before == null || after == null || Boolean.FALSE.equals(isEqual(before, after))) {
@@ -294,7 +295,7 @@ final class StateComparison {
 
 	private String content(Map.Entry<?, ?> entry) {
 		Object key = entry.getKey();
-		String kind = (key != null) ? KindTyping.kind(Proxies.unwrapIfLoaded(key)) : "";
+		String kind = (key != null) ? KindTyping.kind(HibernateProxies.unwrapIfLoaded(key)) : "";
 		List<@Nullable Object> parts = Arrays.asList(key, entry.getValue());
 		try {
 			return kind + this.mappers.get(StateModule.Scope.EXACT).writeValueAsString(parts);

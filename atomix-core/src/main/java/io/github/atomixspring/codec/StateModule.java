@@ -54,7 +54,7 @@ final class StateModule extends JacksonModule {
 
 	@Override
 	public void setupModule(SetupContext context) {
-		context.addSerializers(new Proxies());
+		context.addSerializers(new ProxySerializers());
 		if (this.scope.isExtended()) {
 			// A set keeps the order in which it was written, as a map does.
 			context

@@ -17,11 +17,11 @@
 package io.github.atomixspring.registry;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.regex.Pattern;
+
+import io.github.atomixspring.internal.runtime.Sha256;
 
 /**
  * The name under which a registry keeps a cluster. It has only small ASCII letters,
@@ -53,13 +53,8 @@ final class EntryName {
 	}
 
 	private static String digest(String cluster) {
-		try {
-			byte[] digest = MessageDigest.getInstance("SHA-256").digest(cluster.getBytes(StandardCharsets.UTF_8));
-			return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("This Java has no SHA-256", ex);
-		}
+		byte[] digest = Sha256.of(cluster.getBytes(StandardCharsets.UTF_8));
+		return HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
 	}
 
 }

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.statemachine;
 
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,6 +23,7 @@ import java.util.TreeMap;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
+import io.github.atomixspring.internal.runtime.Sha256;
 
 /**
  * Lets the outboxes that are read from a snapshot share their events again. An event for
@@ -50,12 +49,7 @@ final class SharedEvents {
 	}
 
 	private static Bytes digest(Event event) {
-		try {
-			return new Bytes(MessageDigest.getInstance("SHA-256").digest(WIRE.encode(event)));
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every Java platform has SHA-256", ex);
-		}
+		return new Bytes(Sha256.of(WIRE.encode(event)));
 	}
 
 }

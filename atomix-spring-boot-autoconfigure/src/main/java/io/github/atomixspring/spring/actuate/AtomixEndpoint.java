@@ -31,6 +31,9 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.SessionInfo;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.Session;
@@ -65,6 +68,8 @@ public class AtomixEndpoint {
 
 	private final @Nullable Supplier<ClusterReport> report;
 
+	private final Scheduler scheduler;
+
 	private final Duration timeout;
 
 	private final AtomixOperations operations;
@@ -82,6 +87,7 @@ public class AtomixEndpoint {
 		this.atomix = atomix;
 		this.status = status;
 		this.report = report;
+		this.scheduler = Schedulers.of(atomix);
 		this.timeout = timeout;
 		this.operations = new AtomixOperations(atomix, new BackupDirectory(backups), OPERATION_TIMEOUT);
 	}
@@ -107,6 +113,7 @@ public class AtomixEndpoint {
 				.ifPresent((file) -> problems.add("The cluster may have lost data that is only in the backup " + file
 						+ " of this node. Restore it if data is missing, and then move the file away"));
 		}
+		problems.addAll(NodeProblem.describeAll(this.atomix));
 		CompletableFuture<ClusterReport> report = (this.report != null) ? ask(this.report) : null;
 		CompletableFuture<List<SessionInfo>> sessions = null;
 		CompletableFuture<List<PrimitiveInfo>> primitives = null;
@@ -118,7 +125,7 @@ public class AtomixEndpoint {
 			problems.add("The session of the node is " + session.state()
 					+ ": the sessions and primitives of the cluster are not known");
 		}
-		long deadline = System.nanoTime() + this.timeout.toNanos();
+		long deadline = this.scheduler.nanoTime() + this.timeout.toNanos();
 		ClusterReport members = await(report, "members", deadline, problems);
 		if (members != null && members.hasDiverged()) {
 			problems.add("Members have different states at the same log index");
@@ -168,7 +175,7 @@ public class AtomixEndpoint {
 			return null;
 		}
 		try {
-			return answer.get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
+			return answer.get(Math.max(0, deadline - this.scheduler.nanoTime()), TimeUnit.NANOSECONDS);
 		}
 		catch (TimeoutException ex) {
 			problems.add("No answer about the " + what + " within " + this.timeout.toMillis() + " ms");

@@ -39,6 +39,8 @@ import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.election.AsyncDistributedLeaderElection;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.lock.AsyncDistributedLock;
 import io.github.atomixspring.lock.LockHolder;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -227,12 +229,13 @@ class AtomixOperations {
 		if (!(this.atomix instanceof AtomixReplica replica)) {
 			return noMember(AtomixOperation.VERIFY_DIGESTS);
 		}
-		long deadline = System.nanoTime() + timeoutOf(AtomixOperation.VERIFY_DIGESTS).toNanos();
+		Scheduler scheduler = Schedulers.of(replica);
+		long deadline = scheduler.nanoTime() + timeoutOf(AtomixOperation.VERIFY_DIGESTS).toNanos();
 		long index = await(replica.verifyDigests());
 		ClusterReport report = await(CompletableFuture.supplyAsync(replica::clusterReport, AtomixOperations::run));
-		while (!missing(report, index).isEmpty() && deadline - System.nanoTime() > 0) {
-			report = await(CompletableFuture.supplyAsync(replica::clusterReport,
-					CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, AtomixOperations::run)));
+		while (!missing(report, index).isEmpty() && deadline - scheduler.nanoTime() > 0) {
+			report = await(scheduler.delay(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS))
+				.thenApplyAsync((paused) -> replica.clusterReport(), AtomixOperations::run));
 		}
 		return compared(report, index);
 	}

@@ -25,14 +25,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.Versioned;
 import io.github.atomixspring.spring.limit.NameBudget;
@@ -65,6 +69,8 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 
 	private final Atomix atomix;
 
+	private final Scheduler scheduler;
+
 	private final String map;
 
 	private final NameBudget budget;
@@ -90,6 +96,7 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 		super(config);
 		Assert.hasText(map, "'map' must not be blank");
 		this.atomix = atomix;
+		this.scheduler = Schedulers.of(atomix);
 		this.map = map;
 		this.budget = budget;
 	}
@@ -115,8 +122,11 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 	@Override
 	protected <T> CompletableFuture<CommandResult<T>> executeAsync(String key, Request<T> request) {
 		CompletableFuture<CommandResult<T>> result = new CompletableFuture<>();
-		getClientSideConfig().getRequestTimeoutNanos()
-			.ifPresent((nanos) -> result.orTimeout(nanos, TimeUnit.NANOSECONDS));
+		getClientSideConfig().getRequestTimeoutNanos().ifPresent((nanos) -> {
+			Registration timeout = DelayedTasks.schedule(this.scheduler, Duration.ofNanos(nanos),
+					() -> result.completeExceptionally(new TimeoutException()));
+			result.whenComplete((answer, ex) -> timeout.close());
+		});
 		CompletableFuture<@Nullable Throwable> turn = new CompletableFuture<>();
 		CompletableFuture<@Nullable Throwable> previous = Objects.requireNonNullElse(this.turns.put(key, turn),
 				CompletableFuture.completedFuture(null));

@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
@@ -57,7 +58,9 @@ import org.springframework.util.Assert;
  * <p>
  * A cache that is {@linkplain AtomixCacheManager.Builder#maxSize full} stores no new
  * keys: loaders run for each call, {@code put} only replaces values, and
- * {@code putIfAbsent} fails with {@link LimitExceededException}.
+ * {@code putIfAbsent} fails with {@link LimitExceededException}. A value that is too
+ * large, or would not come back as it is, is not stored either, and {@code put} evicts
+ * its key.
  * <p>
  * Where the cluster cannot be reached, operations fail with {@link UnavailableException}
  * or, if a write may have happened, with {@link UnknownOutcomeException}; those that load
@@ -108,13 +111,14 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 		this.atomix = atomix;
 		this.map = atomix.map(mapName, options.mapOptions());
 		this.failFast = outageDetector == null;
-		this.outageDetector = (outageDetector != null) ? outageDetector : new OutageDetector();
+		this.outageDetector = (outageDetector != null) ? outageDetector : new OutageDetector(Schedulers.of(atomix));
 		this.timeToLive = options.timeToLive();
-		this.keys = new CacheKeys(name, options.keyCodec());
-		this.values = new CacheValues(name, options.valueCodec());
+		this.keys = new CacheKeys(atomix, name, options.keyCodec());
+		this.values = new CacheValues(atomix, name, options.valueCodec());
 		this.usage = budget.add(name, () -> this.map.async().size());
-		this.loads = new CacheLoads(new CacheClaims(atomix, name, this.map, this.values, this.usage, options),
-				this.values, this.counters, options);
+		this.loads = new CacheLoads(Schedulers.of(atomix),
+				new CacheClaims(atomix, name, this.map, this.values, this.usage, options), this.values, this.counters,
+				options);
 	}
 
 	@Override
@@ -252,40 +256,58 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	@Override
 	public void put(Object key, @Nullable Object value) {
 		byte[] encodedKey = encode(key);
-		byte[] encodedValue = this.values.encode(toStoreValue(value));
-		if (putIfRoom(encodedKey, encodedValue)) {
-			return;
-		}
-		// The old value must not stay, also if there is no room for the new one.
-		if (!this.usage.admitReplacement(encodedKey, encodedValue)) {
+		byte[] encodedValue = this.values.encodeIfStorable(toStoreValue(value));
+		// The old value must not stay, also if the new one cannot be stored.
+		if (encodedValue == null || !(putIfRoom(encodedKey, encodedValue) || replaceIfRoom(encodedKey, encodedValue))) {
 			evict(key);
-			return;
 		}
+	}
+
+	private boolean replaceIfRoom(byte[] key, byte[] value) {
 		Duration lifetime = this.timeToLive;
-		byte[] old = write((map) -> (lifetime != null) ? map.replace(encodedKey, encodedValue, lifetime)
-				: map.replace(encodedKey, encodedValue));
-		this.usage.release(encodedKey, (old != null) ? old : encodedValue);
-		if (old != null) {
-			this.counters.put();
-		}
+		return this.usage.admitReplacement(key, value) && storeUnlessRefused(key, value, () -> {
+			byte[] old = write(
+					(map) -> (lifetime != null) ? map.replace(key, value, lifetime) : map.replace(key, value));
+			this.usage.release(key, (old != null) ? old : value);
+			if (old != null) {
+				this.counters.put();
+			}
+		});
 	}
 
 	/**
 	 * Stores what was loaded after a miss, unless the cache is full.
 	 */
 	void fill(Object key, @Nullable Object value) {
-		putIfRoom(encode(key), this.values.encode(toStoreValue(value)));
+		byte[] encodedValue = this.values.encodeIfStorable(toStoreValue(value));
+		if (encodedValue != null) {
+			putIfRoom(encode(key), encodedValue);
+		}
 	}
 
 	private boolean putIfRoom(byte[] key, byte[] value) {
-		if (!this.usage.admit(key, value)) {
+		Duration lifetime = this.timeToLive;
+		return this.usage.admit(key, value) && storeUnlessRefused(key, value, () -> {
+			this.usage.release(key,
+					write((map) -> (lifetime != null) ? map.put(key, value, lifetime) : map.put(key, value)));
+			this.counters.put();
+		});
+	}
+
+	private boolean storeUnlessRefused(byte[] key, byte[] value, Runnable write) {
+		try {
+			write.run();
+			return true;
+		}
+		catch (LimitExceededException ex) {
+			this.usage.release(key, value);
+			this.values.refused(value, ex);
 			return false;
 		}
-		Duration lifetime = this.timeToLive;
-		this.usage.release(key,
-				write((map) -> (lifetime != null) ? map.put(key, value, lifetime) : map.put(key, value)));
-		this.counters.put();
-		return true;
+	}
+
+	boolean isStorableKey(Object key) {
+		return this.keys.isStorable(key);
 	}
 
 	@Override

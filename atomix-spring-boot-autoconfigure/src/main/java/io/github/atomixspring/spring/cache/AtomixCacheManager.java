@@ -27,6 +27,7 @@ import java.util.function.Function;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.internal.spring.HeapShare;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -83,7 +84,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		builder.names.forEach((name) -> this.known.putIfAbsent(name, builder.defaults));
 		this.dynamic = builder.dynamic;
 		this.outageDetector = (builder.failFast) ? null : OutageDetector.of(builder.atomix.session());
-		this.budget = new CacheBudget(builder.maxBytes);
+		this.budget = new CacheBudget(builder.atomix, builder.maxBytes);
 		this.valueTypes = builder.valueTypes;
 		setTransactionAware(builder.transactionAware);
 	}
@@ -163,7 +164,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		private Builder(Atomix atomix) {
 			Assert.notNull(atomix, "'atomix' must not be null");
 			this.atomix = atomix;
-			this.maxBytes = CacheBudget.defaultMaxBytes(atomix);
+			this.maxBytes = HeapShare.bytes(atomix);
 		}
 
 		/**

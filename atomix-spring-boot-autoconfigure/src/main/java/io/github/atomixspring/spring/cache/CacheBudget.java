@@ -22,7 +22,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.AtomixReplica;
 
 /**
  * The heap that the caches of one manager may take on each member. Callers from outside
@@ -30,23 +29,15 @@ import io.github.atomixspring.AtomixReplica;
  */
 final class CacheBudget {
 
-	/**
-	 * What a client assumes, as it does not know the heap of the members.
-	 */
-	private static final long ASSUMED_HEAP = 128L * 1024 * 1024;
-
-	private static final int SHARES_OF_HEAP = 10;
+	private final Atomix atomix;
 
 	private final long maxBytes;
 
 	private final List<CacheUsage> caches = new CopyOnWriteArrayList<>();
 
-	CacheBudget(long maxBytes) {
+	CacheBudget(Atomix atomix, long maxBytes) {
+		this.atomix = atomix;
 		this.maxBytes = maxBytes;
-	}
-
-	static long defaultMaxBytes(Atomix atomix) {
-		return ((atomix instanceof AtomixReplica) ? Runtime.getRuntime().maxMemory() : ASSUMED_HEAP) / SHARES_OF_HEAP;
 	}
 
 	/**
@@ -55,7 +46,7 @@ final class CacheBudget {
 	 * @param counter asks the cluster for the number of its entries
 	 */
 	CacheUsage add(String name, Supplier<CompletableFuture<Integer>> counter) {
-		CacheUsage usage = new CacheUsage(name, this, counter);
+		CacheUsage usage = new CacheUsage(this.atomix, name, this, counter);
 		this.caches.add(usage);
 		return usage;
 	}

@@ -17,18 +17,18 @@
 package io.github.atomixspring.spring.cache;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Sha256;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.apache.commons.logging.Log;
@@ -128,13 +128,8 @@ final class CacheClaims {
 	 * Finds a name for a key that is short enough for a primitive.
 	 */
 	private static String digest(byte[] key) {
-		try {
-			byte[] digest = MessageDigest.getInstance("SHA-256").digest(key);
-			return new String(Base64.getUrlEncoder().withoutPadding().encode(digest), StandardCharsets.US_ASCII);
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Each Java platform has SHA-256", ex);
-		}
+		byte[] digest = Sha256.of(key);
+		return new String(Base64.getUrlEncoder().withoutPadding().encode(digest), StandardCharsets.US_ASCII);
 	}
 
 	/**
@@ -181,6 +176,11 @@ final class CacheClaims {
 					? map.replace(this.key, this.mark, value, timeToLive) : map.replace(this.key, this.mark, value);
 			return stored.exceptionally((ex) -> {
 				Throwable cause = AtomixException.unwrap(ex);
+				if (cause instanceof LimitExceededException refusal) {
+					CacheClaims.this.usage.release(this.key, value);
+					CacheClaims.this.values.refused(value, refusal);
+					return false;
+				}
 				if (!(cause instanceof UnavailableException || cause instanceof UnknownOutcomeException)) {
 					throw new CompletionException(cause);
 				}

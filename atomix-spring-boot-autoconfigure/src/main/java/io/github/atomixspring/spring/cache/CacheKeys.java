@@ -16,15 +16,27 @@
 
 package io.github.atomixspring.spring.cache;
 
+import java.time.Duration;
+
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.spring.NodeProblem;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the keys of one cache into bytes.
  */
 final class CacheKeys {
+
+	private static final Log logger = LogFactory.getLog(CacheKeys.class);
+
+	private static final Duration PROBLEM_LIFETIME = Duration.ofMinutes(10);
+
+	private final NodeProblem uncached;
 
 	private final String cache;
 
@@ -38,7 +50,8 @@ final class CacheKeys {
 	 * @param codec the codec of a declared type, or null
 	 */
 	@SuppressWarnings("unchecked")
-	CacheKeys(String cache, @Nullable Codec<?> codec) {
+	CacheKeys(Atomix atomix, String cache, @Nullable Codec<?> codec) {
+		this.uncached = new NodeProblem(atomix, logger, PROBLEM_LIFETIME);
 		this.cache = cache;
 		this.declared = (codec != null);
 		this.codec = (codec != null) ? Codecs.forKeys((Codec<Object>) codec) : new StableKeyCodec();
@@ -51,6 +64,20 @@ final class CacheKeys {
 		catch (RuntimeException ex) {
 			throw new CodecException("Cache '" + this.cache + "' cannot have the key of the type "
 					+ key.getClass().getName() + ": " + reason(ex), ex);
+		}
+	}
+
+	/**
+	 * Returns whether a key can be encoded, and reports it otherwise.
+	 */
+	boolean isStorable(Object key) {
+		try {
+			encode(key);
+			return true;
+		}
+		catch (CodecException ex) {
+			this.uncached.report(ex.getMessage() + ". Methods with @Cacheable run for each call with such a key");
+			return false;
 		}
 	}
 

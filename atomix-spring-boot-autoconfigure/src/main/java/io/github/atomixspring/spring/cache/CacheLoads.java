@@ -22,11 +22,12 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.cache.CacheClaims.Claim;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  * it.
  */
 final class CacheLoads {
+
+	private final Scheduler scheduler;
 
 	private final CacheClaims claims;
 
@@ -47,7 +50,9 @@ final class CacheLoads {
 
 	private final Map<ByteBuffer, Load> running = new ConcurrentHashMap<>();
 
-	CacheLoads(CacheClaims claims, CacheValues values, CacheCounters counters, AtomixCacheOptions options) {
+	CacheLoads(Scheduler scheduler, CacheClaims claims, CacheValues values, CacheCounters counters,
+			AtomixCacheOptions options) {
+		this.scheduler = scheduler;
 		this.claims = claims;
 		this.values = values;
 		this.counters = counters;
@@ -191,7 +196,10 @@ final class CacheLoads {
 	}
 
 	private CompletableFuture<Boolean> store(Load load, Claim claim, Object value) {
-		byte[] encoded = this.values.encode(value);
+		byte[] encoded = this.values.encodeIfStorable(value);
+		if (encoded == null) {
+			return CompletableFuture.completedFuture(false);
+		}
 		load.storing = true;
 		this.counters.put();
 		return claim.store(encoded);
@@ -229,17 +237,17 @@ final class CacheLoads {
 		CompletableFuture<@Nullable Object> outcome = (load.storing) ? load.result.handle((value, ex) -> null)
 				: load.result.copy();
 		CompletableFuture<@Nullable Object> shared = new CompletableFuture<>();
-		outcome.orTimeout(TimeUnit.MILLISECONDS.convert(this.options.loadTimeout()), TimeUnit.MILLISECONDS)
-			.whenComplete((value, ex) -> {
-				if (ex == null) {
-					shared.complete(value);
-				}
-				else {
-					Throwable failure = AtomixException.unwrap(ex);
-					shared
-						.completeExceptionally((failure instanceof TimeoutException) ? this.claims.timeout() : failure);
-				}
-			});
+		Registration timeout = DelayedTasks.schedule(this.scheduler, this.options.loadTimeout(),
+				() -> shared.completeExceptionally(this.claims.timeout()));
+		outcome.whenComplete((value, ex) -> {
+			timeout.close();
+			if (ex == null) {
+				shared.complete(value);
+			}
+			else {
+				shared.completeExceptionally(AtomixException.unwrap(ex));
+			}
+		});
 		return shared;
 	}
 

@@ -22,6 +22,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.Schedulers;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +58,11 @@ final class CacheUsage {
 
 	private static final long COUNT_INTERVAL = Duration.ofSeconds(1).toNanos();
 
-	private static final long WARNING_INTERVAL = Duration.ofMinutes(10).toNanos();
+	private static final Duration PROBLEM_LIFETIME = Duration.ofMinutes(1);
+
+	private final Scheduler scheduler;
+
+	private final NodeProblem full;
 
 	private final String name;
 
@@ -80,15 +88,16 @@ final class CacheUsage {
 
 	private boolean counting;
 
-	private long counted = System.nanoTime() - COUNT_INTERVAL;
-
-	private long warned = System.nanoTime() - WARNING_INTERVAL;
+	private long counted;
 
 	private volatile long bytes;
 
 	private volatile long rejections;
 
-	CacheUsage(String name, CacheBudget budget, Supplier<CompletableFuture<Integer>> counter) {
+	CacheUsage(Atomix atomix, String name, CacheBudget budget, Supplier<CompletableFuture<Integer>> counter) {
+		this.scheduler = Schedulers.of(atomix);
+		this.full = new NodeProblem(atomix, logger, PROBLEM_LIFETIME);
+		this.counted = this.scheduler.nanoTime() - COUNT_INTERVAL;
 		this.name = name;
 		this.budget = budget;
 		this.counter = counter;
@@ -144,6 +153,7 @@ final class CacheUsage {
 	}
 
 	void cleared() {
+		this.full.resolve();
 		update(() -> {
 			add(-this.ownEntries - this.otherEntries, -this.ownBytes);
 			this.otherEntries = 0;
@@ -210,18 +220,16 @@ final class CacheUsage {
 
 	private boolean reject() {
 		this.rejections++;
-		if (System.nanoTime() - this.warned >= WARNING_INTERVAL) {
-			this.warned = System.nanoTime();
-			logger.warn(describeShortage() + ". Values of new keys are not cached until entries expire or are evicted. "
+		this.full
+			.report(describeShortage() + ". Values of new keys are not cached until entries expire or are evicted. "
 					+ "Set 'atomix.cache.time-to-live', or raise the size if the members have the heap for it");
-		}
 		return false;
 	}
 
 	void recountIfDue() {
 		this.lock.lock();
 		try {
-			if (this.counting || (System.nanoTime() - this.counted < COUNT_INTERVAL
+			if (this.counting || (this.scheduler.nanoTime() - this.counted < COUNT_INTERVAL
 					&& this.bytesSinceCount < this.budget.maxBytes() / COUNTS_PER_BUDGET)) {
 				return;
 			}
@@ -239,7 +247,7 @@ final class CacheUsage {
 
 	private void counted(@Nullable Integer count, @Nullable Throwable failure) {
 		this.counting = false;
-		this.counted = System.nanoTime();
+		this.counted = this.scheduler.nanoTime();
 		if (count == null) {
 			logger.debug("The entries of cache '" + this.name + "' could not be counted", failure);
 			return;

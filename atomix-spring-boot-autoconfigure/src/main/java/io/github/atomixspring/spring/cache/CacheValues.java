@@ -17,6 +17,7 @@
 package io.github.atomixspring.spring.cache;
 
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Iterator;
@@ -25,8 +26,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
+import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.primitive.LimitExceededException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -45,11 +50,15 @@ final class CacheValues {
 
 	private static final byte CLAIM = 2;
 
+	private static final Duration PROBLEM_LIFETIME = Duration.ofMinutes(10);
+
 	private static final Log logger = LogFactory.getLog(CacheValues.class);
 
 	private final String cache;
 
 	private final Codec<Object> codec;
+
+	private final NodeProblem uncached;
 
 	private final AtomicBoolean unreadable = new AtomicBoolean();
 
@@ -59,9 +68,10 @@ final class CacheValues {
 	 * @param codec the codec of a declared type, or null
 	 */
 	@SuppressWarnings("unchecked")
-	CacheValues(String cache, @Nullable Codec<?> codec) {
+	CacheValues(Atomix atomix, String cache, @Nullable Codec<?> codec) {
+		this.uncached = new NodeProblem(atomix, logger, PROBLEM_LIFETIME);
 		this.cache = cache;
-		this.codec = (codec != null) ? (Codec<Object>) codec : new SimpleTypeCodec();
+		this.codec = (codec != null) ? Codecs.forCaches((Codec<Object>) codec) : new SimpleTypeCodec();
 	}
 
 	/**
@@ -82,6 +92,33 @@ final class CacheValues {
 		}
 	}
 
+	/**
+	 * Encodes a value that the caller can do without storing.
+	 * @return its bytes, or null if it would not come back, which is reported
+	 * @throws CodecException if the type of the values is not declared, or is another one
+	 */
+	byte @Nullable [] encodeIfStorable(Object value) {
+		try {
+			return encode(value);
+		}
+		catch (CodecException ex) {
+			if (this.codec instanceof SimpleTypeCodec || ex.getCause() instanceof ClassCastException) {
+				throw ex;
+			}
+			this.uncached.report(ex.getMessage() + ". Such values are not cached");
+			return null;
+		}
+	}
+
+	/**
+	 * Reports a value that the node or the cluster has refused to store.
+	 */
+	void refused(byte[] value, LimitExceededException reason) {
+		this.uncached.report(
+				"Cache '" + this.cache + "' cannot keep a value of " + value.length + " bytes: " + reason.getMessage()
+						+ ". Such values are not cached. Keep large ones in a local cache, or cache less");
+	}
+
 	private String reason(Object value, RuntimeException failure) {
 		if (failure instanceof ClassCastException) {
 			return "its values are declared as " + this.codec;
@@ -89,7 +126,7 @@ final class CacheValues {
 		String property = "atomix.cache.caches"
 				+ ((this.cache.matches("[\\w-]+")) ? "." + this.cache : "[" + this.cache + "]") + ".value-type";
 		if (!(this.codec instanceof SimpleTypeCodec)) {
-			return failure.getMessage() + ". The cache uses a Codec bean for the type that " + property + " names";
+			return failure.getMessage() + ". Or declare a Codec bean for the type, and name that type in " + property;
 		}
 		return failure.getMessage() + ". Set " + property + ", for instance to " + suggestType(value);
 	}

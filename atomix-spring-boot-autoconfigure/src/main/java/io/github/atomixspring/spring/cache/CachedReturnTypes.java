@@ -127,6 +127,12 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 		String subject = "The results of " + method.name() + " in cache '" + method.cache() + "' ";
 		try {
 			Class<?> raw = method.result().toClass();
+			if (raw.getName().equals("org.springframework.http.ResponseEntity")
+					&& this.codecs.findBean(method.type()) == null) {
+				logger
+					.warn(subject + "are not cached, since a ResponseEntity cannot be stored. Cache its body instead");
+				return;
+			}
 			String problem = (SimpleType.isSupertype(raw) || this.codecs.findBean(method.type()) != null) ? null
 					: method.findProblem(this.codecs);
 			if (problem == null) {
@@ -135,12 +141,12 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 			String remedy = "declare a bean of the type Codec<" + method.type().getTypeName() + ">";
 			if (Modifier.isAbstract(raw.getModifiers()) && !raw.isArray() && !method.result().hasGenerics()) {
 				logger.warn(subject + "are stored by their class, since " + raw.getName()
-						+ " is abstract. A call fails "
+						+ " is abstract. They are not cached "
 						+ "if JSON cannot create that class, as with a projection of Spring Data. To have it checked at "
 						+ "the start, return a class or a sealed type, or " + remedy);
 			}
 			else {
-				logger.warn(subject + "may not be storable, and then its calls fail: " + problem + ". Or " + remedy);
+				logger.warn(subject + "may not be storable, and are then not cached: " + problem + ". Or " + remedy);
 			}
 		}
 		catch (RuntimeException | LinkageError ex) {

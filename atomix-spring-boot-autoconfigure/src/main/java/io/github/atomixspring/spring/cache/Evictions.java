@@ -23,10 +23,10 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.messaging.DistributedTopic;
@@ -45,11 +45,13 @@ final class Evictions {
 
 	private static final Log logger = LogFactory.getLog(Evictions.class);
 
-	private static final Executor LATER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
-	private static final long START_SECONDS = 3;
+	private static final Duration START_TIMEOUT = Duration.ofSeconds(3);
 
-	private final UUID sender = UUID.randomUUID();
+	private final Scheduler scheduler;
+
+	private final UUID sender;
 
 	private final DistributedTopic<Eviction> topic;
 
@@ -67,28 +69,27 @@ final class Evictions {
 	private volatile @Nullable LeasedSubscription subscription;
 
 	Evictions(Atomix atomix, String topic, Duration timeout, Map<String, CoherentCache> caches) {
+		this.scheduler = Schedulers.of(atomix);
+		this.sender = this.scheduler.randomUuid();
 		this.topic = atomix.topic(topic, Eviction.class);
 		this.timeout = timeout;
 		this.caches = caches;
 	}
 
 	void start() {
-		RetryingRegistration<Registration> standing = RetryingRegistration.ofListener(Schedulers.fallback(),
+		RetryingRegistration<Registration> standing = RetryingRegistration.ofListener(this.scheduler,
 				"Listener of the evictions in '" + this.topic.name() + "'",
 				() -> this.topic.async().subscribeLeased(new Receiver()).thenApply(Registration.class::cast));
 		this.registration = standing;
 		standing.open();
 		List.copyOf(this.owed).forEach(this::clearEverywhere);
 		// So that the first calls are cached, unless the cluster is not there yet.
-		standing.registered()
-			.thenAccept((leased) -> this.subscription = (LeasedSubscription) leased)
-			.copy()
-			.orTimeout(START_SECONDS, TimeUnit.SECONDS)
-			.exceptionally((late) -> {
-				logger.info("Local caches are bypassed until this node has reached its cluster");
-				return null;
-			})
-			.join();
+		CompletableFuture<Void> subscribed = standing.registered()
+			.thenAccept((leased) -> this.subscription = (LeasedSubscription) leased);
+		this.scheduler.orTimeout(subscribed.copy(), START_TIMEOUT.toNanos()).exceptionally((late) -> {
+			logger.info("Local caches are bypassed until this node has reached its cluster");
+			return null;
+		}).join();
 	}
 
 	void stop() {
@@ -138,7 +139,7 @@ final class Evictions {
 	private boolean owe(String cache) {
 		boolean first = this.owed.add(cache);
 		if (first) {
-			LATER.execute(() -> clearEverywhere(cache));
+			DelayedTasks.schedule(this.scheduler, RETRY_DELAY, () -> clearEverywhere(cache));
 		}
 		return first;
 	}

@@ -28,13 +28,14 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.support.NoOpCache;
 
 /**
  * A cache as one call of a method with {@code @Cacheable} uses it: to look something up
  * and, where it is missing, to put what the method has returned. Without the cluster
  * nothing is found, and nothing is put: the cache stays as it is, and whoever evicts from
  * it is told that it could not be done. So what it has when the cluster is back is still
- * right.
+ * right. Nothing is found or put for a key that cannot be stored, either.
  */
 final class OptionalCache implements Cache {
 
@@ -52,6 +53,10 @@ final class OptionalCache implements Cache {
 		this.cache = cache;
 	}
 
+	private Cache cacheFor(Object key) {
+		return this.cache.isStorableKey(key) ? this.cache : new NoOpCache(getName());
+	}
+
 	@Override
 	public String getName() {
 		return this.cache.getName();
@@ -65,7 +70,7 @@ final class OptionalCache implements Cache {
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
 		try {
-			return this.cache.get(key);
+			return cacheFor(key).get(key);
 		}
 		catch (UnavailableException ex) {
 			this.unanswered = true;
@@ -76,7 +81,7 @@ final class OptionalCache implements Cache {
 	@Override
 	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
 		try {
-			return this.cache.get(key, type);
+			return cacheFor(key).get(key, type);
 		}
 		catch (UnavailableException ex) {
 			this.unanswered = true;
@@ -86,11 +91,14 @@ final class OptionalCache implements Cache {
 
 	@Override
 	public <T> @Nullable T get(Object key, Callable<T> valueLoader) {
-		return this.cache.get(key, valueLoader);
+		return cacheFor(key).get(key, valueLoader);
 	}
 
 	@Override
 	public CompletableFuture<?> retrieve(Object key) {
+		if (!this.cache.isStorableKey(key)) {
+			return CompletableFuture.completedFuture(null);
+		}
 		CompletableFuture<@Nullable Object> found = this.cache.retrieve(key).thenApply((value) -> value);
 		return found.exceptionallyCompose((ex) -> {
 			if (AtomixException.unwrap(ex) instanceof UnavailableException) {
@@ -103,12 +111,12 @@ final class OptionalCache implements Cache {
 
 	@Override
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> valueLoader) {
-		return this.cache.retrieve(key, valueLoader);
+		return cacheFor(key).retrieve(key, valueLoader);
 	}
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
-		if (this.unanswered || this.cache.isSilent()) {
+		if (this.unanswered || this.cache.isSilent() || !this.cache.isStorableKey(key)) {
 			return;
 		}
 		try {

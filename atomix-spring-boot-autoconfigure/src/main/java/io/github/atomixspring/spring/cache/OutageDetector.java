@@ -22,6 +22,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
@@ -41,7 +43,7 @@ final class OutageDetector {
 	/**
 	 * Longer than the election of a leader takes as a rule.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(3);
+	private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(3);
 
 	private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
 
@@ -56,11 +58,18 @@ final class OutageDetector {
 	 */
 	private final AtomicLong asked = new AtomicLong();
 
-	private volatile long noted = System.nanoTime() - NOTE_INTERVAL.toNanos();
+	private final Scheduler scheduler;
+
+	private volatile long noted;
 
 	private final AtomicLong probed = new AtomicLong();
 
 	private final AtomicBoolean told = new AtomicBoolean();
+
+	OutageDetector(Scheduler scheduler) {
+		this.scheduler = scheduler;
+		this.noted = scheduler.nanoTime() - NOTE_INTERVAL.toNanos();
+	}
 
 	/**
 	 * Creates an instance that also takes a new connection for an answer: whoever asked
@@ -68,7 +77,7 @@ final class OutageDetector {
 	 * @param session the session of the node
 	 */
 	static OutageDetector of(Session session) {
-		OutageDetector outageDetector = new OutageDetector();
+		OutageDetector outageDetector = new OutageDetector(Schedulers.of(session));
 		session.addListener((id, state) -> {
 			if (state == SessionState.CONNECTED) {
 				outageDetector.answered();
@@ -81,7 +90,7 @@ final class OutageDetector {
 	 * Takes note that the cluster is asked something.
 	 */
 	void asked() {
-		long now = System.nanoTime();
+		long now = this.scheduler.nanoTime();
 		if (now - this.noted >= NOTE_INTERVAL.toNanos() && this.asked.get() == 0) {
 			this.noted = now;
 			// Zero stands for nothing.
@@ -106,9 +115,9 @@ final class OutageDetector {
 	 */
 	boolean isSilent() {
 		long since = this.asked.get();
-		boolean silent = since != 0 && System.nanoTime() - since > PATIENCE.toNanos();
+		boolean silent = since != 0 && this.scheduler.nanoTime() - since > SILENCE_TIMEOUT.toNanos();
 		if (silent && this.told.compareAndSet(false, true)) {
-			logger.warn("The cluster has not answered a cache for " + PATIENCE.toSeconds()
+			logger.warn("The cluster has not answered a cache for " + SILENCE_TIMEOUT.toSeconds()
 					+ " s. Until it does, methods with @Cacheable run without their caches, and evictions fail");
 		}
 		return silent;
@@ -120,7 +129,7 @@ final class OutageDetector {
 	 */
 	void probe(Supplier<CompletableFuture<?>> question) {
 		long last = this.probed.get();
-		long now = System.nanoTime();
+		long now = this.scheduler.nanoTime();
 		if ((last == 0 || now - last > PROBE_INTERVAL.toNanos()) && this.probed.compareAndSet(last, now | 1)) {
 			question.get().thenRun(this::answered);
 		}

@@ -27,6 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
+import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.runtime.HibernateProxies;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.type.TypeFactory;
 
@@ -62,7 +64,7 @@ final class ReturnTypesCodec implements Codec<Object> {
 	ReturnTypesCodec(List<Type> declared, CacheCodecs codecs) {
 		this.declared = declared.stream().map(TYPES::constructType).distinct().toList();
 		this.codecs = codecs;
-		this.declared.forEach((type) -> this.known.put(id(type), codecs.forType(type)));
+		this.declared.forEach((type) -> this.known.put(id(type), Codecs.forCaches(codecs.forType(type))));
 	}
 
 	@Override
@@ -111,15 +113,14 @@ final class ReturnTypesCodec implements Codec<Object> {
 		if (value instanceof Enum<?> constant) {
 			return constant.getDeclaringClass();
 		}
-		Class<?> type = ClassUtils.getUserClass(value);
-		return type.getName().contains("$HibernateProxy") ? type.getSuperclass() : type;
+		return ClassUtils.getUserClass(HibernateProxies.entityClass(value));
 	}
 
 	private byte[] encode(Object value, JavaType type) {
 		UUID id = id(type);
 		Codec<Object> codec = this.known.get(id);
 		if (codec == null) {
-			codec = this.codecs.forType(type);
+			codec = Codecs.forCaches(this.codecs.forType(type));
 		}
 		byte[] content = codec.encode(value);
 		this.known.putIfAbsent(id, codec);

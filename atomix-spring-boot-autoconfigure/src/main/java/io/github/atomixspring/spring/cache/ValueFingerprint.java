@@ -27,7 +27,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -41,6 +40,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.github.atomixspring.internal.runtime.Sha256;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -93,17 +93,17 @@ final class ValueFingerprint {
 			ByteBuffer digest = ByteBuffer.wrap(new ValueFingerprint().digest(value));
 			return new UUID(digest.getLong(), digest.getLong());
 		}
-		catch (IOException | NoSuchAlgorithmException | RuntimeException | LinkageError | StackOverflowError ex) {
+		catch (IOException | RuntimeException | LinkageError | StackOverflowError ex) {
 			logger.debug("A cached value cannot be compared with those of other nodes", ex);
 			return null;
 		}
 	}
 
-	private byte[] digest(@Nullable Object value) throws IOException, NoSuchAlgorithmException {
+	private byte[] digest(@Nullable Object value) throws IOException {
 		if (++this.objects > MAX_OBJECTS || this.path.size() > MAX_DEPTH) {
 			throw new IOException("The value has too many objects");
 		}
-		MessageDigest digest = MessageDigest.getInstance("SHA-256");
+		MessageDigest digest = Sha256.newDigest();
 		if (value == null) {
 			return digest.digest();
 		}
@@ -128,7 +128,7 @@ final class ValueFingerprint {
 		return digest.digest();
 	}
 
-	private void updateWithParts(MessageDigest digest, Object value) throws IOException, NoSuchAlgorithmException {
+	private void updateWithParts(MessageDigest digest, Object value) throws IOException {
 		Collection<? extends @Nullable Object> parts = parts(value);
 		if (parts == null) {
 			try (ObjectOutputStream out = new ObjectOutputStream(

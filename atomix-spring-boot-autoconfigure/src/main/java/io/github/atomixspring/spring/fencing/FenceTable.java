@@ -17,8 +17,6 @@
 package io.github.atomixspring.spring.fencing;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -32,6 +30,7 @@ import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.Sha256;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
@@ -253,15 +252,9 @@ public final class FenceTable {
 	// The digest keeps names apart whatever their length and the collation are.
 	private String key(Fence fence) {
 		String name = fence.kind() + ":" + fence.name();
-		try {
-			byte[] digest = MessageDigest.getInstance("SHA-256")
-				.digest((this.cluster + "\n" + name).getBytes(StandardCharsets.UTF_8));
-			return UNSAFE.matcher(name.substring(0, Math.min(name.length(), READABLE_LENGTH))).replaceAll("?") + "#"
-					+ HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException(ex);
-		}
+		byte[] digest = Sha256.of((this.cluster + "\n" + name).getBytes(StandardCharsets.UTF_8));
+		return UNSAFE.matcher(name.substring(0, Math.min(name.length(), READABLE_LENGTH))).replaceAll("?") + "#"
+				+ HexFormat.of().formatHex(digest, 0, DIGEST_BYTES);
 	}
 
 	/**

@@ -20,13 +20,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.lock.LockHandle;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -127,7 +127,7 @@ public final class ForeignTokens {
 	private boolean isAboveAllIssued(long token) {
 		try {
 			Optional<LockHandle> probe = this.atomix.get()
-				.lock("atomix:fencing:" + UUID.randomUUID())
+				.lock("atomix:fencing:" + Schedulers.of(this.atomix.get()).randomUuid())
 				.async()
 				.tryLock(TIMEOUT)
 				.join();

@@ -17,9 +17,9 @@
 package io.github.atomixspring.spring.integration;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+
+import io.github.atomixspring.internal.runtime.Sha256;
 
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
@@ -59,13 +59,7 @@ final class LockNames {
 	}
 
 	private static String digest(String text) {
-		try {
-			MessageDigest digest = MessageDigest.getInstance("SHA-256");
-			return HexFormat.of().formatHex(digest.digest(text.getBytes(StandardCharsets.UTF_8)));
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException(ex);
-		}
+		return HexFormat.of().formatHex(Sha256.of(text.getBytes(StandardCharsets.UTF_8)));
 	}
 
 }

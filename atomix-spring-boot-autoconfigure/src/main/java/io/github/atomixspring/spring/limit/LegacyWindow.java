@@ -22,11 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,8 @@ final class LegacyWindow {
 
 	private final Atomix atomix;
 
+	private final Scheduler scheduler;
+
 	private final Rate rate;
 
 	private final NameBudget budget;
@@ -57,6 +60,7 @@ final class LegacyWindow {
 
 	LegacyWindow(Atomix atomix, Rate rate, NameBudget budget) {
 		this.atomix = atomix;
+		this.scheduler = Schedulers.of(atomix);
 		this.rate = rate;
 		this.budget = budget;
 	}
@@ -76,7 +80,7 @@ final class LegacyWindow {
 
 	private synchronized CompletableFuture<Survey> survey() {
 		CompletableFuture<Survey> latest = this.survey;
-		long now = System.nanoTime();
+		long now = this.scheduler.nanoTime();
 		if (latest == null || latest.isCompletedExceptionally()
 				|| (latest.isDone() && now - this.surveyed > MAX_SURVEY_AGE)) {
 			latest = map().size()
@@ -108,7 +112,7 @@ final class LegacyWindow {
 	// The fullest with room, so that it can expire soon. Among equals any, so that nodes
 	// rarely collide.
 	private int choose(Taken taken) {
-		int first = ThreadLocalRandom.current().nextInt(SlidingWindow.SLOTS);
+		int first = this.scheduler.random().nextInt(SlidingWindow.SLOTS);
 		return IntStream.range(first, first + SlidingWindow.SLOTS)
 			.mapToObj((i) -> i % SlidingWindow.SLOTS)
 			.filter((slot) -> taken.in(slot) < SlidingWindow.capacity(this.rate.limit(), slot))

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.limit;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,7 +24,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.HeapShare;
+import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -50,14 +54,12 @@ public final class NameBudget {
 	/** The length of a name that the bytes above allow for. */
 	private static final int USUAL_NAME_LENGTH = 100;
 
-	/** A client cannot know the heap of the members, so it assumes a small one. */
-	private static final long ASSUMED_HEAP = 128L << 20;
-
-	private static final int SHARES_OF_HEAP = 10;
-
 	private static final int GREATEST_DEFAULT = 1_000_000;
 
-	private static final long WARNING_INTERVAL = TimeUnit.MINUTES.toNanos(1);
+	private static final Duration PROBLEM_LIFETIME = Duration.ofMinutes(1);
+
+	/** Above this, the room that expired names leave is used up again at once. */
+	private static final double RECOVERED_SHARE = 0.9;
 
 	private static final long REFUSAL_REUSE = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -73,20 +75,24 @@ public final class NameBudget {
 
 	private final WhenFull whenFull;
 
+	private final Scheduler scheduler;
+
+	private final @Nullable NodeProblem problem;
+
 	private long startedWrites;
 
 	private long lastRefusal;
 
 	private int sizeAtLastRefusal;
 
-	private long lastWarning = System.nanoTime() - WARNING_INTERVAL;
-
-	private NameBudget(String property, int bytesPerName, int maxNames, WhenFull whenFull) {
+	private NameBudget(@Nullable Atomix atomix, String property, int bytesPerName, int maxNames, WhenFull whenFull) {
 		Assert.isTrue(maxNames > 0, "'maxNames' must be positive, not " + maxNames);
 		this.property = property;
 		this.bytesPerName = bytesPerName;
 		this.maxNames = maxNames;
 		this.whenFull = whenFull;
+		this.scheduler = (atomix != null) ? Schedulers.of(atomix) : Schedulers.fallback();
+		this.problem = (atomix != null) ? new NodeProblem(atomix, logger, PROBLEM_LIFETIME) : null;
 	}
 
 	/**
@@ -97,7 +103,7 @@ public final class NameBudget {
 	 * @return the budget
 	 */
 	public static NameBudget forRateLimits(Atomix atomix, @Nullable Integer maxNames, WhenFull whenFull) {
-		return new NameBudget("atomix.limits.max-names", BYTES_PER_RATE_LIMIT,
+		return new NameBudget(atomix, "atomix.limits.max-names", BYTES_PER_RATE_LIMIT,
 				(maxNames != null) ? maxNames : byHeap(atomix, BYTES_PER_RATE_LIMIT), whenFull);
 	}
 
@@ -110,7 +116,7 @@ public final class NameBudget {
 	 * @return the budget
 	 */
 	public static NameBudget forBuckets(Atomix atomix, @Nullable Integer maxBuckets, WhenFull whenFull) {
-		return new NameBudget("atomix.bucket4j.max-buckets", BYTES_PER_BUCKET,
+		return new NameBudget(atomix, "atomix.bucket4j.max-buckets", BYTES_PER_BUCKET,
 				(maxBuckets != null) ? maxBuckets : byHeap(atomix, BYTES_PER_BUCKET), whenFull);
 	}
 
@@ -119,12 +125,11 @@ public final class NameBudget {
 	 * @return the budget
 	 */
 	public static NameBudget unlimited() {
-		return new NameBudget("", BYTES_PER_RATE_LIMIT, Integer.MAX_VALUE, WhenFull.PERMIT);
+		return new NameBudget(null, "", BYTES_PER_RATE_LIMIT, Integer.MAX_VALUE, WhenFull.PERMIT);
 	}
 
 	private static int byHeap(Atomix atomix, int bytesPerName) {
-		long heap = (atomix instanceof AtomixReplica) ? Runtime.getRuntime().maxMemory() : ASSUMED_HEAP;
-		return (int) Math.min(GREATEST_DEFAULT, heap / SHARES_OF_HEAP / bytesPerName);
+		return (int) Math.min(GREATEST_DEFAULT, HeapShare.bytes(atomix) / bytesPerName);
 	}
 
 	/**
@@ -138,7 +143,8 @@ public final class NameBudget {
 	 */
 	public <T> CompletableFuture<T> admit(AsyncDistributedMap<?, ?> map, int keyLength,
 			Supplier<CompletableFuture<T>> write, Function<WhenFull, T> otherwise) {
-		if (this.maxNames == Integer.MAX_VALUE) {
+		NodeProblem problem = this.problem;
+		if (problem == null || this.maxNames == Integer.MAX_VALUE) {
 			return write.get();
 		}
 		if (wasJustFull(keyLength)) {
@@ -147,7 +153,11 @@ public final class NameBudget {
 		long finished = this.finishedWrites.get();
 		return map.size().thenCompose((size) -> {
 			if (!reserve(size, finished, keyLength)) {
+				problem.report(describeShortage());
 				return CompletableFuture.completedFuture(otherwise.apply(this.whenFull));
+			}
+			if (hasRoom((long) (size / RECOVERED_SHARE), keyLength)) {
+				problem.resolve();
 			}
 			return CompletableFuture.completedFuture(write)
 				.thenCompose(Supplier::get)
@@ -157,7 +167,8 @@ public final class NameBudget {
 
 	// Saves a query for each name of a flood.
 	private synchronized boolean wasJustFull(int keyLength) {
-		return !hasRoom(this.sizeAtLastRefusal, keyLength) && System.nanoTime() - this.lastRefusal < REFUSAL_REUSE;
+		return !hasRoom(this.sizeAtLastRefusal, keyLength)
+				&& this.scheduler.nanoTime() - this.lastRefusal < REFUSAL_REUSE;
 	}
 
 	// The size may lack each write that had not finished when it was asked for.
@@ -166,18 +177,17 @@ public final class NameBudget {
 			this.startedWrites++;
 			return true;
 		}
-		long now = System.nanoTime();
-		this.lastRefusal = now;
+		this.lastRefusal = this.scheduler.nanoTime();
 		this.sizeAtLastRefusal = size;
-		if (now - this.lastWarning >= WARNING_INTERVAL) {
-			this.lastWarning = now;
-			logger.warn("The budget for the names of limits is used up ('" + this.property + "' is " + this.maxNames
-					+ "): calls with a new name are "
-					+ ((this.whenFull == WhenFull.REJECT) ? "rejected" : "permitted without being counted")
-					+ " until other names expire. If the callers are legitimate, raise the property. A name takes up to "
-					+ this.bytesPerName + " bytes of heap on each member");
-		}
 		return false;
+	}
+
+	private String describeShortage() {
+		return "The budget for the names of limits is used up ('" + this.property + "' is " + this.maxNames
+				+ "): calls with a new name are "
+				+ ((this.whenFull == WhenFull.REJECT) ? "rejected" : "permitted without being counted")
+				+ " until other names expire. If the callers are legitimate, raise the property. A name takes up to "
+				+ this.bytesPerName + " bytes of heap on each member";
 	}
 
 	boolean hasRoom(long entries, int keyLength) {

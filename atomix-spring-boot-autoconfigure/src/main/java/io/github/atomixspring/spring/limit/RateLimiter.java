@@ -27,7 +27,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.Registration;
 
 import org.springframework.util.Assert;
 
@@ -54,6 +58,8 @@ public final class RateLimiter {
 	/** Also the monitor for all of them, which is not held while futures complete. */
 	private final Map<Long, Stock> stocks = new HashMap<>();
 
+	private final Scheduler scheduler;
+
 	private final SlidingWindow window;
 
 	private final int blockSize;
@@ -64,7 +70,7 @@ public final class RateLimiter {
 
 	private int nextSweep = FIRST_SWEEP;
 
-	private long swept = System.nanoTime();
+	private long swept;
 
 	/**
 	 * Creates a limiter with the default budget, which rejects new names when it is full.
@@ -82,6 +88,8 @@ public final class RateLimiter {
 	 * @param budget limits the number of names
 	 */
 	public RateLimiter(Atomix atomix, Rate rate, NameBudget budget) {
+		this.scheduler = Schedulers.of(atomix);
+		this.swept = this.scheduler.nanoTime();
 		this.window = new SlidingWindow(atomix, rate, budget);
 		this.blockSize = rate.blockSize();
 		this.period = rate.period().toNanos();
@@ -136,10 +144,8 @@ public final class RateLimiter {
 			refill(name, stock);
 		}
 		if (!maxWait.isZero()) {
-			CompletableFuture<Boolean> timer = new CompletableFuture<Boolean>().completeOnTimeout(true,
-					TimeUnit.NANOSECONDS.convert(maxWait), TimeUnit.NANOSECONDS);
-			timer.thenRun(() -> endWait(stock, waiter));
-			waiter.answer.whenComplete((decision, ex) -> timer.cancel(false));
+			Registration timer = DelayedTasks.schedule(this.scheduler, maxWait, () -> endWait(stock, waiter));
+			waiter.answer.whenComplete((decision, ex) -> timer.close());
 		}
 		return waiter.answer;
 	}
@@ -160,7 +166,11 @@ public final class RateLimiter {
 	}
 
 	private boolean isKnownEmpty(Stock stock) {
-		return !stock.decision.isPermitted() && stock.age() < this.pause;
+		return !stock.decision.isPermitted() && age(stock) < this.pause;
+	}
+
+	private long age(Stock stock) {
+		return this.scheduler.nanoTime() - stock.refilled;
 	}
 
 	private boolean hasRoomForPermits() {
@@ -183,11 +193,11 @@ public final class RateLimiter {
 	// Names that are made from arguments come and go without end.
 	private void sweep() {
 		if (this.stocks.size() >= this.nextSweep
-				|| (!hasRoomForPermits() && System.nanoTime() - this.swept > MAX_PAUSE)) {
+				|| (!hasRoomForPermits() && this.scheduler.nanoTime() - this.swept > MAX_PAUSE)) {
 			this.stocks.values()
-				.removeIf((stock) -> !stock.refilling && (stock.permits == 0 || stock.age() > this.period));
+				.removeIf((stock) -> !stock.refilling && (stock.permits == 0 || age(stock) > this.period));
 			this.nextSweep = Math.max(FIRST_SWEEP, 2 * this.stocks.size());
-			this.swept = System.nanoTime();
+			this.swept = this.scheduler.nanoTime();
 		}
 	}
 
@@ -216,7 +226,7 @@ public final class RateLimiter {
 		synchronized (this.stocks) {
 			stock.permits = block.permits();
 			stock.decision = block.decision();
-			stock.refilled = System.nanoTime();
+			stock.refilled = this.scheduler.nanoTime();
 			stock.waiters.removeIf((waiter) -> waiter.answer.isDone());
 			if (block.permits() == 0) {
 				stock.waiters.stream().filter((waiter) -> !waiter.patient).forEach(answered::add);
@@ -230,9 +240,8 @@ public final class RateLimiter {
 			stock.refilling = more;
 		}
 		if (more) {
-			CompletableFuture
-				.delayedExecutor((block.permits() > 0) ? 0 : this.pause, TimeUnit.NANOSECONDS, Runnable::run)
-				.execute(() -> refill(name, stock));
+			DelayedTasks.schedule(this.scheduler, Duration.ofNanos((block.permits() > 0) ? 0 : this.pause),
+					() -> refill(name, stock));
 		}
 		answered.forEach((waiter) -> waiter.answer.complete(block.decision()));
 	}
@@ -262,10 +271,6 @@ public final class RateLimiter {
 		private RateDecision decision = RateDecision.PERMITTED;
 
 		private long refilled;
-
-		long age() {
-			return System.nanoTime() - this.refilled;
-		}
 
 	}
 

@@ -18,8 +18,6 @@ package io.github.atomixspring.spring.limit;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +25,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Sha256;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +60,7 @@ final class SlidingWindow {
 		this.atomix = atomix;
 		this.rate = rate;
 		this.budget = budget;
-		this.timers = new WindowTimers(this::map, rate.period());
+		this.timers = new WindowTimers(Schedulers.of(atomix), this::map, rate.period());
 		this.legacy = new LegacyWindow(atomix, rate, budget);
 	}
 
@@ -79,12 +79,7 @@ final class SlidingWindow {
 	 */
 	long key(String name) {
 		byte[] text = (name + "/" + this.rate.period().toMillis()).getBytes(StandardCharsets.UTF_8);
-		try {
-			return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text)).getLong() | Long.MIN_VALUE;
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Each Java platform must support SHA-256", ex);
-		}
+		return ByteBuffer.wrap(Sha256.of(text)).getLong() | Long.MIN_VALUE;
 	}
 
 	/**

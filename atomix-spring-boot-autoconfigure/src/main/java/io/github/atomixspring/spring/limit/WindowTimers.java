@@ -18,15 +18,14 @@ package io.github.atomixspring.spring.limit;
 
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.map.AsyncDistributedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +48,8 @@ final class WindowTimers {
 
 	private final Supplier<AsyncDistributedMap<Long, byte[]>> map;
 
+	private final Scheduler scheduler;
+
 	private final Duration period;
 
 	/** For how long after its start a timer is used for new permits. */
@@ -56,7 +57,8 @@ final class WindowTimers {
 
 	private @Nullable Timer latest;
 
-	WindowTimers(Supplier<AsyncDistributedMap<Long, byte[]>> map, Duration period) {
+	WindowTimers(Scheduler scheduler, Supplier<AsyncDistributedMap<Long, byte[]>> map, Duration period) {
+		this.scheduler = scheduler;
 		this.map = map;
 		this.period = period;
 		this.reuse = Duration.ofMillis(Math.max(MIN_REUSE_MILLIS, period.toMillis() / TIMERS_PER_PERIOD));
@@ -69,11 +71,12 @@ final class WindowTimers {
 	synchronized CompletableFuture<Integer> current() {
 		Timer timer = reusable();
 		if (timer == null) {
-			int id = ThreadLocalRandom.current().nextInt(1 << ID_BITS);
+			int id = this.scheduler.random().nextInt(1 << ID_BITS);
 			// Replicated time is rounded down to milliseconds.
 			Duration life = this.period.plus(this.reuse).plusMillis(1);
-			byte[] end = ByteBuffer.allocate(Long.BYTES).putLong(Instant.now().plus(life).toEpochMilli()).array();
-			timer = new Timer(id, System.nanoTime(), this.map.get().put(key(id), end, life).thenApply((old) -> id));
+			byte[] end = ByteBuffer.allocate(Long.BYTES).putLong(this.scheduler.wallMillis() + life.toMillis()).array();
+			timer = new Timer(id, this.scheduler.nanoTime(),
+					this.map.get().put(key(id), end, life).thenApply((old) -> id));
 			this.latest = timer;
 		}
 		return timer.written();
@@ -81,7 +84,7 @@ final class WindowTimers {
 
 	private synchronized @Nullable Timer reusable() {
 		Timer timer = this.latest;
-		return (timer != null && System.nanoTime() - timer.started() < this.reuse.toNanos()
+		return (timer != null && this.scheduler.nanoTime() - timer.started() < this.reuse.toNanos()
 				&& !timer.written().isCompletedExceptionally()) ? timer : null;
 	}
 
@@ -120,7 +123,7 @@ final class WindowTimers {
 	CompletableFuture<Map<Integer, Duration>> running(List<Integer> ids) {
 		return this.map.get().getAll(ids.stream().map(this::key).toList()).thenApply((found) -> {
 			Map<Integer, Duration> running = new HashMap<>();
-			long now = Instant.now().toEpochMilli();
+			long now = this.scheduler.wallMillis();
 			for (int id : ids) {
 				byte[] end = found.get(key(id));
 				if (end != null) {

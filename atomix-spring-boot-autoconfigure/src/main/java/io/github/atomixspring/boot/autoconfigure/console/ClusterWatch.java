@@ -20,9 +20,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
@@ -32,6 +29,10 @@ import io.github.atomixspring.Inventory;
 import io.github.atomixspring.boot.autoconfigure.console.ClusterView.Part;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.Session;
@@ -42,7 +43,6 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.SmartLifecycle;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.scheduling.support.TaskUtils;
 
 /**
@@ -63,13 +63,15 @@ final class ClusterWatch implements SmartLifecycle {
 
 	private static final int ROWS = 50;
 
-	private final RecentEvents events = new RecentEvents(System::nanoTime);
+	private final Scheduler scheduler;
+
+	private final RecentEvents events;
 
 	private final Atomix atomix;
 
 	private final Supplier<@Nullable ClusterJobs> jobs;
 
-	private @Nullable ScheduledExecutorService executor;
+	private @Nullable EventLoop loop;
 
 	private @Nullable CompletableFuture<List<JobInfo>> jobsQuery;
 
@@ -78,32 +80,29 @@ final class ClusterWatch implements SmartLifecycle {
 	ClusterWatch(Atomix atomix, Supplier<@Nullable ClusterJobs> jobs) {
 		this.atomix = atomix;
 		this.jobs = jobs;
+		this.scheduler = Schedulers.of(atomix);
+		this.events = new RecentEvents(this.scheduler::nanoTime, this.scheduler::wallMillis);
 	}
 
 	@Override
 	public synchronized void start() {
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("atomix-console-");
-		threads.setDaemon(true);
-		// One of them may wait for the jobs.
-		this.executor = Executors.newScheduledThreadPool(2, threads);
-		this.executor.scheduleWithFixedDelay(
-				TaskUtils.decorateTaskWithErrorHandler(this::observeNode,
-						(ex) -> logger.warn("The console cannot read the status of this node", ex), true),
-				0, INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+		this.loop = this.scheduler.newEventLoop("atomix-console");
+		this.loop.repeat(INTERVAL.toNanos(), TaskUtils.decorateTaskWithErrorHandler(this::observeNode,
+				(ex) -> logger.warn("The console cannot read the status of this node", ex), true));
 	}
 
 	@Override
 	public synchronized void stop() {
-		if (this.executor != null) {
-			this.executor.shutdownNow();
-			this.executor = null;
+		if (this.loop != null) {
+			this.loop.stop();
+			this.loop = null;
 			this.jobsQuery = null;
 		}
 	}
 
 	@Override
 	public synchronized boolean isRunning() {
-		return this.executor != null;
+		return this.loop != null;
 	}
 
 	RecentEvents events() {
@@ -111,7 +110,7 @@ final class ClusterWatch implements SmartLifecycle {
 	}
 
 	ClusterView view(String filter, boolean operations) {
-		long began = System.nanoTime();
+		long began = this.scheduler.nanoTime();
 		Inspector inspector = this.atomix.inspector();
 		CompletableFuture<Part<Inventory>> inventory = until(began + TIMEOUT.toNanos(),
 				inspector.inventory(filter, ROWS));
@@ -132,12 +131,13 @@ final class ClusterWatch implements SmartLifecycle {
 				this.events.observe("elections", began, Facts.ofElections(found));
 			}
 		}
-		return new ClusterView(Instant.now(), session.node(), own == null, operations, consensus, report.members(),
-				registry, inventory.join(), jobs.join(), this.events.newestFirst());
+		return new ClusterView(Instant.ofEpochMilli(this.scheduler.wallMillis()), session.node(), own == null,
+				operations, consensus, report.members(), registry, inventory.join(), jobs.join(),
+				this.events.newestFirst());
 	}
 
 	private @Nullable NodeStatus observeNode() {
-		long began = System.nanoTime();
+		long began = this.scheduler.nanoTime();
 		NodeStatus status = (this.atomix instanceof AtomixReplica replica) ? replica.status() : null;
 		this.events.observe("node", began, Facts.ofNode(this.atomix.session().state(), status));
 		return status;
@@ -155,21 +155,23 @@ final class ClusterWatch implements SmartLifecycle {
 	 * @return the answer
 	 */
 	private synchronized CompletableFuture<Part<List<JobInfo>>> askForJobs(ClusterJobs available) {
-		if (this.executor == null) {
+		if (this.loop == null) {
 			return CompletableFuture.completedFuture(new Part<>(null, "The application is not running"));
 		}
 		if (this.jobsQuery == null || this.jobsQuery.isDone()) {
-			this.jobsQuery = CompletableFuture.supplyAsync(available::jobs, this.executor);
-			this.jobsDeadline = System.nanoTime() + TIMEOUT.toNanos();
+			// The query may wait, and must not hold up the observations.
+			this.jobsQuery = CompletableFuture.supplyAsync(available::jobs,
+					(query) -> DelayedTasks.schedule(this.scheduler, Duration.ZERO, query));
+			this.jobsDeadline = this.scheduler.nanoTime() + TIMEOUT.toNanos();
 		}
 		return until(this.jobsDeadline, this.jobsQuery);
 	}
 
-	private static <T> CompletableFuture<Part<T>> until(long deadline, CompletableFuture<T> answer) {
-		return answer.thenApply((value) -> new Part<>(value, null))
-			.exceptionally((ex) -> new Part<>(null, String.valueOf(AtomixException.unwrap(ex).getMessage())))
-			.completeOnTimeout(new Part<>(null, "No answer from a leader"), deadline - System.nanoTime(),
-					TimeUnit.NANOSECONDS);
+	private <T> CompletableFuture<Part<T>> until(long deadline, CompletableFuture<T> answer) {
+		CompletableFuture<Part<T>> part = answer.thenApply((value) -> new Part<>(value, null))
+			.exceptionally((ex) -> new Part<>(null, String.valueOf(AtomixException.unwrap(ex).getMessage())));
+		return this.scheduler.completeOnTimeout(part, new Part<>(null, "No answer from a leader"),
+				deadline - this.scheduler.nanoTime());
 	}
 
 }

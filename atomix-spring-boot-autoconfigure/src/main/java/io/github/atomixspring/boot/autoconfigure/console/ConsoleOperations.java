@@ -19,7 +19,6 @@ package io.github.atomixspring.boot.autoconfigure.console;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -27,6 +26,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NotLeadingException;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -133,12 +133,12 @@ final class ConsoleOperations {
 		return value;
 	}
 
-	private static <T> T await(CompletableFuture<T> future) {
+	private <T> T await(CompletableFuture<T> future) {
 		return await(future, TIMEOUT);
 	}
 
-	private static <T> T await(CompletableFuture<T> future, Duration timeout) {
-		return future.copy().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS).join();
+	private <T> T await(CompletableFuture<T> future, Duration timeout) {
+		return Schedulers.of(this.atomix).orTimeout(future.copy(), timeout.toNanos()).join();
 	}
 
 	private static ConsoleResponse failure(Throwable failure) {

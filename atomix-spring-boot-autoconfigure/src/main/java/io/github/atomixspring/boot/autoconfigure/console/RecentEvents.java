@@ -46,9 +46,12 @@ final class RecentEvents {
 
 	private final LongSupplier nanoClock;
 
+	private final LongSupplier wallClock;
+
 	private long number;
 
-	RecentEvents(LongSupplier nanoClock) {
+	RecentEvents(LongSupplier nanoClock, LongSupplier wallClock) {
+		this.wallClock = wallClock;
 		this.nanoClock = nanoClock;
 	}
 
@@ -87,7 +90,8 @@ final class RecentEvents {
 	}
 
 	private void add(Fact fact, boolean late) {
-		this.entries.addFirst(new Entry(++this.number, Instant.now(), late, fact.severity(), fact.text()));
+		this.entries.addFirst(new Entry(++this.number, Instant.ofEpochMilli(this.wallClock.getAsLong()), late,
+				fact.severity(), fact.text()));
 		if (this.entries.size() > CAPACITY) {
 			this.entries.removeLast();
 		}

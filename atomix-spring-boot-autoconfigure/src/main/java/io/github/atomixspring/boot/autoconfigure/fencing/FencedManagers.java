@@ -25,15 +25,15 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
+import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.spring.fencing.FenceTable;
 import io.github.atomixspring.spring.fencing.ForeignTokens;
 import org.apache.commons.logging.Log;
@@ -50,7 +50,6 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.util.ClassUtils;
@@ -71,7 +70,9 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 
 	private static final Duration INTERVAL = Duration.ofHours(1);
 
-	private static final int FOREIGN_TOKENS_INTERVAL_SECONDS = 10;
+	private static final Duration FOREIGN_TOKENS_INTERVAL = Duration.ofSeconds(10);
+
+	private static final Duration FIRST_CLEANUP_DELAY = Duration.ofMinutes(1);
 
 	private final Map<String, FenceTable> tables = new ConcurrentHashMap<>();
 
@@ -83,7 +84,7 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 
 	private final ListableBeanFactory beans;
 
-	private final ScheduledExecutorService cleaner;
+	private volatile @Nullable EventLoop cleaner;
 
 	FencedManagers(Supplier<AtomixFencingProperties> properties, Supplier<String> cluster,
 			Supplier<ForeignTokens> foreignTokens, ListableBeanFactory beans) {
@@ -91,9 +92,6 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 		this.properties = properties;
 		this.cluster = cluster;
 		this.beans = beans;
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("atomix-fencing-");
-		threads.setDaemon(true);
-		this.cleaner = Executors.newSingleThreadScheduledExecutor(threads);
 	}
 
 	@Override
@@ -142,11 +140,13 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 		checkManagers();
 		this.tables.forEach(FencedManagers::prepare);
 		logger.info("Fencing the transactions of " + this.tables.keySet());
-		this.cleaner.scheduleWithFixedDelay(this.foreignTokens.get()::checkAgain, FOREIGN_TOKENS_INTERVAL_SECONDS,
-				FOREIGN_TOKENS_INTERVAL_SECONDS, TimeUnit.SECONDS);
+		Atomix node = this.beans.getBeanProvider(Atomix.class).getIfUnique();
+		EventLoop loop = ((node != null) ? Schedulers.of(node) : Schedulers.fallback()).newEventLoop("atomix-fencing");
+		this.cleaner = loop;
+		loop.repeat(FOREIGN_TOKENS_INTERVAL.toNanos(), this.foreignTokens.get()::checkAgain);
 		if (!retention.isZero()) {
-			this.cleaner.scheduleWithFixedDelay(() -> deleteUnused(retention), 1, INTERVAL.toMinutes(),
-					TimeUnit.MINUTES);
+			loop.schedule(FIRST_CLEANUP_DELAY.toNanos(),
+					() -> loop.repeat(INTERVAL.toNanos(), () -> deleteUnused(retention)));
 		}
 	}
 
@@ -200,7 +200,10 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 
 	@Override
 	public void destroy() {
-		this.cleaner.shutdownNow();
+		EventLoop loop = this.cleaner;
+		if (loop != null) {
+			loop.stop();
+		}
 	}
 
 	/**

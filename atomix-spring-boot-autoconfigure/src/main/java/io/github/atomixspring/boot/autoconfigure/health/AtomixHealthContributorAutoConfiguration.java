@@ -24,6 +24,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.SingleNode;
+import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.spring.fencing.ForeignTokens;
 import io.github.atomixspring.spring.health.AtomixClusterHealthIndicator;
 import io.github.atomixspring.spring.health.AtomixRegistryHealthIndicator;
@@ -41,6 +42,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.CompositeHealthContributor;
+import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
@@ -85,9 +87,17 @@ public final class AtomixHealthContributorAutoConfiguration {
 		}
 		contributors.put("session", new AtomixSessionHealthIndicator(atomix));
 		foreignTokens.ifAvailable((tokens) -> contributors.put("fencing", new FencingHealthIndicator(tokens)));
-		CompositeHealthContributor node = CompositeHealthContributor.fromMap(contributors);
+		// It stays up, or callers could take all instances out of service by filling a
+		// budget.
+		HealthIndicator warnings = () -> Health.up().withDetail("problems", NodeProblem.describeAll(atomix)).build();
+		CompositeHealthContributor node = new HealthWithOptionalPart(CompositeHealthContributor.fromMap(contributors),
+				"warnings", warnings, () -> !NodeProblem.describeAll(atomix).isEmpty());
 		ClusterJobs jobs = clusterJobs.getIfAvailable();
-		return (jobs != null) ? new HealthWithJobs(node, new JobsHealthIndicator(jobs)) : node;
+		if (jobs == null) {
+			return node;
+		}
+		JobsHealthIndicator ofJobs = new JobsHealthIndicator(jobs);
+		return new HealthWithOptionalPart(node, "jobs", ofJobs, ofJobs::hasJobs);
 	}
 
 	/**

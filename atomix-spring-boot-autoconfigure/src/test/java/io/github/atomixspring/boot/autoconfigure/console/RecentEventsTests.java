@@ -32,7 +32,7 @@ class RecentEventsTests {
 
 	private long now;
 
-	private final RecentEvents events = new RecentEvents(() -> this.now);
+	private final RecentEvents events = new RecentEvents(() -> this.now, System::currentTimeMillis);
 
 	@Test
 	void onlyChangesAreEvents() {

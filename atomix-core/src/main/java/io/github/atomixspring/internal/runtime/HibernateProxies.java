@@ -14,30 +14,20 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.codec;
+package io.github.atomixspring.internal.runtime;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.databind.BeanDescription;
-import tools.jackson.databind.JavaType;
-import tools.jackson.databind.SerializationConfig;
-import tools.jackson.databind.SerializationContext;
-import tools.jackson.databind.ValueSerializer;
-import tools.jackson.databind.jsontype.TypeSerializer;
-import tools.jackson.databind.ser.Serializers;
-import tools.jackson.databind.ser.std.StdSerializer;
 
 /**
- * Writes a proxy of Hibernate as the entity that it stands for. Hibernate is only used by
+ * Recognizes the proxies and lazy collections of Hibernate. Hibernate is only used by
  * reflection, so it may be missing, or belong to another class loader.
  */
-final class Proxies extends Serializers.Base {
+public final class HibernateProxies {
 
 	private static final ClassValue<Optional<Method>> INITIALIZERS = new ClassValue<>() {
 
@@ -52,10 +42,18 @@ final class Proxies extends Serializers.Base {
 
 	};
 
-	@Override
-	public @Nullable ValueSerializer<?> findSerializer(SerializationConfig config, JavaType type,
-			BeanDescription.Supplier description, JsonFormat.Value format) {
-		return INITIALIZERS.get(type.getRawClass()).isPresent() ? new ProxySerializer() : null;
+	private HibernateProxies() {
+	}
+
+	public static boolean isProxy(Class<?> type) {
+		return INITIALIZERS.get(type).isPresent();
+	}
+
+	/**
+	 * Returns the class of an object, or the class that it extends if it is a proxy.
+	 */
+	public static Class<?> entityClass(Object value) {
+		return isProxy(value.getClass()) ? value.getClass().getSuperclass() : value.getClass();
 	}
 
 	/**
@@ -64,7 +62,7 @@ final class Proxies extends Serializers.Base {
 	 * @param value any object
 	 * @return the entity, or the object itself if it is no proxy
 	 */
-	static Object unwrap(Object value) {
+	public static Object unwrap(Object value) {
 		return INITIALIZERS.get(value.getClass())
 			.map((initializer) -> call(initializer, value, "getImplementation"))
 			.orElse(value);
@@ -75,7 +73,7 @@ final class Proxies extends Serializers.Base {
 	 * @param value any object
 	 * @return the entity, or the object itself if it is no loaded proxy
 	 */
-	static Object unwrapIfLoaded(Object value) {
+	public static Object unwrapIfLoaded(Object value) {
 		return INITIALIZERS.get(value.getClass())
 			.filter((initializer) -> Boolean.FALSE.equals(call(initializer, value, "isUninitialized")))
 			.map((initializer) -> unwrap(value))
@@ -87,17 +85,16 @@ final class Proxies extends Serializers.Base {
 	 * @param value any object
 	 * @return whether it is a proxy or a collection of Hibernate
 	 */
-	static boolean mayLoad(Object value) {
-		return INITIALIZERS.get(value.getClass()).isPresent()
-				|| value.getClass().getName().startsWith("org.hibernate.collection.");
+	public static boolean mayLoad(Object value) {
+		return isProxy(value.getClass()) || value.getClass().getName().startsWith("org.hibernate.collection.");
 	}
 
 	/**
 	 * Returns whether an object is a proxy or a collection of Hibernate that is not
 	 * loaded.
 	 */
-	static boolean isUnloaded(Object value) {
-		if (INITIALIZERS.get(value.getClass()).isPresent()) {
+	public static boolean isUnloaded(Object value) {
+		if (isProxy(value.getClass())) {
 			return unwrapIfLoaded(value) == value;
 		}
 		try {
@@ -113,7 +110,7 @@ final class Proxies extends Serializers.Base {
 	 * @param failure what was thrown
 	 * @return whether that is the reason
 	 */
-	static boolean isNotLoaded(@Nullable Throwable failure) {
+	public static boolean isNotLoaded(@Nullable Throwable failure) {
 		return failure != null && (failure.getClass().getName().equals("org.hibernate.LazyInitializationException")
 				|| isNotLoaded(failure.getCause()));
 	}
@@ -128,30 +125,6 @@ final class Proxies extends Serializers.Base {
 		catch (ReflectiveOperationException ex) {
 			throw new IllegalStateException("Cannot call " + name + " of Hibernate's LazyInitializer", ex);
 		}
-	}
-
-	/**
-	 * Hands the entity to the serializer of its class.
-	 */
-	private static final class ProxySerializer extends StdSerializer<Object> {
-
-		ProxySerializer() {
-			super(Object.class);
-		}
-
-		@Override
-		public void serialize(Object proxy, JsonGenerator generator, SerializationContext context) {
-			Object entity = unwrap(proxy);
-			context.findValueSerializer(entity.getClass()).serialize(entity, generator, context);
-		}
-
-		@Override
-		public void serializeWithType(Object proxy, JsonGenerator generator, SerializationContext context,
-				TypeSerializer types) {
-			Object entity = unwrap(proxy);
-			context.findValueSerializer(entity.getClass()).serializeWithType(entity, generator, context, types);
-		}
-
 	}
 
 }

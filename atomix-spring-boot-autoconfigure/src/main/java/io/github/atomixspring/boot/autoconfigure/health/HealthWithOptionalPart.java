@@ -16,33 +16,33 @@
 
 package io.github.atomixspring.boot.autoconfigure.health;
 
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.spring.schedule.JobsHealthIndicator;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.health.contributor.CompositeHealthContributor;
 import org.springframework.boot.health.contributor.HealthContributor;
 
 /**
- * Adds the component {@code jobs} once the application has some, which is not known when
- * the contributor is created.
+ * Adds a component only while it has something to show, which is not known when the
+ * contributor is created.
  *
- * @param node the other components
+ * @param others the other components
  */
-record HealthWithJobs(CompositeHealthContributor node, JobsHealthIndicator jobs) implements CompositeHealthContributor {
-
-	private static final String NAME = "jobs";
+record HealthWithOptionalPart(CompositeHealthContributor others, String name, HealthContributor part,
+		BooleanSupplier present) implements CompositeHealthContributor {
 
 	@Override
 	public @Nullable HealthContributor getContributor(String name) {
-		return (NAME.equals(name) && this.jobs.hasJobs()) ? this.jobs : this.node.getContributor(name);
+		return (this.name.equals(name) && this.present.getAsBoolean()) ? this.part : this.others.getContributor(name);
 	}
 
 	@Override
 	public Stream<Entry> stream() {
-		return (this.jobs.hasJobs()) ? Stream.concat(this.node.stream(), Stream.of(new Entry(NAME, this.jobs)))
-				: this.node.stream();
+		return this.present.getAsBoolean()
+				? Stream.concat(this.others.stream(), Stream.of(new Entry(this.name, this.part)))
+				: this.others.stream();
 	}
 
 }
