@@ -32,6 +32,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
 import jakarta.persistence.PersistenceConfiguration;
+import org.hibernate.Hibernate;
 import org.hibernate.proxy.HibernateProxy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -93,6 +94,18 @@ class SerializationSnippetsTests {
 		Item item = database.callInTransaction((entities) -> entities.find(Item.class, 1L));
 		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> this.items.encode(item))
 			.withMessageContainingAll("'shop' is a lazy association", "fetch join");
+	}
+
+	@Test
+	void ignoredAssociationIsNotLoadedAndKeepsItsEntityOutOfACache() {
+		Codec<Shop> shops = Codecs.forType(Shop.class);
+		database.runInTransaction((entities) -> {
+			Shop shop = entities.find(Shop.class, 1L);
+			assertThat(shops.decode(shops.encode(shop)).getName()).isEqualTo("corner");
+			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> Codecs.forCaches(shops).encode(shop))
+				.withMessageContaining("'items' is hidden");
+			assertThat(Hibernate.isInitialized(shop.items)).isFalse();
+		});
 	}
 
 	@Test

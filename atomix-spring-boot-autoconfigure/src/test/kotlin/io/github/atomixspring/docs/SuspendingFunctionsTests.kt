@@ -18,6 +18,7 @@ package io.github.atomixspring.docs
 
 import io.github.atomixspring.Atomix
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration
+import io.github.atomixspring.boot.autoconfigure.FreePort
 import io.github.atomixspring.lock.LockLostException
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit
 import io.github.atomixspring.spring.annotation.LeaderOnly
@@ -30,6 +31,7 @@ import io.github.atomixspring.spring.election.LeadershipLostException
 import io.github.atomixspring.spring.limit.PermitNotAcquiredException
 import io.github.atomixspring.spring.lock.HeldLock
 import java.io.File
+import java.nio.file.Files
 import kotlinx.coroutines.CompletableDeferred
 import kotlinx.coroutines.CoroutineStart
 import kotlinx.coroutines.Dispatchers
@@ -54,6 +56,7 @@ import org.junit.jupiter.api.Tag
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.TestInstance
 import org.junit.jupiter.api.assertThrows
+import org.springframework.boot.test.util.TestPropertyValues
 import org.springframework.context.annotation.AnnotationConfigApplicationContext
 
 /**
@@ -63,7 +66,14 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SuspendingFunctionsTests {
 
-	private val context = AnnotationConfigApplicationContext(AtomixAutoConfiguration::class.java, Orders::class.java)
+	private val directory = Files.createTempDirectory("suspending-functions")
+
+	private val context = AnnotationConfigApplicationContext().apply {
+		TestPropertyValues.of("atomix.storage.directory=$directory", "atomix.node.id=n1",
+			"atomix.cluster.members=n1=127.0.0.1:${FreePort.find()}").applyTo(this)
+		register(AtomixAutoConfiguration::class.java, Orders::class.java)
+		refresh()
+	}
 
 	private val orders = context.getBean(Orders::class.java)
 
@@ -75,7 +85,10 @@ class SuspendingFunctionsTests {
 	fun lead() = await().until { elections.isLeader("main") && !lock.isLocked }
 
 	@AfterAll
-	fun close() = context.close()
+	fun close() {
+		context.close()
+		directory.toFile().deleteRecursively()
+	}
 
 	@Test
 	fun exampleOfThePageRuns() = runBlocking<Unit> {

@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -136,11 +137,18 @@ final class Cells {
 	}
 
 	long putUntil(Bytes key, byte[] value, long deadline, Context context) {
-		Cell old = this.cells.get(key);
-		// The tree keeps the first instance of a key, so another one would be a second
-		// copy.
-		Cell cell = new Cell((old != null) ? old.key : key, value, context.nextNumber(), deadline);
-		store(cell);
+		long version = context.nextNumber();
+		@Nullable Cell[] replaced = new Cell[1];
+		Cell cell = Objects.requireNonNull(this.cells.compute(key, (same, present) -> {
+			replaced[0] = present;
+			// The tree keeps the first instance of a key, so another one would be a
+			// second copy.
+			return new Cell((present != null) ? present.key : key, value, version, deadline);
+		}));
+		Cell old = replaced[0];
+		if (old == null) {
+			this.index.add(key.spelling());
+		}
 		if (old != null && old.deadline != 0) {
 			context.stopTimer(this.service.id(), key, old.deadline);
 		}

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.statemachine;
 
-import java.util.UUID;
-
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
@@ -35,9 +33,9 @@ class LowestRevisionTests {
 
 	@Test
 	void sessionOfAnEarlierReleaseCountsUntilItIsClosed() {
-		open(Revision.token(UUID.randomUUID().toString()));
+		open(Revision.token("present"));
 		assertThat(lowestRevision()).isEqualTo(Revision.LATEST);
-		long earlier = open(UUID.randomUUID().toString());
+		long earlier = open("earlier");
 		assertThat(lowestRevision()).isZero();
 		this.log.append(new LogEntry.Close(earlier));
 		assertThat(lowestRevision()).isEqualTo(Revision.LATEST);

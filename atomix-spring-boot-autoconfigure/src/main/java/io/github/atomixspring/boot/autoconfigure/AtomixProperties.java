@@ -297,6 +297,16 @@ public class AtomixProperties extends PrimitivesProperties {
 		 */
 		private boolean single;
 
+		/**
+		 * Other applications, by their spring.application.name, that are members of this
+		 * cluster on purpose. With a registry, any other one is reported as a problem.
+		 */
+		private final List<String> sharedWith = new ArrayList<>();
+
+		public List<String> getSharedWith() {
+			return this.sharedWith;
+		}
+
 		public String getName() {
 			return this.name;
 		}

@@ -20,11 +20,11 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.aot.StoredTypeHints;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.spring.annotation.ElementTypes;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.beans.factory.aot.BeanFactoryInitializationAotContribution;
 import org.springframework.beans.factory.aot.BeanFactoryInitializationAotProcessor;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -46,8 +46,8 @@ class DeclaredPrimitivesAotProcessor implements BeanFactoryInitializationAotProc
 			.map(BeanDefinition::getResolvableType)
 			.flatMap(DeclaredPrimitivesAotProcessor::elements)
 			.toArray(Type[]::new);
-		return (elements.length > 0) ? (generationContext, code) -> new BindingReflectionHintsRegistrar()
-			.registerReflectionHints(generationContext.getRuntimeHints().reflection(), elements) : null;
+		return (elements.length > 0) ? (generationContext, code) -> StoredTypeHints
+			.register(generationContext.getRuntimeHints().reflection(), elements) : null;
 	}
 
 	private static Stream<Type> elements(ResolvableType primitive) {

@@ -16,25 +16,22 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import io.github.atomixspring.internal.spring.EnumProperties;
+
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Matches if {@code atomix.mode} is {@code client}, in any spelling that the binding of
- * the properties accepts. That binding also reports an invalid value.
+ * Matches if {@code atomix.mode} is {@code client}.
  */
 class OnClientCondition extends SpringBootCondition {
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		AtomixProperties.Mode value = Binder.get(context.getEnvironment())
-			.bind("atomix.mode", Bindable.of(AtomixProperties.Mode.class), new IgnoreErrorsBindHandler())
-			.orElse(null);
+		AtomixProperties.Mode value = EnumProperties.read(context.getEnvironment(), "atomix.mode",
+				AtomixProperties.Mode.class);
 		return new ConditionOutcome(value == AtomixProperties.Mode.CLIENT, "atomix.mode is " + value);
 	}
 

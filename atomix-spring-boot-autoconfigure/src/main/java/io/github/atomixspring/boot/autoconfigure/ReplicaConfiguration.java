@@ -132,6 +132,13 @@ class ReplicaConfiguration {
 	}
 
 	@Bean
+	SharedClusterDetector atomixSharedClusterDetector(AtomixReplica replica, AtomixProperties properties,
+			Environment environment) {
+		return new SharedClusterDetector(replica, environment.getProperty("spring.application.name", "application"),
+				properties.getCluster().getSharedWith());
+	}
+
+	@Bean
 	@SuppressWarnings("deprecation")
 	SharedClusterWarnings atomixSharedClusterWarnings(AtomixReplica replica, AtomixConnectionDetails connectionDetails,
 			ObjectProvider<SingleNode.Database> database, Environment environment) {

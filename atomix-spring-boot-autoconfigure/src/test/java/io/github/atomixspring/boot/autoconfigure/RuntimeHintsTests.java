@@ -92,6 +92,16 @@ class RuntimeHintsTests {
 	}
 
 	@Test
+	void subtypesOfSealedTypesBuildersAndHiddenFieldsCanBeReadAndWritten() {
+		assertBinding(Voucher.class);
+		assertBinding(Wrapping.class);
+		assertThat(RuntimeHintsPredicates.reflection().onConstructorInvocation(constructor(Gift.Builder.class)))
+			.accepts(hints);
+		assertThat(RuntimeHintsPredicates.reflection().onMethodInvocation(Gift.Builder.class, "wrapping"))
+			.accepts(hints);
+	}
+
+	@Test
 	void declaredPrimitivesCanBeBound() {
 		assertThat(RuntimeHintsPredicates.reflection().onConstructorInvocation(constructor(PrimitivesProperties.class)))
 			.accepts(hints);
@@ -254,7 +264,44 @@ class RuntimeHintsTests {
 
 	}
 
-	record Declared(String text) {
+	record Declared(String text, Payment payment) {
+
+	}
+
+	sealed interface Payment {
+
+	}
+
+	record Voucher(String text, List<Gift> gifts) implements Payment {
+
+	}
+
+	static final class Gift {
+
+		private final Wrapping wrapping;
+
+		private Gift(Builder builder) {
+			this.wrapping = builder.wrapping;
+		}
+
+		static final class Builder {
+
+			private Wrapping wrapping;
+
+			Builder wrapping(Wrapping wrapping) {
+				this.wrapping = wrapping;
+				return this;
+			}
+
+			Gift build() {
+				return new Gift(this);
+			}
+
+		}
+
+	}
+
+	record Wrapping(String text) {
 
 	}
 

@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
 import io.github.atomixspring.codec.CodecException;
-import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.jspecify.annotations.Nullable;
@@ -308,11 +307,10 @@ class AtomixCacheTests {
 	}
 
 	@Test
-	void loadOfWhatCannotBeStoredFails() {
+	void loadOfAnUndeclaredTypeFailsAndOneThatIsTooLargeIsNotStored() {
 		AtomixCache cache = cache();
 		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> cache.get("tea", Object::new));
-		assertThatExceptionOfType(LimitExceededException.class)
-			.isThrownBy(() -> cache.get("tea", () -> "tea".repeat(500_000)));
+		assertThat(cache.<String>get("tea", () -> "tea".repeat(500_000))).hasSize(1_500_000);
 		assertThat(cache.<String>get("tea", () -> "green")).isEqualTo("green");
 	}
 

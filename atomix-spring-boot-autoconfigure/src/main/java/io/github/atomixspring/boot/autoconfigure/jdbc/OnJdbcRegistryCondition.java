@@ -17,26 +17,22 @@
 package io.github.atomixspring.boot.autoconfigure.jdbc;
 
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
+import io.github.atomixspring.internal.spring.EnumProperties;
 
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.handler.IgnoreErrorsBindHandler;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * Matches if {@code atomix.cluster.registry} is {@code jdbc}, in any spelling that the
- * binding of the properties accepts. That binding also reports an invalid value.
+ * Matches if {@code atomix.cluster.registry} is {@code jdbc}.
  */
 class OnJdbcRegistryCondition extends SpringBootCondition {
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-		RegistryProperties.Type value = Binder.get(context.getEnvironment())
-			.bind("atomix.cluster.registry", Bindable.of(RegistryProperties.Type.class), new IgnoreErrorsBindHandler())
-			.orElse(null);
+		RegistryProperties.Type value = EnumProperties.read(context.getEnvironment(), "atomix.cluster.registry",
+				RegistryProperties.Type.class);
 		return new ConditionOutcome(value == RegistryProperties.Type.JDBC, "atomix.cluster.registry is " + value);
 	}
 

@@ -77,7 +77,7 @@ public final class ReflectiveProcessors {
 		@Override
 		public void registerReflectionHints(ReflectionHints hints, AnnotatedElement element) {
 			if (element instanceof Class<?> type) {
-				new BindingReflectionHintsRegistrar().registerReflectionHints(hints, type);
+				StoredTypeHints.register(hints, type);
 			}
 		}
 
@@ -88,13 +88,11 @@ public final class ReflectiveProcessors {
 	 */
 	public static class ForListener extends SimpleReflectiveProcessor {
 
-		private final BindingReflectionHintsRegistrar binding = new BindingReflectionHintsRegistrar();
-
 		@Override
 		protected void registerMethodHint(ReflectionHints hints, Method method) {
 			super.registerMethodHint(hints, method);
 			for (Type type : method.getGenericParameterTypes()) {
-				this.binding.registerReflectionHints(hints, payload(type));
+				StoredTypeHints.register(hints, payload(type));
 			}
 		}
 

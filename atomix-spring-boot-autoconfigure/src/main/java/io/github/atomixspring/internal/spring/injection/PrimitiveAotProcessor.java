@@ -26,12 +26,12 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.spring.aot.StoredTypeHints;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.spring.annotation.ElementTypes;
 import io.github.atomixspring.spring.annotation.Primitive;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.ReflectionHints;
 import org.springframework.beans.factory.aot.BeanRegistrationAotContribution;
@@ -116,7 +116,7 @@ class PrimitiveAotProcessor implements BeanRegistrationAotProcessor {
 		}
 
 		void registerHints(ReflectionHints hints) {
-			new BindingReflectionHintsRegistrar().registerReflectionHints(hints, this.elements.toArray(Type[]::new));
+			StoredTypeHints.register(hints, this.elements.toArray(Type[]::new));
 			hints.registerConstructor(PrimitiveInjection.CurrentInjectionPoint.class.getDeclaredConstructors()[0],
 					ExecutableMode.INVOKE);
 		}

@@ -25,7 +25,6 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
-import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.spring.cache.AtomixCacheManager;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.junit.jupiter.api.AfterAll;
@@ -51,7 +50,6 @@ import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests caches whose methods return interfaces, or different types.
@@ -118,9 +116,11 @@ class CachedReturnTypesTests {
 
 	@Test
 	void subclassOfAKnownClassIsNotStoredAsThatClass() {
-		this.contextRunner.withBean(Catalog.class)
-			.run((context) -> assertThatExceptionOfType(CodecException.class)
-				.isThrownBy(() -> context.getBean(Catalog.class).user("ann", new Employee(() -> 7))));
+		this.contextRunner.withBean(Catalog.class).run((context) -> {
+			Catalog catalog = context.getBean(Catalog.class);
+			assertThat(catalog.user("ann", new Employee(() -> 7))).isInstanceOf(Employee.class);
+			assertThat(catalog.user("ann", null)).isNull();
+		});
 	}
 
 	@Test
@@ -162,8 +162,8 @@ class CachedReturnTypesTests {
 		runner.run((context) -> {
 			assertThat(output).contains("Labels.labels in cache 'labels' may not be storable",
 					"declare a bean of the type Codec<" + Page.class.getName() + "<" + Label.class.getName() + ">>");
-			assertThatExceptionOfType(CodecException.class)
-				.isThrownBy(() -> context.getBean(Labels.class).labels(2, page));
+			assertThat(context.getBean(Labels.class).labels(2, page)).isSameAs(page);
+			assertThat(output).contains("Cache 'labels' cannot keep");
 		});
 	}
 
