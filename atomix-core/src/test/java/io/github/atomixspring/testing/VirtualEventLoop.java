@@ -21,6 +21,7 @@ import java.util.List;
 
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.primitive.Registration;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One thread of a {@link VirtualProcess}.
@@ -43,6 +44,8 @@ public final class VirtualEventLoop implements EventLoop {
 	 */
 	private final List<VirtualTime.Task> overdue = new ArrayList<>();
 
+	private @Nullable Error nextFailure;
+
 	private boolean blocked;
 
 	private boolean stopped;
@@ -55,6 +58,11 @@ public final class VirtualEventLoop implements EventLoop {
 
 	@Override
 	public Registration schedule(long delayNanos, Runnable task) {
+		Error failure = this.nextFailure;
+		if (failure != null) {
+			this.nextFailure = null;
+			throw failure;
+		}
 		long due = this.process.uptime() + Math.max(0, Math.min(delayNanos, MAX_DELAY));
 		return this.time.add(this, due, this.process.trueTimeOf(due), task);
 	}
@@ -85,6 +93,13 @@ public final class VirtualEventLoop implements EventLoop {
 	 */
 	public void block() {
 		this.blocked = true;
+	}
+
+	/**
+	 * Lets the next attempt to schedule a task fail, as with a full heap.
+	 */
+	public void failNextSchedule(Error failure) {
+		this.nextFailure = failure;
 	}
 
 	public void unblock() {

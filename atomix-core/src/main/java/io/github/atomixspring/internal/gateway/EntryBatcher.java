@@ -53,7 +53,9 @@ final class EntryBatcher {
 	private static final int MAX_ENTRIES_IN_FLIGHT = 2;
 
 	/**
-	 * How often at least the loop checks for stalled entries and an expired lease.
+	 * How often the loop takes a step without being asked. That step finds stalled
+	 * entries and an expired lease, and makes up for one that could not be queued because
+	 * the heap was full.
 	 */
 	private static final long CHECK_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
@@ -81,23 +83,26 @@ final class EntryBatcher {
 	private final Consumer<LeaderTenure> endTenure;
 
 	/**
-	 * Written under the lock, which guards all further fields.
+	 * Written under the lock.
 	 */
 	private volatile @Nullable LeaderTenure tenure;
 
 	/**
-	 * Whether a thread is appending. One at a time keeps the order of each session.
+	 * Whether a thread is appending. One at a time keeps the order of each session. Set
+	 * under the lock, and cleared without it so that clearing cannot fail.
 	 */
-	private boolean appending;
+	private volatile boolean appending;
 
 	/**
-	 * Whether the loop has a step queued or running, which plans the next one itself.
+	 * Whether the loop has a step queued or running, which plans the next one itself. Set
+	 * and cleared like {@link #appending}.
 	 */
-	private boolean stepping;
+	private volatile boolean stepping;
 
 	/**
-	 * The timer for the next step. It stays when that step is needed later than planned,
-	 * so that a stream of operations does not set a timer for each.
+	 * The timer for a step that is due before the next check, guarded by the lock. It
+	 * stays when that step is needed later than planned, so that a stream of operations
+	 * does not set a timer for each.
 	 */
 	private @Nullable Registration timer;
 
@@ -114,6 +119,7 @@ final class EntryBatcher {
 		this.nanoClock = nanoClock;
 		this.counts = counts;
 		this.endTenure = endTenure;
+		loop.repeat(CHECK_INTERVAL, this.step);
 	}
 
 	@Nullable LeaderTenure tenure() {
@@ -246,6 +252,9 @@ final class EntryBatcher {
 			this.stepping = true;
 			return true;
 		}
+		if (delay >= CHECK_INTERVAL) {
+			return false;
+		}
 		long dueAt = this.nanoClock.getAsLong() + delay;
 		Registration previous = this.timer;
 		if (previous == null || this.timerDueAt - dueAt > TIMER_TOLERANCE) {
@@ -266,7 +275,6 @@ final class EntryBatcher {
 				this.timer.close();
 				this.timer = null;
 			}
-			this.stepping = true;
 		}
 		finally {
 			this.lock.unlock();
@@ -275,11 +283,13 @@ final class EntryBatcher {
 	}
 
 	private void step() {
+		this.stepping = true;
 		try {
 			appendIfDue();
 		}
 		finally {
-			update(() -> this.stepping = false);
+			this.stepping = false;
+			reschedule();
 		}
 	}
 
@@ -318,7 +328,8 @@ final class EntryBatcher {
 			batch.deferredLinks().forEach(CommandFlowControl::requestResend);
 		}
 		finally {
-			update(() -> this.appending = false);
+			this.appending = false;
+			reschedule();
 		}
 	}
 

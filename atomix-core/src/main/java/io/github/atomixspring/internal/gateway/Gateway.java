@@ -87,7 +87,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		this.batcher = new EntryBatcher(info, this.loop, this.nanoClock, this.counts, this::endTenure);
 		this.dispatcher = new FrameDispatcher(scheduler, info.node(),
 				() -> !this.closed && !isServing() && info.isElecting(), leaderWait);
-		this.retry = new ServingRetry(this.loop, info);
+		this.retry = new ServingRetry(this.loop, info, this::isServing, this.nanoClock);
 	}
 
 	@Override
@@ -249,7 +249,6 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 				return;
 			}
 			this.counts.tenureStarted();
-			this.retry.servingStarted();
 			this.batcher.start(new LeaderTenure(log, new ReplicatedClock(state, this.nanoClock), bootstrap,
 					new ReadRounds(log, this::readThroughLog), this.nanoClock));
 		}
@@ -276,13 +275,13 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 				return;
 			}
 			dropped = this.batcher.stop();
-			this.retry.servingStopped();
 		}
 		logger.info("Member '{}' does not serve the sessions of cluster '{}' any more", this.info.node(),
 				this.info.cluster());
 		dropped.forEach(Submission::abandon);
 		ended.abandonPending();
 		this.dispatcher.redirectAll();
+		this.retry.retrySoon();
 	}
 
 	public void close() {

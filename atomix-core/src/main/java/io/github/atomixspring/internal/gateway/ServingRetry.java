@@ -17,6 +17,8 @@
 package io.github.atomixspring.internal.gateway;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.runtime.EventLoop;
 import org.slf4j.Logger;
@@ -42,42 +44,39 @@ final class ServingRetry {
 
 	private final GatewayInfo info;
 
-	/**
-	 * Tells the current series of attempts from cancelled ones. Callers change it one at
-	 * a time.
-	 */
-	private volatile Object series = new Object();
+	private final BooleanSupplier serving;
 
-	ServingRetry(EventLoop loop, GatewayInfo info) {
+	private final LongSupplier nanoClock;
+
+	private volatile long notBefore;
+
+	ServingRetry(EventLoop loop, GatewayInfo info, BooleanSupplier serving, LongSupplier nanoClock) {
 		this.loop = loop;
 		this.info = info;
-		schedule(this.series, INTERVAL);
+		this.serving = serving;
+		this.nanoClock = nanoClock;
+		// The member is still being constructed.
+		this.notBefore = nanoClock.getAsLong() + INTERVAL;
+		loop.repeat(INTERVAL, this::attempt);
 	}
 
-	void servingStarted() {
-		this.series = new Object();
-	}
-
-	void servingStopped() {
-		this.series = new Object();
-		schedule(this.series, FIRST_DELAY);
-	}
-
-	private void schedule(Object of, long delayNanos) {
-		this.loop.schedule(delayNanos, () -> {
-			if (this.series == of) {
-				schedule(of, INTERVAL);
-				attempt();
-			}
-		});
+	/**
+	 * Adds an early attempt to the regular ones, after a tenure has ended.
+	 */
+	void retrySoon() {
+		this.notBefore = this.nanoClock.getAsLong() + FIRST_DELAY;
+		this.loop.schedule(FIRST_DELAY, this::attempt);
 	}
 
 	private void attempt() {
+		if (this.serving.getAsBoolean() || this.nanoClock.getAsLong() - this.notBefore < 0) {
+			return;
+		}
 		try {
 			this.info.resumeServing();
 		}
 		catch (RuntimeException | Error ex) {
-			logger.error("The gateway failed to resume serving, and tries again in a second", ex);
+			logger.error("The gateway failed to resume serving, and tries again within a second", ex);
 		}
 	}
 

@@ -76,6 +76,17 @@ final class ThreadEventLoop implements EventLoop {
 		}
 	}
 
+	// The executor reuses a periodic task, so a full heap cannot end the repetition.
+	@Override
+	public void repeat(long pauseNanos, Runnable task) {
+		try {
+			this.executor.scheduleWithFixedDelay(() -> run(task), 0, Math.max(1, pauseNanos), TimeUnit.NANOSECONDS);
+		}
+		catch (RejectedExecutionException ex) {
+			logger.debug("The thread '{}' has stopped, and drops a repeating task", this.name);
+		}
+	}
+
 	private void run(Runnable task) {
 		if (this.executor.isShutdown()) {
 			return;
@@ -84,7 +95,16 @@ final class ThreadEventLoop implements EventLoop {
 			task.run();
 		}
 		catch (Throwable ex) {
-			logger.error("A task of the thread '{}' failed", this.name, ex);
+			log(ex);
+		}
+	}
+
+	private void log(Throwable failure) {
+		try {
+			logger.error("A task of the thread '{}' failed", this.name, failure);
+		}
+		catch (OutOfMemoryError ex) {
+			// There is no memory to report it, and throwing would end a repeating task.
 		}
 	}
 

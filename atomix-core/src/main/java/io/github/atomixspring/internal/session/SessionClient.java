@@ -159,11 +159,10 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 		this.startAndStop.lock();
 		try {
 			boolean internal = this.section.isInternalThread();
-			CompletableFuture<Void> closed = new CompletableFuture<>();
-			if (!this.section.call(() -> beginStop(closed, closeOnCluster))) {
+			CompletableFuture<Void> closed = beginStop(closeOnCluster);
+			if (closed == null) {
 				return;
 			}
-			this.section.flush();
 			if (!internal && !Futures.bounded(closed, this.config.closeTimeout())) {
 				logger.debug("Session of node '{}' could not be closed on the cluster in time", this.config.node());
 			}
@@ -174,12 +173,24 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 		}
 	}
 
-	private boolean beginStop(CompletableFuture<Void> closed, Consumer<CompletableFuture<Void>> closeOnCluster) {
-		if (!this.lifecycle.beginStop()) {
-			return false;
+	/**
+	 * Refuses further operations, and begins to close the session.
+	 * @return completes when the cluster has closed it; null if it was not running
+	 */
+	private @Nullable CompletableFuture<Void> beginStop(Consumer<CompletableFuture<Void>> closeOnCluster) {
+		CompletableFuture<Void> closed = new CompletableFuture<>();
+		boolean begun = this.section.call(() -> {
+			boolean running = this.lifecycle.beginStop();
+			if (running) {
+				closeOnCluster.accept(closed);
+			}
+			return running;
+		});
+		if (!begun) {
+			return null;
 		}
-		closeOnCluster.accept(closed);
-		return true;
+		this.section.flush();
+		return closed;
 	}
 
 	private void finishStop(boolean mayWait) {
@@ -198,15 +209,15 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 	}
 
 	/**
-	 * Does what {@link #stop()} does without blocking the caller, for a node that runs on
-	 * one thread. The session must not be started before the result is complete.
+	 * Does what {@link #stop()} does without blocking the caller, for a simulated node
+	 * that runs on one thread. The steps are the same, but a timer takes the place of the
+	 * wait between them. The session must not be started before the result is complete.
 	 */
 	public CompletableFuture<Void> stopAsync() {
-		CompletableFuture<Void> closed = new CompletableFuture<>();
-		if (!this.section.call(() -> beginStop(closed, this.protocol::beginStop))) {
+		CompletableFuture<Void> closed = beginStop(this.protocol::beginStop);
+		if (closed == null) {
 			return CompletableFuture.completedFuture(null);
 		}
-		this.section.flush();
 		this.section.schedule(this.config.closeTimeout(), () -> closed.complete(null));
 		// The answer of the cluster completes the future under the lock of the session.
 		return closed.thenRunAsync(() -> finishStop(false), (task) -> this.section.schedule(Duration.ZERO, task));

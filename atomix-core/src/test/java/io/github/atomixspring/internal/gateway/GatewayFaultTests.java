@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 import io.github.atomixspring.internal.link.Link;
 import io.github.atomixspring.internal.link.LinkHandler;
@@ -119,7 +120,7 @@ class GatewayFaultTests {
 			while (!client.isDone()) {
 				long before = member.entries().size();
 				while (!client.isDone() && member.entries().size() < before + 3) {
-					Thread.yield();
+					LockSupport.parkNanos(100_000);
 				}
 				member.stepDown();
 				member.lead();

@@ -310,6 +310,27 @@ class GatewayTests {
 	}
 
 	@Test
+	void commandsAreAppendedAlthoughTheirStepCouldNotBeQueued() {
+		this.member.lead();
+		TestLink link = TestLink.open(this.member, "t");
+		this.member.time().runFor(Duration.ofMillis(10));
+		this.member.gatewayLoop().failNextSchedule(new OutOfMemoryError("thrown by the test"));
+		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(() -> link.submit(1, INCREMENT));
+		assertThat(link.result(1)).isEqualTo(new LongMessages.Updated(true, 0, 1));
+	}
+
+	@Test
+	void servingResumesAlthoughTheFirstAttemptCouldNotBeScheduled() {
+		this.member.lead();
+		TestLink link = TestLink.open(this.member, "t");
+		this.member.time().runFor(Duration.ofSeconds(3));
+		this.member.gatewayLoop().failNextSchedule(new OutOfMemoryError("thrown by the test"));
+		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(this.gateway::notLeading);
+		link.next(ServerFrame.Redirect.class);
+		this.member.runUntil(this.gateway::isServing);
+	}
+
+	@Test
 	void commandWhoseEntryWasAppliedWithoutAnAnswerTakesEffectOnce() {
 		this.member.lead();
 		TestLink link = TestLink.open(this.member, "t");

@@ -20,6 +20,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.testing.VirtualEventLoop;
+import io.github.atomixspring.testing.VirtualProcess;
 import io.github.atomixspring.testing.VirtualTime;
 import org.jspecify.annotations.Nullable;
 
@@ -34,13 +36,28 @@ public final class VirtualMember extends MemoryMember {
 
 	private final VirtualTime time;
 
+	private final VirtualProcess process;
+
 	VirtualMember() {
 		this(new VirtualTime(1), Duration.ZERO);
 	}
 
 	public VirtualMember(VirtualTime time, Duration leaderWait) {
-		super(time.newProcess("member"), leaderWait);
+		this(time, time.newProcess("member"), leaderWait);
+	}
+
+	private VirtualMember(VirtualTime time, VirtualProcess process, Duration leaderWait) {
+		super(process, leaderWait);
 		this.time = time;
+		this.process = process;
+	}
+
+	VirtualEventLoop gatewayLoop() {
+		return this.process.eventLoops()
+			.stream()
+			.filter((loop) -> loop.name().startsWith("atomix-gateway"))
+			.findFirst()
+			.orElseThrow();
 	}
 
 	@Override

@@ -83,6 +83,24 @@ class SystemSchedulerTests {
 	}
 
 	@Test
+	void repetitionGoesOnWhenEvenTheFailureCannotBeLogged() {
+		EventLoop loop = this.scheduler.newEventLoop("loop");
+		loop.repeat(MILLI, () -> {
+			this.ran.add("run");
+			throw new IllegalStateException() {
+
+				@Override
+				public String getMessage() {
+					throw new OutOfMemoryError("thrown by the test");
+				}
+
+			};
+		});
+		await().until(() -> this.ran.size() > 2);
+		loop.stop();
+	}
+
+	@Test
 	void stopDropsWaitingTasksAndDoesNotInterruptTheRunningOne() throws InterruptedException {
 		EventLoop loop = this.scheduler.newEventLoop("loop");
 		loop.repeat(0, () -> {
