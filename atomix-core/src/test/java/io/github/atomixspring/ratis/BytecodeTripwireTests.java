@@ -127,6 +127,11 @@ class BytecodeTripwireTests {
 	}
 
 	@Test
+	void interruptOfAnAppendingThread() throws IOException {
+		assertThat(MethodDigest.of("server.raftlog.segmented.SegmentedRaftLogWorker#addIOTask")).isEqualTo("4ba4f096");
+	}
+
+	@Test
 	void closeWhileApplyingFails() throws IOException {
 		assertThat(
 				MethodDigest.of("server.impl.StateMachineUpdater#run", "server.impl.StateMachineUpdater#stopAndJoin"))

@@ -296,8 +296,8 @@ public final class GroupDirectory {
 	}
 
 	/**
-	 * Deletes the segments and the snapshots that the last snapshot covers, if that is
-	 * whole.
+	 * Frees disk space: deletes the segments and older snapshots that the latest snapshot
+	 * covers, provided that it is intact.
 	 * @throws IOException if they cannot be deleted
 	 */
 	void makeRoom() throws IOException {

@@ -123,10 +123,8 @@ final class SnapshotLeftovers {
 	}
 
 	/**
-	 * Returns whether a snapshot can be read to its end.
+	 * Returns whether the snapshot at an index exists and can be read to its end.
 	 * @param directory the directory of the snapshots
-	 * @param index the index of the snapshot
-	 * @return whether it is there and whole
 	 * @throws IOException if the directory cannot be read
 	 */
 	static boolean isWhole(Path directory, long index) throws IOException {
