@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * One run of a Raft server, which has a group for each partition or none at all. It
  * cannot be started again. {@link RaftNode} implements it with Ratis.
  */
-public interface Consensus {
+public interface Consensus extends ServerHandle {
 
 	/**
 	 * Returns a fresh status. Never waits for the disk or for the lock of the log.
@@ -83,15 +83,5 @@ public interface Consensus {
 	 * @return completes when that peer leads
 	 */
 	CompletableFuture<Void> transferLeadership(int partition, @Nullable String peer, long timeoutMillis);
-
-	/**
-	 * Returns why the server has failed and must be replaced, or null if it works.
-	 */
-	@Nullable String problem();
-
-	/**
-	 * Closes the server, which may take long. Must not be called by one of its threads.
-	 */
-	void close();
 
 }

@@ -19,9 +19,9 @@ package io.github.atomixspring.internal.server;
 import java.io.IOException;
 
 import io.github.atomixspring.cluster.NodeState;
-import io.github.atomixspring.internal.raft.Consensus;
 import io.github.atomixspring.internal.raft.FailureListener;
 import io.github.atomixspring.internal.raft.RaftGroups;
+import io.github.atomixspring.internal.raft.ServerHandle;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the type of its servers
  */
-public interface Supervised<S extends Consensus> {
+public interface Supervised<S extends ServerHandle> {
 
 	/**
 	 * Prepares the directory for the next server.

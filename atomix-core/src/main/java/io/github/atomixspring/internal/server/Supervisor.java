@@ -24,8 +24,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.StartFailures;
-import io.github.atomixspring.internal.raft.Consensus;
 import io.github.atomixspring.internal.raft.RaftGroups;
+import io.github.atomixspring.internal.raft.ServerHandle;
 import io.github.atomixspring.internal.runtime.BackOff;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.primitive.AtomixException;
@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param <S> the type of the servers
  */
-public final class Supervisor<S extends Consensus> {
+public final class Supervisor<S extends ServerHandle> {
 
 	private static final Logger logger = LoggerFactory.getLogger(Supervisor.class);
 

@@ -93,7 +93,7 @@ class CarryoverTests {
 	void deletedDirectoryGetsTheEntriesAndTheVoteBack() throws IOException {
 		retain(-1, 4);
 		Path sealed = this.directory.resolve("sealed");
-		assertThat(this.carryover.seal(this.group, sealed)).isEqualTo(TermIndex.valueOf(3, 4));
+		assertThat(this.carryover.seal(this.group, sealed)).isEqualTo(new LogPosition(3, 4));
 		assertThat(new GroupDirectory(sealed).end()).isEqualTo(TermIndex.valueOf(3, 4));
 		assertThat(sealed.resolve("current/raft-meta")).content().contains("term=7", "votedFor=n2");
 	}
@@ -125,8 +125,7 @@ class CarryoverTests {
 		retain(-1, 4);
 		this.carryover.prepare(this.storage);
 		SnapshotFile.write(this.group.resolve("sm/snapshot.3_9"), 1, new ReplicatedState().capture(), FreeSpace.ENOUGH);
-		assertThat(this.carryover.seal(this.group, this.directory.resolve("sealed")))
-			.isEqualTo(TermIndex.valueOf(3, 9));
+		assertThat(this.carryover.seal(this.group, this.directory.resolve("sealed"))).isEqualTo(new LogPosition(3, 9));
 		assertThat(this.carryover.retained()).isNull();
 	}
 

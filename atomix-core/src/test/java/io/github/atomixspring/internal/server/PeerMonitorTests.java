@@ -17,6 +17,8 @@
 package io.github.atomixspring.internal.server;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -28,6 +30,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.internal.peer.DescribeRequest;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
@@ -37,6 +40,8 @@ import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.OldGenerationProbe;
 import io.github.atomixspring.internal.storage.SpaceProbe;
 import io.github.atomixspring.internal.storage.StorageDirectory;
+import io.github.atomixspring.testing.VirtualTime;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -57,7 +62,16 @@ class PeerMonitorTests {
 		.map((member) -> new PeerInfo(member.id() + "@1", member.address()))
 		.toList();
 
+	private static final DescribeRequest POLL = new DescribeRequest(NodeDescription.VERSION, "shop", null, "a",
+			List.of());
+
 	private final Set<String> stopped = new HashSet<>();
+
+	private final VirtualTime time = new VirtualTime(1);
+
+	private final List<DescribeRequest> requestsToB = new ArrayList<>();
+
+	private @Nullable CompletableFuture<NodeDescription> answerOfB;
 
 	@TempDir
 	private Path directory;
@@ -70,13 +84,15 @@ class PeerMonitorTests {
 
 	@BeforeEach
 	void prepare() {
-		ServerConfig config = TestConfig.of("shop", "a", MEMBERS, this.directory).build();
+		ServerConfig config = TestConfig.of("shop", "a", MEMBERS, this.directory)
+			.withScheduler(this.time.newProcess("a"))
+			.build();
 		this.storage = StorageDirectory.open(this.directory, "shop", "a", 1, UUID::randomUUID);
 		this.client = new NodeClient("a", null, Scheduler.system("a"));
 		MemberList memberList = new MemberList(config, this.storage);
 		MemberView view = new MemberView(config, List.of(), this.storage, memberList, this.client,
 				new Headroom(config, SpaceProbe.FILE_STORE, new OldGenerationProbe()));
-		this.monitor = new PeerMonitor(memberList, view, (member, request, timeout) -> answer(member),
+		this.monitor = new PeerMonitor(memberList, view, (member, request, timeout) -> describe(member, request),
 				config.scheduler());
 	}
 
@@ -102,12 +118,51 @@ class PeerMonitorTests {
 	}
 
 	@Test
-	void whoWasRemovedIsNotMissed() {
+	void removedMemberIsNotAbsent() {
 		this.stopped.add("e");
 		ask(PeerMonitor.ABSENT_AFTER_CALLS);
 		List<PeerInfo> left = PEERS.subList(0, 4);
 		this.monitor.rollCall(left, "a@1");
 		assertThat(this.monitor.describeAbsences(left, "a@1")).isNull();
+	}
+
+	@Test
+	void pollAndRollCallShareARequestInFlight() {
+		this.answerOfB = new CompletableFuture<>();
+		this.monitor.poll(POLL);
+		this.monitor.rollCall(PEERS, "a@1");
+		assertThat(this.monitor.poll(POLL)).containsOnlyKeys("c", "d", "e");
+		assertThat(this.requestsToB).hasSize(1);
+	}
+
+	@Test
+	void answerExpiresByTheTimeOfItsRequest() {
+		this.answerOfB = new CompletableFuture<>();
+		this.monitor.poll(POLL);
+		this.time.runFor(Duration.ofMillis(1500));
+		this.answerOfB.complete(answer(MEMBERS.get(1)).join());
+		this.answerOfB = new CompletableFuture<>();
+		assertThat(this.monitor.poll(POLL)).containsKey("b");
+		this.time.runFor(Duration.ofMillis(600));
+		assertThat(this.monitor.poll(POLL)).doesNotContainKey("b");
+	}
+
+	@Test
+	void anotherIncarnationIsSentTheMembersAsSoonAsItAnswers() {
+		this.answerOfB = new CompletableFuture<>();
+		this.monitor.poll(POLL);
+		this.monitor.rollCall(List.of(PEERS.get(0), new PeerInfo("b@0", MEMBERS.get(1).address())), "a@1");
+		this.answerOfB.complete(answer(MEMBERS.get(1)).join());
+		assertThat(this.requestsToB).extracting(DescribeRequest::members)
+			.containsExactly(List.of(), NodeDescription.describe(MEMBERS));
+	}
+
+	private CompletableFuture<NodeDescription> describe(Member member, DescribeRequest request) {
+		if (!member.id().equals("b") || this.answerOfB == null) {
+			return answer(member);
+		}
+		this.requestsToB.add(request);
+		return this.answerOfB;
 	}
 
 	private String ask(int times) {

@@ -56,6 +56,8 @@ public final class TestConfig {
 
 	private boolean single;
 
+	private Scheduler scheduler;
+
 	private TestConfig(ServerConfig base) {
 		this.base = base;
 		this.bindHost = base.bindHost();
@@ -69,6 +71,7 @@ public final class TestConfig {
 		this.minFreeSpace = base.minFreeSpace();
 		this.maxHeapUse = base.maxHeapUse();
 		this.single = base.single();
+		this.scheduler = base.scheduler();
 	}
 
 	/**
@@ -133,11 +136,16 @@ public final class TestConfig {
 		return this;
 	}
 
+	public TestConfig withScheduler(Scheduler other) {
+		this.scheduler = other;
+		return this;
+	}
+
 	public ServerConfig build() {
 		return new ServerConfig(this.base.cluster(), this.base.self(), this.base.members(), this.base.directory(),
 				this.bindHost, this.sessionTimeout, this.electionTimeout, this.snapshotThreshold, this.raftProperties,
 				this.insecure, this.tls, this.partitions, this.minFreeSpace, this.maxHeapUse, this.single,
-				this.base.elastic(), this.base.scheduler());
+				this.base.elastic(), this.scheduler);
 	}
 
 }
