@@ -50,7 +50,7 @@ final class LossLog {
 		for (Difference difference : differences) {
 			if (difference.isReported() && this.properties.size() < MAX_PROPERTIES
 					&& this.properties.add(difference.path().get().replaceAll("\\[\\d+]", ""))) {
-				logger.warn("A value of {} is written, but does not come back as it is: {}. This is logged once",
+				logger.warn("A value of {} is stored, but does not come back as it is: {}. This is logged once",
 						this.type.toCanonical(), difference.toLoss());
 			}
 		}
