@@ -103,7 +103,8 @@ public interface PrimitiveSession extends Session {
 
 	/**
 	 * Returns whether the state is {@link SessionState#CONNECTED}, by looking at the
-	 * monotonic clock and not only at what was last announced.
+	 * monotonic clock and not only at what was last announced, and the session is not
+	 * being closed.
 	 * @return whether what this session holds is surely held
 	 */
 	boolean isLive();

@@ -28,7 +28,7 @@ final class Lifecycle {
 
 	private final String node;
 
-	private Phase phase = Phase.STOPPED;
+	private volatile Phase phase = Phase.STOPPED;
 
 	private boolean closed;
 
@@ -77,7 +77,7 @@ final class Lifecycle {
 	}
 
 	/**
-	 * Returns whether the session is being closed.
+	 * Returns whether the session is being closed. Needs no lock.
 	 */
 	boolean isClosing() {
 		return this.phase == Phase.CLOSING;

@@ -259,7 +259,8 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 
 	@Override
 	public boolean isLive() {
-		return this.announced.view().isLive(this.section.leaseTime());
+		// The cluster gives the claims of a closing session to others before it answers.
+		return !this.lifecycle.isClosing() && this.announced.view().isLive(this.section.leaseTime());
 	}
 
 	@Override
