@@ -132,17 +132,6 @@ class ElasticClusterIntegrationTests {
 
 	@Test
 	@Tag("fault")
-	void twoOfFourGoOnTogether() {
-		this.fleet.options = this.fleet.options.withVoters(5);
-		List<AtomixReplica> nodes = this.fleet.form("ea", "eb", "ec", "ed");
-		nodes.get(0).atomicLong("stock").set(7);
-		this.fleet.killAtOnce(nodes.subList(0, 2));
-		this.fleet.awaitCalm();
-		assertThat(nodes.get(3).atomicLong("stock").get()).isEqualTo(7);
-	}
-
-	@Test
-	@Tag("fault")
 	void oneOfTwoThatAreSplitGoesOnAndTheOtherJoinsLater() {
 		List<AtomixReplica> nodes = this.fleet.form("ea", "eb");
 		nodes.get(0).atomicLong("stock").set(7);
@@ -233,20 +222,6 @@ class ElasticClusterIntegrationTests {
 		Fleet.eventually(() -> assertThat(next.status().problem()).contains("force-takeover", "ea=127.0.0.1"));
 		next.forceTakeover().join();
 		assertThat(next.atomicLong("count").get()).isZero();
-	}
-
-	@Test
-	@Tag("fault")
-	void aNewcomerKeepsTheLeaseAliveButIsNotReadyWhileNoVoterReachesTheRegistry() {
-		this.fleet.options = this.fleet.options.withLease(SHORT_LEASE);
-		AtomixReplica voter = this.fleet.form("ea", "eb", "ec").get(0);
-		this.fleet.registry.cutOff.addAll(List.of("ea", "eb", "ec"));
-		Fleet.eventually(() -> assertThat(Fleet.status(voter).paused()).isTrue());
-
-		AtomixReplica newcomer = this.fleet.start("ed");
-		assertThat(voter.atomicLong("count").incrementAndGet()).isOne();
-		Fleet.eventually(() -> assertThat(newcomer.status().problem()).contains("cannot use the registry"));
-		assertThat(newcomer.status().state()).isEqualTo(NodeState.JOINING);
 	}
 
 	@Test

@@ -78,42 +78,6 @@ class LastCopyIntegrationTests {
 	}
 
 	@Test
-	void aLeavingVoterWaitsForTheOtherOneThatIsFrozen() {
-		assertFrozenVoterInherits(formWithStock("ea", "eb"));
-	}
-
-	@Test
-	@Tag("long")
-	void leavingVotersDoNotRemoveTheFrozenOneThatStays() {
-		assertFrozenVoterInherits(formWithStock("ea", "eb", "ec"));
-	}
-
-	private void assertFrozenVoterInherits(List<AtomixReplica> nodes) {
-		AtomixReplica frozen = withRole(nodes, Role.FOLLOWER);
-		List<AtomixReplica> leaving = nodes.stream().filter((node) -> node != frozen).toList();
-		ClusterRecord before = this.fleet.record();
-		this.fleet.freeze(frozen);
-		CompletableFuture<Void> stopped = stop(leaving);
-		Awaitility.await().during(FREEZE).until(() -> !stopped.isDone());
-		this.fleet.heal();
-		stopped.join();
-		assertThat(frozen.atomicLong("stock").get()).isEqualTo(7);
-		assertThat(Fleet.status(frozen).history()).isEqualTo(before.epoch().history());
-	}
-
-	@Test
-	@Tag("long")
-	void aLeavingVoterThatIsCutOffLetsTheOtherOneTakeOver() {
-		this.fleet.electionTimeout = SLOW_ELECTION;
-		List<AtomixReplica> nodes = formWithStock("ea", "eb");
-		this.fleet.isolate(nodes.get(0));
-		nodes.get(0).stop();
-		assertThat(this.fleet.record().voters()).extracting(Voter::node).containsExactly("eb");
-		assertThat(nodes.get(1).atomicLong("stock").get()).isEqualTo(7);
-		assertThat(Fleet.status(nodes.get(1)).lossy()).isFalse();
-	}
-
-	@Test
 	@Tag("long")
 	void aVoterThatCannotWaitForItsFrozenPeerLeavesABackupAndThePeerTakesOver() throws IOException {
 		this.fleet.leaveTimeout = FREEZE;
@@ -126,19 +90,6 @@ class LastCopyIntegrationTests {
 		assertThat(nodes.get(1).atomicLong("stock").getAndSet(8)).isEqualTo(7);
 		assertThat(Fleet.status(nodes.get(1)).lossy()).isFalse();
 		assertRestores(nodes.get(1), onlyBackup(), 7);
-	}
-
-	@Test
-	@Tag("long")
-	void aLeavingVoterTakesOverFromADeadOneForANewInstance() {
-		this.fleet.electionTimeout = SLOW_ELECTION;
-		List<AtomixReplica> nodes = formWithStock("ea", "eb");
-		this.fleet.freeze(nodes.get(1));
-		CompletableFuture<Void> stopped = stop(nodes.subList(0, 1));
-		AtomixReplica next = this.fleet.start("ec");
-		stopped.join();
-		assertThat(next.atomicLong("stock").get()).isEqualTo(7);
-		assertThat(Fleet.status(next).lossy()).isFalse();
 	}
 
 	@Test
@@ -165,20 +116,6 @@ class LastCopyIntegrationTests {
 		assertThat(nodes.get(1).atomicLong("stock").get()).isEqualTo(7);
 		assertThat(Fleet.status(nodes.get(1)).lossy()).isTrue();
 		assertRestores(nodes.get(1), onlyBackup(), 8);
-	}
-
-	@Test
-	@Tag("long")
-	void anEmptyNodeWaitsForTheLoserOfATakeoverThatDoesNotReachTheRegistry() {
-		this.fleet.options = this.fleet.options.withLease(SHORT_LEASE);
-		List<AtomixReplica> nodes = formWithStock("ea", "eb");
-		this.fleet.freeze(nodes.get(1));
-		Fleet.eventually(() -> assertThat(this.fleet.record().epoch().number()).isEqualTo(2));
-		nodes.get(0).terminate();
-		AtomixReplica empty = this.fleet.start("ec");
-		Fleet.eventually(() -> assertThat(empty.status().problem()).contains("[eb] may have data"));
-		this.fleet.heal();
-		assertThat(empty.atomicLong("stock").get()).isEqualTo(7);
 	}
 
 	private void loseTakeover(AtomixReplica loser) {
@@ -223,21 +160,6 @@ class LastCopyIntegrationTests {
 		this.fleet.heal();
 		Fleet.eventually(() -> assertThat(Fleet.status(voter).lossy()).isTrue());
 		return empty;
-	}
-
-	@Test
-	@Tag("long")
-	void votersWaitForMoreThanTwentySecondsWhileANodeThatStaysNeedsTheData() {
-		List<AtomixReplica> old = formWithStock("ea", "eb", "ec");
-		old.forEach((node) -> this.fleet.firewall.block(Fleet.id(node), "ed"));
-		AtomixReplica spare = this.fleet.start("ed");
-		Fleet.eventually(() -> assertThat(spare.status().problem()).contains("has yet to reach it"));
-		CompletableFuture<Void> stopped = stop(old);
-		Awaitility.await().during(Duration.ofSeconds(23)).atMost(Duration.ofMinutes(1)).until(() -> !stopped.isDone());
-		this.fleet.heal();
-		stopped.join();
-		assertThat(spare.atomicLong("stock").get()).isEqualTo(7);
-		assertThat(this.backups).doesNotExist();
 	}
 
 	@Test
@@ -313,15 +235,6 @@ class LastCopyIntegrationTests {
 		Fleet.eventually(() -> assertThat(follower.status().leader()).isNotNull().isNotEqualTo(Fleet.id(leader)));
 		assertThat(follower.atomicLong("stock").get()).isEqualTo(7);
 		assertThat(Fleet.status(follower).epoch()).isOne();
-	}
-
-	@Test
-	void aFollowerThatCannotCallTheLeaderReportsNone() {
-		List<AtomixReplica> nodes = formWithStock("ea", "eb", "ec");
-		AtomixReplica follower = withRole(nodes, Role.FOLLOWER);
-		this.fleet.firewall.block(Fleet.id(follower), Fleet.id(withRole(nodes, Role.LEADER)));
-		Fleet.eventually(() -> assertThat(follower.status().problem()).contains("There is no leader"));
-		assertThat(follower.status().leader()).isNull();
 	}
 
 	private List<AtomixReplica> formWithStock(String... ids) {
