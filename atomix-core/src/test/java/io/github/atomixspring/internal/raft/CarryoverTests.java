@@ -94,7 +94,7 @@ class CarryoverTests {
 		retain(-1, 4);
 		Path sealed = this.directory.resolve("sealed");
 		assertThat(this.carryover.seal(this.group, sealed)).isEqualTo(new LogPosition(3, 4));
-		assertThat(new GroupDirectory(sealed).end()).isEqualTo(TermIndex.valueOf(3, 4));
+		assertThat(new GroupDirectory(sealed).end()).isEqualTo(new LogPosition(3, 4));
 		assertThat(sealed.resolve("current/raft-meta")).content().contains("term=7", "votedFor=n2");
 	}
 
