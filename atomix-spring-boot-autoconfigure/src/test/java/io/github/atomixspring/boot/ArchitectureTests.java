@@ -21,9 +21,11 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAnnotation;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -68,6 +70,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTests {
 
 	private static final String INTERNAL = "io.github.atomixspring.internal";
+
+	private static final Pattern TIME_OF_THE_JVM = Pattern.compile(String.join("|",
+			"java.lang.System.(nanoTime|currentTimeMillis)", "java.lang.Math.random", "java.time.\\w+.now\\(\\)",
+			"java.time.Clock.system", "java.util.(Random|SplittableRandom|Timer).<init>", "java.util.UUID.randomUUID",
+			"java.util.concurrent.(ThreadLocalRandom|ScheduledThreadPoolExecutor|Executors.new\\w*Scheduled)",
+			"java.util.concurrent.CompletableFuture.(orTimeout|completeOnTimeout|delayedExecutor)",
+			INTERNAL + ".runtime.LeaseClock.SYSTEM"));
 
 	private static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
@@ -232,9 +241,18 @@ class ArchitectureTests {
 			.orShould()
 			.callMethod(String.class, "toUpperCase")
 			.orShould()
-			.callMethod(System.class, "currentTimeMillis")
-			.orShould()
 			.callMethod(Thread.class, "sleep", long.class)
+			.check(CLASSES);
+	}
+
+	@Test
+	void timeAndRandomnessComeFromTheScheduler() {
+		noClasses().that()
+			// It gives the jobs their default Clock, which tests can replace.
+			.haveNameNotMatching(".*\\.AtomixJobsAutoConfiguration")
+			.should()
+			.accessTargetWhere(DescribedPredicate.describe("it is a clock, a timer or a random generator of the JVM",
+					(access) -> TIME_OF_THE_JVM.matcher(access.getTarget().getFullName()).lookingAt()))
 			.check(CLASSES);
 	}
 

@@ -16,12 +16,33 @@
 
 package io.github.atomixspring.spring.annotation;
 
+import java.lang.reflect.Parameter;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.spring.guard.ClusterConcurrencyLimitPostProcessorSupport;
+import io.github.atomixspring.internal.spring.guard.GuardedMethod;
+import io.github.atomixspring.internal.spring.guard.GuardedMethods;
+import io.github.atomixspring.internal.spring.guard.LimitAnswer;
+import io.github.atomixspring.internal.spring.guard.LimitGuard;
+import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.spring.limit.LimitObserver;
+import io.github.atomixspring.sync.AsyncDistributedSemaphore;
+import io.github.atomixspring.sync.PermitHandle;
+import io.github.atomixspring.sync.PermitsLostException;
+import org.aopalliance.intercept.MethodInvocation;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.Ordered;
 
 /**
  * Applies {@link ClusterConcurrencyLimit @ClusterConcurrencyLimit}, inside of locks and
@@ -30,7 +51,22 @@ import io.github.atomixspring.spring.limit.LimitObserver;
  * @since 0.1.0
  */
 @SuppressWarnings("serial")
-public class ClusterConcurrencyLimitBeanPostProcessor extends ClusterConcurrencyLimitPostProcessorSupport {
+public class ClusterConcurrencyLimitBeanPostProcessor
+		extends AbstractLimitBeanPostProcessor<ClusterConcurrencyLimit, LimitGuard> {
+
+	private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 3;
+
+	private static final int MAX_NAME_LENGTH = 200;
+
+	private static final Pattern VARIABLE = Pattern.compile("#(\\w+)");
+
+	private static final Log logger = LogFactory.getLog(ClusterConcurrencyLimitBeanPostProcessor.class);
+
+	private final Supplier<Duration> defaultMaxWait;
+
+	private final Supplier<Atomix> atomix;
+
+	private final LimitObserver observer;
 
 	/**
 	 * Creates a post-processor.
@@ -40,7 +76,107 @@ public class ClusterConcurrencyLimitBeanPostProcessor extends ClusterConcurrency
 	 */
 	public ClusterConcurrencyLimitBeanPostProcessor(Supplier<Atomix> atomix, LimitObserver observer,
 			Supplier<Duration> defaultMaxWait) {
-		super(atomix, observer, defaultMaxWait);
+		super(new GuardedMethods<>(ClusterConcurrencyLimit.class, ClusterConcurrencyLimit::otherwise, void.class),
+				ORDER);
+		this.atomix = atomix;
+		this.observer = observer;
+		this.defaultMaxWait = defaultMaxWait;
+	}
+
+	@Override
+	@Nullable Object invoke(MethodInvocation invocation, LimitGuard method) throws Throwable {
+		return method.invoke(invocation);
+	}
+
+	@Override
+	LimitGuard prepare(GuardedMethod<ClusterConcurrencyLimit> method) {
+		ClusterConcurrencyLimit annotation = method.annotation();
+		String name = name(method);
+		if (name.isBlank() || name.length() > MAX_NAME_LENGTH || name.contains("#{")) {
+			throw new InvalidAnnotationException("The name of " + method.describe() + " is '" + name + "'",
+					"Choose a name of 1 to " + MAX_NAME_LENGTH
+							+ " characters without #{...}: each name stays in the cluster");
+		}
+		warnOfParameters(method, name);
+		requireKnownEnd(method);
+		int limit = limit(method);
+		requireOneSize(method, (each) -> "'" + name(each) + "'", this::limit);
+		Duration maxWait = Objects.requireNonNullElseGet(duration(method, "maxWait", annotation.maxWait()),
+				this.defaultMaxWait);
+		// A semaphore refuses other numbers than its first, and deployments change
+		// limits.
+		String semaphore = "atomix:concurrency:" + name + ":" + limit;
+		String description = "the limit '" + name + "' of " + limit + " calls at once";
+		LimitAnswer rejection = new LimitAnswer.Rejection(() -> this.observer.onCall("concurrency", name, false),
+				method, description + " is reached", null);
+		return new LimitGuard(method, description, (call) -> {
+			CompletableFuture<LimitAnswer> answer = new CompletableFuture<>();
+			ask(this.atomix.get().semaphore(semaphore, limit).async(), name, maxWait, rejection, answer);
+			return answer;
+		});
+	}
+
+	// In one order on all methods, so that two calls cannot wait for each other.
+	@Override
+	List<LimitGuard> arrange(List<LimitGuard> guards) {
+		return guards.stream().sorted(Comparator.comparing(LimitGuard::limit)).toList();
+	}
+
+	private String name(GuardedMethod<ClusterConcurrencyLimit> method) {
+		return resolve(method, "name", method.annotation().name());
+	}
+
+	private int limit(GuardedMethod<ClusterConcurrencyLimit> method) {
+		return limit(method, method.annotation().limit(), method.annotation().limitString());
+	}
+
+	private void warnOfParameters(GuardedMethod<?> method, String name) {
+		List<String> parameters = Stream.of(method.method().getParameters()).map(Parameter::getName).toList();
+		if (VARIABLE.matcher(name)
+			.results()
+			.map((variable) -> variable.group(1))
+			.anyMatch((variable) -> parameters.contains(variable) || variable.matches("[pa]\\d+"))) {
+			warn("The name '" + name + "' of " + method.describe()
+					+ " is taken literally, so all callers share one limit. A concurrency limit cannot depend on arguments: "
+					+ "choose a name without '#', or use @RateLimited or @Locked with an expression such as #{#p0}");
+		}
+	}
+
+	private void ask(AsyncDistributedSemaphore semaphore, String name, Duration maxWait, LimitAnswer rejection,
+			CompletableFuture<LimitAnswer> answer) {
+		CompletableFuture<Optional<PermitHandle>> request = semaphore.tryAcquire(maxWait);
+		answer.whenComplete((given, ex) -> request.cancel(true));
+		request.thenAccept((permit) -> {
+			if (permit.isPresent()) {
+				if (!answer.complete(new LimitAnswer.Permit(() -> this.observer.onCall("concurrency", name, true),
+						() -> release(permit.get(), name)))) {
+					release(permit.get(), name);
+				}
+			}
+			else if (maxWait.isZero()) {
+				answer.complete(rejection);
+			}
+			else {
+				// The wait may have been shorter than the round trip to the cluster.
+				ask(semaphore, name, Duration.ZERO, rejection, answer);
+			}
+		}).exceptionally((failure) -> {
+			answer.completeExceptionally(AtomixException.unwrap(failure));
+			return null;
+		});
+	}
+
+	// The work is done, so its caller gets the result in any case.
+	private static CompletableFuture<Void> release(PermitHandle permit, String name) {
+		return permit.release().exceptionally((failure) -> {
+			Throwable reason = AtomixException.unwrap(failure);
+			logger.warn("A permit of the limit '" + name
+					+ ((reason instanceof PermitsLostException)
+							? "' was lost during its call, so the limit may have been exceeded: "
+							: "' is given back in the background: ")
+					+ reason);
+			return null;
+		});
 	}
 
 }

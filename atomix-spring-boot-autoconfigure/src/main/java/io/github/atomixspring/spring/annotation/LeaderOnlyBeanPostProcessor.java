@@ -16,10 +16,21 @@
 
 package io.github.atomixspring.spring.annotation;
 
+import java.util.List;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.spring.guard.LeaderOnlyPostProcessorSupport;
+import io.github.atomixspring.internal.spring.election.ElectionNames;
+import io.github.atomixspring.internal.spring.guard.GuardedMethod;
+import io.github.atomixspring.internal.spring.guard.GuardedMethods;
+import io.github.atomixspring.internal.spring.guard.LeaderGuard;
 import io.github.atomixspring.spring.election.LeaderElections;
+import io.github.atomixspring.spring.election.Leadership;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.EmbeddedValueResolverAware;
+import org.springframework.core.Ordered;
+import org.springframework.util.StringValueResolver;
 
 /**
  * Applies {@link LeaderOnly @LeaderOnly} and makes the application a candidate of the
@@ -32,7 +43,14 @@ import io.github.atomixspring.spring.election.LeaderElections;
  * @since 0.1.0
  */
 @SuppressWarnings("serial")
-public class LeaderOnlyBeanPostProcessor extends LeaderOnlyPostProcessorSupport {
+public class LeaderOnlyBeanPostProcessor extends AbstractGuardBeanPostProcessor<LeaderOnly, LeaderGuard>
+		implements EmbeddedValueResolverAware {
+
+	private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 1;
+
+	private final Supplier<LeaderElections> elections;
+
+	private final ElectionNames names;
 
 	/**
 	 * Creates a post-processor.
@@ -41,7 +59,41 @@ public class LeaderOnlyBeanPostProcessor extends LeaderOnlyPostProcessorSupport 
 	 * @param defaultElection the name of the election of annotations without one
 	 */
 	public LeaderOnlyBeanPostProcessor(Supplier<LeaderElections> elections, Supplier<String> defaultElection) {
-		super(elections, defaultElection);
+		super(new GuardedMethods<>(LeaderOnly.class, LeaderOnly::otherwise, Leadership.class), ORDER);
+		this.elections = elections;
+		this.names = new ElectionNames(defaultElection);
+	}
+
+	@Override
+	public void setEmbeddedValueResolver(StringValueResolver resolver) {
+		this.names.setResolver(resolver);
+	}
+
+	@Override
+	LeaderGuard prepare(GuardedMethod<LeaderOnly> method) {
+		if (method.hasParameter(io.github.atomixspring.election.Leadership.class)) {
+			throw new InvalidAnnotationException(
+					method.describe() + " does not fill in its parameter of the type '"
+							+ io.github.atomixspring.election.Leadership.class.getName() + "'",
+					"Declare it as '" + Leadership.class.getName() + "'");
+		}
+		String election = this.names.resolve(method.annotation().election(), method.describe());
+		LeaderElections elections = this.elections.get();
+		elections.enter(election);
+		return new LeaderGuard(method, elections, election, this::joinTransactions);
+	}
+
+	@Override
+	List<LeaderGuard> arrange(List<LeaderGuard> guards) {
+		warn(guards.get(0).guarded().describe() + " names the elections "
+				+ guards.stream().map(LeaderGuard::election).toList()
+				+ ", so it runs only on an instance that leads all of them, and there may be none. Keep one of them");
+		return guards;
+	}
+
+	@Override
+	@Nullable Object invoke(MethodInvocation invocation, LeaderGuard method) throws Throwable {
+		return method.invoke(invocation);
 	}
 
 }

@@ -20,7 +20,24 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.spring.guard.LockedPostProcessorSupport;
+import io.github.atomixspring.internal.spring.guard.EntityRefresher;
+import io.github.atomixspring.internal.spring.guard.GuardedMethod;
+import io.github.atomixspring.internal.spring.guard.GuardedMethods;
+import io.github.atomixspring.internal.spring.guard.LockGuard;
+import io.github.atomixspring.internal.spring.guard.LockInstances;
+import io.github.atomixspring.internal.spring.guard.LockQueue;
+import io.github.atomixspring.internal.spring.guard.LockedMethod;
+import io.github.atomixspring.internal.spring.guard.LockedTransaction;
+import io.github.atomixspring.internal.spring.guard.NameTemplate;
+import io.github.atomixspring.internal.spring.guard.ReactiveLockedTransaction;
+import io.github.atomixspring.internal.spring.guard.ResultKind;
+import io.github.atomixspring.internal.spring.jpa.LockedEntities;
+import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.spring.lock.HeldLock;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.Ordered;
 
 /**
  * Applies {@link Locked @Locked}.
@@ -32,7 +49,15 @@ import io.github.atomixspring.internal.spring.guard.LockedPostProcessorSupport;
  * @since 0.1.0
  */
 @SuppressWarnings("serial")
-public class LockedBeanPostProcessor extends LockedPostProcessorSupport {
+public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Locked, LockedMethod> {
+
+	private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 2;
+
+	private final Supplier<Duration> defaultMaxWait;
+
+	private final LockInstances instances;
+
+	private final LockQueue queue;
 
 	/**
 	 * Creates a post-processor.
@@ -41,7 +66,51 @@ public class LockedBeanPostProcessor extends LockedPostProcessorSupport {
 	 * the first method is called or all singletons are there
 	 */
 	public LockedBeanPostProcessor(Supplier<Atomix> atomix, Supplier<Duration> defaultMaxWait) {
-		super(atomix, defaultMaxWait);
+		super(new GuardedMethods<>(Locked.class, Locked::otherwise, HeldLock.class), ORDER);
+		this.defaultMaxWait = defaultMaxWait;
+		this.instances = new LockInstances(atomix);
+		this.queue = new LockQueue(this.instances::scheduler);
+	}
+
+	@Override
+	LockedMethod prepare(GuardedMethod<Locked> method) {
+		requireKnownEnd(method);
+		if (method.hasParameter(LockHandle.class)) {
+			throw new InvalidAnnotationException(method.describe() + " does not fill in its parameter of the type '"
+					+ LockHandle.class.getName() + "'", "Declare it as '" + HeldLock.class.getName() + "'");
+		}
+
+		NameTemplate name = NameTemplate.parse(method, "lock", resolve(method, "lock", method.annotation().lock()),
+				beanFactory(), this::warn);
+		Duration maxWait = duration(method, "maxWait", method.annotation().maxWait());
+		Duration lease = duration(method, "lease", method.annotation().lease());
+		if (lease != null && lease.isZero()) {
+			throw invalid(method, "lease", method.annotation().lease(), "it must be longer than zero");
+		}
+		EntityRefresher entities = new EntityRefresher(
+				new LockedEntities(method.describe(), method.annotation().refreshEntities()),
+				(invocation) -> TRANSACTIONS && LockedTransaction.isSeparate(invocation, guard()), beanFactory());
+		return new LockedMethod(method, name, (maxWait != null) ? maxWait : this.defaultMaxWait.get(), lease,
+				this::joinTransactions, entities, this.instances, this.queue);
+	}
+
+	@Override
+	@Nullable Object invoke(MethodInvocation invocation, LockedMethod method) throws Throwable {
+		GuardedMethod<Locked> guarded = method.guarded();
+		String name = method.name().evaluate(invocation.getArguments());
+		if (guarded.resultKind() == ResultKind.REACTIVE) {
+			return (TRANSACTIONS && !LockedTransaction.isSeparate(invocation, guard()))
+					? ReactiveLockedTransaction.invoke(invocation, method, name)
+					: new LockGuard(method, name).invoke(invocation);
+		}
+		if (TRANSACTIONS) {
+			LockedTransaction transaction = LockedTransaction.find(invocation, guard(), this.instances);
+			if (transaction != null) {
+				return transaction.invoke(invocation, method, name);
+			}
+		}
+		return (guarded.resultKind() == ResultKind.FUTURE) ? new LockGuard(method, name).invoke(invocation)
+				: this.instances.use(name, method, (lock) -> method.invoke(invocation, lock));
 	}
 
 }

@@ -16,11 +16,27 @@
 
 package io.github.atomixspring.spring.annotation;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.internal.spring.guard.RateLimitedPostProcessorSupport;
+import io.github.atomixspring.internal.spring.guard.GuardedMethod;
+import io.github.atomixspring.internal.spring.guard.GuardedMethods;
+import io.github.atomixspring.internal.spring.guard.NameTemplate;
+import io.github.atomixspring.internal.spring.guard.RateLimitedMethod;
 import io.github.atomixspring.spring.limit.LimitObserver;
+import io.github.atomixspring.spring.limit.NameBudget;
+import io.github.atomixspring.spring.limit.Rate;
+import io.github.atomixspring.spring.limit.RateLimiter;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.core.Ordered;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Applies {@link RateLimited @RateLimited}, inside of locks and concurrency limits: calls
@@ -29,7 +45,17 @@ import io.github.atomixspring.spring.limit.LimitObserver;
  * @since 0.1.0
  */
 @SuppressWarnings("serial")
-public class RateLimitedBeanPostProcessor extends RateLimitedPostProcessorSupport {
+public class RateLimitedBeanPostProcessor extends AbstractLimitBeanPostProcessor<RateLimited, RateLimitedMethod> {
+
+	private static final int ORDER = Ordered.LOWEST_PRECEDENCE - 4;
+
+	private final Map<LimiterKey, RateLimiter> limiters = new ConcurrentHashMap<>();
+
+	private final SingletonSupplier<NameBudget> budget = SingletonSupplier.of(this::findBudget);
+
+	private final Supplier<Atomix> atomix;
+
+	private final LimitObserver observer;
 
 	/**
 	 * Creates a post-processor.
@@ -37,7 +63,71 @@ public class RateLimitedBeanPostProcessor extends RateLimitedPostProcessorSuppor
 	 * @param observer is told of each call
 	 */
 	public RateLimitedBeanPostProcessor(Supplier<Atomix> atomix, LimitObserver observer) {
-		super(atomix, observer);
+		super(new GuardedMethods<>(RateLimited.class, RateLimited::otherwise, void.class), ORDER);
+		this.atomix = atomix;
+		this.observer = observer;
+	}
+
+	@Override
+	@Nullable Object invoke(MethodInvocation invocation, RateLimitedMethod method) throws Throwable {
+		return method.invoke(invocation);
+	}
+
+	@Override
+	RateLimitedMethod prepare(GuardedMethod<RateLimited> method) {
+		String name = name(method);
+		NameTemplate names = NameTemplate.parse(method, "limit", name, beanFactory(), this::warn);
+		Rate rate = rate(method);
+		requireOneSize(method, (each) -> "'" + name(each) + "' with the period " + rate(each).period(), this::rate);
+		Duration maxWait = Objects.requireNonNullElse(duration(method, "maxWait", method.annotation().maxWait()),
+				Duration.ZERO);
+		LimiterKey key = new LimiterKey(rate, names.isConstant());
+		return new RateLimitedMethod(List
+			.of(new RateLimitedMethod.Limit(method, name, names, rate, maxWait, () -> limiter(key), this.observer)));
+	}
+
+	@Override
+	List<RateLimitedMethod> arrange(List<RateLimitedMethod> guards) {
+		return List.of(new RateLimitedMethod(guards.stream().flatMap((guard) -> guard.limits().stream()).toList()));
+	}
+
+	private String name(GuardedMethod<RateLimited> method) {
+		return resolve(method, "name", method.annotation().name());
+	}
+
+	private Rate rate(GuardedMethod<RateLimited> method) {
+		RateLimited annotation = method.annotation();
+		int limit = limit(method, annotation.limit(), annotation.limitString());
+		Duration period = Objects.requireNonNullElse(duration(method, "period", annotation.period()), Duration.ZERO);
+		try {
+			return (annotation.blockSize() != 0) ? new Rate(limit, period, annotation.blockSize())
+					: Rate.of(limit, period);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new InvalidAnnotationException(method.describe() + " cannot work: " + ex.getMessage(),
+					"Correct the attribute or leave it out", ex);
+		}
+	}
+
+	private RateLimiter limiter(LimiterKey key) {
+		RateLimiter known = this.limiters.get(key);
+		if (known != null) {
+			return known;
+		}
+		Atomix node = this.atomix.get();
+		// Callers cannot choose a constant name, so they must not be able to crowd it
+		// out.
+		NameBudget names = (key.constant()) ? NameBudget.unlimited() : this.budget.obtain();
+		return this.limiters.computeIfAbsent(key, (absent) -> new RateLimiter(node, key.rate(), names));
+	}
+
+	private NameBudget findBudget() {
+		return beanFactory().getBeanProvider(NameBudget.class)
+			.getIfUnique(() -> NameBudget.forRateLimits(this.atomix.get(), null, NameBudget.WhenFull.REJECT));
+	}
+
+	private record LimiterKey(Rate rate, boolean constant) {
+
 	}
 
 }

@@ -109,8 +109,9 @@ final class PublicApi {
 				.sorted()
 				.collect(Collectors.joining(", ", "consists of (", ")")));
 		}
-		type.getAllRawSuperclasses().forEach((parent) -> lines.add("extends " + parent.getName()));
-		type.getAllRawInterfaces().forEach((parent) -> lines.add("extends " + parent.getName()));
+		Stream.concat(type.getAllRawSuperclasses().stream(), type.getAllRawInterfaces().stream())
+			.filter((parent) -> !isInternal(parent))
+			.forEach((parent) -> lines.add("extends " + parent.getName()));
 		List<JavaMethod> open = type.getAllMethods()
 			.stream()
 			.filter((method) -> method.getModifiers().contains(JavaModifier.ABSTRACT))

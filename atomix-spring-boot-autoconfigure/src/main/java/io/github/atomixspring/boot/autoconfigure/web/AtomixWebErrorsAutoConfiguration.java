@@ -18,8 +18,8 @@ package io.github.atomixspring.boot.autoconfigure.web;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
-import io.github.atomixspring.internal.spring.web.AtomixHandlerExceptionResolver;
-import io.github.atomixspring.internal.spring.web.AtomixWebExceptionHandler;
+import io.github.atomixspring.spring.web.AtomixHandlerExceptionResolver;
+import io.github.atomixspring.spring.web.AtomixWebExceptionHandler;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

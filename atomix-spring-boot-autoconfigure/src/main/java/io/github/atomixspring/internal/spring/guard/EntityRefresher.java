@@ -32,7 +32,7 @@ import org.springframework.beans.factory.BeanFactory;
  * @param separate tells whether a call suspends the transaction of its caller
  * @param beans has the persistence units
  */
-record EntityRefresher(LockedEntities entities, Predicate<MethodInvocation> separate, BeanFactory beans) {
+public record EntityRefresher(LockedEntities entities, Predicate<MethodInvocation> separate, BeanFactory beans) {
 
 	Registration beforeWait() {
 		return this.entities.beforeWait();

@@ -37,7 +37,7 @@ import org.springframework.util.ClassUtils;
  * @param permitType the type of the parameters that take what lets a call through
  * @param resultKind when the work of the method has ended
  */
-record GuardedMethod<A extends Annotation>(Method method, A annotation, Otherwise otherwise, Class<?> permitType,
+public record GuardedMethod<A extends Annotation>(Method method, A annotation, Otherwise otherwise, Class<?> permitType,
 		ResultKind resultKind) {
 
 	GuardedMethod(Method method, A annotation, Otherwise otherwise, Class<?> permitType) {
@@ -84,7 +84,7 @@ record GuardedMethod<A extends Annotation>(Method method, A annotation, Otherwis
 		}
 	}
 
-	boolean hasParameter(Class<?> type) {
+	public boolean hasParameter(Class<?> type) {
 		return Arrays.asList(this.method.getParameterTypes()).contains(type);
 	}
 
@@ -93,7 +93,7 @@ record GuardedMethod<A extends Annotation>(Method method, A annotation, Otherwis
 	 * interface from which the annotated type inherits.
 	 * @return whether it is called as if there was no annotation where that cannot work
 	 */
-	boolean isCallback() {
+	public boolean isCallback() {
 		return (this.method.isDefault() || Modifier.isProtected(this.method.getModifiers()))
 				&& this.method.getDeclaringClass().getName().startsWith("org.springframework.");
 	}
@@ -102,14 +102,14 @@ record GuardedMethod<A extends Annotation>(Method method, A annotation, Otherwis
 	 * Says where the annotation is, for messages.
 	 * @return annotation and method
 	 */
-	String describe() {
+	public String describe() {
 		return "@" + ClassUtils.getShortName(this.annotation.annotationType()) + " on method " + name();
 	}
 
 	/**
 	 * Returns the qualified name of the method.
 	 */
-	String name() {
+	public String name() {
 		return ClassUtils.getQualifiedMethodName(this.method);
 	}
 

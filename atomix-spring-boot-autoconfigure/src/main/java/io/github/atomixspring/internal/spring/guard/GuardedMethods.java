@@ -51,7 +51,7 @@ import org.springframework.util.ReflectionUtils;
  *
  * @param <A> the type of the annotation
  */
-final class GuardedMethods<A extends Annotation> {
+public final class GuardedMethods<A extends Annotation> {
 
 	/** The attributes that tell which lock, election or limit an annotation means. */
 	private static final List<String> IDENTITY = List.of("lock", "election", "name", "period");
@@ -66,7 +66,7 @@ final class GuardedMethods<A extends Annotation> {
 
 	private final Map<Class<?>, Set<List<GuardedMethod<A>>>> types = new ConcurrentHashMap<>();
 
-	GuardedMethods(Class<A> annotationType, Function<A, Otherwise> otherwise, Class<?> permitType) {
+	public GuardedMethods(Class<A> annotationType, Function<A, Otherwise> otherwise, Class<?> permitType) {
 		this.annotationType = annotationType;
 		this.otherwise = otherwise;
 		this.permitType = permitType;
@@ -78,7 +78,7 @@ final class GuardedMethods<A extends Annotation> {
 	 * @return the guards of each method
 	 * @throws InvalidAnnotationException if one of them cannot work
 	 */
-	Set<List<GuardedMethod<A>>> findAll(Class<?> type) {
+	public Set<List<GuardedMethod<A>>> findAll(Class<?> type) {
 		if (!PresentAnnotations.contains(type, this.annotationType)) {
 			return Set.of();
 		}
@@ -89,7 +89,7 @@ final class GuardedMethods<A extends Annotation> {
 	 * Returns all methods that were found so far.
 	 * @return the guards of each method
 	 */
-	Collection<List<GuardedMethod<A>>> found() {
+	public Collection<List<GuardedMethod<A>>> found() {
 		return this.types.values().stream().flatMap(Set::stream).toList();
 	}
 
@@ -98,7 +98,7 @@ final class GuardedMethods<A extends Annotation> {
 	 * @param type the type of the bean
 	 * @return the guards, direct annotations before composed ones
 	 */
-	List<GuardedMethod<A>> find(Method method, Class<?> type) {
+	public List<GuardedMethod<A>> find(Method method, Class<?> type) {
 		if (ReflectionUtils.isObjectMethod(method) || method.isSynthetic()) {
 			return List.of();
 		}

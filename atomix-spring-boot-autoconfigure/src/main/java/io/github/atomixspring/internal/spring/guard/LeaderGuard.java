@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param election the name of the election
  * @param joinTransactions fences the transactions of the caller
  */
-record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections elections, String election,
+public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections elections, String election,
 		Consumer<MethodInvocation> joinTransactions) implements Guard {
 
 	@Override

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the limits of a method answer to a call.
  */
-sealed interface LimitAnswer {
+public sealed interface LimitAnswer {
 
 	/**
 	 * Returns what tells the observer of the answer.

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param limit describes the limit, for messages
  * @param acquire asks for a permit; to cancel the result ends the wait
  */
-record LimitGuard(GuardedMethod<?> guarded, String limit,
+public record LimitGuard(GuardedMethod<?> guarded, String limit,
 		Function<MethodInvocation, CompletableFuture<LimitAnswer>> acquire) implements Guard {
 
 	@Override

@@ -34,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the lock for this call
  */
-record LockGuard(LockedMethod method, String name, Acquisition acquisition) implements Guard {
+public record LockGuard(LockedMethod method, String name, Acquisition acquisition) implements Guard {
 
-	LockGuard(LockedMethod method, String name) {
+	public LockGuard(LockedMethod method, String name) {
 		this(method, name, (caller, lock) -> caller.acquire(lock.async()));
 	}
 

@@ -34,13 +34,13 @@ import org.jspecify.annotations.Nullable;
  * application uses it in another way at that time, it stays.
  */
 @SuppressWarnings("deprecation")
-final class LockInstances {
+public final class LockInstances {
 
 	private final Supplier<Atomix> atomix;
 
 	private final Map<String, Opened> opened = new ConcurrentHashMap<>();
 
-	LockInstances(Supplier<Atomix> atomix) {
+	public LockInstances(Supplier<Atomix> atomix) {
 		this.atomix = atomix;
 	}
 
@@ -48,7 +48,7 @@ final class LockInstances {
 		return this.atomix.get().session().state() == SessionState.CONNECTED;
 	}
 
-	Scheduler scheduler() {
+	public Scheduler scheduler() {
 		return Schedulers.of(this.atomix.get());
 	}
 
@@ -84,7 +84,7 @@ final class LockInstances {
 		}
 	}
 
-	@Nullable Object use(String name, LockedMethod method, Use use) throws Throwable {
+	public @Nullable Object use(String name, LockedMethod method, Use use) throws Throwable {
 		DistributedLock lock = open(name, method);
 		try {
 			return use.with(lock);
@@ -98,7 +98,7 @@ final class LockInstances {
 	 * Uses a lock.
 	 */
 	@FunctionalInterface
-	interface Use {
+	public interface Use {
 
 		@Nullable Object with(DistributedLock lock) throws Throwable;
 

@@ -45,11 +45,12 @@ import org.springframework.util.ClassUtils;
  * the cluster, and give up if the holder is starved. They poll, because HikariCP neither
  * announces a thread that waits for a connection nor tells which thread it is.
  */
-final class LockQueue {
+public final class LockQueue {
 
 	private static final Log logger = LogFactory.getLog(LockQueue.class);
 
-	private static final boolean POOLS = AbstractGuardBeanPostProcessor.TRANSACTIONS
+	private static final boolean POOLS = ClassUtils.isPresent(LockedTransaction.REQUIRED_CLASS,
+			LockQueue.class.getClassLoader())
 			&& ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", LockQueue.class.getClassLoader());
 
 	/** A holder may need one connection, and another for {@code REQUIRES_NEW}. */
@@ -66,7 +67,7 @@ final class LockQueue {
 
 	private final Supplier<Scheduler> scheduler;
 
-	LockQueue(Supplier<Scheduler> scheduler) {
+	public LockQueue(Supplier<Scheduler> scheduler) {
 		this.scheduler = scheduler;
 	}
 

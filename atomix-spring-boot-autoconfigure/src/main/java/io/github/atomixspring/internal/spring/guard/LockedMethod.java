@@ -52,7 +52,7 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  * @param instances opens and closes the locks
  * @param queue the calls of all locked methods
  */
-record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Duration maxWait, @Nullable Duration lease,
+public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Duration maxWait, @Nullable Duration lease,
 		Consumer<MethodInvocation> joinTransactions, EntityRefresher entities, LockInstances instances,
 		LockQueue queue) {
 
@@ -70,7 +70,7 @@ record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Duration m
 	 * @return what the caller gets
 	 * @throws Throwable what the caller gets
 	 */
-	@Nullable Object invoke(MethodInvocation invocation, DistributedLock lock) throws Throwable {
+	public @Nullable Object invoke(MethodInvocation invocation, DistributedLock lock) throws Throwable {
 		try (Waiter waiter = this.queue.join(lock.name())) {
 			return (acquire(lock, waiter)) ? proceedAndRelease(invocation, lock)
 					: this.guarded.reject(notAcquired(lock.name(), waiter));

@@ -50,12 +50,12 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * The transaction is not committed if one of them was lost. They are released when the
  * resources of the transaction are done.
  */
-final class LockedTransaction implements TransactionSynchronization {
+public final class LockedTransaction implements TransactionSynchronization {
 
 	/**
 	 * Its presence says that of spring-tx.
 	 */
-	static final String REQUIRED_CLASS = "org.springframework.transaction.support.TransactionSynchronizationManager";
+	public static final String REQUIRED_CLASS = "org.springframework.transaction.support.TransactionSynchronizationManager";
 
 	private static final Log logger = LogFactory.getLog(LockedTransaction.class);
 
@@ -81,7 +81,8 @@ final class LockedTransaction implements TransactionSynchronization {
 	 * @param advisor the advisor that asks
 	 * @return the transaction, or null if there is none
 	 */
-	static @Nullable LockedTransaction find(MethodInvocation invocation, Advisor advisor, LockInstances instances) {
+	public static @Nullable LockedTransaction find(MethodInvocation invocation, Advisor advisor,
+			LockInstances instances) {
 		if (!TransactionSynchronizationManager.isActualTransactionActive()
 				|| !TransactionSynchronizationManager.isSynchronizationActive() || isSeparate(invocation, advisor)) {
 			return null;
@@ -102,7 +103,7 @@ final class LockedTransaction implements TransactionSynchronization {
 	 * @param invocation the call
 	 * @param advisor the advisor that asks
 	 */
-	static boolean isSeparate(MethodInvocation invocation, Advisor advisor) {
+	public static boolean isSeparate(MethodInvocation invocation, Advisor advisor) {
 		if (!(invocation instanceof ProxyMethodInvocation proxied && proxied.getProxy() instanceof Advised advised)) {
 			return false;
 		}
@@ -130,7 +131,7 @@ final class LockedTransaction implements TransactionSynchronization {
 	 * @return what the caller gets
 	 * @throws Throwable what the caller gets
 	 */
-	@Nullable Object invoke(MethodInvocation invocation, LockedMethod method, String name) throws Throwable {
+	public @Nullable Object invoke(MethodInvocation invocation, LockedMethod method, String name) throws Throwable {
 		if (method.guarded().resultKind() == ResultKind.FUTURE || this.turns.containsKey(name)) {
 			return new LockGuard(method, name, this::acquire).invoke(invocation);
 		}

@@ -56,7 +56,7 @@ import org.springframework.util.StringUtils;
  * The name of the lock or the limit of a method, which may depend on the arguments of the
  * call.
  */
-final class NameTemplate {
+public final class NameTemplate {
 
 	private static final ParameterNameDiscoverer PARAMETER_NAMES = new DefaultParameterNameDiscoverer();
 
@@ -86,8 +86,8 @@ final class NameTemplate {
 	 * @param warnings is told of a name that works, but not as it was probably meant
 	 * @throws InvalidAnnotationException if it cannot work
 	 */
-	static NameTemplate parse(GuardedMethod<?> method, String noun, String name, ConfigurableBeanFactory beanFactory,
-			Consumer<String> warnings) {
+	public static NameTemplate parse(GuardedMethod<?> method, String noun, String name,
+			ConfigurableBeanFactory beanFactory, Consumer<String> warnings) {
 		if (!StringUtils.hasText(name)) {
 			throw new InvalidAnnotationException(method.describe() + " has no name, or a blank one",
 					"Name the " + noun + ", as in \"orders\" or \"order-#{#id}\"");
@@ -167,7 +167,7 @@ final class NameTemplate {
 	 * Returns whether the name is the same for all calls.
 	 * @return whether it has no expressions
 	 */
-	boolean isConstant() {
+	public boolean isConstant() {
 		return this.parts.size() == 1 && this.parts.get(0) instanceof LiteralExpression;
 	}
 
@@ -176,7 +176,7 @@ final class NameTemplate {
 	 * @param arguments the arguments of the call
 	 * @throws IllegalArgumentException if they do not make a name
 	 */
-	String evaluate(@Nullable Object[] arguments) {
+	public String evaluate(@Nullable Object[] arguments) {
 		if (isConstant()) {
 			return this.parts.get(0).getExpressionString();
 		}

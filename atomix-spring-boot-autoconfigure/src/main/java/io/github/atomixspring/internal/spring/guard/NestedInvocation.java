@@ -30,7 +30,8 @@ import org.springframework.aop.ProxyMethodInvocation;
  *
  * @param delegate the call
  */
-record NestedInvocation(ProxyMethodInvocation delegate, MethodInterceptor guard) implements ProxyMethodInvocation {
+public record NestedInvocation(ProxyMethodInvocation delegate,
+		MethodInterceptor guard) implements ProxyMethodInvocation {
 
 	@Override
 	public @Nullable Object proceed() throws Throwable {

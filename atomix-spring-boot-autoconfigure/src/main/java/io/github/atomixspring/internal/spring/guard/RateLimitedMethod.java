@@ -36,7 +36,7 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
 /**
  * A method that runs only with a permit of each of its rate limits.
  */
-final class RateLimitedMethod {
+public final class RateLimitedMethod {
 
 	/**
 	 * A caller who has reached their own limit must not use up the one that all share,
@@ -49,17 +49,17 @@ final class RateLimitedMethod {
 
 	private final LimitGuard method;
 
-	RateLimitedMethod(List<Limit> limits) {
+	public RateLimitedMethod(List<Limit> limits) {
 		this.limits = limits.stream().sorted(ORDER).toList();
 		this.method = new LimitGuard(limits.get(0).guarded(),
 				String.join(" and ", this.limits.stream().map(Limit::describe).toList()), this::acquire);
 	}
 
-	List<Limit> limits() {
+	public List<Limit> limits() {
 		return this.limits;
 	}
 
-	@Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		return this.method.invoke(invocation);
 	}
 
@@ -106,7 +106,7 @@ final class RateLimitedMethod {
 	 * @param limiter gives the permits
 	 * @param observer is told of each call
 	 */
-	record Limit(GuardedMethod<?> guarded, String name, NameTemplate names, Rate rate, Duration maxWait,
+	public record Limit(GuardedMethod<?> guarded, String name, NameTemplate names, Rate rate, Duration maxWait,
 			Supplier<RateLimiter> limiter, LimitObserver observer) {
 
 		String describe() {

@@ -36,7 +36,7 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
  * {@link LockedTransaction} does for one of a thread. Only used where spring-tx is on the
  * class path.
  */
-final class ReactiveLockedTransaction implements TransactionSynchronization {
+public final class ReactiveLockedTransaction implements TransactionSynchronization {
 
 	private final LockInstances instances;
 
@@ -52,7 +52,7 @@ final class ReactiveLockedTransaction implements TransactionSynchronization {
 	 * there is one.
 	 * @param name the name of the lock
 	 */
-	static Object invoke(MethodInvocation invocation, LockedMethod method, String name) {
+	public static Object invoke(MethodInvocation invocation, LockedMethod method, String name) {
 		Mono<Guard> guard = find(method.instances())
 			.<Guard>map((transaction) -> new LockGuard(method, name, transaction::acquire))
 			.defaultIfEmpty(new LockGuard(method, name));

@@ -26,17 +26,17 @@ import org.apache.commons.logging.LogFactory;
  * Logs each mistake in an annotation once for an application context. These mistakes do
  * not fail the start, because earlier releases have accepted them.
  */
-final class Warnings {
+public final class Warnings {
 
 	private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
 	private final Log logger;
 
-	Warnings(Class<?> source) {
+	public Warnings(Class<?> source) {
 		this.logger = LogFactory.getLog(source);
 	}
 
-	void once(String message) {
+	public void once(String message) {
 		if (this.logged.add(message)) {
 			this.logger.warn(message);
 		}

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring.guard;
+package io.github.atomixspring.spring.annotation;
 
 import java.lang.annotation.Annotation;
 import java.util.Map;
@@ -22,7 +22,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
+import io.github.atomixspring.internal.spring.guard.GuardedMethod;
+import io.github.atomixspring.internal.spring.guard.GuardedMethods;
 
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.SmartApplicationListener;

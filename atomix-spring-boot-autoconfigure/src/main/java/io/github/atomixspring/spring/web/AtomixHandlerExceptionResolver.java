@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring.web;
+package io.github.atomixspring.spring.web;
 
 import java.io.IOException;
 
@@ -30,6 +30,8 @@ import org.springframework.web.servlet.ModelAndView;
 /**
  * Gives a rejected call, a lock that was not acquired and an unavailable cluster their
  * HTTP statuses in Spring MVC. It comes last, so each handler of the application wins.
+ *
+ * @since 0.1.0
  */
 public final class AtomixHandlerExceptionResolver implements HandlerExceptionResolver, Ordered {
 

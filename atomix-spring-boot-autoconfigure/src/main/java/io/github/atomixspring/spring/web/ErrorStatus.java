@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring.web;
+package io.github.atomixspring.spring.web;
 
 import java.time.Duration;
 

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring.guard;
+package io.github.atomixspring.spring.annotation;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -27,7 +27,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
+import io.github.atomixspring.internal.spring.guard.AdvisorOrder;
+import io.github.atomixspring.internal.spring.guard.GuardedMethod;
+import io.github.atomixspring.internal.spring.guard.GuardedMethods;
+import io.github.atomixspring.internal.spring.guard.LockedTransaction;
+import io.github.atomixspring.internal.spring.guard.NestedInvocation;
+import io.github.atomixspring.internal.spring.guard.ResultKind;
+import io.github.atomixspring.internal.spring.guard.Warnings;
 import io.github.atomixspring.spring.fencing.Fence;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.spring.web;
+package io.github.atomixspring.spring.web;
 
 import reactor.core.publisher.Mono;
 
@@ -28,6 +28,8 @@ import org.springframework.web.server.WebExceptionHandler;
  * Gives a rejected call, a lock that was not acquired and an unavailable cluster their
  * HTTP statuses in Spring WebFlux. It passes on a {@link ResponseStatusException}, so
  * that the usual handler renders the error.
+ *
+ * @since 0.1.0
  */
 public final class AtomixWebExceptionHandler implements WebExceptionHandler, Ordered {
 

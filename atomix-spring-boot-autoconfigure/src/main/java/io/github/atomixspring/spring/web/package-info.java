@@ -18,6 +18,6 @@
  * The HTTP statuses of rejected calls and of an unavailable cluster.
  */
 @NullMarked
-package io.github.atomixspring.internal.spring.web;
+package io.github.atomixspring.spring.web;
 
 import org.jspecify.annotations.NullMarked;
