@@ -46,7 +46,9 @@ final class ClaimChecker {
 		Instance holder = null;
 		this.leader = null;
 		for (Instance instance : this.cluster.running) {
-			Workload workload = instance.workload;
+			// Reading the clocks of a suspended machine would change what they show when
+			// it resumes.
+			Workload workload = (instance.isSuspended()) ? null : instance.workload;
 			if (workload != null && workload.grant != null && workload.grant.isHeld()) {
 				checkAlone(holder, instance, "hold the lock");
 				holder = instance;

@@ -105,7 +105,7 @@ final class FaultInjector {
 			case RESET_LINKS -> resetLinks();
 			case REGISTRY_OUTAGE -> failRegistry(this.cluster.running);
 			case REGISTRY_CUT -> failRegistry(someServers());
-			case WALL_CLOCK_STEP -> instance().process.stepWallClock(this.dice.millis(-600_000, 600_000));
+			case WALL_CLOCK_STEP -> instance().stepWallClock(this.dice.millis(-600_000, 600_000));
 			case NEIGHBOR_GETS_ADDRESS -> giveAddressToNeighbor();
 		}
 	}

@@ -47,8 +47,6 @@ abstract class Instance {
 
 	final List<NetworkLink> outbound = new ArrayList<>();
 
-	final long startedAt;
-
 	long stoppedAt = NEVER;
 
 	long killedAt = NEVER;
@@ -69,11 +67,12 @@ abstract class Instance {
 
 	private @Nullable SessionClient session;
 
+	private long suspendedUntil;
+
 	Instance(Cluster cluster, String name) {
 		this.cluster = cluster;
 		this.world = cluster.world;
 		this.name = name;
-		this.startedAt = this.world.now();
 		Dice dice = this.world.dice;
 		double drift = cluster.settings.maxDrift() * dice.between(-2, 2) / 2;
 		long wallOffset = (drift != 0) ? dice.between(-60_000, 60_000) : 0;
@@ -168,6 +167,21 @@ abstract class Instance {
 	void suspend(Duration duration) {
 		stalled("SUSPEND", duration);
 		this.process.suspend(duration);
+		this.suspendedUntil = Math.max(this.suspendedUntil, this.world.after(duration));
+	}
+
+	boolean isSuspended() {
+		return this.world.now() < this.suspendedUntil;
+	}
+
+	void stepWallClock(Duration amount) {
+		// "One that is set back changes nothing, unless that happens while the machine is
+		// suspended."
+		if (amount.isNegative() && this.world.now() <= this.suspendedUntil) {
+			return;
+		}
+		this.world.trace.note("SET the wall clock of " + this + " by " + amount.toMillis() + " ms");
+		this.process.stepWallClock(amount);
 	}
 
 	final void stalled(String how, Duration duration) {

@@ -43,7 +43,7 @@ final class LossChecker {
 	/**
 	 * The 15 s of the page, less what clocks may drift.
 	 */
-	private static final long DISSOLVE_DELAY = TimeUnit.SECONDS.toNanos(14);
+	static final long DISSOLVE_DELAY = TimeUnit.SECONDS.toNanos(14);
 
 	private final Cluster cluster;
 
@@ -101,12 +101,12 @@ final class LossChecker {
 	// instance within 15 s."
 	private void checkDissolution(ServerInstance writer, long sentAt) {
 		this.world.check(writer.stoppedAt <= sentAt, () -> writer + " dissolves the cluster without being stopped");
-		// An outage separates the write from the decision.
-		if (!this.cluster.registry.hasFailedSince(writer, writer.stoppedAt)) {
-			writer.heardStayingAt.forEach((other, heardAt) -> this.world.check(
-					!other.isStaying() || heardAt < sentAt - DISSOLVE_DELAY
-							|| other.startedAt > sentAt - TimeUnit.SECONDS.toNanos(1)
-							|| writer.stalledUntil > writer.stoppedAt,
+		// The write follows the decision with the next step, unless a fault is in
+		// between.
+		long decidedAfter = sentAt - TimeUnit.MILLISECONDS.toNanos(500);
+		if (!this.cluster.registry.hasFailedSince(writer, writer.stoppedAt) && writer.stalledUntil < writer.stoppedAt) {
+			writer.contacts.forEach((other, contact) -> this.world.check(
+					!other.isStaying() || contact.last() < sentAt - DISSOLVE_DELAY || contact.first() > decidedAfter,
 					() -> writer + " dissolves the cluster although " + other + " stays"));
 		}
 	}
@@ -116,14 +116,16 @@ final class LossChecker {
 	private void checkLeavingWriter(ServerInstance writer, long sentAt) {
 		long since = knowledgeSince(writer, sentAt);
 		boolean leaving = writer.leavingSince < sentAt;
-		this.world.check(!leaving || writer.heardStayingAt.values().stream().anyMatch((heardAt) -> heardAt >= since),
+		this.world.check(!leaving || writer.contacts.values().stream().anyMatch((contact) -> contact.last() >= since),
 				() -> writer + " takes over while it shuts down, and reaches no instance that stays");
 	}
 
 	private void checkNewHistory(RegistryRecord before, RegistryRecord after, ServerInstance writer, long since) {
 		// "Instances shut down gracefully, even all but one at once": nothing is lost.
 		this.world.check(this.world.disturbed, () -> writer + " begins a new history after nothing but graceful stops");
-		Predicate<String> lost = (node) -> !isInTouch(writer, this.cluster.allServers.get(node), since);
+		// A copy of a registry names the voters of another cluster.
+		Predicate<String> lost = (node) -> !this.cluster.allServers.containsKey(node)
+				|| !isInTouch(writer, this.cluster.allServers.get(node), since);
 		this.world.check(
 				before.voters().isEmpty() || isMajority(lost, before.voters())
 						|| isMajority(lost, votersAfterChange(before)),
@@ -198,9 +200,9 @@ final class LossChecker {
 	// A node that "has to exit with the only copy while others stay, first writes an
 	// automatic backup."
 	void exited(ServerInstance server) {
-		if (server.heardStayingAt.keySet()
+		if (server.contacts.keySet()
 			.stream()
-			.anyMatch((other) -> other.isStaying() && other.startedAt < server.stoppedAt - KNOWLEDGE_AGE)) {
+			.anyMatch((other) -> other.isStaying() && server.contacts.get(other).first() < server.leavingSince)) {
 			server.disk.logs().forEach((log) -> deleted(server, log));
 		}
 	}

@@ -70,9 +70,9 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 	final ElasticNode node;
 
 	/**
-	 * When each other instance last said that it is not shutting down.
+	 * The gossip in which each other instance has said that it is not shutting down.
 	 */
-	final Map<ServerInstance, Long> heardStayingAt = new LinkedHashMap<>();
+	final Map<ServerInstance, Contact> contacts = new LinkedHashMap<>();
 
 	@Nullable ElasticStatus status;
 
@@ -212,7 +212,10 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 
 	private Gossip heard(ServerInstance other, Gossip gossip) {
 		if (!gossip.leaving() && other.cluster == this.cluster && other != this) {
-			this.heardStayingAt.put(other, this.world.now());
+			long now = this.world.now();
+			this.contacts.merge(other, new Contact(now, now),
+					(before, next) -> (now - before.last() < LossChecker.DISSOLVE_DELAY)
+							? new Contact(before.first(), now) : next);
 		}
 		return gossip;
 	}
@@ -241,6 +244,13 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 
 	boolean isLeader() {
 		return isAlive() && this.engine.isLeading();
+	}
+
+	/**
+	 * When the first and the last message arrived, since the last long silence.
+	 */
+	record Contact(long first, long last) {
+
 	}
 
 }

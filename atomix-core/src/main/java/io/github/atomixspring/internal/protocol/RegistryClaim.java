@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.internal.protocol;
 
+import java.util.regex.Pattern;
+
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 
@@ -37,6 +39,8 @@ public record RegistryClaim(String registry, String clusterId, long history, lon
 
 	private static final int MAX_TEXT = 256;
 
+	private static final Pattern CONTROL_CHARACTER = Pattern.compile("\\p{Cntrl}");
+
 	public RegistryClaim {
 		RequiredFields.check(registry, clusterId);
 		registry = printable(registry);
@@ -45,7 +49,7 @@ public record RegistryClaim(String registry, String clusterId, long history, lon
 
 	// The other side puts these texts into its log and its refusals.
 	private static String printable(String text) {
-		return text.substring(0, Math.min(text.length(), MAX_TEXT)).replaceAll("\\p{Cntrl}", "?");
+		return CONTROL_CHARACTER.matcher(text.substring(0, Math.min(text.length(), MAX_TEXT))).replaceAll("?");
 	}
 
 }
