@@ -421,7 +421,7 @@ class TlsIntegrationTests {
 	private List<String> refusals() {
 		return List.copyOf(this.log.list)
 			.stream()
-			.filter((event) -> event.getLoggerName().startsWith("io.github.atomixspring.port"))
+			.filter((event) -> event.getLoggerName().startsWith("io.github.atomixspring.internal.port"))
 			.map(ILoggingEvent::getFormattedMessage)
 			.filter((line) -> line.contains(" refused "))
 			.toList();
