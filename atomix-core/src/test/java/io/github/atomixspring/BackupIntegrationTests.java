@@ -51,7 +51,7 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class BackupIntegrationTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final int ENTRIES = 300;
 
@@ -94,11 +94,11 @@ class BackupIntegrationTests {
 			assertThat(free.fencingToken()).isGreaterThan(token);
 			free.unlock();
 		}
-		await().atMost(PATIENCE).until(() -> other.session().state() == SessionState.CONNECTED);
+		await().atMost(TIMEOUT).until(() -> other.session().state() == SessionState.CONNECTED);
 		assertThat(sessions).doesNotContain(other.session().id());
 		long verified = leader(young).verifyDigests().join();
 		assertThat(verified).isPositive();
-		await().atMost(PATIENCE).until(() -> !leader(young).clusterReport().hasDiverged());
+		await().atMost(TIMEOUT).until(() -> !leader(young).clusterReport().hasDiverged());
 		// What came back survives a start of all members.
 		List<Member> members = target.status().members();
 		young.forEach(AtomixReplica::close);
@@ -123,7 +123,7 @@ class BackupIntegrationTests {
 		replica.forceRestore(file).join();
 		check(replica);
 		// Listeners come back by themselves.
-		await().atMost(PATIENCE).until(() -> {
+		await().atMost(TIMEOUT).until(() -> {
 			prices.put("after", "y");
 			return events.contains("INSERTED after") || events.contains("UPDATED after");
 		});
@@ -191,7 +191,7 @@ class BackupIntegrationTests {
 			.members(members)
 			// No pause of a busy machine makes a leader fall.
 			.electionTimeout(Duration.ofSeconds(5))
-			.operationTimeout(PATIENCE)
+			.operationTimeout(TIMEOUT)
 			.storageDirectory(this.directory.resolve(name + "-" + member.id()))
 			.build();
 		this.replicas.add(replica);
@@ -200,9 +200,9 @@ class BackupIntegrationTests {
 	}
 
 	private static AtomixReplica leader(List<AtomixReplica> cluster) {
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.until(() -> cluster.stream().allMatch((replica) -> replica.session().state() == SessionState.CONNECTED));
-		return await().atMost(PATIENCE)
+		return await().atMost(TIMEOUT)
 			.until(() -> cluster.stream()
 				.filter((replica) -> replica.status().role() == Role.LEADER)
 				.filter((replica) -> replica.statistics().gateway().serving() == 1)

@@ -45,7 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class ListenerIntegrationTests {
 
-	private static final Duration PATIENCE = Replicas.PATIENCE;
+	private static final Duration TIMEOUT = Replicas.TIMEOUT;
 
 	private static final String[] ALL = { "n1", "n2", "n3", "n4" };
 
@@ -75,7 +75,7 @@ class ListenerIntegrationTests {
 			leader.map("m", String.class, String.class).put("k" + i, "v" + i);
 		}
 		leader.takeSnapshot().join();
-		Awaitility.await().atMost(PATIENCE).until(() -> {
+		Awaitility.await().atMost(TIMEOUT).until(() -> {
 			leader.map("m", String.class, String.class).put("more", "v");
 			return firstLogEntry(leader) > 1;
 		});
@@ -84,11 +84,11 @@ class ListenerIntegrationTests {
 		assertThat(listener.status().role()).isEqualTo(Role.LISTENER);
 		assertThat(Replicas.listeners(leader.status())).containsExactly("n4");
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> listener.status().appliedIndex() >= leader.status().commitIndex());
 		assertThat(listener.status().snapshotIndex()).isPositive();
 		// Its session goes through the leader.
-		Awaitility.await().atMost(PATIENCE).until(() -> listener.session().state() == SessionState.CONNECTED);
+		Awaitility.await().atMost(TIMEOUT).until(() -> listener.session().state() == SessionState.CONNECTED);
 		DistributedMap<String, String> map = listener.map("m", String.class, String.class);
 		map.put("by", "n4");
 		assertThat(leader.map("m", String.class, String.class).get("by")).isEqualTo("n4");
@@ -102,7 +102,7 @@ class ListenerIntegrationTests {
 		assertThat(again.map("m", String.class, String.class).get("by")).isEqualTo("n4");
 		long index = leader.verifyDigests().join();
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> leader.clusterReport().members(),
 					(reports) -> reports.size() == 4 && reports.stream()
 						.allMatch((report) -> report.status() != null && report.status().digest() != null
@@ -123,10 +123,10 @@ class ListenerIntegrationTests {
 		assertThat(listener.atomicLong("n").get()).isEqualTo(2);
 		// Two of four: there is no leader, whoever is alive.
 		this.replicas.stop(others.get(1));
-		Awaitility.await().atMost(PATIENCE).until(() -> leader.status().leader() == null);
+		Awaitility.await().atMost(TIMEOUT).until(() -> leader.status().leader() == null);
 		CompletableFuture<Long> write = listener.atomicLong("n").async().incrementAndGet();
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> String.valueOf(listener.status().problem()),
 					(problem) -> problem.contains("Waits for a leader") && problem.contains(others.get(0)));
 		assertThat(listener.status().role()).isEqualTo(Role.LISTENER);
@@ -134,7 +134,7 @@ class ListenerIntegrationTests {
 		assertThat(write).isNotDone();
 		this.replicas.start(others.get(0), ALL);
 		assertThat(write.handle((value, failure) -> failure != null || value == 3).join()).isTrue();
-		Awaitility.await().atMost(PATIENCE).until(() -> listener.status().leader() != null);
+		Awaitility.await().atMost(TIMEOUT).until(() -> listener.status().leader() != null);
 	}
 
 	@Test
@@ -142,7 +142,7 @@ class ListenerIntegrationTests {
 		this.replicas.start("n4", ALL);
 		this.replicas.awaitMember("n4");
 		AtomixReplica leader = this.replicas.leader();
-		assertThat(Replicas.failure(leader.transferLeadership("n4", PATIENCE)))
+		assertThat(Replicas.failure(leader.transferLeadership("n4", TIMEOUT)))
 			.isInstanceOf(IllegalArgumentException.class)
 			.hasMessage("Member 'n4' is a listener, which never leads: promote it first");
 		String id = leader.status().node();
@@ -156,16 +156,16 @@ class ListenerIntegrationTests {
 		AtomixReplica listener = this.replicas.start("n4", ALL);
 		this.replicas.awaitMember("n4");
 		// Any member can be asked.
-		listener.promoteMember("n4", PATIENCE).join();
-		Awaitility.await().atMost(PATIENCE).until(() -> listener.status().role() == Role.FOLLOWER);
+		listener.promoteMember("n4", TIMEOUT).join();
+		Awaitility.await().atMost(TIMEOUT).until(() -> listener.status().role() == Role.FOLLOWER);
 		AtomixReplica leader = this.replicas.leader();
 		assertThat(Replicas.listeners(leader.status())).isEmpty();
-		leader.promoteMember("n4", PATIENCE).join();
+		leader.promoteMember("n4", TIMEOUT).join();
 		// The leader itself becomes a listener: it hands over first.
 		String id = leader.status().node();
-		leader.demoteMember(id, PATIENCE).join();
+		leader.demoteMember(id, TIMEOUT).join();
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> leader.status().role() == Role.LISTENER && leader.status().state() == NodeState.RUNNING
 					&& leader.status().leader() != null);
 		assertThat(Replicas.listeners(this.replicas.leader().status())).containsExactly(id);
@@ -173,7 +173,7 @@ class ListenerIntegrationTests {
 		// Now the vote of n4 is needed, and what the configurations say is history.
 		this.replicas.stop(Stream.of("n1", "n2", "n3").filter((other) -> !other.equals(id)).findFirst().orElseThrow());
 		this.replicas.stop("n4");
-		Awaitility.await().atMost(PATIENCE).until(() -> leader.status().leader() == null);
+		Awaitility.await().atMost(TIMEOUT).until(() -> leader.status().leader() == null);
 		this.replicas.start("n4", ALL);
 		this.replicas.awaitMember("n4");
 		assertThat(this.replicas.replica("n4").status().role()).isIn(Role.FOLLOWER, Role.LEADER);
@@ -191,16 +191,16 @@ class ListenerIntegrationTests {
 			.findFirst()
 			.orElseThrow();
 		// The voter that is left is needed, the listener never is.
-		assertThat(Replicas.failure(leader.demoteMember(other, PATIENCE))).isInstanceOf(MembershipException.class)
+		assertThat(Replicas.failure(leader.demoteMember(other, TIMEOUT))).isInstanceOf(MembershipException.class)
 			.hasMessageContaining("of which only [" + leader.status().node() + "] run, no majority")
 			.hasMessageEndingWith("start the others first");
-		leader.removeMember("n4", PATIENCE).join();
+		leader.removeMember("n4", TIMEOUT).join();
 		assertThat(Replicas.ids(leader)).doesNotContain("n4");
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> String.valueOf(listener.status().problem()),
 					(problem) -> problem.contains("was removed from cluster"));
-		assertThat(Replicas.failure(leader.promoteMember("n4", PATIENCE))).isInstanceOf(MembershipException.class)
+		assertThat(Replicas.failure(leader.promoteMember("n4", TIMEOUT))).isInstanceOf(MembershipException.class)
 			.hasMessageContaining("there is no member 'n4'");
 		leader.atomicLong("n").incrementAndGet();
 	}

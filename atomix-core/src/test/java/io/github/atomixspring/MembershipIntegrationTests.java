@@ -43,7 +43,7 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class MembershipIntegrationTests {
 
-	private static final Duration PATIENCE = Replicas.PATIENCE;
+	private static final Duration TIMEOUT = Replicas.TIMEOUT;
 
 	private static final Duration SOON = Duration.ofMillis(300);
 
@@ -68,20 +68,20 @@ class MembershipIntegrationTests {
 	void aMemberIsAddedAndKnowsEverything() {
 		replica("n1").atomicLong("n").set(7);
 		AtomixReplica added = start("n4", "n1", "n2", "n3", "n4");
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.until(() -> String.valueOf(added.status().problem()), (problem) -> problem.contains("is not a member"));
 		assertThat(added.status().state()).isEqualTo(NodeState.JOINING);
 		// Any member can be asked.
-		follower().addMember(member("n4"), PATIENCE).join();
+		follower().addMember(member("n4"), TIMEOUT).join();
 		awaitMember("n4");
 		assertThat(added.atomicLong("n").get()).isEqualTo(7);
 		for (AtomixReplica replica : this.replicas.all()) {
-			await().atMost(PATIENCE)
+			await().atMost(TIMEOUT)
 				.untilAsserted(
 						() -> assertThat(Replicas.ids(replica)).containsExactlyInAnyOrder("n1", "n2", "n3", "n4"));
 		}
 		// What is there is not added again.
-		replica("n1").addMember(member("n4"), PATIENCE).join();
+		replica("n1").addMember(member("n4"), TIMEOUT).join();
 		// A majority of four is three.
 		stop("n1");
 		added.atomicLong("n").incrementAndGet();
@@ -109,8 +109,8 @@ class MembershipIntegrationTests {
 	void aMemberIsRemovedAndSaysSo() {
 		String gone = follower().status().node();
 		AtomixReplica removed = replica(gone);
-		leader().removeMember(gone, PATIENCE).join();
-		await().atMost(PATIENCE)
+		leader().removeMember(gone, TIMEOUT).join();
+		await().atMost(TIMEOUT)
 			.until(() -> String.valueOf(removed.status().problem()),
 					(problem) -> problem.contains("was removed from cluster"));
 		assertThat(removed.status().state()).isEqualTo(NodeState.FAILED);
@@ -118,7 +118,7 @@ class MembershipIntegrationTests {
 		assertThat(Replicas.ids(leader)).hasSize(2).doesNotContain(gone);
 		assertThat(leader.clusterReport().members()).hasSize(2);
 		leader.atomicLong("n").incrementAndGet();
-		assertThat(Replicas.failure(leader.removeMember(gone, PATIENCE))).isInstanceOf(MembershipException.class)
+		assertThat(Replicas.failure(leader.removeMember(gone, TIMEOUT))).isInstanceOf(MembershipException.class)
 			.hasMessageContaining("there is no member '" + gone + "'");
 		assertNotAdded(leader, gone, "were not changed: node '" + gone + "' does not answer");
 	}
@@ -127,10 +127,10 @@ class MembershipIntegrationTests {
 	void theLeaderHandsOverAndIsRemoved() {
 		AtomixReplica leader = leader();
 		String gone = leader.status().node();
-		leader.removeMember(gone, PATIENCE).join();
+		leader.removeMember(gone, TIMEOUT).join();
 		this.replicas.forget(gone);
 		assertThat(Replicas.ids(leader())).hasSize(2).doesNotContain(gone);
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.until(() -> String.valueOf(leader.status().problem()), (problem) -> problem.contains("was removed"));
 		leader.close();
 		leader().atomicLong("n").incrementAndGet();
@@ -143,7 +143,7 @@ class MembershipIntegrationTests {
 		this.replicas.move("n3", "n6");
 		AtomixReplica moved = start("n3", "n1", "n2", "n3");
 		// The others look for it where it was, until they have the new configuration.
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.until(() -> String.valueOf(moved.status().problem()),
 					(problem) -> problem.contains("configure the same on all"));
 		assertThat(leader().atomicLong("n").incrementAndGet()).isEqualTo(8);
@@ -166,10 +166,10 @@ class MembershipIntegrationTests {
 			.clusterName("changing")
 			.members(List.of(member("n1"), member("n2"), member("n3")))
 			.sessionTimeout(Duration.ofSeconds(30))
-			.operationTimeout(PATIENCE)
+			.operationTimeout(TIMEOUT)
 			.build()) {
 			client.start();
-			await().atMost(PATIENCE).until(() -> client.session().state() == SessionState.CONNECTED);
+			await().atMost(TIMEOUT).until(() -> client.session().state() == SessionState.CONNECTED);
 			long session = client.session().id();
 			DistributedLong counter = client.atomicLong("n");
 			long count = 0;
@@ -177,10 +177,10 @@ class MembershipIntegrationTests {
 				String old = "n" + i;
 				String young = "n" + (i + 3);
 				start(young, "n1", "n2", "n3", young);
-				leader().addMember(member(young), PATIENCE).join();
+				leader().addMember(member(young), TIMEOUT).join();
 				awaitMember(young);
 				assertThat(counter.incrementAndGet()).isEqualTo(++count);
-				leader().removeMember(old, PATIENCE).join();
+				leader().removeMember(old, TIMEOUT).join();
 				stop(old);
 				assertThat(counter.incrementAndGet()).isEqualTo(++count);
 			}
@@ -199,23 +199,23 @@ class MembershipIntegrationTests {
 		List<String> followers = new ArrayList<>(List.of("n1", "n2", "n3"));
 		followers.remove(leader.status().node());
 		stop(followers.get(0));
-		assertThat(Replicas.failure(leader.removeMember(followers.get(1), PATIENCE)))
+		assertThat(Replicas.failure(leader.removeMember(followers.get(1), TIMEOUT)))
 			.isInstanceOf(MembershipException.class)
 			.hasMessageContaining("of which only [" + leader.status().node() + "] run, no majority")
 			.hasMessageContaining("force the removal");
 		assertThat(Replicas.ids(leader)).hasSize(3);
 		// The one that does not run is not missed.
-		leader.removeMember(followers.get(0), PATIENCE).join();
+		leader.removeMember(followers.get(0), TIMEOUT).join();
 		leader.atomicLong("n").incrementAndGet();
 		assertThat(Replicas
-			.failure(leader.addMember(new Member("n9", "127.0.0.1", member(followers.get(1)).port()), PATIENCE)))
+			.failure(leader.addMember(new Member("n9", "127.0.0.1", member(followers.get(1)).port()), TIMEOUT)))
 			.isInstanceOf(MembershipException.class)
 			.hasMessageContaining("is a member already");
 		assertNotAdded(leader, "n4", "node 'n4' does not answer at " + member("n4").address());
-		leader.forceRemoveMember(followers.get(1), PATIENCE).join();
-		await().atMost(PATIENCE).untilAsserted(() -> assertThat(Replicas.ids(leader)).hasSize(1));
+		leader.forceRemoveMember(followers.get(1), TIMEOUT).join();
+		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(Replicas.ids(leader)).hasSize(1));
 		leader.atomicLong("n").incrementAndGet();
-		assertThat(Replicas.failure(leader.removeMember(leader.status().node(), PATIENCE)))
+		assertThat(Replicas.failure(leader.removeMember(leader.status().node(), TIMEOUT)))
 			.isInstanceOf(MembershipException.class)
 			.hasMessageContaining("is the only member");
 	}
@@ -225,7 +225,7 @@ class MembershipIntegrationTests {
 	 * take longer than the first question.
 	 */
 	private void assertNotAdded(AtomixReplica leader, String id, String text) {
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(Replicas.failure(leader.addMember(member(id), SOON)))
 				.isInstanceOf(UnavailableException.class)
 				.hasMessageContaining(text));

@@ -53,7 +53,7 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class OperatorIntegrationTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final List<AtomixReplica> replicas = new ArrayList<>();
 
@@ -72,7 +72,7 @@ class OperatorIntegrationTests {
 				.members(members)
 				// No pause of a busy machine makes a leader fall.
 				.electionTimeout(Duration.ofSeconds(5))
-				.operationTimeout(PATIENCE)
+				.operationTimeout(TIMEOUT)
 				.storageDirectory(directory.resolve(member.id()))
 				.build();
 			replicas.add(replica);
@@ -91,8 +91,8 @@ class OperatorIntegrationTests {
 		AtomixReplica leader = leader();
 		AtomixReplica follower = replicas.stream().filter((replica) -> replica != leader).findFirst().orElseThrow();
 		String target = follower.status().node();
-		await().atMost(PATIENCE).until(() -> transferred(leader, target));
-		await().atMost(PATIENCE).until(() -> follower.status().role() == Role.LEADER);
+		await().atMost(TIMEOUT).until(() -> transferred(leader, target));
+		await().atMost(TIMEOUT).until(() -> follower.status().role() == Role.LEADER);
 		follower.atomicLong("after").incrementAndGet();
 		assertThat(failure(leader.transferLeadership(target, Duration.ofSeconds(5))))
 			.isInstanceOf(NotLeadingException.class)
@@ -101,7 +101,7 @@ class OperatorIntegrationTests {
 		assertThat(failure(follower.transferLeadership("x", Duration.ofSeconds(5))))
 			.isInstanceOf(IllegalArgumentException.class)
 			.hasMessageContaining("[a, b, c]");
-		await().atMost(PATIENCE).until(() -> follower.statistics().gateway().serving() == 1);
+		await().atMost(TIMEOUT).until(() -> follower.statistics().gateway().serving() == 1);
 		assertThat(follower.statistics().gateway().reigns()).isPositive();
 	}
 
@@ -116,7 +116,7 @@ class OperatorIntegrationTests {
 		AtomixReplica leader = leader();
 		leader.atomicLong("n").incrementAndGet();
 		long index = leader.verifyDigests().join();
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(leader.clusterReport().members()).allSatisfy((report) -> {
 				assertThat(report.status()).isNotNull();
 				assertThat(report.status().digest()).isNotNull();
@@ -151,17 +151,17 @@ class OperatorIntegrationTests {
 		lock.lock();
 		long token = lock.fencingToken();
 		CompletableFuture<LockHandle> next = replicas.get(1).lock("stuck").async().lock();
-		await().atMost(PATIENCE).until(() -> lock.queueLength() == 1);
+		await().atMost(TIMEOUT).until(() -> lock.queueLength() == 1);
 		assertThat(replicas.get(2).lock("stuck").forceUnlock(token - 1)).isFalse();
 		assertThat(lock.isHeldByCurrentThread()).isTrue();
 		assertThat(replicas.get(2).lock("stuck").forceUnlock(token)).isTrue();
 		assertThat(next.join().fencingToken()).isGreaterThan(token);
-		await().atMost(PATIENCE).untilAsserted(() -> assertThat(lost).containsExactly(token));
+		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(lost).containsExactly(token));
 		assertThat(lock.isHeldByCurrentThread()).isFalse();
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(lock::unlock).withMessageContaining("by force");
 		assertThat(replicas.get(2).lock("stuck").forceUnlock(token)).isFalse();
 		next.join().unlock();
-		await().atMost(PATIENCE).until(() -> !lock.isLocked());
+		await().atMost(TIMEOUT).until(() -> !lock.isLocked());
 	}
 
 	@Test
@@ -185,7 +185,7 @@ class OperatorIntegrationTests {
 			});
 		}
 		replicas.get(0).atomicLong("n").incrementAndGet();
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(metrics)
 				.allSatisfy((known) -> assertThat(known).filteredOn((metric) -> metric.name().equals("flushTime"))
 					.singleElement()
@@ -199,7 +199,7 @@ class OperatorIntegrationTests {
 	}
 
 	private static AtomixReplica leader() {
-		return await().atMost(PATIENCE)
+		return await().atMost(TIMEOUT)
 			.until(() -> replicas.stream()
 				.filter((replica) -> replica.status().role() == Role.LEADER)
 				.filter((replica) -> replica.statistics().gateway().serving() == 1)

@@ -100,7 +100,7 @@ class PartedBackupIntegrationTests {
 		for (AtomixReplica replica : cluster.replicas().values()) {
 			for (String name : PartedCluster.NAMES) {
 				DistributedMap<String, String> map = map(replica, name);
-				await().atMost(PartedCluster.PATIENCE)
+				await().atMost(PartedCluster.TIMEOUT)
 					.ignoreExceptions()
 					.untilAsserted(() -> assertThat(map.keySet()).as(name).containsExactlyInAnyOrder("k", "large"));
 				assertThat(map.get("k")).isEqualTo(name);
@@ -132,7 +132,7 @@ class PartedBackupIntegrationTests {
 			leader().forceRestore(file).join();
 			for (String name : PartedCluster.NAMES) {
 				int expected = round;
-				await().atMost(PartedCluster.PATIENCE)
+				await().atMost(PartedCluster.TIMEOUT)
 					.ignoreExceptions()
 					.untilAsserted(() -> assertThat(writer.atomicLong("round-{" + name + "}").get()).as(name)
 						.isEqualTo(expected));
@@ -168,7 +168,7 @@ class PartedBackupIntegrationTests {
 			.build()) {
 			single.start();
 			single.atomicLong("a").set(7);
-			await().atMost(PartedCluster.PATIENCE).until(() -> single.statistics().gateway().serving() == 1);
+			await().atMost(PartedCluster.TIMEOUT).until(() -> single.statistics().gateway().serving() == 1);
 			assertThat(PartedCluster.failure(single.forceRestore(ofFour))).isInstanceOf(BackupException.class)
 				.hasMessageContaining("is of a cluster with 4 partition(s), this one has 1")
 				.hasMessageContaining("atomix.partitions=4");
@@ -218,7 +218,7 @@ class PartedBackupIntegrationTests {
 	}
 
 	private static AtomixReplica leader() {
-		return await().atMost(PartedCluster.PATIENCE)
+		return await().atMost(PartedCluster.TIMEOUT)
 			.until(() -> cluster.replicas()
 				.values()
 				.stream()

@@ -43,7 +43,7 @@ import static org.awaitility.Awaitility.await;
  */
 final class PartedCluster implements AutoCloseable {
 
-	static final Duration PATIENCE = Duration.ofSeconds(60);
+	static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	static final int PARTITIONS = 4;
 
@@ -115,8 +115,8 @@ final class PartedCluster implements AutoCloseable {
 	 * leads, and waits for those of the first on all members.
 	 */
 	void assertDigestsEqual() {
-		long index = await().atMost(PATIENCE).ignoreExceptions().until(this::verify, Objects::nonNull);
-		await().atMost(PATIENCE).pollInterval(Duration.ofMillis(200)).untilAsserted(() -> {
+		long index = await().atMost(TIMEOUT).ignoreExceptions().until(this::verify, Objects::nonNull);
+		await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(200)).untilAsserted(() -> {
 			ClusterReport report = replica("n1").clusterReport();
 			assertThat(report.hasDiverged()).isFalse();
 			assertThat(report.members()).hasSize(this.replicas.size())
@@ -136,7 +136,7 @@ final class PartedCluster implements AutoCloseable {
 
 	void awaitSpread(String... expected) {
 		for (String id : expected) {
-			await().atMost(PATIENCE).untilAsserted(() -> assertThat(leaders(id)).containsExactlyInAnyOrder(expected));
+			await().atMost(TIMEOUT).untilAsserted(() -> assertThat(leaders(id)).containsExactlyInAnyOrder(expected));
 		}
 	}
 
@@ -152,7 +152,7 @@ final class PartedCluster implements AutoCloseable {
 			.nodeId(id)
 			.partitions(partitions)
 			.members(IntStream.rangeClosed(1, 3).mapToObj((i) -> member("n" + i)).toList())
-			.operationTimeout((partitions == PARTITIONS) ? PATIENCE : Duration.ofSeconds(3))
+			.operationTimeout((partitions == PARTITIONS) ? TIMEOUT : Duration.ofSeconds(3))
 			.build();
 	}
 
@@ -164,7 +164,7 @@ final class PartedCluster implements AutoCloseable {
 			// No pause of a busy machine makes a leader fall or a session expire.
 			.sessionTimeout(Duration.ofSeconds(10))
 			.electionTimeout(Duration.ofSeconds(5))
-			.operationTimeout(PATIENCE)
+			.operationTimeout(TIMEOUT)
 			.partitions(PARTITIONS)
 			.storageDirectory(directory(id));
 	}
@@ -186,7 +186,7 @@ final class PartedCluster implements AutoCloseable {
 
 	void awaitConnected() {
 		for (AtomixReplica replica : this.replicas.values()) {
-			await().atMost(PATIENCE).until(() -> replica.session().state() == SessionState.CONNECTED);
+			await().atMost(TIMEOUT).until(() -> replica.session().state() == SessionState.CONNECTED);
 		}
 	}
 

@@ -64,7 +64,7 @@ class PartitionMembersIntegrationTests {
 		this.cluster.increment(1);
 		AtomixReplica killed = this.cluster.replica("n2");
 		killed.terminate();
-		await().atMost(PartedCluster.PATIENCE).until(() -> this.cluster.leaders("n1").equals(Set.of("n1", "n3")));
+		await().atMost(PartedCluster.TIMEOUT).until(() -> this.cluster.leaders("n1").equals(Set.of("n1", "n3")));
 		this.cluster.increment(2, "n1", "n3");
 		killed.start();
 		this.cluster.awaitConnected();
@@ -87,7 +87,7 @@ class PartitionMembersIntegrationTests {
 		Files.move(old, this.cluster.directory("old"));
 		this.cluster.start(wiped, "n1", "n2", "n3");
 		this.cluster.awaitConnected();
-		await().atMost(PartedCluster.PATIENCE)
+		await().atMost(PartedCluster.TIMEOUT)
 			.until(() -> this.cluster.replica(wiped).status().state() == NodeState.RUNNING);
 		this.cluster.increment(2);
 		// It has a vote in each: with one of the others it is a majority.
@@ -111,16 +111,16 @@ class PartitionMembersIntegrationTests {
 		this.cluster.awaitSpread("n1", "n2", "n3");
 		this.cluster.increment(1);
 		AtomixReplica added = this.cluster.start("n4", "n1", "n2", "n3", "n4");
-		this.cluster.replica("n2").addMember(this.cluster.member("n4"), PartedCluster.PATIENCE).join();
-		await().atMost(PartedCluster.PATIENCE).until(() -> added.status().state() == NodeState.RUNNING);
+		this.cluster.replica("n2").addMember(this.cluster.member("n4"), PartedCluster.TIMEOUT).join();
+		await().atMost(PartedCluster.TIMEOUT).until(() -> added.status().state() == NodeState.RUNNING);
 		this.cluster.awaitConnected();
 		this.cluster.increment(2);
 		assertThat(added.status().members()).hasSize(4);
 		this.cluster.awaitSpread("n1", "n2", "n3", "n4");
 		for (String gone : List.of("n1", "n2")) {
 			AtomixReplica removed = this.cluster.replica(gone);
-			this.cluster.replica("n3").removeMember(gone, PartedCluster.PATIENCE).join();
-			await().atMost(PartedCluster.PATIENCE)
+			this.cluster.replica("n3").removeMember(gone, PartedCluster.TIMEOUT).join();
+			await().atMost(PartedCluster.TIMEOUT)
 				.until(() -> String.valueOf(removed.status().problem()),
 						(problem) -> problem.contains("was removed from cluster"));
 			this.cluster.stop(gone);
@@ -129,7 +129,7 @@ class PartitionMembersIntegrationTests {
 		// Two are left, and both are needed.
 		assertThat(this.cluster.replica("n3").status().members()).hasSize(2);
 		this.cluster.awaitSpread("n3", "n4");
-		this.cluster.replica("n4").removeMember("n3", PartedCluster.PATIENCE).join();
+		this.cluster.replica("n4").removeMember("n3", PartedCluster.TIMEOUT).join();
 		this.cluster.stop("n3");
 		this.cluster.increment(5);
 		assertThat(this.cluster.leaders("n4")).containsExactly("n4");
@@ -140,11 +140,11 @@ class PartitionMembersIntegrationTests {
 		this.cluster.awaitSpread("n1", "n2", "n3");
 		this.cluster.increment(1);
 		AtomixReplica changed = this.cluster.replica("n3");
-		this.cluster.replica("n1").demoteMember("n3", PartedCluster.PATIENCE).join();
-		await().atMost(PartedCluster.PATIENCE).until(() -> roles(changed).equals(Set.of(Role.LISTENER)));
+		this.cluster.replica("n1").demoteMember("n3", PartedCluster.TIMEOUT).join();
+		await().atMost(PartedCluster.TIMEOUT).until(() -> roles(changed).equals(Set.of(Role.LISTENER)));
 		this.cluster.awaitConnected();
 		this.cluster.increment(2);
-		this.cluster.replica("n1").promoteMember("n3", PartedCluster.PATIENCE).join();
+		this.cluster.replica("n1").promoteMember("n3", PartedCluster.TIMEOUT).join();
 		this.cluster.awaitSpread("n1", "n2", "n3");
 		assertThat(roles(changed)).doesNotContain(Role.LISTENER, Role.NONE);
 		this.cluster.increment(3);

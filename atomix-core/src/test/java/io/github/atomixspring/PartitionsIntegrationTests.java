@@ -75,7 +75,7 @@ class PartitionsIntegrationTests {
 			.containsExactly(0, 1, 2, 3);
 		try (AtomixClient client = this.cluster.client("client", PartedCluster.PARTITIONS)) {
 			client.start();
-			await().atMost(PartedCluster.PATIENCE).until(() -> client.session().state() == SessionState.CONNECTED);
+			await().atMost(PartedCluster.TIMEOUT).until(() -> client.session().state() == SessionState.CONNECTED);
 			for (String name : PartedCluster.NAMES) {
 				DistributedMap<String, Integer> map = client.map(name, String.class, Integer.class);
 				map.put("k", 1);
@@ -175,7 +175,7 @@ class PartitionsIntegrationTests {
 		AtomixReplica stranger = this.cluster.builder("n4", "n1", "n2", "n3", "n4").partitions(2).build();
 		this.cluster.replicas().put("n4", stranger);
 		stranger.start();
-		await().atMost(PartedCluster.PATIENCE)
+		await().atMost(PartedCluster.TIMEOUT)
 			.until(() -> String.valueOf(stranger.status().problem()),
 					(problem) -> problem.contains("has 4 partition(s), node 'n4' has 2"));
 		this.cluster.stop("n4");
@@ -188,7 +188,7 @@ class PartitionsIntegrationTests {
 	 * longer than the first operation.
 	 */
 	private static void assertRefused(AtomixClient client, List<String> names, String text) {
-		await().atMost(PartedCluster.PATIENCE).untilAsserted(() -> {
+		await().atMost(PartedCluster.TIMEOUT).untilAsserted(() -> {
 			List<CompletableFuture<Long>> answers = names.stream()
 				.map((name) -> client.atomicLong(name).async().incrementAndGet())
 				.toList();
@@ -223,7 +223,7 @@ class PartitionsIntegrationTests {
 		assertThat(PartedCluster.failure(leader.transferLeadership(receiver, -1, SOON)))
 			.isInstanceOf(IllegalArgumentException.class);
 		// A loaded machine may be too slow for one try.
-		await().atMost(PartedCluster.PATIENCE).until(() -> {
+		await().atMost(PartedCluster.TIMEOUT).until(() -> {
 			leader.transferLeadership(receiver, partition, SOON).handle((done, failure) -> failure).join();
 			return leaders(any).get(partition).equals(receiver);
 		});
@@ -240,7 +240,7 @@ class PartitionsIntegrationTests {
 		AtomixReplica receiver = this.cluster.replica("n2");
 		// They are spread again by themselves, but not before there is a moment when it
 		// has all of them.
-		await().atMost(PartedCluster.PATIENCE).pollInterval(Duration.ofMillis(1)).until(() -> {
+		await().atMost(PartedCluster.TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> {
 			for (String other : List.of("n1", "n3")) {
 				this.cluster.replica(other).transferLeadership("n2", SOON).handle((done, failure) -> failure).join();
 			}
@@ -260,7 +260,7 @@ class PartitionsIntegrationTests {
 		this.cluster.replica("n1").takeSnapshot().get(60, TimeUnit.SECONDS);
 		assertThat(this.cluster.replica("n1").status().partitions())
 			.allMatch((partition) -> partition.snapshotIndex() > 0);
-		await().atMost(PartedCluster.PATIENCE)
+		await().atMost(PartedCluster.TIMEOUT)
 			.until(() -> this.cluster.replicas()
 				.values()
 				.stream()

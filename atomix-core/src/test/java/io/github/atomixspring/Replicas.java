@@ -41,7 +41,7 @@ import org.awaitility.Awaitility;
  */
 final class Replicas implements AutoCloseable {
 
-	static final Duration PATIENCE = Duration.ofSeconds(60);
+	static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private final String cluster;
 
@@ -96,7 +96,7 @@ final class Replicas implements AutoCloseable {
 			// No short pause of a busy machine makes a leader fall or a session expire.
 			.sessionTimeout(Duration.ofSeconds(10))
 			.electionTimeout(Duration.ofSeconds(2))
-			.operationTimeout(PATIENCE)
+			.operationTimeout(TIMEOUT)
 			.snapshotThreshold(100)
 			.raftProperties(Map.of("raft.server.log.purge.gap", "1", "raft.server.log.purge.preservation.log.num", "0",
 					"raft.server.log.segment.size.max", "16KB", "raft.server.log.preallocated.size", "4KB"))
@@ -104,7 +104,7 @@ final class Replicas implements AutoCloseable {
 			.build();
 		this.running.put(id, replica);
 		// What was stopped may need some seconds more to leave its directory.
-		Awaitility.await().atMost(PATIENCE).ignoreException(StorageLockedException.class).until(() -> started(replica));
+		Awaitility.await().atMost(TIMEOUT).ignoreException(StorageLockedException.class).until(() -> started(replica));
 		return replica;
 	}
 
@@ -152,7 +152,7 @@ final class Replicas implements AutoCloseable {
 	AtomixReplica awaitMember(String id) {
 		Awaitility.await()
 			.alias(id + " takes part")
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> replica(id).status(),
 					(status) -> status.state() == NodeState.RUNNING && status.leader() != null);
 		return replica(id);
@@ -176,7 +176,7 @@ final class Replicas implements AutoCloseable {
 
 	private AtomixReplica await(Predicate<AtomixReplica> wanted) {
 		return Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> this.running.values().stream().filter(wanted).findFirst(), (found) -> found.isPresent())
 			.orElseThrow();
 	}

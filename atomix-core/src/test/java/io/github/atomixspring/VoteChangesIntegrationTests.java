@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class VoteChangesIntegrationTests {
 
-	private static final Duration PATIENCE = Replicas.PATIENCE;
+	private static final Duration TIMEOUT = Replicas.TIMEOUT;
 
 	private static final String[] ALL = { "n1", "n2", "n3" };
 
@@ -54,7 +54,7 @@ class VoteChangesIntegrationTests {
 		AtomixReplica leader = this.replicas.leader();
 		leader.atomicLong("n").set(7);
 		try (CutOffLeaders cuts = new CutOffLeaders(1)) {
-			leader.promoteMember("n3", PATIENCE).join();
+			leader.promoteMember("n3", TIMEOUT).join();
 			assertThat(cuts.count()).isEqualTo(1);
 		}
 		AtomixReplica promoted = this.replicas.awaitMember("n3");
@@ -73,11 +73,11 @@ class VoteChangesIntegrationTests {
 		AtomixReplica demoted = this.replicas.follower();
 		String id = demoted.status().node();
 		try (CutOffLeaders cuts = new CutOffLeaders(1)) {
-			leader.demoteMember(id, PATIENCE).join();
+			leader.demoteMember(id, TIMEOUT).join();
 			assertThat(cuts.count()).isEqualTo(1);
 		}
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> demoted.status().role() == Role.LISTENER && demoted.status().leader() != null);
 		assertThat(Replicas.listeners(this.replicas.leader().status())).containsExactly(id);
 		assertThat(demoted.atomicLong("n").incrementAndGet()).isEqualTo(8);

@@ -82,7 +82,7 @@ abstract class AbstractContractTests {
 	 * Begins to wait with the patience that a busy machine needs.
 	 */
 	protected static ConditionFactory await() {
-		return Awaitility.await().atMost(Clusters.PATIENCE);
+		return Awaitility.await().atMost(Clusters.TIMEOUT);
 	}
 
 	/**

@@ -48,7 +48,7 @@ import static org.awaitility.Awaitility.await;
  */
 final class Clusters implements AutoCloseable {
 
-	static final Duration PATIENCE = Duration.ofSeconds(60);
+	static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	/**
 	 * Longer than any wait of the tests: what comes to pass while they wait does not need
@@ -79,7 +79,7 @@ final class Clusters implements AutoCloseable {
 	private final Atomix threeClient = client(SetUp.CLIENT, "three-client");
 
 	private Clusters() {
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.until(() -> Stream.concat(this.three.stream(), Stream.of(this.single, this.singleClient, this.threeClient))
 				.allMatch((node) -> node.session().state() == SessionState.CONNECTED));
 	}
@@ -114,7 +114,7 @@ final class Clusters implements AutoCloseable {
 			.sessionTimeout(SESSION_TIMEOUT)
 			// No pause of a busy machine makes a leader fall.
 			.electionTimeout(Duration.ofSeconds(5))
-			.operationTimeout(PATIENCE)
+			.operationTimeout(TIMEOUT)
 			.build();
 		this.resources.push(replica);
 		replica.start();
@@ -129,7 +129,7 @@ final class Clusters implements AutoCloseable {
 			.members((ofSingle) ? this.singleMembers : this.threeMembers)
 			.partitions(PARTITIONS)
 			.sessionTimeout(SESSION_TIMEOUT)
-			.operationTimeout(PATIENCE)
+			.operationTimeout(TIMEOUT)
 			.build();
 		this.resources.push(client);
 		client.start();

@@ -108,7 +108,7 @@ final class Acknowledged {
 		DistributedLeaderElection election = client.election("election");
 		election.campaign("judge");
 		long term = Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.until(election::leadership, (leadership) -> leadership.isLedBy("judge"))
 			.term();
 		election.resign("judge");

@@ -122,7 +122,7 @@ class BrokenDiskIntegrationTests {
 	 */
 	private static long write(PrimitiveSession session) {
 		return Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.ignoreException(ExecutionException.class)
 			.until(() -> Operations.addAndGet(session, "counter", 1).get(20, TimeUnit.SECONDS), (value) -> value > 0);
 	}
@@ -131,7 +131,7 @@ class BrokenDiskIntegrationTests {
 		cluster.awaitState(id, NodeState.RUNNING);
 		String leader = cluster.awaitLeader();
 		long applied = cluster.status(leader).appliedIndex();
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> cluster.status(id).appliedIndex() >= applied);
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> cluster.status(id).appliedIndex() >= applied);
 	}
 
 	private static String victim(TestCluster cluster, boolean leads) {
@@ -169,7 +169,7 @@ class BrokenDiskIntegrationTests {
 				disk.fill(RESERVE / 2);
 			}
 			String leader = cluster.awaitLeader();
-			Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> cluster.status(leader).problem() != null);
+			Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> cluster.status(leader).problem() != null);
 			for (int i = 0; i < 3; i++) {
 				assertThatExceptionOfType(ExecutionException.class)
 					.isThrownBy(() -> Operations.addAndGet(session, "counter", 1).get(20, TimeUnit.SECONDS))
@@ -193,7 +193,7 @@ class BrokenDiskIntegrationTests {
 			for (SmallDisk disk : this.disks.values()) {
 				disk.fill(0);
 			}
-			Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> {
+			Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> {
 				Operations.addAndGet(session, "counter", 1);
 				return cluster.ids()
 					.stream()
@@ -222,7 +222,7 @@ class BrokenDiskIntegrationTests {
 			}
 			cluster.kill(leader);
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> others.stream()
 					.anyMatch((id) -> emptied(cluster, id) || cluster.status(id).state() == NodeState.FAILED));
 			others.forEach(cluster::kill);
@@ -320,7 +320,7 @@ class BrokenDiskIntegrationTests {
 			// First what failed, and then that it cannot come back.
 			assertThat(cluster.status(victim).problem()).containsIgnoringCase("read-only");
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> cluster.status(victim).problem(),
 						(problem) -> String.valueOf(problem).contains("is on a disk that is read-only"));
 			assertThat(cluster.status(victim).state()).isEqualTo(NodeState.FAILED);

@@ -61,7 +61,7 @@ class CrashIntegrationTests {
 	 */
 	private static final int ENTRIES = 300;
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final int MEGABYTES = 96;
 
@@ -140,7 +140,7 @@ class CrashIntegrationTests {
 			try (AtomixClient client = client()) {
 				client.start();
 				Awaitility.await()
-					.atMost(PATIENCE)
+					.atMost(TIMEOUT)
 					.ignoreExceptions()
 					.until(() -> client.atomicLong("counter").get() >= 0);
 				long served = System.nanoTime() - began;
@@ -204,7 +204,7 @@ class CrashIntegrationTests {
 	private void awaitEntries(int count) {
 		Awaitility.await()
 			.alias(count + " acknowledged entries")
-			.atMost(PATIENCE.multipliedBy(2))
+			.atMost(TIMEOUT.multipliedBy(2))
 			.pollInterval(Duration.ofMillis(100))
 			.until(() -> Acknowledged.read(this.files).size() >= count);
 	}

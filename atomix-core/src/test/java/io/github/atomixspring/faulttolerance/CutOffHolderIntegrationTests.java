@@ -63,7 +63,7 @@ class CutOffHolderIntegrationTests {
 				String leader = nodes.cluster().awaitLeader();
 				String holder = (onLeader) ? leader : nodes.others(leader).get(0);
 				String other = nodes.others(holder).get(1);
-				try (SessionClient rival = nodes.newSession(other, PATIENT, TestCluster.PATIENCE)) {
+				try (SessionClient rival = nodes.newSession(other, PATIENT, TestCluster.TIMEOUT)) {
 					cutOff(nodes, holder, other, rival, tokens);
 				}
 			}
@@ -103,10 +103,10 @@ class CutOffHolderIntegrationTests {
 		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> handle.unlock().get(60, TimeUnit.SECONDS))
 			.withCauseInstanceOf(LockLostException.class);
 		assertThat(next.isHeld()).isTrue();
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> losses.get() == 1);
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> losses.get() == 1);
 		assertThat(lock.tryLock(Duration.ZERO)).isFalse();
 		next.unlock().get(60, TimeUnit.SECONDS);
-		LockHandle last = lock.async().tryLock(TestCluster.PATIENCE).get(120, TimeUnit.SECONDS).orElseThrow();
+		LockHandle last = lock.async().tryLock(TestCluster.TIMEOUT).get(120, TimeUnit.SECONDS).orElseThrow();
 		tokens.add(last.fencingToken());
 		last.close();
 	}

@@ -51,7 +51,7 @@ class CutOffTakerIntegrationTests {
 			String leader = nodes.cluster().awaitLeader();
 			String taker = nodes.others(leader).get(0);
 			try (SessionClient session = nodes.newSession(taker, SESSION_TIMEOUT);
-					SessionClient patient = nodes.newSession(leader, TestCluster.PATIENCE)) {
+					SessionClient patient = nodes.newSession(leader, TestCluster.TIMEOUT)) {
 				DistributedQueue<String> queue = queue(session);
 				DistributedQueue<String> other = queue(patient);
 				CompletableFuture<String> poll = queue.async().poll(Duration.ofSeconds(2));
@@ -61,8 +61,8 @@ class CutOffTakerIntegrationTests {
 				assertThat(other.async().offer("a").get(60, TimeUnit.SECONDS)).isTrue();
 				assertThat(other.async().offer("b").get(60, TimeUnit.SECONDS)).isTrue();
 				assertThat(poll.get(60, TimeUnit.SECONDS)).isNull();
-				assertThat(other.poll(TestCluster.PATIENCE)).isEqualTo("a");
-				assertThat(other.poll(TestCluster.PATIENCE)).isEqualTo("b");
+				assertThat(other.poll(TestCluster.TIMEOUT)).isEqualTo("a");
+				assertThat(other.poll(TestCluster.TIMEOUT)).isEqualTo("b");
 				nodes.heal(taker);
 				other.async().offer("c").get(60, TimeUnit.SECONDS);
 				assertThat(take.get(60, TimeUnit.SECONDS)).as("it goes on in the next session").isEqualTo("c");

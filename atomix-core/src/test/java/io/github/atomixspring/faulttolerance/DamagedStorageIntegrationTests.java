@@ -78,7 +78,7 @@ class DamagedStorageIntegrationTests {
 				assertThat(add(session)).isEqualTo(i);
 			}
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> cluster.status("n1").snapshotIndex() >= cluster.status("n1").lastIndex() - 110);
 		});
 		copy(cluster.directory("n1"), original);

@@ -150,7 +150,7 @@ class DeadSessionsIntegrationTests {
 			long id = waiter.id();
 			links.silence(Nodes.sessionName(name));
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> sessions(holder).stream().noneMatch((session) -> session.id() == id));
 			assertThat(waiter.id()).as("the node was not told").isEqualTo(id);
 			history.add(known(died, Input.expire("waiter"), Output.of(Answer.EXPIRED)));

@@ -75,7 +75,7 @@ class GuardedWritesIntegrationTests {
 	void holderThatWasCutOffWritesNothingAfterTheNextOneDid() throws Exception {
 		ExecutorService pool = Executors.newCachedThreadPool();
 		try (Nodes nodes = Nodes.start();
-				SessionClient observing = nodes.newSession(Nodes.CLIENT + "-observer", PATIENT, TestCluster.PATIENCE)) {
+				SessionClient observing = nodes.newSession(Nodes.CLIENT + "-observer", PATIENT, TestCluster.TIMEOUT)) {
 			List<Long> seen = new CopyOnWriteArrayList<>();
 			Writer observer = new Writer(observing);
 			observer.value.addListener((event) -> {
@@ -89,13 +89,13 @@ class GuardedWritesIntegrationTests {
 				String holder = (cycle % 2 == 0) ? leader : nodes.others(leader).get(0);
 				String other = nodes.others(holder).get(1);
 				try (SessionClient first = nodes.newSession(holder, LIFE);
-						SessionClient second = nodes.newSession(other, PATIENT, TestCluster.PATIENCE)) {
+						SessionClient second = nodes.newSession(other, PATIENT, TestCluster.TIMEOUT)) {
 					stale += cutOff(nodes, holder, new Writer(first), new Writer(second), seen, pool);
 				}
 			}
 			nodes.awaitEqualDigests();
 			long count = observer.count.get();
-			Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> seen.size() == count);
+			Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> seen.size() == count);
 			System.out.printf(">> %d guarded writes by %d holders, %d stale ones refused%n", seen.size(),
 					seen.stream().distinct().count(), stale);
 			assertThat(seen).isSorted();
@@ -113,15 +113,15 @@ class GuardedWritesIntegrationTests {
 		AtomicInteger stale = new AtomicInteger();
 		AtomicBoolean stopped = new AtomicBoolean();
 		Future<?> writing = pool.submit(() -> first.writeUntilStale(handle.fencingToken(), stale, stopped));
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> seen.contains(handle.fencingToken()));
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> seen.contains(handle.fencingToken()));
 		CompletableFuture<LockHandle> rival = second.lock.async().lock();
 		nodes.isolate(holder);
 		LockHandle next = rival.get(60, TimeUnit.SECONDS);
 		Future<?> writingNext = pool.submit(() -> second.writeUntilStale(next.fencingToken(), stale, stopped));
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> seen.contains(next.fencingToken()));
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> seen.contains(next.fencingToken()));
 		nodes.heal(holder);
 		// The first one does not look at its handle and goes on until it is refused.
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> stale.get() > 0 || !isSorted(seen));
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> stale.get() > 0 || !isSorted(seen));
 		stopped.set(true);
 		writing.get(120, TimeUnit.SECONDS);
 		writingNext.get(120, TimeUnit.SECONDS);

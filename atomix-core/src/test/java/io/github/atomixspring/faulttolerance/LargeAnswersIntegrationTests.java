@@ -105,7 +105,7 @@ class LargeAnswersIntegrationTests {
 		for (CompletableFuture<byte[]> old : removed) {
 			old.get(60, TimeUnit.SECONDS);
 		}
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> events.size() == count);
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> events.size() == count);
 		assertThat(events).extracting(MapEvent::type).containsOnly(MapEvent.Type.REMOVED);
 	}
 
@@ -121,7 +121,7 @@ class LargeAnswersIntegrationTests {
 			creation.get(60, TimeUnit.SECONDS);
 		}
 		assertThat(client.query(new Query.ListPrimitives(0), ReadConsistency.LINEARIZABLE))
-			.failsWithin(TestCluster.PATIENCE)
+			.failsWithin(TestCluster.TIMEOUT)
 			.withThrowableThat()
 			.havingCause()
 			.isInstanceOf(LimitExceededException.class)

@@ -119,7 +119,7 @@ public abstract class Load {
 		int wanted = this.progress.successes() + count;
 		Awaitility.await()
 			.alias(this + " goes on")
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.pollInterval(Duration.ofMillis(10))
 			.until(() -> !this.problems.isEmpty() || this.progress.successes() >= wanted);
 		assertThat(this.problems).isEmpty();

@@ -76,8 +76,8 @@ class LogCompactionIntegrationTests {
 		this.member = TestMembers.withSpace((id) -> this.capacity - used()).create(config, new Firewall());
 		TestMembers.start(this.member);
 		this.session = new SessionClient(SessionConfig.of("test", "n1", Scheduler.system("test"))
-			.withTimeout(TestCluster.PATIENCE)
-			.withOperationTimeout(TestCluster.PATIENCE), this.member.connector(), this.member.localReader());
+			.withTimeout(TestCluster.TIMEOUT)
+			.withOperationTimeout(TestCluster.TIMEOUT), this.member.connector(), this.member.localReader());
 		this.session.start();
 	}
 
@@ -104,7 +104,7 @@ class LogCompactionIntegrationTests {
 	}
 
 	private void awaitUsedBelow(long bytes) {
-		Awaitility.await().atMost(TestCluster.PATIENCE).untilAsserted(() -> assertThat(used()).isLessThan(bytes));
+		Awaitility.await().atMost(TestCluster.TIMEOUT).untilAsserted(() -> assertThat(used()).isLessThan(bytes));
 	}
 
 	@Test
@@ -126,7 +126,7 @@ class LogCompactionIntegrationTests {
 	void snapshotOnRequestFreesTheLog() throws Exception {
 		start(NO_SNAPSHOTS);
 		write(34, 1);
-		assertThat(this.member.takeSnapshot()).succeedsWithin(TestCluster.PATIENCE);
+		assertThat(this.member.takeSnapshot()).succeedsWithin(TestCluster.TIMEOUT);
 		assertThat(used()).isLessThan(18 * MIB);
 	}
 
@@ -137,14 +137,14 @@ class LogCompactionIntegrationTests {
 		// No snapshot fits beside half of the reserve.
 		this.capacity = used() + 33 * MIB;
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.untilAsserted(() -> assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> write(1, 1))
 				.withCauseInstanceOf(InsufficientStorageException.class));
 		assertThat(this.member.status().snapshotIndex()).isEqualTo(-1);
 		stop();
 		this.capacity = used() + 33 * MIB;
 		start(Map.of());
-		Awaitility.await().atMost(TestCluster.PATIENCE).ignoreExceptions().untilAsserted(() -> write(1, 1));
+		Awaitility.await().atMost(TestCluster.TIMEOUT).ignoreExceptions().untilAsserted(() -> write(1, 1));
 		assertThat(Operations.read(this.session, "value-9").get())
 			.isEqualTo(Operations.read(this.session, "value-0").get());
 	}

@@ -65,7 +65,7 @@ class MemoryShortageIntegrationTests {
 	private static void awaitWrites(PrimitiveSession session) {
 		Awaitility.await()
 			.pollDelay(Duration.ZERO)
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.pollInterval(Duration.ofMillis(100))
 			.ignoreException(ExecutionException.class)
 			.until(() -> write(session, false) instanceof Result.Updated);
@@ -80,7 +80,7 @@ class MemoryShortageIntegrationTests {
 			String other = nodes.others(leader).get(1);
 			this.used.put(one, MUCH);
 			NodeStatus status = Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().status(one), (current) -> current.problem() != null);
 			assertThat(status.state()).isEqualTo(NodeState.RUNNING);
 			assertThat(status.problem()).contains("'" + one + "'").contains("atomix.memory.max-heap-use");
@@ -90,14 +90,14 @@ class MemoryShortageIntegrationTests {
 				awaitWrites(client);
 			}
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().status(leader).problem() == null);
 			this.used.put(other, MUCH);
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().status(leader).problem() != null);
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.untilAsserted(
 						() -> assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> write(client, false))
 							.withCauseInstanceOf(InsufficientMemoryException.class)
@@ -120,7 +120,7 @@ class MemoryShortageIntegrationTests {
 			String leader = nodes.cluster().awaitLeader();
 			this.used.put(leader, MUCH);
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().awaitLeader(), (current) -> !current.equals(leader));
 			awaitWrites(nodes.session(Nodes.CLIENT));
 		}

@@ -208,7 +208,7 @@ public final class Nodes implements AutoCloseable {
 
 	public void awaitSessions() {
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.pollInterval(Duration.ofMillis(20))
 			.until(() -> this.sessions.values()
 				.stream()
@@ -288,7 +288,7 @@ public final class Nodes implements AutoCloseable {
 	public StateDigest awaitEqualDigests() throws Exception {
 		long index = Awaitility.await()
 			.alias("a leader that serves")
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.pollInterval(Duration.ofMillis(20))
 			.ignoreExceptions()
 			.until(() -> EngineSeams.verify(this.cluster.member(this.cluster.awaitLeader())).get(10, TimeUnit.SECONDS),
@@ -296,7 +296,7 @@ public final class Nodes implements AutoCloseable {
 		// Members compute digests now and then by themselves, too.
 		List<StateDigest> digests = Awaitility.await()
 			.alias("digests at one index")
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.pollInterval(Duration.ofMillis(20))
 			.until(this::digests, (all) -> all.stream().allMatch((digest) -> digest.index() >= index)
 					&& all.stream().map(StateDigest::index).distinct().count() == 1);

@@ -145,7 +145,7 @@ final class OldLeader implements AutoCloseable {
 			this.threads.add(thread);
 		}
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.pollInterval(Duration.ofMillis(5))
 			.until(() -> this.oldReads.values().stream().allMatch((count) -> count.get() >= 20));
 		long cut = System.nanoTime();
@@ -154,13 +154,13 @@ final class OldLeader implements AutoCloseable {
 		long written = System.nanoTime();
 		boolean ledOn = cluster.status(leader).role() == Role.LEADER;
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.pollInterval(Duration.ofMillis(5))
 			.until(() -> cluster.status(leader).role() != Role.LEADER);
 		long fell = System.nanoTime();
 		this.nodes.heal(leader);
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.pollInterval(Duration.ofMillis(5))
 			.until(() -> this.newReads.values().stream().allMatch((count) -> count.get() >= 20));
 		close();

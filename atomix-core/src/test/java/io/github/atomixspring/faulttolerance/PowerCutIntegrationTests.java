@@ -99,7 +99,7 @@ class PowerCutIntegrationTests {
 		// On a slow machine a session may end, and with it the answer to a write.
 		Awaitility.await()
 			.alias(what)
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.pollInterval(Duration.ofMillis(1))
 			.ignoreExceptions()
 			.until(condition);

@@ -53,7 +53,7 @@ public final class SmallLogs {
 	 */
 	public static void lead(Nodes nodes, String wanted) {
 		RaftMember successor = nodes.cluster().member(wanted);
-		Awaitility.await().atMost(TestCluster.PATIENCE).pollInterval(Duration.ofMillis(100)).until(() -> {
+		Awaitility.await().atMost(TestCluster.TIMEOUT).pollInterval(Duration.ofMillis(100)).until(() -> {
 			String leader = nodes.cluster().awaitLeader();
 			if (!leader.equals(wanted)) {
 				// It may take longer on a busy machine, and is tried again then.
@@ -79,13 +79,13 @@ public final class SmallLogs {
 		load.run();
 		Awaitility.await()
 			.alias("the log is purged beyond the follower")
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.until(() -> leading.getRaftLog().getStartIndex() > last + 1);
 		long purged = leading.getRaftLog().getStartIndex();
 		nodes.heal(follower);
 		Awaitility.await()
 			.alias("the follower has caught up")
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.until(() -> cluster.status(follower).appliedIndex() >= purged);
 		assertThat(cluster.status(follower).snapshotIndex()).isGreaterThan(last);
 		lead(nodes, follower);

@@ -67,18 +67,18 @@ class SnapshotInstallationIntegrationTests {
 			}
 			Awaitility.await()
 				.alias("the commands have taken effect")
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.ignoreExceptions()
 				.until(() -> Operations.get(nodes.session(leader), "exact").get(10, TimeUnit.SECONDS) == COMMANDS);
 			long effective = cluster.status(leader).commitIndex();
 			Awaitility.await()
 				.alias("the log is purged beyond the follower and the commands")
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> leading.getRaftLog().getStartIndex() > Math.max(last, effective));
 			nodes.heal(follower);
 			Awaitility.await()
 				.alias("the follower has caught up")
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> cluster.status(follower).appliedIndex() > effective);
 			assertThat(TestMembers.division(cluster.member(follower))).as("without a restart").isSameAs(division);
 			assertThat(cluster.status(follower).state()).isEqualTo(NodeState.RUNNING);

@@ -73,7 +73,7 @@ class StorageShortageIntegrationTests {
 
 	private static void assertRefused(PrimitiveSession session, String... texts) {
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.untilAsserted(() -> assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> add(session))
 				.withCauseInstanceOf(InsufficientStorageException.class)
 				.satisfies((ex) -> assertThat(ex).hasMessageContainingAll((CharSequence[]) texts)));
@@ -86,7 +86,7 @@ class StorageShortageIntegrationTests {
 	private static long awaitWrites(PrimitiveSession session) {
 		return Awaitility.await()
 			.pollDelay(Duration.ZERO)
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.pollInterval(Duration.ofMillis(100))
 			.ignoreException(ExecutionException.class)
 			.until(() -> add(session), (sum) -> sum > 0);
@@ -103,7 +103,7 @@ class StorageShortageIntegrationTests {
 			String follower = nodes.others(leader).get(0);
 			this.free.put(follower, LITTLE);
 			NodeStatus status = Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().status(follower), (current) -> current.problem() != null);
 			assertThat(status.state()).isEqualTo(NodeState.RUNNING);
 			assertThat(status.problem()).contains("'" + follower + "'")
@@ -116,21 +116,21 @@ class StorageShortageIntegrationTests {
 				assertThat(awaitWrites(nodes.session(follower))).isEqualTo(i);
 			}
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().status(leader).problem() == null);
 			this.free.remove(follower);
 			this.free.put(leader, LITTLE);
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().awaitLeader(), (current) -> !current.equals(leader));
 			awaitWrites(nodes.session(Nodes.CLIENT));
 			assertThat(nodes.cluster().status(leader).problem()).contains("'" + leader + "'");
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().status(follower).problem() == null);
 			this.free.clear();
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().status(leader).problem() == null);
 		}
 	}
@@ -145,7 +145,7 @@ class StorageShortageIntegrationTests {
 			lock(client, 1);
 			nodes.others(leader).forEach((id) -> this.free.put(id, LITTLE));
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().status(leader).problem() != null);
 			List<String> others = nodes.others(leader);
 			assertRefused(client, "takes no writes", "'" + others.get(0) + "'", "'" + others.get(1) + "'",
@@ -173,14 +173,14 @@ class StorageShortageIntegrationTests {
 			nodes.cluster().ids().forEach((id) -> this.free.put(id, NEXT_TO_NOTHING));
 			PrimitiveSession client = nodes.session(Nodes.CLIENT);
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster()
 					.ids()
 					.stream()
 					.allMatch((id) -> nodes.cluster().status(id).problem() != null));
 			long end = System.nanoTime() + Nodes.SESSION_TIMEOUT.multipliedBy(2).toNanos();
 			CompletableFuture<Long> sent = Operations.addAndGet(client, "counter", 1);
-			Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> System.nanoTime() - end > 0);
+			Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> System.nanoTime() - end > 0);
 			assertThat(nodes.all()).extracting((id) -> nodes.session(id).id()).isEqualTo(sessions);
 			assertThat(sent.isDone() && !sent.isCompletedExceptionally()).isFalse();
 			this.free.clear();

@@ -43,7 +43,7 @@ public final class WriterProcess {
 
 	static final String CLUSTER = "crash";
 
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
 	private WriterProcess() {
 	}
@@ -62,7 +62,7 @@ public final class WriterProcess {
 			.members(members)
 			.storageDirectory(Path.of(args[2]))
 			.sessionTimeout(Duration.ofSeconds(3))
-			.operationTimeout(PATIENCE)
+			.operationTimeout(TIMEOUT)
 			.snapshotThreshold(2000)
 			.minFreeSpace(1 << 20)
 			.build();
@@ -97,7 +97,7 @@ public final class WriterProcess {
 		DistributedLeaderElection election = replica.election("election");
 		while (true) {
 			attempt(() -> {
-				if (lock.tryLock(PATIENCE)) {
+				if (lock.tryLock(TIMEOUT)) {
 					out.println("token " + lock.fencingToken() + " 0");
 					lock.unlock();
 				}

@@ -109,7 +109,7 @@ class ZombieIntegrationTests {
 			Load load = new CounterLoad(nodes, "counter-snapshot-damaged").start(3);
 			String victim = nodes.others(nodes.cluster().awaitLeader()).get(0);
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().status(victim).snapshotIndex() > 0);
 			load.stop();
 			nodes.awaitEqualDigests();
@@ -118,7 +118,7 @@ class ZombieIntegrationTests {
 			flip(snapshots);
 			TestMembers.division(nodes.cluster().member(victim)).close();
 			NodeStatus status = Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().status(victim),
 						(current) -> String.valueOf(current.problem()).contains("snapshot"));
 			System.out.println(">> " + status.problem());

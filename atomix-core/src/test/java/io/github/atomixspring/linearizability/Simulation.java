@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
  */
 final class Simulation<I, O> {
 
-	private static final int PATIENCE = 50;
+	private static final int TIMEOUT = 50;
 
 	private final Workload<I, O> workload;
 
@@ -91,7 +91,7 @@ final class Simulation<I, O> {
 			after(10, () -> invoke(process));
 		}
 		else {
-			after(8, () -> takeEffect(process, invoked, input, PATIENCE));
+			after(8, () -> takeEffect(process, invoked, input, TIMEOUT));
 		}
 	}
 

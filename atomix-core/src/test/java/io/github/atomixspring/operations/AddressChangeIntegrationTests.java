@@ -47,7 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs all of 127.0.0.0/8 to be local")
 class AddressChangeIntegrationTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(120);
+	private static final Duration TIMEOUT = Duration.ofSeconds(120);
 
 	private final Map<String, String> addresses = new LinkedHashMap<>(
 			Map.of("a", "127.0.0.1", "b", "127.0.0.1", "c", "127.0.0.2"));
@@ -98,7 +98,7 @@ class AddressChangeIntegrationTests {
 		start("b");
 		awaitMember("b");
 		MemberProcess leader = Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> this.processes.values().stream().filter(MemberProcess::leads).findFirst(),
 					(found) -> found.isPresent())
 			.orElseThrow();
@@ -129,12 +129,12 @@ class AddressChangeIntegrationTests {
 	}
 
 	private void awaitMember(String node) {
-		Awaitility.await().alias(node + " takes part").atMost(PATIENCE).until(() -> process(node).takesPart());
+		Awaitility.await().alias(node + " takes part").atMost(TIMEOUT).until(() -> process(node).takesPart());
 	}
 
 	private void awaitProgress() {
 		int before = this.ledger.size();
-		Awaitility.await().alias("the load goes on").atMost(PATIENCE).until(() -> this.ledger.size() > before + 100);
+		Awaitility.await().alias("the load goes on").atMost(TIMEOUT).until(() -> this.ledger.size() > before + 100);
 	}
 
 }

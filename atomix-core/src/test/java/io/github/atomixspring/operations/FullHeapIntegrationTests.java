@@ -68,7 +68,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class FullHeapIntegrationTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	/**
 	 * How many operations are on their way at a time.
@@ -111,7 +111,7 @@ class FullHeapIntegrationTests {
 			.build();
 		this.client = started;
 		started.start();
-		Awaitility.await().atMost(PATIENCE).until(this.process::takesPart);
+		Awaitility.await().atMost(TIMEOUT).until(this.process::takesPart);
 		return started;
 	}
 
@@ -163,7 +163,7 @@ class FullHeapIntegrationTests {
 		int size = map.size();
 		System.out.printf(">> %s: full with %d entries of %d bytes: %s%n", collector, size, bytes,
 				refusal.getMessage());
-		Awaitility.await().atMost(PATIENCE).until(() -> view().contains("atomix.memory.max-heap-use"));
+		Awaitility.await().atMost(TIMEOUT).until(() -> view().contains("atomix.memory.max-heap-use"));
 		assertThat(view()).startsWith("RUNNING LEADER");
 		long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
 		while (System.nanoTime() - end < 0) {
@@ -181,7 +181,7 @@ class FullHeapIntegrationTests {
 		}
 		long removed = System.nanoTime();
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.pollInterval(Duration.ofMillis(100))
 			.ignoreException(InsufficientMemoryException.class)
 			.until(() -> map.put(-1, value(bytes)) == null);
@@ -222,7 +222,7 @@ class FullHeapIntegrationTests {
 				link.send(new ClientFrame.Open("token-" + i, "many", TimeUnit.MINUTES.toMillis(10)));
 				int least = i - 500;
 				if (i % 500 == 0) {
-					Awaitility.await().atMost(PATIENCE).until(() -> openings.opened.get() >= least);
+					Awaitility.await().atMost(TIMEOUT).until(() -> openings.opened.get() >= least);
 				}
 			}
 			assertThat(openings.busy.get(60, TimeUnit.SECONDS)).contains("Too many sessions");

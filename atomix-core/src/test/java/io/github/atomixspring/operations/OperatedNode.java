@@ -53,7 +53,7 @@ public final class OperatedNode {
 
 	private static final String CLUSTER = "upgrade";
 
-	private static final Duration PATIENCE = Duration.ofSeconds(30);
+	private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	private static final long VIEW_MILLIS = 200;
 
@@ -108,7 +108,7 @@ public final class OperatedNode {
 		AtomixClient.Builder builder = (cluster.startsWith("jdbc:")) ? RegistryNodes.client(cluster)
 				: AtomixClient.builder().members(members(cluster));
 		// Its lock must outlast the pauses that a loaded machine adds.
-		return builder.clusterName(CLUSTER).nodeId(id).sessionTimeout(PATIENCE).build();
+		return builder.clusterName(CLUSTER).nodeId(id).sessionTimeout(TIMEOUT).build();
 	}
 
 	private static List<Member> members(String text) {
@@ -166,7 +166,7 @@ public final class OperatedNode {
 				.stream()
 				.filter((thread) -> thread.getName().matches(argument))
 				.count());
-			case "transfer" -> await(asReplica().transferLeadership(argument, PATIENCE));
+			case "transfer" -> await(asReplica().transferLeadership(argument, TIMEOUT));
 			case "backup" -> await(asReplica().backup(Path.of(argument)));
 			case "restore" -> await(asReplica().restore(Path.of(argument)));
 			default -> throw new IllegalArgumentException("Unknown command '" + command + "'");
@@ -174,12 +174,12 @@ public final class OperatedNode {
 	}
 
 	private static String await(CompletableFuture<?> future) throws Exception {
-		return "done " + future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+		return "done " + future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 	}
 
 	private String verify() throws Exception {
-		long index = asReplica().verifyDigests().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
-		long deadline = System.nanoTime() + PATIENCE.toNanos();
+		long index = asReplica().verifyDigests().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+		long deadline = System.nanoTime() + TIMEOUT.toNanos();
 		while (true) {
 			ClusterReport report = asReplica().clusterReport();
 			boolean all = report.members()

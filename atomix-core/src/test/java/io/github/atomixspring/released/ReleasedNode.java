@@ -48,7 +48,7 @@ public final class ReleasedNode implements AutoCloseable {
 
 	static final String DIGESTS = "digests";
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final List<Stored> CONTENT = List.of(new StoredValues(), new StoredMaps(), new StoredCollections(),
 			new StoredClaims(), new StoredMessages());
@@ -74,13 +74,13 @@ public final class ReleasedNode implements AutoCloseable {
 			// What the sessions hold is still held when the data is read.
 			.sessionTimeout(Duration.ofDays(365))
 			.electionTimeout(Duration.ofSeconds(2))
-			.operationTimeout(PATIENCE)
+			.operationTimeout(TIMEOUT)
 			.raftProperties(Map.of("raft.server.log.purge.gap", "1", "raft.server.log.purge.preservation.log.num", "0",
 					"raft.server.log.segment.size.max", "16KB", "raft.server.log.preallocated.size", "4KB"))
 			.build();
 		this.replica.start();
-		await().atMost(PATIENCE).until(() -> this.replica.session().state() == SessionState.CONNECTED);
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT).until(() -> this.replica.session().state() == SessionState.CONNECTED);
+		await().atMost(TIMEOUT)
 			.until(() -> this.replica.status().partitions().stream().allMatch((part) -> part.role() == Role.LEADER)
 					&& this.replica.statistics().gateway().serving() == partitions);
 	}
@@ -137,7 +137,7 @@ public final class ReleasedNode implements AutoCloseable {
 			.members(List.of(this.member))
 			.partitions(this.partitions)
 			.sessionTimeout(Duration.ofDays(365))
-			.operationTimeout(PATIENCE)
+			.operationTimeout(TIMEOUT)
 			.build();
 		other.start();
 		for (Stored stored : CONTENT) {
@@ -157,7 +157,7 @@ public final class ReleasedNode implements AutoCloseable {
 		this.replica.verifyDigests().join();
 		List<StateDigest> digests = new ArrayList<>();
 		for (PartitionStatus part : before) {
-			digests.add(await().atMost(PATIENCE)
+			digests.add(await().atMost(TIMEOUT)
 				.until(() -> this.replica.status().partitions().get(part.partition()).digest(),
 						(digest) -> digest != null && digest.index() > part.appliedIndex()));
 		}

@@ -41,7 +41,7 @@ final class StoredMessages implements Stored {
 
 	private static final GroupChannel<Sku, Sku> CHANNEL = GroupChannel.of("parcels", Sku.class);
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private final CompletableFuture<String> never = new CompletableFuture<>();
 
@@ -91,7 +91,7 @@ final class StoredMessages implements Stored {
 		answers.take("jobs to do", () -> {
 			List<String> done = new CopyOnWriteArrayList<>();
 			jobs.consume((task) -> done.add(task.value().code() + ", delivery " + task.deliveryCount()));
-			await().atMost(PATIENCE)
+			await().atMost(TIMEOUT)
 				.until(jobs::statistics,
 						(now) -> now.pending() == 0 && !done.isEmpty() && now.completed() == 1 + done.size());
 			return done;

@@ -138,7 +138,7 @@ public final class Firewall implements NetworkFilter {
 		 * Waits until a message is held.
 		 */
 		public void await() {
-			Awaitility.await().atMost(TestCluster.PATIENCE).pollInterval(Duration.ofMillis(5)).until(() -> size() > 0);
+			Awaitility.await().atMost(TestCluster.TIMEOUT).pollInterval(Duration.ofMillis(5)).until(() -> size() > 0);
 		}
 
 		/**

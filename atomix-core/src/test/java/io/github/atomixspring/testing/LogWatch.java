@@ -101,7 +101,7 @@ public final class LogWatch implements AutoCloseable {
 	 */
 	public void awaitFailure(String id, String reason) {
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.until(this::lines, (lines) -> lines.stream()
 				.anyMatch((line) -> line.contains("Node '" + id + "' no longer takes part") && line.contains(reason)));
 	}

@@ -54,7 +54,7 @@ public final class TestCluster implements AutoCloseable {
 	/**
 	 * How long the cluster is given for what it should do soon.
 	 */
-	public static final Duration PATIENCE = Duration.ofSeconds(60);
+	public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
 
@@ -256,7 +256,7 @@ public final class TestCluster implements AutoCloseable {
 	public String awaitLeader(List<String> among) {
 		return agreedLeader(Awaitility.await()
 			.alias("a leader among " + among)
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.pollInterval(Duration.ofMillis(20))
 			.until(() -> running(among), (running) -> !agreedLeader(running).isEmpty()));
 	}
@@ -280,7 +280,7 @@ public final class TestCluster implements AutoCloseable {
 	 */
 	public void awaitState(String id, NodeState state) {
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.pollInterval(Duration.ofMillis(20))
 			.until(() -> status(id).state(), (current) -> current == state);
 	}
@@ -318,7 +318,7 @@ public final class TestCluster implements AutoCloseable {
 		Awaitility.await()
 			.alias(path + " is gone")
 			.pollDelay(Duration.ZERO)
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.ignoreExceptionsInstanceOf(StorageException.class)
 			.untilAsserted(() -> TemporaryDirectories.delete(path));
 	}

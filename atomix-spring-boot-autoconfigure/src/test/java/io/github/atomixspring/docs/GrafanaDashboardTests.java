@@ -60,7 +60,7 @@ class GrafanaDashboardTests {
 
 	private static final String RATIS = "atomix.ratis.";
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final Pattern METRIC = Pattern.compile("\\batomix_[a-z_]+");
 
@@ -117,7 +117,7 @@ class GrafanaDashboardTests {
 
 	private static void work() {
 		AtomixReplica replica = replicas.get(0);
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.ignoreExceptions()
 			.until(() -> replica.map("prices", String.class, Integer.class).put("tea", 3) != null);
 		replica.map("prices", String.class, Integer.class).get("tea");
@@ -141,12 +141,12 @@ class GrafanaDashboardTests {
 		expressions()
 			.forEach((expression) -> METRIC.matcher(expression).results().forEach((found) -> used.add(found.group())));
 		assertThat(used).hasSizeGreaterThan(25);
-		await().atMost(PATIENCE).untilAsserted(() -> assertThat(samples().keySet()).containsAll(used));
+		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(samples().keySet()).containsAll(used));
 	}
 
 	@Test
 	void labelsAreThoseOfTheMeters() {
-		await().atMost(PATIENCE).untilAsserted(() -> {
+		await().atMost(TIMEOUT).untilAsserted(() -> {
 			Map<String, Set<String>> samples = samples();
 			for (String expression : expressions()) {
 				SELECTOR.matcher(expression)
@@ -169,7 +169,7 @@ class GrafanaDashboardTests {
 			Matcher metric = METRIC.matcher(expression);
 			assertThat(metric.find()).as(expression).isTrue();
 			// Those of a leader are gone during an election.
-			Set<String> labels = await().atMost(PATIENCE)
+			Set<String> labels = await().atMost(TIMEOUT)
 				.pollDelay(Duration.ZERO)
 				.until(GrafanaDashboardTests::samples, (samples) -> samples.containsKey(metric.group()))
 				.get(metric.group());
@@ -201,7 +201,7 @@ class GrafanaDashboardTests {
 		Set<String> documented = documented();
 		documented.removeIf((name) -> !name.startsWith(RATIS));
 		assertThat(documented).hasSizeGreaterThan(5);
-		await().atMost(PATIENCE).untilAsserted(() -> {
+		await().atMost(TIMEOUT).untilAsserted(() -> {
 			Set<String> present = new TreeSet<>();
 			registries.forEach((registry) -> present.addAll(names(registry)));
 			assertThat(present).containsAll(documented);

@@ -43,7 +43,7 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class ClusterSnippetsIntegrationTests {
 
-	private static final Duration PATIENCE = Duration.ofMinutes(1);
+	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 	@Nested
 	// tag::cluster[]
@@ -68,9 +68,9 @@ class ClusterSnippetsIntegrationTests {
 			AtomixReplica member = cluster.member("n1");
 			member.lock("orders").lock();
 			cluster.isolate("n1");
-			await().atMost(PATIENCE).until(() -> member.session().state() == SessionState.SUSPENDED);
+			await().atMost(TIMEOUT).until(() -> member.session().state() == SessionState.SUSPENDED);
 			assertThat(member.lock("orders").isHeldByCurrentThread()).isFalse();
-			assertThat(cluster.client().lock("orders").tryLock(PATIENCE)).isTrue();
+			assertThat(cluster.client().lock("orders").tryLock(TIMEOUT)).isTrue();
 		}
 		// end::partition[]
 

@@ -91,7 +91,7 @@ final class ClassArchive {
 				List.of(JVM_OPTIONS, "-XX:TieredStopAtLevel=1", "-XX:ArchiveClassesAtExit=" + unfinished),
 				List.of("-jar", directory.resolve(jar.getFileName()).toString()),
 				List.of("--server.port=0", "--atomix.node.address=127.0.0.1:" + SampleProcesses.freePort()))) {
-			training.awaitHealthy(Limits.PATIENCE);
+			training.awaitHealthy(Limits.TIMEOUT);
 			training.stop();
 			require(Files.exists(unfinished), training);
 		}

@@ -71,8 +71,8 @@ class ClusterIntegrationTests {
 			assertThat(Limits.measured("third member up until a leader is elected, order " + order,
 					Math.max(0, first.nanos() - up)))
 				.isLessThan(Limits.of(FIRST_ELECTION));
-			cluster.awaitHealthy(Limits.PATIENCE);
-			Awaitility.await().during(CALM).atMost(Limits.PATIENCE).until(() -> cluster.processes().elections() == 1);
+			cluster.awaitHealthy(Limits.TIMEOUT);
+			Awaitility.await().during(CALM).atMost(Limits.TIMEOUT).until(() -> cluster.processes().elections() == 1);
 			long term = cluster.process(members.get(0)).get("/leader").json().path("term").asLong();
 
 			long killed = System.nanoTime();
@@ -85,9 +85,9 @@ class ClusterIntegrationTests {
 			assertThat(second.process().put("/map/while", "away").isOk()).isTrue();
 
 			SampleProcess again = cluster.start(first.process().name());
-			again.awaitHealthy(Limits.PATIENCE);
+			again.awaitHealthy(Limits.TIMEOUT);
 			assertThat(again.get("/map/while").body()).isEqualTo("away");
-			cluster.awaitSameState(Limits.PATIENCE);
+			cluster.awaitSameState(Limits.TIMEOUT);
 			assertThat(cluster.processes().elections()).isEqualTo(2);
 		}
 	}
@@ -104,7 +104,7 @@ class ClusterIntegrationTests {
 				.stream()
 				.map((member) -> new Writer(cluster.process(member), member))
 				.toList();
-			Awaitility.await().atMost(Limits.PATIENCE).until(() -> writers.stream().allMatch(Writer::isWarm));
+			Awaitility.await().atMost(Limits.TIMEOUT).until(() -> writers.stream().allMatch(Writer::isWarm));
 			cluster.members().forEach((member) -> cluster.process(member).killSoon());
 			Set<String> acknowledged = new LinkedHashSet<>();
 			writers.forEach((writer) -> acknowledged.addAll(writer.stop()));
@@ -112,7 +112,7 @@ class ClusterIntegrationTests {
 			List<String> members = inOrder(cluster, "210");
 			members.forEach(cluster::start);
 			long start = System.nanoTime();
-			cluster.awaitHealthy(Limits.PATIENCE);
+			cluster.awaitHealthy(Limits.TIMEOUT);
 			Limits.measured("start of all three after kill -9 until they are healthy", System.nanoTime() - start);
 			SampleProcess reader = cluster.process(members.get(0));
 			List<String> lost = new ArrayList<>(acknowledged);
@@ -122,7 +122,7 @@ class ClusterIntegrationTests {
 			cluster.processes().awaitElections(2);
 			// The second election may have been one before all were killed.
 			Awaitility.await("later term")
-				.atMost(Limits.PATIENCE)
+				.atMost(Limits.TIMEOUT)
 				.until(() -> reader.get("/leader").json().path("term").asLong() > term);
 			assertThat(reader.post("/fenced-counter").json().path("token").asLong()).isGreaterThan(token);
 		}

@@ -90,7 +90,7 @@ final class Contenders implements AutoCloseable {
 	 */
 	void pause(String member) {
 		this.paused = member;
-		Awaitility.await("pause of " + member).atMost(Limits.PATIENCE).until(() -> this.busy.get(member).get() == 0);
+		Awaitility.await("pause of " + member).atMost(Limits.TIMEOUT).until(() -> this.busy.get(member).get() == 0);
 	}
 
 	/**

@@ -99,7 +99,7 @@ class FrozenLeaderIntegrationTests {
 		Limits.measured("leader frozen until the next one works", next.nanos() - start);
 		Duration rest = pause.minusNanos(System.nanoTime() - start);
 		if (!rest.isNegative()) {
-			Awaitility.await().pollDelay(rest).atMost(rest.plus(Limits.PATIENCE)).until(() -> true);
+			Awaitility.await().pollDelay(rest).atMost(rest.plus(Limits.TIMEOUT)).until(() -> true);
 		}
 		List<Ledger.Entry> before = ledger.entries();
 		Ledger.Entry last = before.stream()
@@ -115,10 +115,10 @@ class FrozenLeaderIntegrationTests {
 			assertThat(end.step()).isEqualTo(LeaderWork.LOST);
 			assertThat(end.accepted()).isFalse();
 			Awaitility.await("end of the leadership")
-				.atMost(Limits.PATIENCE)
+				.atMost(Limits.TIMEOUT)
 				.until(() -> !leader.times(SampleProcess.DEPOSED).isEmpty());
 		}
-		cluster.awaitHealthy(Limits.PATIENCE);
+		cluster.awaitHealthy(Limits.TIMEOUT);
 		List<Ledger.Entry> after = ledger.entries().stream().skip(before.size()).toList();
 		assertThat(after).noneMatch((entry) -> entry.token() <= last.token() && entry.accepted());
 		// Stopped between the check and its first step the work would begin, in vain.
@@ -132,7 +132,7 @@ class FrozenLeaderIntegrationTests {
 
 	private static Ledger.Entry await(Ledger ledger, int after, Predicate<Ledger.Entry> condition) {
 		return Awaitility.await("entry of the ledger")
-			.atMost(Limits.PATIENCE)
+			.atMost(Limits.TIMEOUT)
 			.pollInterval(Duration.ofMillis(20))
 			.until(() -> ledger.entries().stream().skip(after).filter(condition).findFirst(), Optional::isPresent)
 			.orElseThrow();

@@ -167,7 +167,7 @@ class GettingStartedIntegrationTests {
 	}
 
 	private void awaitHealthy() {
-		this.current.values().forEach((process) -> process.awaitHealthy(Limits.PATIENCE));
+		this.current.values().forEach((process) -> process.awaitHealthy(Limits.TIMEOUT));
 	}
 
 	private void kill(SampleProcess process) {
@@ -190,12 +190,12 @@ class GettingStartedIntegrationTests {
 	}
 
 	private void awaitRuns(int count) {
-		Awaitility.await("runs of the job").atMost(Limits.PATIENCE).until(() -> runs().size() >= count);
+		Awaitility.await("runs of the job").atMost(Limits.TIMEOUT).until(() -> runs().size() >= count);
 	}
 
 	private void awaitNoMoreRuns() {
 		AtomicInteger before = new AtomicInteger();
-		Awaitility.await("end of the runs").during(CALM).atMost(Limits.PATIENCE).until(() -> {
+		Awaitility.await("end of the runs").during(CALM).atMost(Limits.TIMEOUT).until(() -> {
 			int now = runs().size();
 			return before.getAndSet(now) == now;
 		});
@@ -203,7 +203,7 @@ class GettingStartedIntegrationTests {
 
 	private Printed awaitRunAfter(long nanos) {
 		return Awaitility.await("run of the job")
-			.atMost(Limits.PATIENCE)
+			.atMost(Limits.TIMEOUT)
 			.pollInterval(Duration.ofMillis(10))
 			.until(() -> runs().stream().filter((run) -> run.nanos() > nanos && run.process().isAlive()).findFirst(),
 					(run) -> run.isPresent())
@@ -236,7 +236,7 @@ class GettingStartedIntegrationTests {
 	 * the price may have been raised.
 	 */
 	private CompletableFuture<Void> raise(SampleProcess process) {
-		return process.postAsync("/prices/tea/raise?cents=1", Limits.PATIENCE).thenCompose((reply) -> {
+		return process.postAsync("/prices/tea/raise?cents=1", Limits.TIMEOUT).thenCompose((reply) -> {
 			if (reply.isOk()) {
 				return CompletableFuture.completedFuture(null);
 			}
@@ -267,7 +267,7 @@ class GettingStartedIntegrationTests {
 	private void assertHealthAndEndpoint(List<String> dead) {
 		List<String> alive = NODES.stream().filter((node) -> !dead.contains(node)).toList();
 		Awaitility.await("health and endpoint of " + alive)
-			.atMost(Limits.PATIENCE)
+			.atMost(Limits.TIMEOUT)
 			.untilAsserted(() -> assertThat(alive).allSatisfy((node) -> {
 				JsonNode health = SampleCluster.health(current(node));
 				assertThat(health.path("node").asString()).isEqualTo(node);
@@ -291,7 +291,7 @@ class GettingStartedIntegrationTests {
 	}
 
 	private static void awaitOutOfService(SampleProcess process) {
-		Awaitility.await("health without a majority").atMost(Limits.PATIENCE).untilAsserted(() -> {
+		Awaitility.await("health without a majority").atMost(Limits.TIMEOUT).untilAsserted(() -> {
 			Reply reply = process.get("/actuator/health");
 			JsonNode atomix = reply.json().path("components").path("atomix");
 			assertThat(reply.isOk()).isFalse();
@@ -304,7 +304,7 @@ class GettingStartedIntegrationTests {
 	 * Waits until each process has its meters, and they say who runs the job.
 	 */
 	private void assertMeters() {
-		Awaitility.await("meters").atMost(Limits.PATIENCE).untilAsserted(() -> {
+		Awaitility.await("meters").atMost(Limits.TIMEOUT).untilAsserted(() -> {
 			for (SampleProcess process : alive()) {
 				String scrape = process.get("/actuator/prometheus").body();
 				assertThat(METERS).allSatisfy((meter) -> assertThat(value(scrape, meter)).as(meter).isNotNegative());

@@ -52,19 +52,19 @@ class GettingStartedRegistryIntegrationTests {
 			List<SampleProcess> shops = Stream.of("a", "b", "c")
 				.map((name) -> start(processes, name, database))
 				.toList();
-			shops.forEach((shop) -> shop.awaitHealthy(Limits.PATIENCE));
+			shops.forEach((shop) -> shop.awaitHealthy(Limits.TIMEOUT));
 			SampleProcess last = shops.get(2);
 			awaitVoters(last, 3);
-			assertThat(shops.get(0).postAsync("/prices/tea/raise?cents=300", Limits.PATIENCE).join().body())
+			assertThat(shops.get(0).postAsync("/prices/tea/raise?cents=300", Limits.TIMEOUT).join().body())
 				.isEqualTo("300");
 			shops.get(0).kill();
 			awaitVoters(last, 2);
 			shops.get(1).kill();
 			awaitVoters(last, 1);
 			int runs = last.printed(RUN).size();
-			await().atMost(Limits.PATIENCE).until(() -> last.printed(RUN).size() > runs);
+			await().atMost(Limits.TIMEOUT).until(() -> last.printed(RUN).size() > runs);
 			SampleProcess next = start(processes, "d", database);
-			next.awaitHealthy(Limits.PATIENCE);
+			next.awaitHealthy(Limits.TIMEOUT);
 			awaitVoters(next, 2);
 			assertThat(next.get("/prices/tea").body()).isEqualTo("300");
 		}
@@ -81,7 +81,7 @@ class GettingStartedRegistryIntegrationTests {
 	}
 
 	private static void awaitVoters(SampleProcess shop, int voters) {
-		await().atMost(Limits.PATIENCE)
+		await().atMost(Limits.TIMEOUT)
 			.untilAsserted(
 					() -> assertThat(shop.get("/actuator/atomix/registry").json().path("voters")).hasSize(voters));
 	}

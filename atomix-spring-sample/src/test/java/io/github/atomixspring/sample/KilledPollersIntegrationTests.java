@@ -117,7 +117,7 @@ class KilledPollersIntegrationTests {
 			drop();
 			killAtWork(victim);
 			drop();
-			this.cluster.start(victim.name()).awaitHealthy(Limits.PATIENCE);
+			this.cluster.start(victim.name()).awaitHealthy(Limits.TIMEOUT);
 		}
 		awaitSettled();
 		List<String> begun = written(FileWork.BEGUN);
@@ -145,7 +145,7 @@ class KilledPollersIntegrationTests {
 		String process = String.valueOf(victim.pid());
 		int known = this.ledger.entries().size();
 		Awaitility.await("work of " + victim.name())
-			.atMost(Limits.PATIENCE)
+			.atMost(Limits.TIMEOUT)
 			.pollInterval(Duration.ofMillis(10))
 			.until(() -> {
 				if (written(FileWork.BEGUN).size() == this.files.size()) {
@@ -179,7 +179,7 @@ class KilledPollersIntegrationTests {
 	 * claimed it has processed it, was killed, or does not know that it has.
 	 */
 	private void awaitSettled() {
-		Awaitility.await("end of the work").atMost(Limits.PATIENCE).untilAsserted(() -> {
+		Awaitility.await("end of the work").atMost(Limits.TIMEOUT).untilAsserted(() -> {
 			Collection<String> settled = new ArrayList<>(written(FileWork.DONE));
 			settled.addAll(written(FileWork.FAILED));
 			assertThat(this.files).allMatch((file) -> {

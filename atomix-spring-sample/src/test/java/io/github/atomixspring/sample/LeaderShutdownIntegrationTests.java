@@ -57,14 +57,14 @@ class LeaderShutdownIntegrationTests {
 			SampleProcess leader = cluster.processes().awaitElections(1).process();
 			awaitTimes(leader, LeaderLock.ACQUIRED);
 			SampleProcess client = cluster.startClient();
-			client.awaitHealthy(Limits.PATIENCE);
+			client.awaitHealthy(Limits.TIMEOUT);
 			leadConsensus(cluster, leader);
 			List<SampleProcess> others = new ArrayList<>(cluster.nodes());
 			others.remove(leader);
 			List<Load> loads = new ArrayList<>();
 			loads.add(new Load(leader, others.get(0)));
 			others.forEach((process) -> loads.add(new Load(process)));
-			Awaitility.await("load").atMost(Limits.PATIENCE).until(() -> loads.stream().allMatch(Load::isWarm));
+			Awaitility.await("load").atMost(Limits.TIMEOUT).until(() -> loads.stream().allMatch(Load::isWarm));
 
 			loads.forEach(Load::forgetTimes);
 			long start = System.nanoTime();
@@ -76,7 +76,7 @@ class LeaderShutdownIntegrationTests {
 					next.nanos() - start);
 			Duration locked = Limits.measured("stop of the leader under load until the next has its lock",
 					awaitTimes(next.process(), LeaderLock.ACQUIRED) - start);
-			Awaitility.await().pollDelay(LOAD).atMost(LOAD.plus(Limits.PATIENCE)).until(() -> true);
+			Awaitility.await().pollDelay(LOAD).atMost(LOAD.plus(Limits.TIMEOUT)).until(() -> true);
 			loads.forEach(Load::close);
 			loads.forEach((load) -> System.out.println("MEASURED load of " + load));
 
@@ -95,7 +95,7 @@ class LeaderShutdownIntegrationTests {
 
 	private static long awaitTimes(SampleProcess process, String text) {
 		return Awaitility.await(text)
-			.atMost(Limits.PATIENCE)
+			.atMost(Limits.TIMEOUT)
 			.until(() -> process.times(text), (times) -> !times.isEmpty())
 			.get(0);
 	}
@@ -104,7 +104,7 @@ class LeaderShutdownIntegrationTests {
 	 * Makes the process with the leadership of the application lead the consensus too.
 	 */
 	private static void leadConsensus(SampleCluster cluster, SampleProcess process) {
-		Awaitility.await("leadership of the consensus").atMost(Limits.PATIENCE).until(() -> {
+		Awaitility.await("leadership of the consensus").atMost(Limits.TIMEOUT).until(() -> {
 			SampleProcess leader = cluster.raftLeader();
 			return leader == process
 					|| (leader.post("/actuator/atomix/transfer-leadership", "{\"member\": \"" + process.name() + "\"}")

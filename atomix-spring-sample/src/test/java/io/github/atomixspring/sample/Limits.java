@@ -30,7 +30,7 @@ public final class Limits {
 	/**
 	 * How long a test waits for what nobody promised a time for.
 	 */
-	public static final Duration PATIENCE = Duration.ofMinutes(3);
+	public static final Duration TIMEOUT = Duration.ofMinutes(3);
 
 	private Limits() {
 	}

@@ -62,9 +62,9 @@ class LoadBalancingIntegrationTests {
 	void requestsGoToAllProcessesAndToNoneThatIsGone() {
 		String address = "localhost:" + SampleProcesses.freePort();
 		SampleProcess member = start("member", "logs/server1", address);
-		member.awaitHealthy(Limits.PATIENCE);
+		member.awaitHealthy(Limits.TIMEOUT);
 		SampleProcess client = start("client", "--atomix.mode=client", "--atomix.cluster.members=" + address);
-		client.awaitHealthy(Limits.PATIENCE);
+		client.awaitHealthy(Limits.TIMEOUT);
 		awaitPeers(member, member, client);
 		awaitPeers(client, member, client);
 
@@ -72,7 +72,7 @@ class LoadBalancingIntegrationTests {
 		awaitPeers(member, member);
 
 		SampleProcess again = start("client", "--atomix.mode=client", "--atomix.cluster.members=" + address);
-		again.awaitHealthy(Limits.PATIENCE);
+		again.awaitHealthy(Limits.TIMEOUT);
 		awaitPeers(member, member, again);
 		again.stop();
 		// It left before it stopped: not one request fails.
@@ -82,7 +82,7 @@ class LoadBalancingIntegrationTests {
 	private static void awaitPeers(SampleProcess process, SampleProcess... expected) {
 		Set<String> pids = Stream.of(expected).map((peer) -> String.valueOf(peer.pid())).collect(Collectors.toSet());
 		Awaitility.await("peers of " + process.name())
-			.atMost(Limits.PATIENCE)
+			.atMost(Limits.TIMEOUT)
 			.untilAsserted(() -> assertThat(Set.copyOf(ask(process))).isEqualTo(pids));
 	}
 

@@ -95,7 +95,7 @@ class MissingMembersIntegrationTests {
 	}
 
 	private static void awaitReadiness(ConfigurableApplicationContext context, Status status) {
-		Awaitility.await("readiness " + status).atMost(Limits.PATIENCE).until(() -> readiness(context).equals(status));
+		Awaitility.await("readiness " + status).atMost(Limits.TIMEOUT).until(() -> readiness(context).equals(status));
 	}
 
 	/**
@@ -115,7 +115,7 @@ class MissingMembersIntegrationTests {
 		assertThat(first.getBean(HealthEndpoint.class).healthForPath("liveness").getStatus()).isEqualTo(Status.UP);
 		String alone = "Waits for members: reachable [" + this.members.get(0) + "], missing [" + this.members.get(1)
 				+ ", " + this.members.get(2) + "]";
-		Awaitility.await("two lines").atMost(Limits.PATIENCE).until(() -> lines(output, 0, alone).size() > 1);
+		Awaitility.await("two lines").atMost(Limits.TIMEOUT).until(() -> lines(output, 0, alone).size() > 1);
 		List<OffsetDateTime> times = lines(output, 0, alone).stream()
 			.map((line) -> OffsetDateTime.parse(line.substring(0, line.indexOf(' '))))
 			.toList();
@@ -128,7 +128,7 @@ class MissingMembersIntegrationTests {
 		start(2);
 		awaitReadiness(first, Status.UP);
 		int waits = lines(output, 0, "Waits").size();
-		Awaitility.await().pollDelay(INTERVAL.plusSeconds(1)).atMost(INTERVAL.plus(Limits.PATIENCE)).until(() -> true);
+		Awaitility.await().pollDelay(INTERVAL.plusSeconds(1)).atMost(INTERVAL.plus(Limits.TIMEOUT)).until(() -> true);
 		assertThat(lines(output, 0, "Waits")).hasSize(waits);
 
 		this.contexts.forEach(ConfigurableApplicationContext::close);
@@ -137,7 +137,7 @@ class MissingMembersIntegrationTests {
 		String left = "Waits for a leader: reachable [" + this.members.get(0) + "], missing [" + this.members.get(1)
 				+ ", " + this.members.get(2) + "]";
 		Awaitility.await("line about those who have not come back")
-			.atMost(Limits.PATIENCE)
+			.atMost(Limits.TIMEOUT)
 			.until(() -> !lines(output, 0, left).isEmpty());
 		close(again);
 	}
@@ -146,9 +146,9 @@ class MissingMembersIntegrationTests {
 	void memberThatWaitsIsClosedAtOnceAndLeavesNoThread(CapturedOutput output) {
 		Set<Thread> before = new HashSet<>(Thread.getAllStackTraces().keySet());
 		ConfigurableApplicationContext context = start(0);
-		Awaitility.await("line").atMost(Limits.PATIENCE).until(() -> !lines(output, 0, "Waits").isEmpty());
+		Awaitility.await("line").atMost(Limits.TIMEOUT).until(() -> !lines(output, 0, "Waits").isEmpty());
 		close(context);
-		Awaitility.await("end of all threads").atMost(Limits.PATIENCE).untilAsserted(() -> {
+		Awaitility.await("end of all threads").atMost(Limits.TIMEOUT).untilAsserted(() -> {
 			Set<Thread> left = new HashSet<>(Thread.getAllStackTraces().keySet());
 			left.removeAll(before);
 			// Those of the virtual machine, and this one.

@@ -95,12 +95,12 @@ class MutualExclusionIntegrationTests {
 		SampleProcess victim = cluster.process(name);
 		contenders.pause(name);
 		CompletableFuture<Reply> work = victim.postAsync("/fenced-counter?work=" + WORK.toMillis() + "ms",
-				Limits.PATIENCE);
+				Limits.TIMEOUT);
 		String other = cluster.members().stream().filter((member) -> !member.equals(name)).findFirst().orElseThrow();
 		long token = awaitHolder(name, cluster.process(other));
 		long start = System.nanoTime();
 		fault.begin(victim, network);
-		Awaitility.await("the next holder").atMost(Limits.PATIENCE).until(() -> contenders.token() > token);
+		Awaitility.await("the next holder").atMost(Limits.TIMEOUT).until(() -> contenders.token() > token);
 		Limits.measured("holder " + fault + " until the work of the next one is done", System.nanoTime() - start);
 		if (fault == Fault.CUT_OFF) {
 			// The holder goes on to work and does not know.
@@ -114,14 +114,14 @@ class MutualExclusionIntegrationTests {
 		else if (fault == Fault.KILLED) {
 			contenders.record(reply);
 		}
-		cluster.process(name).awaitHealthy(Limits.PATIENCE);
+		cluster.process(name).awaitHealthy(Limits.TIMEOUT);
 		contenders.resume();
 		return reply;
 	}
 
 	private static long awaitHolder(String name, SampleProcess other) {
 		return Awaitility.await("lock of " + name)
-			.atMost(Limits.PATIENCE)
+			.atMost(Limits.TIMEOUT)
 			.pollInterval(Duration.ofMillis(50))
 			.until(() -> other.get("/fenced-counter/holder"),
 					(reply) -> reply.isOk() && reply.json().path("node").asString("").equals(name))

@@ -60,9 +60,8 @@ class SampleApplicationTests {
 	@Test
 	void jobIsShownAndOperated() {
 		String job = "/actuator/atomixjobs/settlement";
-		await().atMost(Limits.PATIENCE)
-			.untilAsserted(() -> assertThat(this.mvc.post().uri(job + "/run")).hasStatusOk());
-		await().atMost(Limits.PATIENCE)
+		await().atMost(Limits.TIMEOUT).untilAsserted(() -> assertThat(this.mvc.post().uri(job + "/run")).hasStatusOk());
+		await().atMost(Limits.TIMEOUT)
 			.untilAsserted(() -> assertThat(this.mvc.get().uri(job)).bodyJson()
 				.extractingPath("history[?(@.manual == true)].outcome")
 				.asArray()

@@ -136,7 +136,7 @@ final class SampleCluster implements AutoCloseable {
 	 */
 	SampleCluster startAll() {
 		this.members.forEach(this::start);
-		awaitHealthy(Limits.PATIENCE);
+		awaitHealthy(Limits.TIMEOUT);
 		return this;
 	}
 
@@ -168,7 +168,7 @@ final class SampleCluster implements AutoCloseable {
 	 */
 	SampleProcess raftLeader() {
 		return Awaitility.await("leader of the consensus")
-			.atMost(Limits.PATIENCE)
+			.atMost(Limits.TIMEOUT)
 			.until(() -> this.members.stream()
 				.filter((member) -> "LEADER".equals(health(process(member)).path("role").asString("")))
 				.findFirst(), (leader) -> leader.isPresent())

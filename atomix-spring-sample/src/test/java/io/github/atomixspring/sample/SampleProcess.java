@@ -243,7 +243,7 @@ public final class SampleProcess implements AutoCloseable {
 	 */
 	long awaitReady() {
 		return Awaitility.await("start of " + this.name)
-			.atMost(Limits.PATIENCE)
+			.atMost(Limits.TIMEOUT)
 			.pollInterval(Duration.ofMillis(20))
 			.until(this::webLine, (line) -> line.isPresent() || !isAlive())
 			.orElseThrow(() -> new AssertionError(this.name + " has ended: " + output()))
@@ -309,7 +309,7 @@ public final class SampleProcess implements AutoCloseable {
 	 * @return the answer
 	 */
 	Reply awaitOk(String path) {
-		return Awaitility.await(path).atMost(Limits.PATIENCE).until(() -> get(path), Reply::isOk);
+		return Awaitility.await(path).atMost(Limits.TIMEOUT).until(() -> get(path), Reply::isOk);
 	}
 
 	Reply post(String path, String json) {
@@ -347,10 +347,10 @@ public final class SampleProcess implements AutoCloseable {
 	 */
 	int awaitExit() {
 		try {
-			if (!this.process.waitFor(Limits.PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
+			if (!this.process.waitFor(Limits.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
 				throw new AssertionError(this.name + " does not end: " + output());
 			}
-			this.reader.join(Limits.PATIENCE.toMillis());
+			this.reader.join(Limits.TIMEOUT.toMillis());
 		}
 		catch (InterruptedException ex) {
 			throw new IllegalStateException(ex);

@@ -115,7 +115,7 @@ public final class SampleProcesses implements AutoCloseable {
 	 */
 	Election awaitElections(int count) {
 		Awaitility.await("election " + count)
-			.atMost(Limits.PATIENCE)
+			.atMost(Limits.TIMEOUT)
 			.pollInterval(Duration.ofMillis(10))
 			.until(() -> elections() >= count);
 		return this.all.stream()

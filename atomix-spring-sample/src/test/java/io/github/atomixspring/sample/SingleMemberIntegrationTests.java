@@ -78,7 +78,7 @@ class SingleMemberIntegrationTests {
 		long token;
 		try (SampleProcess member = SampleProcess.start("single", this.root, List.of(), SampleProcess.asDelivered(),
 				List.of(memberArguments()))) {
-			long healthy = member.awaitHealthy(Limits.PATIENCE);
+			long healthy = member.awaitHealthy(Limits.TIMEOUT);
 			assertThat(Limits.measured("start of a single member until it is healthy", healthy - member.startedAt()))
 				.isLessThan(Limits.of(Duration.ofSeconds(10)));
 			assertThat(this.root.resolve("data/atomix")).isDirectory();
@@ -87,7 +87,7 @@ class SingleMemberIntegrationTests {
 			member.kill();
 		}
 		SampleProcess again = member();
-		again.awaitHealthy(Limits.PATIENCE);
+		again.awaitHealthy(Limits.TIMEOUT);
 		assertThat(again.get("/map/greeting").body()).isEqualTo("hello");
 		assertThat(again.post("/fenced-counter").json().path("token").asLong()).isGreaterThan(token);
 	}
@@ -95,13 +95,13 @@ class SingleMemberIntegrationTests {
 	@Test
 	void leadsAndStopsInOrder() {
 		SampleProcess member = member();
-		member.awaitHealthy(Limits.PATIENCE);
+		member.awaitHealthy(Limits.TIMEOUT);
 		this.processes.awaitElections(1);
 		assertThat(member.get("/leader").json().path("leaderNode").asString("")).isEqualTo("n1");
 		assertThat(member.awaitOk("/report").json().path("node").asString("")).isEqualTo("n1");
 		// It leaves out what is not answered in time.
 		Awaitility.await()
-			.atMost(Limits.PATIENCE)
+			.atMost(Limits.TIMEOUT)
 			.untilAsserted(() -> assertThat(member.get("/actuator/atomix").json().path("members")).hasSize(1));
 		long start = System.nanoTime();
 		member.stop();
@@ -114,11 +114,11 @@ class SingleMemberIntegrationTests {
 	void clientSharesWhatTheMemberHas() {
 		int port = SampleProcesses.freePort();
 		SampleProcess member = start("single", "data/one", "localhost:" + port, "--server.port=0", SESSION);
-		member.awaitHealthy(Limits.PATIENCE);
+		member.awaitHealthy(Limits.TIMEOUT);
 		this.processes.awaitElections(1);
 		SampleProcess client = start("client", SESSION, "--atomix.mode=client",
 				"--atomix.cluster.members=localhost:" + port);
-		client.awaitHealthy(Limits.PATIENCE);
+		client.awaitHealthy(Limits.TIMEOUT);
 		assertThat(client.put("/map/from", "client").isOk()).isTrue();
 		assertThat(member.get("/map/from").body()).isEqualTo("client");
 		assertThat(member.post("/counters/visits").number()).isEqualTo(1);
@@ -135,12 +135,12 @@ class SingleMemberIntegrationTests {
 		int port = SampleProcesses.freePort();
 		SampleProcess server = start("server", "--spring.profiles.active=server", "--server.port=0", SESSION,
 				"--atomix.node.address=127.0.0.1:" + port);
-		server.awaitHealthy(Limits.PATIENCE);
+		server.awaitHealthy(Limits.TIMEOUT);
 		server.awaitOk("/actuator/health/readiness");
 		assertThat(server.get("/map/from").status()).isEqualTo(404);
 		SampleProcess client = start("client", SESSION, "--atomix.mode=client",
 				"--atomix.cluster.members=localhost:" + port);
-		client.awaitHealthy(Limits.PATIENCE);
+		client.awaitHealthy(Limits.TIMEOUT);
 		// The server is no candidate for the work of others.
 		assertThat(this.processes.awaitElections(1).process()).isSameAs(client);
 		assertThat(client.put("/map/from", "client").isOk()).isTrue();
@@ -160,7 +160,7 @@ class SingleMemberIntegrationTests {
 	@Test
 	void secondProcessOnTheSameDirectoryIsRefused() throws Exception {
 		SampleProcess first = member();
-		first.awaitHealthy(Limits.PATIENCE);
+		first.awaitHealthy(Limits.TIMEOUT);
 		SampleProcess second = member();
 		assertThat(second.awaitExit()).isEqualTo(1);
 		assertThat(Limits.measured("start that fails", System.nanoTime() - second.startedAt()))
@@ -185,7 +185,7 @@ class SingleMemberIntegrationTests {
 		Path damaged = this.root.resolve("damaged");
 		SampleProcess member = start("whole", "--server.port=0", "--atomix.storage.directory=" + damaged,
 				"--atomix.node.address=127.0.0.1:" + SampleProcesses.freePort());
-		member.awaitHealthy(Limits.PATIENCE);
+		member.awaitHealthy(Limits.TIMEOUT);
 		member.kill();
 		damageLog(damaged);
 		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {

@@ -53,7 +53,7 @@ class TicksIntegrationTests {
 
 	private static final String JOB = "/actuator/atomixjobs/ticks";
 
-	private static final Duration PATIENCE = Duration.ofMinutes(5);
+	private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
 	private final List<SampleProcess> all = new ArrayList<>();
 
@@ -104,8 +104,8 @@ class TicksIntegrationTests {
 			pause();
 			verify(kills);
 			int before = runs().size();
-			await().atMost(PATIENCE).until(() -> any().post(JOB + "/resume", "{}").isOk());
-			await().atMost(PATIENCE).until(() -> runs().size() > before);
+			await().atMost(TIMEOUT).until(() -> any().post(JOB + "/resume", "{}").isOk());
+			await().atMost(TIMEOUT).until(() -> runs().size() > before);
 		}
 	}
 
@@ -118,7 +118,7 @@ class TicksIntegrationTests {
 	}
 
 	private boolean reaches(int goal, long deadline) {
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.pollInterval(Duration.ofSeconds(1))
 			.until(() -> ticks() >= goal || System.nanoTime() - deadline > 0);
 		return ticks() >= goal;
@@ -134,10 +134,10 @@ class TicksIntegrationTests {
 	}
 
 	private void pause() {
-		await().atMost(PATIENCE).until(() -> any().post(JOB + "/pause", "{}").isOk());
-		await().atMost(PATIENCE).until(() -> !any().awaitOk(JOB).json().path("job").hasNonNull("running"));
+		await().atMost(TIMEOUT).until(() -> any().post(JOB + "/pause", "{}").isOk());
+		await().atMost(TIMEOUT).until(() -> !any().awaitOk(JOB).json().path("job").hasNonNull("running"));
 		String token = history().get(0).path("fencingToken").asString();
-		await().atMost(PATIENCE).until(() -> runs().stream().anyMatch((run) -> run.endsWith(token)));
+		await().atMost(TIMEOUT).until(() -> runs().stream().anyMatch((run) -> run.endsWith(token)));
 		int count = runs().size();
 		await().atMost(Duration.ofMinutes(1)).during(Duration.ofSeconds(10)).until(() -> runs().size() == count);
 	}
@@ -194,7 +194,7 @@ class TicksIntegrationTests {
 	}
 
 	private void awaitAllReady() {
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.until(() -> this.all.stream().allMatch((process) -> process.isReady() || !process.isAlive()));
 		assertThat(this.all).filteredOn(SampleProcess::isAlive).hasSize(5);
 	}
@@ -204,7 +204,7 @@ class TicksIntegrationTests {
 	}
 
 	private SampleProcess find(Predicate<SampleProcess> condition) {
-		return await().atMost(PATIENCE)
+		return await().atMost(TIMEOUT)
 			.until(() -> this.all.stream()
 				.filter(SampleProcess::isAlive)
 				.filter(SampleProcess::isReady)

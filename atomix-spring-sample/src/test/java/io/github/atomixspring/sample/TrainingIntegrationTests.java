@@ -53,7 +53,7 @@ class TrainingIntegrationTests {
 				List.of("@" + image.resolve("java.options"), "-Xlog:class+load:classes.log:none"),
 				List.of("-jar", image.resolve(jar.getFileName()).toString()),
 				List.of("--server.port=0", "--atomix.node.address=127.0.0.1:" + SampleProcesses.freePort()))) {
-			member.awaitHealthy(Limits.PATIENCE);
+			member.awaitHealthy(Limits.TIMEOUT);
 		}
 		List<String> ratis = Files.readAllLines(work.resolve("classes.log"))
 			.stream()

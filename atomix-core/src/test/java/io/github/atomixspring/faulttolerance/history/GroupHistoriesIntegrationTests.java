@@ -132,7 +132,7 @@ class GroupHistoriesIntegrationTests {
 			group.addListener(history::add);
 			this.ephemeral.put(node, group.join());
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.ignoreExceptions()
 				.until(() -> group.join("p-" + node).isMember());
 		}
@@ -145,7 +145,7 @@ class GroupHistoriesIntegrationTests {
 			for (String node : this.nodes.all()) {
 				Awaitility.await()
 					.alias("all members alive at " + node)
-					.atMost(TestCluster.PATIENCE)
+					.atMost(TestCluster.TIMEOUT)
 					.until(() -> group(node).view().liveMembers().size() == 2 * this.nodes.all().size());
 			}
 		}
@@ -175,7 +175,7 @@ class GroupHistoriesIntegrationTests {
 			long version = group(Nodes.CLIENT).view().version();
 			Awaitility.await()
 				.during(duration)
-				.atMost(duration.plus(TestCluster.PATIENCE))
+				.atMost(duration.plus(TestCluster.TIMEOUT))
 				.until(() -> !sessions().equals(sessions)
 						|| this.nodes.all().stream().allMatch((node) -> group(node).view().version() == version));
 		}
@@ -232,7 +232,7 @@ class GroupHistoriesIntegrationTests {
 			led[1] = System.nanoTime();
 			Awaitility.await()
 				.alias(member + " of " + victim + " leaves")
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.pollDelay(Duration.ZERO)
 				.pollInterval(Duration.ofMillis(10))
 				.until(() -> {

@@ -109,7 +109,7 @@ final class MapEventLoad extends Load {
 		DistributedMap<String, String> map = present.get(0).map;
 		map.put(LAST, "v");
 		present.forEach((subscriber) -> Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.until(() -> subscriber.events.stream().anyMatch((event) -> LAST.equals(event.key()))));
 		Map<String, String> held = new HashMap<>(map);
 		present.forEach((subscriber) -> subscriber.checkEnd(held));

@@ -54,7 +54,7 @@ final class SemaphoreLoad extends LockLoad {
 		List<Setting> settings = List.of(new Setting(Setting.PERMITS, Integer.toString(PERMITS)));
 		// To create it twice does no harm.
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.ignoreException(ExecutionException.class)
 			.until(() -> nodes.session(nodes.all().get(0))
 				.submit(new Command.Create(semaphore, settings))

@@ -117,7 +117,7 @@ final class TaskLoad extends Load {
 			this.works.add(new Work(task));
 			taken.add(task.value());
 		}).get(CALL_SECONDS, TimeUnit.SECONDS);
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> taken.size() >= OPTIONS.parallelism());
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> taken.size() >= OPTIONS.parallelism());
 		return taken;
 	}
 
@@ -128,7 +128,7 @@ final class TaskLoad extends Load {
 	void awaitDone(Set<Long> wanted) {
 		Awaitility.await()
 			.alias("the tasks " + wanted + " are done")
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.until(() -> this.works.stream()
 				.filter(Work::isDone)
 				.map((work) -> work.task.value())
@@ -159,7 +159,7 @@ final class TaskLoad extends Load {
 		DistributedTaskQueue<Long> queue = this.members.get(nodes().session(Nodes.CLIENT)).queue;
 		return Awaitility.await()
 			.alias("all tasks are done")
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.ignoreExceptionsInstanceOf(AtomixException.class)
 			.until(queue::statistics, (statistics) -> statistics.pending() == 0 && statistics.running() == 0);
 	}

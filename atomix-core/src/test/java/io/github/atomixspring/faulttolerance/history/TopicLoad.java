@@ -106,7 +106,7 @@ final class TopicLoad extends Load {
 			Recorder recorder = this.members.get(nodes().session(node)).recorder;
 			Awaitility.await()
 				.alias("the last message at " + node)
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> recorder.seen.contains(last));
 		}
 	}

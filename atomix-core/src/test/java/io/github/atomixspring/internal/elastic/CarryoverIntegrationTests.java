@@ -68,7 +68,7 @@ class CarryoverIntegrationTests {
 		for (int i = 0; i < ENTRIES; i++) {
 			map(writer).put(i, "x".repeat(1000));
 			if (i == ENTRIES / 3) {
-				assertThat(voter.takeSnapshot()).succeedsWithin(TestCluster.PATIENCE);
+				assertThat(voter.takeSnapshot()).succeedsWithin(TestCluster.TIMEOUT);
 			}
 		}
 	}
@@ -148,7 +148,7 @@ class CarryoverIntegrationTests {
 			Fleet.eventually(() -> assertThat(log.lines()).anyMatch((line) -> line.contains("deleted")
 					&& line.contains(directory.toString()) && line.contains("atomix.storage.directory")));
 		}
-		Awaitility.await().atMost(TestCluster.PATIENCE).ignoreExceptions().untilAsserted(() -> {
+		Awaitility.await().atMost(TestCluster.TIMEOUT).ignoreExceptions().untilAsserted(() -> {
 			assertThat(directory.resolve("atomix.json")).exists();
 			assertThat(directory.resolve("atomix.lock")).exists();
 			assertThat(files(directory, "raft-meta.conf")).hasSize(1);

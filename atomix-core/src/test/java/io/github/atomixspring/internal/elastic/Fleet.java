@@ -44,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class Fleet implements AutoCloseable {
 
-	private static final Duration PATIENCE = Duration.ofMinutes(1);
+	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 	final MemoryRegistry registry = new MemoryRegistry();
 
@@ -80,8 +80,8 @@ final class Fleet implements AutoCloseable {
 			.backupDirectory(this.backupDirectory)
 			.storageDirectory(this.directory)
 			.electionTimeout(this.electionTimeout)
-			.sessionTimeout(PATIENCE)
-			.operationTimeout(PATIENCE)
+			.sessionTimeout(TIMEOUT)
+			.operationTimeout(TIMEOUT)
 			// So that newcomers soon need snapshots.
 			.snapshotThreshold(100)
 			.raftProperties(Map.of("raft.server.log.purge.preservation.log.num", "20", "raft.server.log.purge.gap", "1",
@@ -101,7 +101,7 @@ final class Fleet implements AutoCloseable {
 	}
 
 	AtomixClient client() {
-		return client(PATIENCE);
+		return client(TIMEOUT);
 	}
 
 	AtomixClient client(Duration operationTimeout) {
@@ -159,7 +159,7 @@ final class Fleet implements AutoCloseable {
 	}
 
 	static void eventually(Runnable assertion) {
-		Awaitility.await().atMost(PATIENCE).dontCatchUncaughtExceptions().untilAsserted(assertion::run);
+		Awaitility.await().atMost(TIMEOUT).dontCatchUncaughtExceptions().untilAsserted(assertion::run);
 	}
 
 	static RegistryStatus status(Atomix node) {

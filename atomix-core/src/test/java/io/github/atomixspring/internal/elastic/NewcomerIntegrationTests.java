@@ -61,7 +61,7 @@ class NewcomerIntegrationTests {
 		this.fleet.start("new");
 		later.await();
 		// With a vote, the newcomer would have to acknowledge this.
-		assertThat(leader.atomicLong("count").async().incrementAndGet()).succeedsWithin(TestCluster.PATIENCE);
+		assertThat(leader.atomicLong("count").async().incrementAndGet()).succeedsWithin(TestCluster.TIMEOUT);
 		assertThat(Fleet.status(leader).epoch()).as("no takeover was needed for it").isOne();
 		this.fleet.firewall.heal();
 		this.fleet.awaitCalm();

@@ -174,7 +174,7 @@ class GrpcLinkTests {
 		link.close();
 		link.send(new ClientFrame.Close(1));
 		recorder.awaitClosed();
-		await().atMost(TestCluster.PATIENCE).until(() -> this.acceptor.closed.get() == 1);
+		await().atMost(TestCluster.TIMEOUT).until(() -> this.acceptor.closed.get() == 1);
 		assertThat(recorder.closes.get()).isEqualTo(1);
 	}
 
@@ -261,7 +261,7 @@ class GrpcLinkTests {
 			recorder.next();
 			connector.close();
 			recorder.awaitClosed();
-			await().atMost(TestCluster.PATIENCE)
+			await().atMost(TestCluster.TIMEOUT)
 				.until(() -> Thread.getAllStackTraces()
 					.keySet()
 					.stream()
@@ -326,7 +326,7 @@ class GrpcLinkTests {
 			for (int i = 0; i < 60; i++) {
 				link.send(new ClientFrame.Resume(1 << 20, 0));
 			}
-			await().atMost(TestCluster.PATIENCE).until(() -> this.acceptor.closed.get() == 1);
+			await().atMost(TestCluster.TIMEOUT).until(() -> this.acceptor.closed.get() == 1);
 		}
 		finally {
 			release.countDown();
@@ -350,7 +350,7 @@ class GrpcLinkTests {
 				}, new Metadata());
 				call.sendMessage(MessageCodec.CLIENT_FRAME.encode(new ClientFrame.Resume(3 << 20, 0)));
 			}
-			await().atMost(TestCluster.PATIENCE).until(() -> this.closedStreams.get() == 1);
+			await().atMost(TestCluster.TIMEOUT).until(() -> this.closedStreams.get() == 1);
 		}
 		finally {
 			channel.shutdownNow();
@@ -435,12 +435,12 @@ class GrpcLinkTests {
 		}
 
 		@Nullable ServerFrame nextOrClosed() {
-			await().atMost(TestCluster.PATIENCE).until(() -> !this.frames.isEmpty() || this.closes.get() > 0);
+			await().atMost(TestCluster.TIMEOUT).until(() -> !this.frames.isEmpty() || this.closes.get() > 0);
 			return this.frames.poll();
 		}
 
 		void awaitClosed() {
-			await().atMost(TestCluster.PATIENCE).until(() -> this.closes.get() > 0);
+			await().atMost(TestCluster.TIMEOUT).until(() -> this.closes.get() > 0);
 			assertThat(this.afterClose).isEmpty();
 		}
 

@@ -176,7 +176,7 @@ class SendQueueTests {
 		for (int i = 0; i < sinks.size(); i++) {
 			SlowSink next = await().pollDelay(Duration.ZERO)
 				.pollInterval(Duration.ofMillis(1))
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> sinks.stream().filter((one) -> !one.isEmpty()).findFirst(), Optional::isPresent)
 				.get();
 			assertThat(sinks.stream().mapToInt(SlowSink::bytes).sum()).isLessThanOrEqualTo(LIMIT);
@@ -195,7 +195,7 @@ class SendQueueTests {
 	void linksThatDoNotReadAreCutOffWhileOthersWait() {
 		BufferBudget impatient = new BufferBudget(LIMIT, Duration.ofMillis(10));
 		List<SlowSink> sinks = sendToFifty(impatient);
-		await().atMost(TestCluster.PATIENCE)
+		await().atMost(TestCluster.TIMEOUT)
 			.until(() -> sinks.stream().filter((one) -> one.failure() != null).count() == 48);
 		assertThat(sinks.get(0).failure()).hasMessage("it does not read what it is sent");
 		assertThat(impatient.used()).isLessThanOrEqualTo(LIMIT);
@@ -221,7 +221,7 @@ class SendQueueTests {
 		SlowSink other = new SlowSink();
 		newQueue(other, this.budget).retained(LIMIT / 3);
 		this.queue.retained(LIMIT / 4);
-		await().atMost(TestCluster.PATIENCE).until(() -> other.failure() != null);
+		await().atMost(TestCluster.TIMEOUT).until(() -> other.failure() != null);
 		assertThat(this.sink.failure()).isNull();
 		assertThat(this.budget.used()).isEqualTo(LIMIT / 4);
 	}

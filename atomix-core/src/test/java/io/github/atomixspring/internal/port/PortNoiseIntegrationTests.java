@@ -103,7 +103,7 @@ class PortNoiseIntegrationTests {
 
 	private SessionClient connect(boolean tls, String name) {
 		SessionClient client = new SessionClient(
-				SessionConfig.of("test", name, Scheduler.system("test")).withOperationTimeout(TestCluster.PATIENCE),
+				SessionConfig.of("test", name, Scheduler.system("test")).withOperationTimeout(TestCluster.TIMEOUT),
 				Connectors.client(name, List.of(member()),
 						(tls) ? TlsConfig.of(this.authority.issue("app", "app.example")) : null),
 				null);
@@ -158,7 +158,7 @@ class PortNoiseIntegrationTests {
 		SessionClient client = start(false);
 		add(client);
 		try (LogWatch log = new LogWatch(); Socket socket = new Socket(member().host(), member().port())) {
-			socket.setSoTimeout((int) TestCluster.PATIENCE.toMillis());
+			socket.setSoTimeout((int) TestCluster.TIMEOUT.toMillis());
 			ByteBuffer frames = ByteBuffer.allocate(32 * RESETS).put(PREFACE).put(SETTINGS);
 			for (int stream = 1; stream < 2 * RESETS; stream += 2) {
 				// POST, http, and the path /x; then its reset.
@@ -227,7 +227,7 @@ class PortNoiseIntegrationTests {
 	 */
 	private void greet(byte[] bytes) throws IOException {
 		try (Socket socket = new Socket(member().host(), member().port())) {
-			socket.setSoTimeout((int) TestCluster.PATIENCE.toMillis());
+			socket.setSoTimeout((int) TestCluster.TIMEOUT.toMillis());
 			socket.getOutputStream().write(bytes);
 			if (bytes.length > 0) {
 				drain(socket);

@@ -55,7 +55,7 @@ class ApplyThreadIntegrationTests {
 
 	private final Atomix client = AtomixClient.builder()
 		.clusterName("test")
-		.operationTimeout(TestCluster.PATIENCE)
+		.operationTimeout(TestCluster.TIMEOUT)
 		.members(this.cluster.members())
 		.build();
 

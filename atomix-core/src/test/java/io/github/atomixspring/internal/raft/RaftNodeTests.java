@@ -77,7 +77,7 @@ class RaftNodeTests {
 		RaftNode node = start("late", new RaftMetrics());
 		RaftServer.Division division = node.division();
 		assertThat(division).isNotNull();
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> division.getInfo().isLeaderReady());
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> division.getInfo().isLeaderReady());
 		division.close();
 		// What a leader does that steps down on another thread meanwhile.
 		Method method = division.getClass()
@@ -87,7 +87,7 @@ class RaftNodeTests {
 		node.close();
 		// A pool has ended a moment before its last thread has.
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.untilAsserted(() -> assertThat(Leftovers.threads("late")).isEmpty());
 	}
 
@@ -109,7 +109,7 @@ class RaftNodeTests {
 
 		});
 		RaftNode node = start("measured", metrics);
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> !known.isEmpty());
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> !known.isEmpty());
 		node.close();
 		assertThat(known).isEmpty();
 		MetricRegistries.global()
@@ -148,15 +148,15 @@ class RaftNodeTests {
 			.toList()));
 		connection.setDaemon(true);
 		connection.start();
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> disk.getNumberOfDependents() > 0);
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> disk.getNumberOfDependents() > 0);
 		disk.completeExceptionally(new IllegalStateException("broken"));
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> node.problem() != null);
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> node.problem() != null);
 		node.close();
 		RaftNode next = RaftNode.start(config, "full@1", groups, (group) -> new BaseStateMachine(), NO_SERVICES,
 				NO_PEERS, new RaftMetrics());
 		try {
 			assertThat(next.problem()).isNull();
-			Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> !connection.isAlive());
+			Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> !connection.isAlive());
 		}
 		finally {
 			next.close();
@@ -182,7 +182,7 @@ class RaftNodeTests {
 		Awaitility.await()
 			.until(() -> RaftThreads.isIn("failing@1-impl", "org.apache.ratis.server.impl.StateMachineUpdater"));
 		outcome.completeExceptionally(new IllegalStateException("broken"));
-		assertThat(closed).succeedsWithin(TestCluster.PATIENCE);
+		assertThat(closed).succeedsWithin(TestCluster.TIMEOUT);
 	}
 
 	private RaftNode start(String id, RaftMetrics metrics) throws IOException {

@@ -87,7 +87,7 @@ class SnapshotStoreTests {
 	}
 
 	private void awaitDurable(long index) {
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> this.store.durableIndex() == index);
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> this.store.durableIndex() == index);
 	}
 
 	@Test
@@ -128,11 +128,11 @@ class SnapshotStoreTests {
 	void finishedSnapshotIsReportedWithoutBeginningAnother() {
 		ReplicatedState state = TestStates.state(3);
 		this.store.take(TermIndex.valueOf(1, 4), FeatureLevel.BASE, state::capture);
-		assertThat(this.store.lastWrite()).succeedsWithin(TestCluster.PATIENCE);
+		assertThat(this.store.lastWrite()).succeedsWithin(TestCluster.TIMEOUT);
 		assertThat(this.store.take(TermIndex.valueOf(1, 5), FeatureLevel.BASE, state::capture)).isEqualTo(4);
-		assertThat(this.store.lastWrite()).succeedsWithin(TestCluster.PATIENCE).isEqualTo(4L);
+		assertThat(this.store.lastWrite()).succeedsWithin(TestCluster.TIMEOUT).isEqualTo(4L);
 		this.store.take(TermIndex.valueOf(1, 100), FeatureLevel.BASE, state::capture);
-		assertThat(this.store.lastWrite()).succeedsWithin(TestCluster.PATIENCE).isEqualTo(100L);
+		assertThat(this.store.lastWrite()).succeedsWithin(TestCluster.TIMEOUT).isEqualTo(100L);
 	}
 
 	@Test
@@ -163,7 +163,7 @@ class SnapshotStoreTests {
 		go.countDown();
 		awaitDurable(4);
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.until(() -> this.store.take(TermIndex.valueOf(1, 6), FeatureLevel.BASE, state::capture) == 6);
 	}
 
@@ -199,12 +199,12 @@ class SnapshotStoreTests {
 			}
 
 		});
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> this.store.problem() != null);
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> this.store.problem() != null);
 		assertThat(this.store.problem()).contains("disk full");
 		assertThat(this.store.durableIndex()).isEqualTo(-1);
 		ReplicatedState state = TestStates.state(3);
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.until(() -> this.store.take(TermIndex.valueOf(1, 5), FeatureLevel.BASE, state::capture) == 5);
 		assertThat(this.store.problem()).isNull();
 	}
@@ -303,7 +303,7 @@ class SnapshotStoreTests {
 	void digestIsComputedInTheBackground() {
 		ReplicatedState state = TestStates.state(3);
 		this.store.computeDigest(7, state.capture());
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> this.store.digest() != null);
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> this.store.digest() != null);
 		assertThat(this.store.digest().index()).isEqualTo(7);
 		assertThat(this.store.digest().toString()).contains(SnapshotFile.digest(state.capture()));
 	}

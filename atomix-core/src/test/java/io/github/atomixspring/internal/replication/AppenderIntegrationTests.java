@@ -75,7 +75,7 @@ class AppenderIntegrationTests {
 
 	private final Atomix client = AtomixClient.builder()
 		.clusterName("test")
-		.operationTimeout(TestCluster.PATIENCE.multipliedBy(2))
+		.operationTimeout(TestCluster.TIMEOUT.multipliedBy(2))
 		.members(this.cluster.members())
 		.build();
 
@@ -244,7 +244,7 @@ class AppenderIntegrationTests {
 	}
 
 	private static ConditionFactory await() {
-		return Awaitility.await().atMost(TestCluster.PATIENCE).pollInterval(Duration.ofMillis(20));
+		return Awaitility.await().atMost(TestCluster.TIMEOUT).pollInterval(Duration.ofMillis(20));
 	}
 
 }

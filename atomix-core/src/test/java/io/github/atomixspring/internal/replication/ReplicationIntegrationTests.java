@@ -68,7 +68,7 @@ class ReplicationIntegrationTests {
 
 	private final Atomix client = AtomixClient.builder()
 		.clusterName("test")
-		.operationTimeout(TestCluster.PATIENCE.multipliedBy(2))
+		.operationTimeout(TestCluster.TIMEOUT.multipliedBy(2))
 		.members(this.cluster.members())
 		.build();
 
@@ -172,7 +172,7 @@ class ReplicationIntegrationTests {
 			.mapToLong((id) -> log(id).getLastCommittedIndex())
 			.max()
 			.orElseThrow();
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> log(follower).getLastCommittedIndex() >= committed);
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> log(follower).getLastCommittedIndex() >= committed);
 	}
 
 	private RaftLog log(String id) {

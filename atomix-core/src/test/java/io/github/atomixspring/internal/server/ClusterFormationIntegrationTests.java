@@ -59,7 +59,7 @@ class ClusterFormationIntegrationTests {
 			cluster.start(ids.get(1));
 			assertThat(cluster.status(ids.get(0)).state()).isEqualTo(NodeState.FORMING);
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> cluster.status(ids.get(0)).problem(),
 						(problem) -> problem != null && problem.contains("missing [" + ids.get(2) + "]"));
 			cluster.start(ids.get(2));
@@ -75,7 +75,7 @@ class ClusterFormationIntegrationTests {
 
 	static void submit(TestCluster cluster, String id, String text) throws Exception {
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.ignoreExceptions()
 			.pollInterval(Duration.ofMillis(50))
 			.until(() -> {
@@ -86,7 +86,7 @@ class ClusterFormationIntegrationTests {
 
 	static void awaitTexts(TestCluster cluster, String id, List<String> texts) {
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.pollInterval(Duration.ofMillis(20))
 			.untilAsserted(() -> assertThat(TestMembers.engine(cluster.member(id)).texts()).isEqualTo(texts));
 	}

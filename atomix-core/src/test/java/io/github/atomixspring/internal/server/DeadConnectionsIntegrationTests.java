@@ -68,7 +68,7 @@ class DeadConnectionsIntegrationTests {
 
 	private void awaitWrite() {
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.ignoreExceptions()
 			.until(() -> write(this.cluster.awaitLeader()).get(60, TimeUnit.SECONDS) > 0);
 	}

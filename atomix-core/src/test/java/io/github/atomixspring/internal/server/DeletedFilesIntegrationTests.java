@@ -43,7 +43,7 @@ class DeletedFilesIntegrationTests {
 			for (Path file : small) {
 				Files.delete(file);
 			}
-			Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> small.stream().allMatch(Files::exists));
+			Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> small.stream().allMatch(Files::exists));
 			cluster.stop(id);
 			cluster.start(id);
 			cluster.awaitLeader();
@@ -55,7 +55,7 @@ class DeletedFilesIntegrationTests {
 				}
 			}
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.untilAsserted(() -> assertThat(cluster.status(id).problem()).contains(log.getParent().toString(),
 						"was deleted from entry 0", "take a backup"));
 		}

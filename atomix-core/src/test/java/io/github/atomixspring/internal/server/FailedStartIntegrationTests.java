@@ -203,7 +203,7 @@ class FailedStartIntegrationTests {
 		this.cluster.start("n1");
 		this.cluster.awaitLeader();
 		// A leader whose first entry is on disk.
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> this.cluster.status("n1").commitIndex() >= 0);
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> this.cluster.status("n1").commitIndex() >= 0);
 		this.cluster.stop("n1");
 	}
 

@@ -69,7 +69,7 @@ class FeatureLevelUpgraderIntegrationTests {
 	 */
 	private static final int NEWER = FeatureLevel.BASE + 1;
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final Duration SOON = Duration.ofMillis(500);
 
@@ -111,7 +111,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		start("n4", NEWER);
 		// It may still be starting.
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(failure(leader.addMember(this.members.get(3).asListener(), SOON)))
 				.isInstanceOf(UnavailableException.class)
 				.hasMessageContaining("node 'n3' runs software that knows the feature level 1"));
@@ -132,7 +132,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		stop("n1");
 		start("n1", NEWER);
 		awaitMember("n1");
-		Awaitility.await().atMost(PATIENCE).until(() -> this.nodes.get("n1").engine().level() == 2);
+		Awaitility.await().atMost(TIMEOUT).until(() -> this.nodes.get("n1").engine().level() == 2);
 	}
 
 	@Test
@@ -141,7 +141,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		stop("n3");
 		start("n3", FeatureLevel.BASE);
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> String.valueOf(node("n3").status().problem()),
 					(problem) -> problem
 						.contains("The cluster uses the feature level 2, but this software knows levels up to 1")
@@ -162,12 +162,12 @@ class FeatureLevelUpgraderIntegrationTests {
 		Member added = this.members.get(3);
 		start("n4", FeatureLevel.BASE);
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> failure(leader.addMember(added, SOON)).getMessage(),
 					(text) -> text.contains("node 'n4' runs software that knows the feature level 1, not 2"));
 		stop("n4");
 		start("n4", NEWER);
-		leader.addMember(added, PATIENCE).join();
+		leader.addMember(added, TIMEOUT).join();
 		awaitMember("n4");
 		assertThat(format("n4")).as("marked before it was taken in").isEqualTo(3);
 		assertSameDigests();
@@ -179,16 +179,16 @@ class FeatureLevelUpgraderIntegrationTests {
 		RaftMember leader = leader();
 		Member added = this.members.get(3);
 		start("n4", NEWER);
-		Awaitility.await().atMost(PATIENCE).until(() -> node("n4").status().state() == NodeState.JOINING);
+		Awaitility.await().atMost(TIMEOUT).until(() -> node("n4").status().state() == NodeState.JOINING);
 		CompletableFuture<Void> raise = new CompletableFuture<>();
-		Awaitility.await().atMost(PATIENCE).until(() -> !leader.levels().exclusively(() -> raise).isDone());
+		Awaitility.await().atMost(TIMEOUT).until(() -> !leader.levels().exclusively(() -> raise).isDone());
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(failure(leader.addMember(added, SOON)))
 				.hasMessageContaining("another change of members or of the feature level is under way"));
 		assertThat(format("n4")).as("marked for a level that may be outdated when it is added").isEqualTo(1);
 		raise.complete(null);
-		leader.addMember(added, PATIENCE).join();
+		leader.addMember(added, TIMEOUT).join();
 		assertThat(format("n4")).isEqualTo(3);
 	}
 
@@ -206,7 +206,7 @@ class FeatureLevelUpgraderIntegrationTests {
 			.setConfigurationAsync(new SetConfigurationRequest(ClientId.randomId(), division.getId(),
 					division.getGroup().getGroupId(), 1, peers));
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoCount() == 3);
 		assertThat(failure(leader.levels().require(0, NEWER))).hasMessageContaining("members are being changed");
 	}
@@ -223,7 +223,7 @@ class FeatureLevelUpgraderIntegrationTests {
 								+ "upgrade the former first"));
 			ChangeRequest removal = new ChangeRequest(2, "aging", clusterId, "n2", null, true, false, 0,
 					ChangeRequest.BY_ADDRESS);
-			assertThat(client.change(this.members.get(0), removal, PATIENCE).join()).isEqualTo(
+			assertThat(client.change(this.members.get(0), removal, TIMEOUT).join()).isEqualTo(
 					ChangeReply.refused("node 'n1' speaks version 1 of the protocol between members, the member that"
 							+ " asks for the change of 'n2' version 2: upgrade the former first"));
 		}
@@ -237,7 +237,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		RaftMember leader = leader();
 		FeatureLevelUpgrader levels = leader.levels();
 		levels.check();
-		Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
+		Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> {
 			levels.check();
 			assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine().level()).isEqualTo(2));
 		});
@@ -245,7 +245,7 @@ class FeatureLevelUpgraderIntegrationTests {
 
 	private void assertNotRestored(Path backup, String... texts) {
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.untilAsserted(
 					() -> assertThat(failure(leader().restore(backup, false))).isInstanceOf(BackupException.class)
 						.hasMessageContainingAll((CharSequence[]) texts));
@@ -257,12 +257,12 @@ class FeatureLevelUpgraderIntegrationTests {
 		awaitMember("n3");
 		RaftMember leader = leader();
 		leader.levels().require(0, FeatureLevel.RESTORE).join();
-		Awaitility.await().atMost(PATIENCE).until(() -> node("n3").engine().level() == 2);
+		Awaitility.await().atMost(TIMEOUT).until(() -> node("n3").engine().level() == 2);
 	}
 
 	private void assertSameDigests() {
 		long index = leader().verify().join();
-		Awaitility.await().atMost(PATIENCE).untilAsserted(() -> {
+		Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> {
 			List<String> digests = new ArrayList<>();
 			for (RaftMember node : this.nodes.values()) {
 				StateDigest digest = node.status().digest();
@@ -296,7 +296,7 @@ class FeatureLevelUpgraderIntegrationTests {
 
 	private void awaitMember(String id) {
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> node(id).status(), (status) -> status.state() == NodeState.RUNNING && status.leader() != null);
 	}
 
@@ -304,7 +304,7 @@ class FeatureLevelUpgraderIntegrationTests {
 	 * Has one lead that knows the latest level.
 	 */
 	private RaftMember newLeader() {
-		return Awaitility.await().atMost(PATIENCE).until(() -> {
+		return Awaitility.await().atMost(TIMEOUT).until(() -> {
 			RaftMember leader = leader();
 			if (leader == this.nodes.get("n3")) {
 				leader.transferLeadership("n1", SOON).handle((done, failure) -> failure).join();
@@ -315,7 +315,7 @@ class FeatureLevelUpgraderIntegrationTests {
 
 	private RaftMember leader() {
 		return Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> this.nodes.values()
 				.stream()
 				.filter((node) -> node.status().role() == Role.LEADER && node.statistics().gateway().serving() == 1)

@@ -104,7 +104,7 @@ class HostileInputIntegrationTests {
 		return AtomixReplica.builder()
 			.members(List.of(MEMBER))
 			.storageDirectory(root.resolve("data"))
-			.operationTimeout(TestCluster.PATIENCE)
+			.operationTimeout(TestCluster.TIMEOUT)
 			.build();
 	}
 
@@ -186,7 +186,7 @@ class HostileInputIntegrationTests {
 		assertThat(replica.lock(new String(canaries().get(0), StandardCharsets.UTF_8)).tryLock()).isTrue();
 		raw.put(new byte[0], Codecs.forType(type).encode(type.cast(example(type))));
 		topic.publish(Codecs.forType(type).encode(type.cast(example(type))));
-		Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> messages.contains(example(type)));
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> messages.contains(example(type)));
 		assertThat(typed.get(new byte[0])).isEqualTo(example(type));
 	}
 

@@ -42,7 +42,7 @@ public final class Leftovers {
 	 */
 	static void assertNone(TestCluster cluster, String id) {
 		// What takes its time goes on after the end of a stop.
-		Awaitility.await().atMost(TestCluster.PATIENCE).untilAsserted(() -> {
+		Awaitility.await().atMost(TestCluster.TIMEOUT).untilAsserted(() -> {
 			assertThat(threads(id)).as(() -> "threads of " + id + ":\n" + stacks(id)).isEmpty();
 			assertThat(FreePorts.isFree(cluster.config(id).self().port())).as("port is free").isTrue();
 		});

@@ -49,7 +49,7 @@ class LoneMemberIntegrationTests {
 			try (RaftMember member = member(alone)) {
 				member.start();
 				Awaitility.await()
-					.atMost(TestCluster.PATIENCE)
+					.atMost(TestCluster.TIMEOUT)
 					.until(() -> Objects.toString(member.status().problem(), ""),
 							(problem) -> problem.contains("Nodes [n1] of cluster")
 									&& problem.contains("atomix.cluster.single=true"));
@@ -59,7 +59,7 @@ class LoneMemberIntegrationTests {
 			try (RaftMember member = member(TestConfig.from(alone).withSingle(true).build())) {
 				TestMembers.start(member);
 				Awaitility.await()
-					.atMost(TestCluster.PATIENCE)
+					.atMost(TestCluster.TIMEOUT)
 					.until(() -> member.status().state() == NodeState.RUNNING);
 			}
 		}
@@ -75,7 +75,7 @@ class LoneMemberIntegrationTests {
 			try (RaftMember member = member(alone(cluster, lost))) {
 				TestMembers.start(member);
 				Awaitility.await()
-					.atMost(TestCluster.PATIENCE)
+					.atMost(TestCluster.TIMEOUT)
 					.until(() -> member.status().problem(),
 							(problem) -> problem != null && problem.contains("this one is a cluster of its own")
 									&& problem.contains("stop it, delete its directory " + cluster.directory(lost)));
@@ -91,14 +91,14 @@ class LoneMemberIntegrationTests {
 			cluster.wipe(lost);
 			cluster.start(lost);
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> cluster.ids().stream().allMatch((id) -> cluster.status(id).problem() == null));
 		}
 	}
 
 	private static void awaitProblem(TestCluster cluster, String id, String text) {
 		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.until(() -> Objects.toString(cluster.status(id).problem(), ""), (problem) -> problem.startsWith(text));
 	}
 

@@ -52,7 +52,7 @@ class OldCopyIntegrationTests {
 			String peer = TestMembers.division(cluster.member("n1")).getId().toString();
 			Awaitility.await()
 				.alias("the others know how far it has come")
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> Stream.of("n2", "n3").anyMatch((id) -> known(cluster, id, peer) >= last));
 			cluster.stop("n1");
 			cluster.wipe("n1");
@@ -93,7 +93,7 @@ class OldCopyIntegrationTests {
 		ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(), text);
 		for (String id : cluster.ids()) {
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> TestMembers.engine(cluster.member(id)).texts().contains(text));
 		}
 	}

@@ -85,9 +85,7 @@ class PeerChangeIntegrationTests {
 			}
 			return false;
 		});
-		Awaitility.await()
-			.atMost(TestCluster.PATIENCE)
-			.until(() -> this.newcomer.status().state() == NodeState.JOINING);
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> this.newcomer.status().state() == NodeState.JOINING);
 	}
 
 	private static ServerConfig withShortStaging(ServerConfig config) {
@@ -120,7 +118,7 @@ class PeerChangeIntegrationTests {
 		writes.join();
 		String next = this.cluster.awaitLeader();
 		String other = this.cluster.ids().stream().filter((id) -> !id.equals(next)).findFirst().orElseThrow();
-		this.cluster.member(next).transferLeadership(other, TestCluster.PATIENCE).join();
+		this.cluster.member(next).transferLeadership(other, TestCluster.TIMEOUT).join();
 		assertThat(this.cluster.awaitLeader()).isEqualTo(other);
 	}
 

@@ -161,16 +161,16 @@ class ReplacementIntegrationTests {
 			cluster.awaitState("n1", NodeState.JOINING);
 			cluster.awaitState("n2", NodeState.JOINING);
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> cluster.status("n1").problem(), (problem) -> problem != null
 						&& problem.contains("a majority of the members with data must run"));
 			Awaitility.await()
 				.during(Duration.ofSeconds(3))
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> cluster.ids().stream().noneMatch((id) -> cluster.status(id).role() == Role.LEADER));
 			assertThat(TestMembers.engine(cluster.member("n3")).texts()).isSubsetOf("a");
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> cluster.status("n3").problem(),
 						(problem) -> problem != null && problem.contains("n1 (without data)"));
 		}
@@ -188,7 +188,7 @@ class ReplacementIntegrationTests {
 			try (RaftMember member = TestMembers.createCounting(config, cluster.firewall())) {
 				member.start();
 				Awaitility.await()
-					.atMost(TestCluster.PATIENCE)
+					.atMost(TestCluster.TIMEOUT)
 					.until(() -> member.status().problem(), (problem) -> problem != null
 							&& problem.contains("answers a member of cluster 'test'") && problem.contains("'other'"));
 				assertThat(member.status().state()).isEqualTo(NodeState.FORMING);
@@ -211,7 +211,7 @@ class ReplacementIntegrationTests {
 				.filter((id) -> !id.equals(leader))
 				.findFirst()
 				.orElseThrow();
-			ClusterReport report = cluster.member(follower).report(TestCluster.PATIENCE);
+			ClusterReport report = cluster.member(follower).report(TestCluster.TIMEOUT);
 			assertThat(report.members()).extracting(MemberReport::member).isEqualTo(cluster.members());
 			assertThat(report.members()).allSatisfy((member) -> {
 				assertThat(member.error()).isNull();
@@ -224,7 +224,7 @@ class ReplacementIntegrationTests {
 			cluster.isolate(leader);
 			long start = System.nanoTime();
 			ClusterReport partial = cluster.member(follower).report(Duration.ofSeconds(1));
-			assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(TestCluster.PATIENCE.dividedBy(2));
+			assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(TestCluster.TIMEOUT.dividedBy(2));
 			assertThat(partial.members()).filteredOn((member) -> member.status() == null)
 				.hasSize(2)
 				.allSatisfy((member) -> assertThat(member.error()).isNotBlank());
@@ -244,7 +244,7 @@ class ReplacementIntegrationTests {
 	 * may say so too late for one start.
 	 */
 	private static Throwable refusal(TestCluster cluster, String id) {
-		return Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> {
+		return Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> {
 			Throwable failure = catchThrowable(() -> cluster.start(id));
 			if (failure == null) {
 				cluster.stop(id);

@@ -66,7 +66,7 @@ class StallIntegrationTests {
 			load.start();
 			try {
 				Awaitility.await()
-					.atMost(TestCluster.PATIENCE)
+					.atMost(TestCluster.TIMEOUT)
 					.until(() -> others(cluster, slow).contains(cluster.awaitLeader()));
 				assertThat(cluster.status(slow).problem()).contains("is slow", cluster.directory(slow).toString());
 			}
@@ -114,7 +114,7 @@ class StallIntegrationTests {
 			}, "unanswered");
 			unanswered.start();
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> others(cluster, broken).contains(cluster.awaitLeader()));
 			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "c");
 			ClusterFormationIntegrationTests.awaitTexts(cluster, broken, List.of("a", "b", "c"));
@@ -187,7 +187,7 @@ class StallIntegrationTests {
 			}
 			cluster.kill(leader);
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(log::lines, (lines) -> lines.stream()
 					.anyMatch((line) -> line.contains("Its election has failed and none follows")));
 			for (Path obstacle : obstacles) {

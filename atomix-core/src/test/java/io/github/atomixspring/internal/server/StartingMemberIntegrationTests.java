@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class StartingMemberIntegrationTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final Duration SOON = Duration.ofMillis(1500);
 
@@ -56,11 +56,11 @@ class StartingMemberIntegrationTests {
 				leader.start();
 				await(leader, NodeState.RUNNING);
 				late.start();
-				assertThat(starts.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)).isTrue();
+				assertThat(starts.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
 				// A busy machine may take longer to find that out than it is asked to.
 				Awaitility.await()
-					.atMost(PATIENCE)
-					.untilAsserted(() -> assertThat(leader.addMember(second, SOON)).failsWithin(PATIENCE)
+					.atMost(TIMEOUT)
+					.untilAsserted(() -> assertThat(leader.addMember(second, SOON)).failsWithin(TIMEOUT)
 						.withThrowableThat()
 						.havingCause()
 						.isInstanceOf(UnavailableException.class)
@@ -69,7 +69,7 @@ class StartingMemberIntegrationTests {
 			finally {
 				mayStart.countDown();
 			}
-			assertThat(leader.addMember(second, PATIENCE)).succeedsWithin(PATIENCE);
+			assertThat(leader.addMember(second, TIMEOUT)).succeedsWithin(TIMEOUT);
 			await(late, NodeState.RUNNING);
 		}
 	}
@@ -83,14 +83,14 @@ class StartingMemberIntegrationTests {
 
 	private static void await(RaftMember member, NodeState state) {
 		Awaitility.await()
-			.atMost(PATIENCE)
+			.atMost(TIMEOUT)
 			.until(() -> member.status(), (status) -> status.state() == state && status.leader() != null);
 	}
 
 	private static ReplicaEngine slow(CountDownLatch starts, CountDownLatch mayStart) {
 		return TestEngines.withStart("late", "n2", () -> {
 			starts.countDown();
-			Awaitility.await().atMost(PATIENCE).until(() -> mayStart.getCount() == 0);
+			Awaitility.await().atMost(TIMEOUT).until(() -> mayStart.getCount() == 0);
 		});
 	}
 

@@ -97,7 +97,7 @@ class SupervisionIntegrationTests {
 			cluster.awaitState(victim, NodeState.RUNNING);
 			ClusterFormationIntegrationTests.submit(cluster, cluster.awaitLeader(), "end");
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> engine.texts().size() == 10 && engine.texts().contains("end"));
 		}
 	}
@@ -157,11 +157,11 @@ class SupervisionIntegrationTests {
 			engine.failOnLoad = "it is green";
 			TestMembers.division(cluster.member("n1")).close();
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> cluster.status("n1").problem(),
 						(problem) -> problem != null && problem.contains("it is green"));
 			assertThat(cluster.status("n1").state()).isEqualTo(NodeState.FAILED);
-			Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> engine.builds() >= 3);
+			Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> engine.builds() >= 3);
 			engine.failOnLoad = null;
 			cluster.awaitState("n1", NodeState.RUNNING);
 			cluster.awaitLeader();
@@ -200,7 +200,7 @@ class SupervisionIntegrationTests {
 			CountingEngine engine = TestMembers.engine(cluster.member(follower));
 			int builds = engine.builds();
 			engine.installations = 8;
-			Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> engine.builds() == builds + 1);
+			Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> engine.builds() == builds + 1);
 			cluster.awaitState(follower, NodeState.RUNNING);
 			ClusterFormationIntegrationTests.awaitTexts(cluster, follower, List.of("a"));
 		}
@@ -215,9 +215,9 @@ class SupervisionIntegrationTests {
 			// Not where Ratis calls the engine: it would make an exception of it.
 			engine.errorOnServe = new OutOfMemoryError("unable to create native thread");
 			TestMembers.division(cluster.member("n1")).close();
-			Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> engine.builds() >= 3);
+			Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> engine.builds() >= 3);
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.until(() -> cluster.status("n1").problem(), (problem) -> String.valueOf(problem)
 					.contains("java.lang.OutOfMemoryError: unable to create native thread"));
 			assertThat(cluster.status("n1").state()).isEqualTo(NodeState.FAILED);

@@ -121,7 +121,7 @@ public final class TestMembers {
 		Awaitility.await()
 			.alias(member.config().self().id() + " starts")
 			.pollDelay(Duration.ZERO)
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.ignoreException(StorageLockedException.class)
 			.until(() -> {
 				member.start();
@@ -136,7 +136,7 @@ public final class TestMembers {
 		Awaitility.await()
 			.alias("the latest feature level")
 			.pollDelay(Duration.ZERO)
-			.atMost(TestCluster.PATIENCE)
+			.atMost(TestCluster.TIMEOUT)
 			.ignoreExceptions()
 			.until(() -> {
 				cluster.member(cluster.awaitLeader())
@@ -157,7 +157,7 @@ public final class TestMembers {
 			Awaitility.await()
 				.alias("the latest feature level")
 				.pollDelay(Duration.ZERO)
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.ignoreExceptions()
 				.until(() -> {
 					member.levels().require(partition, FeatureLevel.LATEST).get(10, TimeUnit.SECONDS);

@@ -147,7 +147,7 @@ class TlsIntegrationTests {
 	}
 
 	private static ConditionFactory await() {
-		return Awaitility.await().atMost(TestCluster.PATIENCE).pollInterval(Duration.ofMillis(50));
+		return Awaitility.await().atMost(TestCluster.TIMEOUT).pollInterval(Duration.ofMillis(50));
 	}
 
 	private TestCluster cluster(Function<String, @Nullable TlsConfig> tls) {
@@ -295,12 +295,12 @@ class TlsIntegrationTests {
 		AtomixReplica replica = replica(first, List.of(first), directory);
 		AtomixReplica added = replica(second, List.of(first, second), directory);
 		await().until(() -> added.status().state(), (state) -> state == NodeState.JOINING);
-		replica.addMember(second, TestCluster.PATIENCE).join();
+		replica.addMember(second, TestCluster.TIMEOUT).join();
 		await().until(() -> added.status().state(), (state) -> state == NodeState.RUNNING);
 		assertThat(added.atomicLong("n").incrementAndGet()).isEqualTo(1);
 		// The other one has to let it in, now that it may lead.
 		await().ignoreExceptions()
-			.until(() -> replica.transferLeadership("n2", TestCluster.PATIENCE).isDone()
+			.until(() -> replica.transferLeadership("n2", TestCluster.TIMEOUT).isDone()
 					&& added.status().role() == Role.LEADER);
 		assertThat(replica.atomicLong("n").incrementAndGet()).isEqualTo(2);
 	}
@@ -310,7 +310,7 @@ class TlsIntegrationTests {
 			.nodeId(self.id())
 			.members(members)
 			.storageDirectory(directory.resolve(self.id()))
-			.operationTimeout(TestCluster.PATIENCE)
+			.operationTimeout(TestCluster.TIMEOUT)
 			.tls(TlsConfig.of(authority.issue(self.id(), self.host())))
 			.build();
 		this.opened.add(0, replica);

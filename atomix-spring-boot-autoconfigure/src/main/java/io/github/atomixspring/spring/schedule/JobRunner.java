@@ -168,7 +168,7 @@ final class JobRunner extends AbstractLoop {
 		// Set before the check: a stop either waits for this turn or prevents it.
 		this.turn = new CompletableFuture<>();
 		try (LockHandle lock = granted) {
-			Claim claim = (isStopped()) ? null : claim(lock);
+			ClaimedRun claim = (isStopped()) ? null : claim(lock);
 			if (claim != null) {
 				execute(claim, lock);
 			}
@@ -179,8 +179,8 @@ final class JobRunner extends AbstractLoop {
 		}
 	}
 
-	private @Nullable Claim claim(LockHandle lock) throws InterruptedException {
-		AtomicReference<@Nullable Claim> sent = new AtomicReference<>();
+	private @Nullable ClaimedRun claim(LockHandle lock) throws InterruptedException {
+		AtomicReference<@Nullable ClaimedRun> sent = new AtomicReference<>();
 		try {
 			update(lock, (state, step) -> sent.set(state.claim(this.job, lock.fencingToken(), step)));
 			if (lock.isHeld() && !isStopped()) {
@@ -191,14 +191,14 @@ final class JobRunner extends AbstractLoop {
 			failed(ex);
 		}
 		// Only this node knows that the method was not called, and may be elsewhere.
-		Claim unused = sent.get();
+		ClaimedRun unused = sent.get();
 		if (unused != null) {
 			report((state, step) -> state.withdraw(unused, step));
 		}
 		return null;
 	}
 
-	private void execute(Claim claim, LockHandle lock) throws InterruptedException {
+	private void execute(ClaimedRun claim, LockHandle lock) throws InterruptedException {
 		LocalRun started = new LocalRun(this.job, claim.execution(), lock);
 		this.run = started;
 		if (this.abandoned) {

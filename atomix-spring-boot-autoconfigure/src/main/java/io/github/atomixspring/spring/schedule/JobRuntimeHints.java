@@ -40,7 +40,8 @@ class JobRuntimeHints implements RuntimeHintsRegistrar {
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		// The state has no getters by which the types of its fields would be found.
 		new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), JobState.class,
-				JobState.Mode.class, JobState.OwedRun.class, Schedule.class, Claim.class, ClusterClock.Reading.class);
+				JobState.Mode.class, JobState.OwedRun.class, Schedule.class, ClaimedRun.class,
+				ClusterClock.Reading.class);
 		Stream
 			.of(ScheduledTaskRegistrar.class, ThreadPoolTaskScheduler.class, SimpleAsyncTaskScheduler.class,
 					SimpleAsyncTaskExecutor.class, ConcurrentTaskScheduler.class, ConcurrentTaskExecutor.class)

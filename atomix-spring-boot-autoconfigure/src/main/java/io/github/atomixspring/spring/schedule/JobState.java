@@ -60,7 +60,7 @@ final class JobState {
 
 	private long runs;
 
-	private @Nullable Claim running;
+	private @Nullable ClaimedRun running;
 
 	private @Nullable JobExecution last;
 
@@ -111,9 +111,9 @@ final class JobState {
 	 * @param step the circumstances
 	 * @return the claim, or null if nothing is to run
 	 */
-	@Nullable Claim claim(JobDefinition job, long token, Step step) {
+	@Nullable ClaimedRun claim(JobDefinition job, long token, Step step) {
 		correctNextTick(step);
-		Claim lost = this.running;
+		ClaimedRun lost = this.running;
 		if (lost != null) {
 			end(lost, lost.execution().end(step.now(), JobOutcome.ABANDONED, "Its node died or lost its claim"),
 					Overrun.WAIT, step);
@@ -124,7 +124,7 @@ final class JobState {
 		}
 		JobExecution execution = new JobExecution(run.number(), run.attempt(), run.manual(), (run.manual()) ? 0 : 1,
 				run.planned(), step.now(), null, step.node(), token, JobOutcome.RUNNING, null);
-		this.running = new Claim(this.nextEntry, execution, run.attempt() <= job.reruns());
+		this.running = new ClaimedRun(this.nextEntry, execution, run.attempt() <= job.reruns());
 		step.history().put(this.nextEntry++, execution);
 		return this.running;
 	}
@@ -189,7 +189,7 @@ final class JobState {
 	 * @param overrun what becomes of ticks that came meanwhile
 	 * @param step the circumstances
 	 */
-	void end(Claim claim, JobExecution result, Overrun overrun, Step step) {
+	void end(ClaimedRun claim, JobExecution result, Overrun overrun, Step step) {
 		boolean abandoned = result.outcome() == JobOutcome.ABANDONED;
 		boolean current = release(claim, step);
 		if (!current && (abandoned || !foundAbandoned(claim, step))) {
@@ -222,14 +222,14 @@ final class JobState {
 	 * reached the cluster. May be repeated.
 	 * @param step the circumstances
 	 */
-	void withdraw(Claim claim, Step step) {
+	void withdraw(ClaimedRun claim, Step step) {
 		if (release(claim, step) || (!claim.rerun() && foundAbandoned(claim, step))) {
 			step.history().remove(claim.entry());
 			owe(claim.execution(), claim.execution().attempt());
 		}
 	}
 
-	private boolean release(Claim claim, Step step) {
+	private boolean release(ClaimedRun claim, Step step) {
 		if (this.running == null || !claim.isOf(this.running.execution())) {
 			return false;
 		}
@@ -240,7 +240,7 @@ final class JobState {
 		return true;
 	}
 
-	private static boolean foundAbandoned(Claim claim, Step step) {
+	private static boolean foundAbandoned(ClaimedRun claim, Step step) {
 		JobExecution recorded = step.history().get(claim.entry());
 		return recorded != null && claim.isOf(recorded) && recorded.outcome() == JobOutcome.ABANDONED;
 	}
@@ -342,7 +342,7 @@ final class JobState {
 		return this.previous;
 	}
 
-	@Nullable Claim running() {
+	@Nullable ClaimedRun running() {
 		return this.running;
 	}
 

@@ -70,7 +70,7 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 class AtomixAutoConfigurationTests {
 
-	private static final Duration PATIENCE = Duration.ofMinutes(1);
+	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 	@TempDir
 	private Path directory;
@@ -184,13 +184,13 @@ class AtomixAutoConfigurationTests {
 				assertThat(context).hasNotFailed();
 				AtomixReplica replica = context.getBean(AtomixReplica.class);
 				String text = "Waits for members: reachable [n1], missing [n2]";
-				await().atMost(PATIENCE)
+				await().atMost(TIMEOUT)
 					.untilAsserted(() -> assertThat(replica.status().problem()).isNotNull().startsWith(text));
-				await().atMost(PATIENCE)
+				await().atMost(TIMEOUT)
 					.untilAsserted(() -> assertThat(output).contains("Node 'n1': " + text)
 						.contains("has 2 members and tolerates the failure of 0"));
 			});
-		await().atMost(PATIENCE).untilAsserted(() -> assertThat(NodeThreads.of("n1")).isEmpty());
+		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NodeThreads.of("n1")).isEmpty());
 	}
 
 	@Test
@@ -201,7 +201,7 @@ class AtomixAutoConfigurationTests {
 			.run((context) -> {
 				AtomixReplica replica = context.getBean(AtomixReplica.class);
 				assertThat(replica.isRunning()).isTrue();
-				await().atMost(PATIENCE).until(() -> replica.session().state() == SessionState.CONNECTED);
+				await().atMost(TIMEOUT).until(() -> replica.session().state() == SessionState.CONNECTED);
 			});
 	}
 

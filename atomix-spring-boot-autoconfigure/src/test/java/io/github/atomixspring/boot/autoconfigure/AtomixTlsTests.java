@@ -58,7 +58,7 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 class AtomixTlsTests {
 
-	private static final Duration PATIENCE = Duration.ofMinutes(1);
+	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 	/**
 	 * Has calls that must fail do so soon.
@@ -93,7 +93,7 @@ class AtomixTlsTests {
 	private ApplicationContextRunner runner() {
 		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))
 			.withBean(SslBundles.class, () -> this.bundles)
-			.withPropertyValues("atomix.session.operation-timeout=" + PATIENCE);
+			.withPropertyValues("atomix.session.operation-timeout=" + TIMEOUT);
 	}
 
 	private ApplicationContextRunner replica() {
@@ -181,7 +181,7 @@ class AtomixTlsTests {
 					.contains("the node keeps TlsCredentials of [CN=app]");
 				this.bundles.updateBundle("client", TestKeyStores.bundle(clientKey, trust));
 				// It connects when it tries again, which may take longer than a call.
-				await().atMost(PATIENCE)
+				await().atMost(TIMEOUT)
 					.ignoreExceptionsInstanceOf(AtomixException.class)
 					.untilAsserted(() -> counts().accept(other));
 				assertThat(output).contains("SSL bundle 'client' was replaced: new connections");
@@ -191,7 +191,7 @@ class AtomixTlsTests {
 	}
 
 	private static void assertUnavailable(ApplicationContext context, String problem) {
-		await().atMost(PATIENCE.multipliedBy(2))
+		await().atMost(TIMEOUT.multipliedBy(2))
 			.untilAsserted(() -> assertThatExceptionOfType(AtomixException.class)
 				.isThrownBy(() -> context.getBean(Atomix.class).atomicLong("n").get())
 				.withMessageContaining(problem));

@@ -103,7 +103,7 @@ class ContextRestartTests {
 				assertThat(elections.leadership("main").orElseThrow().term()).isGreaterThan(term);
 				changed.clear();
 				baskets.put("yours", List.of());
-				await().atMost(Everything.PATIENCE).until(() -> changed.contains("yours"));
+				await().atMost(Everything.TIMEOUT).until(() -> changed.contains("yours"));
 				held.lock();
 				held.unlock();
 			});

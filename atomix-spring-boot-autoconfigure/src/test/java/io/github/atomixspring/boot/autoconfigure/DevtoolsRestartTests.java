@@ -82,7 +82,7 @@ class DevtoolsRestartTests {
 	}
 
 	private static void assertNoThreads(ClassLoader classLoader) {
-		await().atMost(Everything.PATIENCE).untilAsserted(() -> {
+		await().atMost(Everything.TIMEOUT).untilAsserted(() -> {
 			Set<Thread> alive = Thread.getAllStackTraces().keySet();
 			assertThat(alive).filteredOn((thread) -> thread.getContextClassLoader() == classLoader)
 				.extracting(Thread::getName)

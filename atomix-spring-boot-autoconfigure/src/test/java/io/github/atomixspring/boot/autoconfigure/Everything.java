@@ -90,7 +90,7 @@ import static org.awaitility.Awaitility.await;
 		Everything.Listeners.class })
 class Everything {
 
-	static final Duration PATIENCE = Duration.ofMinutes(1);
+	static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 	static final String[] PROPERTIES = { "atomix.cache.enabled=true", "management.endpoints.web.exposure.include=*",
 			"management.endpoints.jmx.exposure.include=*", "management.info.atomix.enabled=true",
@@ -116,11 +116,11 @@ class Everything {
 			.filter((type) -> !type.getSimpleName().contains("CachesEndpoint"))
 			.forEach((type) -> assertThat(context.getBeanNamesForType(type)).as(type.getName()).hasSize(1));
 		LeaderElections elections = context.getBean(LeaderElections.class);
-		await().atMost(PATIENCE).until(() -> elections.isLeader("main"));
+		await().atMost(TIMEOUT).until(() -> elections.isLeader("main"));
 		long term = elections.leadership("main").orElseThrow().term();
 		Jobs jobs = context.getBean(Jobs.class);
 		assertThat(jobs.lead()).isEqualTo("led");
-		await().atMost(PATIENCE).until(() -> jobs.terms().contains(term));
+		await().atMost(TIMEOUT).until(() -> jobs.terms().contains(term));
 
 		Shop shop = context.getBean(Shop.class);
 		long sales = shop.sales();
@@ -135,7 +135,7 @@ class Everything {
 		assertThat(baskets.get("mine")).isEqualTo(List.of(new Price(3)));
 		assertThat(context.getBean("namesOfPrimitives")).isEqualTo("jobs counter");
 
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.until(() -> context.getBean(MessageListeners.class)
 				.containers()
 				.stream()
@@ -145,9 +145,9 @@ class Everything {
 		Atomix atomix = context.getBean(Atomix.class);
 		atomix.topic("news", Price.class).publish(new Price(1));
 		atomix.taskQueue("work", Price.class).submit(new Price(2));
-		await().atMost(PATIENCE).until(() -> listeners.prices.containsAll(List.of(new Price(1), new Price(2))));
+		await().atMost(TIMEOUT).until(() -> listeners.prices.containsAll(List.of(new Price(1), new Price(2))));
 		ClusterJobs scheduled = context.getBean(ClusterJobs.class);
-		await().atMost(PATIENCE).until(() -> scheduled.jobs().stream().anyMatch((job) -> job.lastSuccess() != null));
+		await().atMost(TIMEOUT).until(() -> scheduled.jobs().stream().anyMatch((job) -> job.lastSuccess() != null));
 		context.publishEvent(new Restocked("tea"));
 
 		var lock = context.getBean(AtomixLockRegistry.class).obtain("integration");
@@ -155,7 +155,7 @@ class Everything {
 		lock.unlock();
 		assertThat(context.getBean(CompositeHealthContributor.class).getContributor("cluster")).isNotNull();
 		// It leaves out what is not answered in time.
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(context.getBean(AtomixEndpoint.class).cluster().members()).hasSize(1));
 		assertThat(context.getBean(MeterRegistry.class).find("atomix.session.connected").meters()).isNotEmpty();
 	}

@@ -95,7 +95,7 @@ class NodeInCallbacksTests {
 	void leadershipHasEndedWhenBeansAreDestroyed() {
 		this.contextRunner.withPropertyValues("atomix.leader.elections=main").withBean(SeesEnd.class).run((context) -> {
 			LeaderElections elections = context.getBean(LeaderElections.class);
-			await().atMost(Everything.PATIENCE).until(() -> elections.isLeader("main"));
+			await().atMost(Everything.TIMEOUT).until(() -> elections.isLeader("main"));
 		});
 		assertThat(this.calls).containsExactly("node runs: true, leads: false");
 	}
@@ -167,7 +167,7 @@ class NodeInCallbacksTests {
 	}
 
 	private static void assertNodeHasEnded() {
-		await().atMost(Everything.PATIENCE).untilAsserted(() -> assertThat(NodeThreads.of("n1")).isEmpty());
+		await().atMost(Everything.TIMEOUT).untilAsserted(() -> assertThat(NodeThreads.of("n1")).isEmpty());
 	}
 
 	static class Counts implements InitializingBean, SmartInitializingSingleton, DisposableBean {

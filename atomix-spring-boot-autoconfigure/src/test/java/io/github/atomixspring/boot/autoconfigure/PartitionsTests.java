@@ -79,7 +79,7 @@ class PartitionsTests {
 				}
 				assertThat(meters.get("atomix.gateway.serving").gauge().value()).isEqualTo(4);
 				AtomixEndpoint endpoint = context.getBean(AtomixEndpoint.class);
-				await().atMost(Everything.PATIENCE).untilAsserted(() -> {
+				await().atMost(Everything.TIMEOUT).untilAsserted(() -> {
 					assertThat(endpoint.cluster().members()).singleElement().satisfies((member) -> {
 						MemberStatus status = member.status();
 						assertThat(status).isNotNull();
@@ -90,7 +90,7 @@ class PartitionsTests {
 				AtomixClusterHealthIndicator indicator = (AtomixClusterHealthIndicator) context
 					.getBean(CompositeHealthContributor.class)
 					.getContributor("cluster");
-				await().atMost(Everything.PATIENCE).until(() -> indicator.health(true).getStatus() == Status.UP);
+				await().atMost(Everything.TIMEOUT).until(() -> indicator.health(true).getStatus() == Status.UP);
 				Health health = indicator.health(true);
 				assertThat(health.getDetails()).containsEntry("partitionLeaders",
 						Map.of(0, "n1", 1, "n1", 2, "n1", 3, "n1"));

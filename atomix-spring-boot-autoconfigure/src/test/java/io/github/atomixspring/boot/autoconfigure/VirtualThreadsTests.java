@@ -62,10 +62,10 @@ class VirtualThreadsTests {
 			DistributedMap<String, String> map = context.getBean(Atomix.class).map("seen", String.class, String.class);
 			map.addListener((event) -> listeners.add(Thread.currentThread()));
 			map.put("a", "b");
-			await().atMost(Everything.PATIENCE).until(() -> !listeners.isEmpty());
+			await().atMost(Everything.TIMEOUT).until(() -> !listeners.isEmpty());
 			assertVirtual(listeners);
 			Set<Thread> recorders = context.getBean(EventRecorder.class).threads;
-			await().atMost(Everything.PATIENCE).until(() -> !recorders.isEmpty());
+			await().atMost(Everything.TIMEOUT).until(() -> !recorders.isEmpty());
 			assertVirtual(recorders);
 			assertVirtual(context.getBean(Everything.Jobs.class).threads());
 			assertVirtual(context.getBean(Everything.Listeners.class).threads());
@@ -111,9 +111,9 @@ class VirtualThreadsTests {
 					}
 				}, threads))
 				.toList();
-			await().atMost(Everything.PATIENCE).until(() -> lock.queueLength() == waiting);
+			await().atMost(Everything.TIMEOUT).until(() -> lock.queueLength() == waiting);
 			release.countDown();
-			assertThat(holder).succeedsWithin(Everything.PATIENCE);
+			assertThat(holder).succeedsWithin(Everything.TIMEOUT);
 			assertThat(CompletableFuture.allOf(waits.toArray(CompletableFuture[]::new)))
 				.succeedsWithin(Duration.ofMinutes(1));
 			assertThat(order).hasSize(waiting).doesNotHaveDuplicates();
@@ -138,10 +138,10 @@ class VirtualThreadsTests {
 					thrown.complete(ex);
 				}
 			});
-			await().atMost(Everything.PATIENCE).until(() -> lock.queueLength() == 1);
+			await().atMost(Everything.TIMEOUT).until(() -> lock.queueLength() == 1);
 			started.join().interrupt();
-			assertThat(thrown).succeedsWithin(Everything.PATIENCE);
-			await().atMost(Everything.PATIENCE).until(() -> lock.queueLength() == 0);
+			assertThat(thrown).succeedsWithin(Everything.TIMEOUT);
+			await().atMost(Everything.TIMEOUT).until(() -> lock.queueLength() == 0);
 			lock.unlock();
 		});
 	}

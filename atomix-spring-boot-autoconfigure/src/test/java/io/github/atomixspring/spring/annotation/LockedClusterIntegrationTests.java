@@ -63,7 +63,7 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class LockedClusterIntegrationTests {
 
-	private static final Duration PATIENCE = Duration.ofMinutes(2);
+	private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
 	private static final String CLIENT = "client";
 
@@ -86,7 +86,7 @@ class LockedClusterIntegrationTests {
 					"atomix.storage.directory=" + directory.resolve(id)));
 		}
 		this.contexts.put(CLIENT, run("atomix.mode=client", "atomix.cluster.members=" + members));
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.until(() -> this.contexts.values()
 				.stream()
 				.allMatch((context) -> atomix(context).session().state() == SessionState.CONNECTED));
@@ -137,7 +137,7 @@ class LockedClusterIntegrationTests {
 	@Test
 	void lockOfAMemberThatVanishesIsLostForItAndMovesOn() throws Exception {
 		AtomixReplica replica = this.contexts.get("n1").getBean(AtomixReplica.class);
-		String leader = await().atMost(PATIENCE).until(() -> replica.status().leader(), (id) -> id != null);
+		String leader = await().atMost(TIMEOUT).until(() -> replica.status().leader(), (id) -> id != null);
 		ConfigurableApplicationContext vanishing = this.contexts.get(leader);
 		CountDownLatch end = new CountDownLatch(1);
 		CompletableFuture<HeldLock> first = new CompletableFuture<>();
@@ -151,7 +151,7 @@ class LockedClusterIntegrationTests {
 			this.contexts.get(CLIENT).getBean(Work.class).run((other) -> token.complete(other.fencingToken()));
 			return token.get();
 		});
-		await().atMost(PATIENCE).until(() -> atomix(this.contexts.get(CLIENT)).lock("work").queueLength() == 1);
+		await().atMost(TIMEOUT).until(() -> atomix(this.contexts.get(CLIENT)).lock("work").queueLength() == 1);
 		vanishing.getBean(AtomixReplica.class).terminate();
 		assertThat(held.isHeld()).isFalse();
 		assertThat(next.get()).isGreaterThan(held.fencingToken());

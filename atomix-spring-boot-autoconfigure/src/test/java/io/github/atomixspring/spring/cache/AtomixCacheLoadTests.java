@@ -51,7 +51,7 @@ import static org.awaitility.Awaitility.await;
  */
 class AtomixCacheLoadTests {
 
-	private static final Duration PATIENCE = Duration.ofMinutes(2);
+	private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
 	private static OneMember cluster;
 
@@ -84,7 +84,7 @@ class AtomixCacheLoadTests {
 	}
 
 	private List<AtomixCache> caches() {
-		return nodes.stream().map((node) -> cache(node, PATIENCE)).toList();
+		return nodes.stream().map((node) -> cache(node, TIMEOUT)).toList();
 	}
 
 	@Test
@@ -133,7 +133,7 @@ class AtomixCacheLoadTests {
 		waiting.start();
 		Future<Object> otherNode = threads.submit(() -> caches.get(1).get("tea", () -> "green"));
 		awaitMiss(caches.get(0), 2);
-		await().atMost(PATIENCE).until(() -> waiting.getState() == Thread.State.WAITING);
+		await().atMost(TIMEOUT).until(() -> waiting.getState() == Thread.State.WAITING);
 		awaitMiss(caches.get(1), 1);
 		assertThat(otherNode.isDone()).isFalse();
 		fail.countDown();
@@ -181,7 +181,7 @@ class AtomixCacheLoadTests {
 		Thread waiting = new Thread(after);
 		waiting.start();
 		awaitMiss(cache, 3);
-		await().atMost(PATIENCE).until(() -> waiting.getState() == Thread.State.WAITING);
+		await().atMost(TIMEOUT).until(() -> waiting.getState() == Thread.State.WAITING);
 		end.countDown();
 		assertThat(before.get()).isEqualTo("old");
 		assertThat(after.get()).isEqualTo("new");
@@ -250,8 +250,8 @@ class AtomixCacheLoadTests {
 	void nextOneLoadsWhenTheLoaderIsCutOff() throws Exception {
 		try (Cable cable = new Cable(cluster.port())) {
 			Atomix lost = cluster.client("lost", cable.port(), Duration.ofSeconds(6), Duration.ofSeconds(10));
-			AtomixCache loader = cache(lost, PATIENCE);
-			AtomixCache next = cache(nodes.get(1), PATIENCE);
+			AtomixCache loader = cache(lost, TIMEOUT);
+			AtomixCache next = cache(nodes.get(1), TIMEOUT);
 			CountDownLatch loading = new CountDownLatch(1);
 			CountDownLatch end = new CountDownLatch(1);
 			Future<Object> late = threads.submit(() -> loader.get("tea", () -> {
@@ -270,13 +270,13 @@ class AtomixCacheLoadTests {
 			assertThat(late.get()).isEqualTo("late");
 			assertValue(next, "tea", "next");
 			cable.mend();
-			await().atMost(PATIENCE).until(() -> lost.session().state() == SessionState.CONNECTED);
+			await().atMost(TIMEOUT).until(() -> lost.session().state() == SessionState.CONNECTED);
 			assertValue(loader, "tea", "next");
 		}
 	}
 
 	private static void awaitMiss(AtomixCache cache, int misses) {
-		await().atMost(PATIENCE).until(() -> cache.counters().misses() >= misses);
+		await().atMost(TIMEOUT).until(() -> cache.counters().misses() >= misses);
 	}
 
 	private static void assertValue(AtomixCache cache, String key, Object value) {

@@ -52,7 +52,7 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class CacheClusterIntegrationTests {
 
-	private static final Duration PATIENCE = Duration.ofMinutes(2);
+	private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
 	private final List<AtomixReplica> replicas = new ArrayList<>();
 
@@ -70,7 +70,7 @@ class CacheClusterIntegrationTests {
 			.storageDirectory(directory.resolve(member.id()))
 			.build()));
 		this.replicas.forEach(AtomixReplica::start);
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.until(() -> this.replicas.stream()
 				.allMatch((replica) -> replica.session().state() == SessionState.CONNECTED));
 	}
@@ -84,8 +84,7 @@ class CacheClusterIntegrationTests {
 
 	@Test
 	void loadsAndLocksOutliveTheLeader() throws Exception {
-		String leader = await().atMost(PATIENCE)
-			.until(() -> this.replicas.get(0).status().leader(), (id) -> id != null);
+		String leader = await().atMost(TIMEOUT).until(() -> this.replicas.get(0).status().leader(), (id) -> id != null);
 		List<AtomixReplica> others = this.replicas.stream()
 			.filter((replica) -> !replica.status().node().equals(leader))
 			.toList();

@@ -52,7 +52,7 @@ import static org.awaitility.Awaitility.await;
  */
 class ServiceDiscoveryTests {
 
-	private static final Duration PATIENCE = Duration.ofMinutes(1);
+	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 	private static final Duration SESSION = Duration.ofSeconds(6);
 
@@ -163,10 +163,10 @@ class ServiceDiscoveryTests {
 
 		this.other.registry.setStatus(registration, "UP");
 		this.member.awaitInstances("orders", "orders:localhost:1");
-		await().atMost(PATIENCE).until(() -> client.group(this.group).members().size() == 1);
+		await().atMost(TIMEOUT).until(() -> client.group(this.group).members().size() == 1);
 
 		this.other.registry.deregister(registration);
-		await().atMost(PATIENCE).until(() -> "UNKNOWN".equals(this.member.registry.<String>getStatus(registration)));
+		await().atMost(TIMEOUT).until(() -> "UNKNOWN".equals(this.member.registry.<String>getStatus(registration)));
 		assertThatIllegalStateException().isThrownBy(() -> this.other.registry.setStatus(registration, "UP"))
 			.withMessageContaining("is not registered by this application");
 	}
@@ -194,11 +194,11 @@ class ServiceDiscoveryTests {
 				.metadata(Map.of("version", "v" + i))
 				.build());
 		}
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(this.other.client.getInstances("orders")).singleElement()
 				.satisfies((instance) -> assertThat(instance.getMetadata()).containsEntry("version", "v4")));
-		await().atMost(PATIENCE).until(() -> client.group(this.group).members().size() == 1);
-		await().atMost(PATIENCE).until(() -> this.other.sizes.size() > before);
+		await().atMost(TIMEOUT).until(() -> client.group(this.group).members().size() == 1);
+		await().atMost(TIMEOUT).until(() -> this.other.sizes.size() > before);
 		assertThat(this.other.sizes.subList(before, this.other.sizes.size())).isNotEmpty().containsOnly(1);
 	}
 
@@ -209,7 +209,7 @@ class ServiceDiscoveryTests {
 		this.member.registry.register(old);
 		this.other.awaitInstances("orders", "o1");
 		this.other.registry.register(restarted);
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.untilAsserted(
 					() -> assertThat(this.member.client.getInstances("orders")).extracting(ServiceInstance::getHost)
 						.containsExactly("new"));
@@ -234,7 +234,7 @@ class ServiceDiscoveryTests {
 		foreign.leave();
 		this.member.registry.deregister(registration);
 		this.other.awaitInstances("orders");
-		await().atMost(PATIENCE).until(() -> this.other.heartbeats.size() == 2);
+		await().atMost(TIMEOUT).until(() -> this.other.heartbeats.size() == 2);
 		assertThat(this.other.heartbeats).doesNotHaveDuplicates();
 	}
 
@@ -252,7 +252,7 @@ class ServiceDiscoveryTests {
 			cable.cut();
 			this.member.awaitInstances("orders", "orders:localhost:2");
 			// Who is cut off goes on with what it knows, and says so.
-			await().atMost(PATIENCE).until(() -> cut.session().state() != SessionState.CONNECTED);
+			await().atMost(TIMEOUT).until(() -> cut.session().state() != SessionState.CONNECTED);
 			assertThat(node.client.getInstances("orders")).hasSize(2);
 			assertThatIllegalStateException().isThrownBy(node.client::probe).withMessageContaining("out of date");
 
@@ -334,7 +334,7 @@ class ServiceDiscoveryTests {
 		}
 
 		void awaitInstances(String service, String... ids) {
-			await().atMost(PATIENCE)
+			await().atMost(TIMEOUT)
 				.untilAsserted(
 						() -> assertThat(this.client.getInstances(service)).extracting(ServiceInstance::getInstanceId)
 							.containsExactlyInAnyOrder(ids));
@@ -344,7 +344,7 @@ class ServiceDiscoveryTests {
 		 * Waits until what this node knows is not out of date.
 		 */
 		void awaitProbe() {
-			await().atMost(PATIENCE)
+			await().atMost(TIMEOUT)
 				.ignoreExceptionsInstanceOf(IllegalStateException.class)
 				.untilAsserted(this.client::probe);
 		}

@@ -118,7 +118,7 @@ class AtomixLeaderInitiatorTests {
 		this.initiator.start();
 		this.events.awaitLast("granted " + this.role);
 		this.other.start();
-		await().atMost(LocalCluster.PATIENCE)
+		await().atMost(LocalCluster.TIMEOUT)
 			.until(() -> node.election("integration:" + this.role).leadership().candidates().size() == 2);
 		assertThat(this.other.getContext().isLeader()).isFalse();
 		this.initiator.stop();
@@ -132,19 +132,19 @@ class AtomixLeaderInitiatorTests {
 		this.initiator.start();
 		this.events.awaitLast("granted " + this.role);
 		this.other.start();
-		await().atMost(LocalCluster.PATIENCE)
+		await().atMost(LocalCluster.TIMEOUT)
 			.until(() -> node.election("integration:" + this.role).leadership().candidates().size() == 2);
 		this.events.context().yield();
 		assertThat(this.initiator.getContext().isLeader()).isFalse();
 		this.otherEvents.awaitLast("granted " + this.role);
 		assertThat(this.events.events()).containsExactly("granted " + this.role, "revoked " + this.role);
-		await().atMost(LocalCluster.PATIENCE)
+		await().atMost(LocalCluster.TIMEOUT)
 			.until(() -> node.election("integration:" + this.role).leadership().candidates().size() == 2);
 		this.other.getContext().yield();
 		this.events.awaitLast("granted " + this.role);
 		this.initiator.getContext().yield();
 		this.otherEvents.awaitLast("granted " + this.role);
-		await().atMost(LocalCluster.PATIENCE)
+		await().atMost(LocalCluster.TIMEOUT)
 			.until(() -> node.election("integration:" + this.role).leadership().candidates().size() == 2);
 	}
 
@@ -153,7 +153,7 @@ class AtomixLeaderInitiatorTests {
 		this.initiator.start();
 		this.events.awaitLast("granted " + this.role);
 		this.initiator.getContext().yield();
-		await().atMost(LocalCluster.PATIENCE).until(() -> this.events.events().size() == 3);
+		await().atMost(LocalCluster.TIMEOUT).until(() -> this.events.events().size() == 3);
 		assertThat(this.events.events()).containsExactly("granted " + this.role, "revoked " + this.role,
 				"granted " + this.role);
 		assertThat(this.initiator.getContext().isLeader()).isTrue();
@@ -171,7 +171,7 @@ class AtomixLeaderInitiatorTests {
 			published.add((AbstractLeaderEvent) event);
 		}));
 		created.start();
-		await().atMost(LocalCluster.PATIENCE).until(() -> published.size() == 1);
+		await().atMost(LocalCluster.TIMEOUT).until(() -> published.size() == 1);
 		assertThat(published.get(0)).isInstanceOf(OnGrantedEvent.class);
 		assertThat(published.get(0).getRole()).isEqualTo(this.role);
 		assertThat(endpoint.isRunning()).isTrue();
@@ -206,7 +206,7 @@ class AtomixLeaderInitiatorTests {
 		});
 		worker.setLeaderEventPublisher(this.events);
 		worker.start();
-		await().atMost(LocalCluster.PATIENCE).until(() -> calls.contains("granted"));
+		await().atMost(LocalCluster.TIMEOUT).until(() -> calls.contains("granted"));
 		this.other.start();
 		assertThat(worker.getContext().isLeader()).isTrue();
 		worker.stop();
@@ -232,10 +232,10 @@ class AtomixLeaderInitiatorTests {
 		this.other.start();
 		this.otherEvents.awaitLast("granted " + this.role);
 		failing.start();
-		await().atMost(LocalCluster.PATIENCE)
+		await().atMost(LocalCluster.TIMEOUT)
 			.until(() -> node.election("integration:" + this.role).leadership().candidates().size() == 2);
 		this.other.getContext().yield();
-		await().atMost(LocalCluster.PATIENCE).until(() -> this.otherEvents.events().size() == 3);
+		await().atMost(LocalCluster.TIMEOUT).until(() -> this.otherEvents.events().size() == 3);
 		this.otherEvents.awaitLast("granted " + this.role);
 		assertThat(calls).startsWith("granted", "revoked");
 		assertThat(this.events.events()).isEmpty();

@@ -210,7 +210,7 @@ class AtomixLockRegistryTests {
 					waiting.unlock();
 				}
 			});
-			await().atMost(LocalCluster.PATIENCE)
+			await().atMost(LocalCluster.TIMEOUT)
 				.until(() -> otherNode.lock("integration:" + this.key).queueLength() == 1);
 			assertThat(waiter).isNotDone();
 		}
@@ -302,11 +302,11 @@ class AtomixLockRegistryTests {
 			interrupted.countDown();
 		}));
 		waiters.forEach(Thread::start);
-		await().atMost(LocalCluster.PATIENCE).until(() -> otherNode.lock("integration:" + this.key).queueLength() == 2);
+		await().atMost(LocalCluster.TIMEOUT).until(() -> otherNode.lock("integration:" + this.key).queueLength() == 2);
 		waiters.forEach(Thread::interrupt);
 		assertThat(interrupted.await(1, TimeUnit.MINUTES)).isTrue();
 		this.otherLock.unlock();
-		await().atMost(LocalCluster.PATIENCE).until(() -> !otherNode.lock("integration:" + this.key).isLocked());
+		await().atMost(LocalCluster.TIMEOUT).until(() -> !otherNode.lock("integration:" + this.key).isLocked());
 		assertThat(this.registry.holds()).isEmpty();
 	}
 
@@ -484,7 +484,7 @@ class AtomixLockRegistryTests {
 		this.lock.lock();
 		this.lock.lock();
 		otherNode.lock("integration:" + this.key).destroy();
-		await().atMost(LocalCluster.PATIENCE).until(() -> !this.lock.isHeldByCurrentThread());
+		await().atMost(LocalCluster.TIMEOUT).until(() -> !this.lock.isHeldByCurrentThread());
 		assertThat(this.otherLock.tryLock()).isTrue();
 		assertThatLost(this.lock::lock);
 		assertThatLost(this.lock::unlock);
@@ -520,9 +520,9 @@ class AtomixLockRegistryTests {
 		AtomixLock waiting = new AtomixLockRegistry(stopped).obtain(this.key);
 		this.lock.lock();
 		Future<?> waiter = this.executor.submit(() -> waiting.lock());
-		await().atMost(LocalCluster.PATIENCE).until(() -> node.lock("integration:" + this.key).queueLength() == 1);
+		await().atMost(LocalCluster.TIMEOUT).until(() -> node.lock("integration:" + this.key).queueLength() == 1);
 		stopped.stop();
-		assertThat(waiter).failsWithin(LocalCluster.PATIENCE)
+		assertThat(waiter).failsWithin(LocalCluster.TIMEOUT)
 			.withThrowableThat()
 			.withCauseInstanceOf(PrimitiveClosedException.class);
 		this.lock.unlock();

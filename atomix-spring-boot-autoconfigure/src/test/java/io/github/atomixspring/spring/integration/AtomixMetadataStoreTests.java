@@ -186,7 +186,7 @@ class AtomixMetadataStoreTests {
 		writer.remove("key");
 		writer.remove("key");
 		writer.putIfAbsent("last", "one");
-		await().atMost(LocalCluster.PATIENCE).until(() -> recorder.changes.contains("add last=one"));
+		await().atMost(LocalCluster.TIMEOUT).until(() -> recorder.changes.contains("add last=one"));
 		assertThat(recorder.changes).containsExactly("add key=one", "update key=two", "update key=three",
 				"remove key=three", "add last=one");
 		this.store.removeListener(recorder);
@@ -201,11 +201,11 @@ class AtomixMetadataStoreTests {
 		this.store.removeListener(removed);
 		this.store.removeListener(removed);
 		this.store.put("key", "one");
-		await().atMost(LocalCluster.PATIENCE).until(() -> present.changes.contains("add key=one"));
+		await().atMost(LocalCluster.TIMEOUT).until(() -> present.changes.contains("add key=one"));
 		assertThat(removed.changes).isEmpty();
 		this.store.addListener(removed);
 		this.store.put("key", "two");
-		await().atMost(LocalCluster.PATIENCE).until(() -> removed.changes.contains("update key=two"));
+		await().atMost(LocalCluster.TIMEOUT).until(() -> removed.changes.contains("update key=two"));
 	}
 
 	@Test
@@ -218,7 +218,7 @@ class AtomixMetadataStoreTests {
 		lateStore.addListener(removed);
 		lateStore.removeListener(removed);
 		late.start();
-		await().atMost(LocalCluster.PATIENCE).until(() -> {
+		await().atMost(LocalCluster.TIMEOUT).until(() -> {
 			this.store.put("key", UUID.randomUUID().toString());
 			return !recorder.changes.isEmpty();
 		});
@@ -233,7 +233,7 @@ class AtomixMetadataStoreTests {
 		Recorder recorder = new Recorder();
 		mortalStore.addListener(recorder);
 		assertThat(mortalStore.putIfAbsent("key", "one")).isNull();
-		await().atMost(LocalCluster.PATIENCE).until(() -> recorder.changes.contains("remove key=one"));
+		await().atMost(LocalCluster.TIMEOUT).until(() -> recorder.changes.contains("remove key=one"));
 		assertThat(mortalStore.putIfAbsent("key", "two")).isNull();
 		AtomixMetadataStore immortal = new AtomixMetadataStore(otherNode, mortal, null);
 		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(() -> immortal.get("key"));

@@ -132,7 +132,7 @@ class FilePollingIntegrationTests {
 	 */
 	private List<String> awaitIdle() throws IOException {
 		await().during(Duration.ofSeconds(1))
-			.atMost(LocalCluster.PATIENCE)
+			.atMost(LocalCluster.TIMEOUT)
 			.until(() -> this.work.processed.size() + list().size() == this.files
 					&& list().size() <= this.work.unknownOutcomes.get());
 		return list();
@@ -168,7 +168,7 @@ class FilePollingIntegrationTests {
 	}
 
 	private String leader() {
-		return await().atMost(LocalCluster.PATIENCE)
+		return await().atMost(LocalCluster.TIMEOUT)
 			.until(() -> this.contexts.keySet()
 				.stream()
 				.filter((id) -> replica(id).status().role() == Role.LEADER)
@@ -181,7 +181,7 @@ class FilePollingIntegrationTests {
 	}
 
 	private void awaitHealth() {
-		await().atMost(LocalCluster.PATIENCE)
+		await().atMost(LocalCluster.TIMEOUT)
 			.until(() -> this.contexts.keySet()
 				.stream()
 				.allMatch((id) -> replica(id).session().state() == SessionState.CONNECTED));

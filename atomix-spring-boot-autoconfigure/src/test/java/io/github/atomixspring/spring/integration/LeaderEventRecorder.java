@@ -46,11 +46,11 @@ class LeaderEventRecorder implements LeaderEventPublisher {
 	}
 
 	void awaitLast(String event) {
-		await().atMost(LocalCluster.PATIENCE).untilAsserted(() -> assertThat(this.events).last().isEqualTo(event));
+		await().atMost(LocalCluster.TIMEOUT).untilAsserted(() -> assertThat(this.events).last().isEqualTo(event));
 	}
 
 	void awaitContains(String event) {
-		await().atMost(LocalCluster.PATIENCE).untilAsserted(() -> assertThat(this.events).contains(event));
+		await().atMost(LocalCluster.TIMEOUT).untilAsserted(() -> assertThat(this.events).contains(event));
 	}
 
 	@Override

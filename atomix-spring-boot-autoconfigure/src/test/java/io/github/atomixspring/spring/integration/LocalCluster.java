@@ -41,7 +41,7 @@ import static org.awaitility.Awaitility.await;
  */
 final class LocalCluster implements AutoCloseable {
 
-	static final Duration PATIENCE = Duration.ofSeconds(60);
+	static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
 
@@ -102,7 +102,7 @@ final class LocalCluster implements AutoCloseable {
 	}
 
 	static void awaitConnected(Atomix node) {
-		await().atMost(PATIENCE).until(() -> node.session().state() == SessionState.CONNECTED);
+		await().atMost(TIMEOUT).until(() -> node.session().state() == SessionState.CONNECTED);
 	}
 
 	static int freePort() {

@@ -86,7 +86,7 @@ class LockRegistryLeaderInitiatorTests {
 		long token = node.lock("integration:" + this.role).holder().orElseThrow().fencingToken();
 		this.other.start();
 		await().during(Duration.ofMillis(500))
-			.atMost(LocalCluster.PATIENCE)
+			.atMost(LocalCluster.TIMEOUT)
 			.until(() -> this.initiator.getContext().isLeader() && !this.other.getContext().isLeader());
 		assertThat(node.lock("integration:" + this.role).holder().orElseThrow().fencingToken()).isEqualTo(token);
 		this.initiator.stop();
@@ -110,7 +110,7 @@ class LockRegistryLeaderInitiatorTests {
 		this.other.start();
 		otherNode.lock("integration:" + this.role).destroy();
 		this.events.awaitContains("revoked " + this.role);
-		await().atMost(LocalCluster.PATIENCE)
+		await().atMost(LocalCluster.TIMEOUT)
 			.until(() -> this.initiator.getContext().isLeader() != this.other.getContext().isLeader());
 	}
 

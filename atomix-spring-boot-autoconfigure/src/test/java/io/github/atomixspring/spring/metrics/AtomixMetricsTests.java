@@ -50,7 +50,7 @@ import static org.awaitility.Awaitility.await;
  */
 class AtomixMetricsTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final TestMember member = TestMember.create();
 
@@ -72,7 +72,7 @@ class AtomixMetricsTests {
 
 	@BeforeEach
 	void bind() {
-		await().atMost(PATIENCE).until(() -> this.replica.session().state() == SessionState.CONNECTED);
+		await().atMost(TIMEOUT).until(() -> this.replica.session().state() == SessionState.CONNECTED);
 		this.metrics.bindTo(this.registry);
 	}
 
@@ -161,7 +161,7 @@ class AtomixMetricsTests {
 		assertThat(value("atomix.session.connected")).isEqualTo(1);
 		// Another test has stopped the member: if it could not say so its session ends
 		// later.
-		await().atMost(PATIENCE).until(() -> value("atomix.sessions.open") == 1);
+		await().atMost(TIMEOUT).until(() -> value("atomix.sessions.open") == 1);
 		assertThat(value("atomix.gateway.serving")).isEqualTo(1);
 		assertThat(this.registry.get("atomix.gateway.entries").functionCounter().count()).isPositive();
 		assertThat(this.registry.get("atomix.gateway.submissions").functionCounter().count()).isPositive();
@@ -176,12 +176,12 @@ class AtomixMetricsTests {
 	void metersOfRatisAreThereWhileTheServerIs() {
 		this.replica.atomicLong("n").incrementAndGet();
 		FunctionTimer flushes = this.registry.get("atomix.ratis.log.worker.flush.time").functionTimer();
-		await().atMost(PATIENCE).until(() -> flushes.count() > 0);
+		await().atMost(TIMEOUT).until(() -> flushes.count() > 0);
 		this.replica.stop();
 		assertThat(ratis()).isEmpty();
 		this.replica.start();
 		this.replica.atomicLong("n").incrementAndGet();
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.until(() -> this.registry.get("atomix.ratis.log.worker.flush.time").functionTimer().count() > 0);
 		assertThat(this.registry.get("atomix.session.changes").tag("state", "closed").counter().count()).isEqualTo(1);
 	}
@@ -197,7 +197,7 @@ class AtomixMetricsTests {
 	@Test
 	void metersOutliveACollectionOfGarbage() {
 		WeakReference<Object> garbage = new WeakReference<>(new Object());
-		await().atMost(PATIENCE).until(() -> {
+		await().atMost(TIMEOUT).until(() -> {
 			System.gc();
 			return garbage.get() == null;
 		});

@@ -98,8 +98,8 @@ class JobStateTests {
 	@Test
 	void lateEndCorrectsTheHistoryAndLeavesTheSuccessorAlone() {
 		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, 0);
-		Claim cutOff = claim(0);
-		Claim successor = claim(10);
+		ClaimedRun cutOff = claim(0);
+		ClaimedRun successor = claim(10);
 		succeed(cutOff, 11);
 		assertThat(entries()).containsExactly("0 SUCCEEDED", "10 RUNNING");
 		assertThat(this.state.running()).isEqualTo(successor);
@@ -109,7 +109,7 @@ class JobStateTests {
 	@CsvSource({ "0, false", "0, true", "1, false", "1, true" })
 	void withdrawnClaimRunsOnce(int reruns, boolean foundAbandoned) {
 		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, reruns);
-		Claim unused = claim(0);
+		ClaimedRun unused = claim(0);
 		if (foundAbandoned) {
 			runAt(1);
 		}
@@ -203,13 +203,13 @@ class JobStateTests {
 		}
 	}
 
-	private Claim claim(int time) {
+	private ClaimedRun claim(int time) {
 		Codec<JobState> codec = Codecs.json(JobState.class);
 		this.state = codec.decode(codec.encode(this.state));
 		return this.state.claim(this.job, ++this.token, at(time));
 	}
 
-	private void succeed(Claim claim, int time) {
+	private void succeed(ClaimedRun claim, int time) {
 		this.state.end(claim, claim.execution().end(at(time).now(), JobOutcome.SUCCEEDED, null), this.job.overrun(),
 				at(time));
 	}

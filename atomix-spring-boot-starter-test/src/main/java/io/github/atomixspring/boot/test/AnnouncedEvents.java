@@ -34,7 +34,7 @@ import org.springframework.context.ApplicationEventPublisher;
  */
 final class AnnouncedEvents implements ApplicationEventPublisher {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
 	private final ApplicationEventPublisher publisher;
 
@@ -72,11 +72,11 @@ final class AnnouncedEvents implements ApplicationEventPublisher {
 			return;
 		}
 		try {
-			published(new Key(type, election, term)).get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+			published(new Key(type, election, term)).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 		}
 		catch (TimeoutException ex) {
 			throw new IllegalStateException("A listener of " + type.getSimpleName() + " of '" + election
-					+ "' has not returned within " + PATIENCE.toSeconds() + " seconds", ex);
+					+ "' has not returned within " + TIMEOUT.toSeconds() + " seconds", ex);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TestElection implements DistributedLeaderElection {
 
-	private static final long PATIENCE = TimeUnit.SECONDS.toNanos(10);
+	private static final long TIMEOUT = TimeUnit.SECONDS.toNanos(10);
 
 	private final String name;
 
@@ -84,7 +84,7 @@ final class TestElection implements DistributedLeaderElection {
 	<T> T elect(Supplier<Optional<T>> leadership) {
 		this.lock.lock();
 		try {
-			long rest = PATIENCE;
+			long rest = TIMEOUT;
 			while (true) {
 				rest = awaitCandidate(rest);
 				String last = this.candidates.get(this.candidates.size() - 1);

@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TestNodes implements AutoCloseable {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
@@ -141,13 +141,13 @@ final class TestNodes implements AutoCloseable {
 	String awaitLeader() {
 		try {
 			return Awaitility.await()
-				.atMost(PATIENCE)
+				.atMost(TIMEOUT)
 				.pollInterval(POLL_INTERVAL)
 				.until(() -> agreedLeader(reachable()), (leader) -> !leader.isEmpty());
 		}
 		catch (ConditionTimeoutException ex) {
 			throw new IllegalStateException("The test cluster has no leader that all its members follow after "
-					+ PATIENCE.toSeconds() + " seconds: " + describe(), ex);
+					+ TIMEOUT.toSeconds() + " seconds: " + describe(), ex);
 		}
 	}
 

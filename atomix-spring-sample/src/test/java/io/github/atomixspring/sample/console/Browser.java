@@ -124,7 +124,7 @@ final class Browser implements AutoCloseable {
 	}
 
 	private static ConditionFactory patiently(String what) {
-		return await(what).atMost(Limits.PATIENCE).pollDelay(Duration.ZERO);
+		return await(what).atMost(Limits.TIMEOUT).pollDelay(Duration.ZERO);
 	}
 
 	@Override

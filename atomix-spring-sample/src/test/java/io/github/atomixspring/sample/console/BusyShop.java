@@ -42,7 +42,7 @@ class BusyShop {
 
 	@EventListener(ApplicationReadyEvent.class)
 	void open() {
-		await().atMost(Limits.PATIENCE).until(() -> this.atomix.session().state() == SessionState.CONNECTED);
+		await().atMost(Limits.TIMEOUT).until(() -> this.atomix.session().state() == SessionState.CONNECTED);
 		int node = Integer.parseInt(this.atomix.session().node().substring("shop-".length()));
 		for (int order = node; order <= 10_000; order += 3) {
 			this.atomix.lock("order-" + (48_000 + order)).async().lock();

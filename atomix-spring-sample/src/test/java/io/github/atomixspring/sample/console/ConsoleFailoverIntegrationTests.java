@@ -80,7 +80,7 @@ class ConsoleFailoverIntegrationTests {
 		confirm("verify-digests", "compute their digests");
 		confirm("take-snapshot", "took a snapshot");
 		confirm("transfer-leadership", "was handed to");
-		await().atMost(Limits.PATIENCE).until(() -> !leader().equals(watcher));
+		await().atMost(Limits.TIMEOUT).until(() -> !leader().equals(watcher));
 		measureRefreshes();
 		this.browser.awaitText("#verdict", "Healthy");
 		screenshot("light", "light", 1280, 1200);
@@ -124,7 +124,7 @@ class ConsoleFailoverIntegrationTests {
 							"--atomix.session.timeout=15s", "--atomix.session.operation-timeout=1m",
 							"--atomix.console.allow-operations=true", "--server.port=" + this.webPorts.get(id))));
 		}
-		this.members.values().forEach((member) -> member.awaitHealthy(Limits.PATIENCE));
+		this.members.values().forEach((member) -> member.awaitHealthy(Limits.TIMEOUT));
 	}
 
 	private void open(String member) {
@@ -133,7 +133,7 @@ class ConsoleFailoverIntegrationTests {
 	}
 
 	private String leader() {
-		return await().atMost(Limits.PATIENCE).until(() -> this.browser.text("#leader"), IDS::contains);
+		return await().atMost(Limits.TIMEOUT).until(() -> this.browser.text("#leader"), IDS::contains);
 	}
 
 	private void confirm(String operation, String outcome) {
@@ -145,7 +145,7 @@ class ConsoleFailoverIntegrationTests {
 
 	private void measureRefreshes() {
 		String requests = "performance.getEntriesByType('resource').filter((each) => each.name.includes('/state'))";
-		await().atMost(Limits.PATIENCE)
+		await().atMost(Limits.TIMEOUT)
 			.pollInterval(Duration.ofSeconds(1))
 			.until(() -> (Long) this.browser.evaluate(requests + ".length") > 40);
 		Number median = (Number) this.browser
@@ -166,7 +166,7 @@ class ConsoleFailoverIntegrationTests {
 		AtomicReference<String> latest = new AtomicReference<>("");
 		ExecutorService askers = Executors.newCachedThreadPool();
 		try {
-			await().atMost(Limits.PATIENCE).pollInSameThread().during(PROMISED).until(() -> {
+			await().atMost(Limits.TIMEOUT).pollInSameThread().during(PROMISED).until(() -> {
 				if (shown.size() % 3 == 0) {
 					answers.put(System.nanoTime(), CompletableFuture.supplyAsync(() -> endpoint(watcher), askers)
 						.whenComplete((state, ex) -> latest.set(state)));

@@ -227,7 +227,7 @@ final class AtomixSystem implements KeyValueSystem {
 	@Override
 	public void awaitCaughtUp() throws IOException {
 		AtomixReplica replica = (AtomixReplica) this.atomix;
-		Patience.await("the member to catch up",
+		Polling.await("the member to catch up",
 				() -> replica.status().leader() != null && replica.session().state() == SessionState.CONNECTED);
 	}
 

@@ -82,7 +82,7 @@ final class Cluster implements AutoCloseable {
 
 	private String awaitLeader() throws IOException {
 		List<String> leaders = new ArrayList<>();
-		Patience.await("a leader of " + this.system.name(), () -> {
+		Polling.await("a leader of " + this.system.name(), () -> {
 			leaders.clear();
 			for (String member : MEMBERS) {
 				if (worker(member).isLeader()) {

@@ -61,7 +61,7 @@ final class JGroupsSystem implements KeyValueSystem {
 		JChannel channel = new JChannel("jgroups-raft.xml").name(self);
 		RaftHandle raft = new RaftHandle(channel, new Entries());
 		channel.connect("benchmark");
-		Patience.await("all members to meet", () -> channel.getView().size() == topology.members().size());
+		Polling.await("all members to meet", () -> channel.getView().size() == topology.members().size());
 		return new JGroupsSystem(raft);
 	}
 

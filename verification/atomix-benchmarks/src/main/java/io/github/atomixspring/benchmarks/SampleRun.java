@@ -63,7 +63,7 @@ final class SampleRun implements AutoCloseable {
 		requireAlive();
 		URI probe = URI.create("http://" + Topology.HOST + ":" + port + "/actuator/health/readiness");
 		HttpURLConnection connection = (HttpURLConnection) probe.toURL().openConnection(Proxy.NO_PROXY);
-		connection.setReadTimeout((int) Patience.LIMIT.toMillis());
+		connection.setReadTimeout((int) Polling.LIMIT.toMillis());
 		try {
 			return connection.getResponseCode() == HttpURLConnection.HTTP_OK;
 		}

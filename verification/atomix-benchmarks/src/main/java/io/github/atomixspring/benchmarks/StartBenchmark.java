@@ -80,7 +80,7 @@ public final class StartBenchmark {
 				List.of("--spring.profiles.active=server", "--atomix.enabled=" + enabled,
 						"--management.endpoint.health.validate-group-membership=" + enabled,
 						"--server.port=" + ports.port("web"), "--atomix.node.address=" + address(ports, "node")))) {
-			Patience.await("the sample to be ready", () -> run.isReady(ports.port("web")));
+			Polling.await("the sample to be ready", () -> run.isReady(ports.port("web")));
 			return new Cost(run.processorSeconds(), run.loadedClasses());
 		}
 	}
@@ -92,7 +92,7 @@ public final class StartBenchmark {
 				SampleRun b = member(build, topology, "b");
 				SampleRun c = member(build, topology, "c")) {
 			String elected = "Elected leader!";
-			Patience.await("a leader", () -> a.hasPrinted(elected) || b.hasPrinted(elected) || c.hasPrinted(elected));
+			Polling.await("a leader", () -> a.hasPrinted(elected) || b.hasPrinted(elected) || c.hasPrinted(elected));
 			add("three processes to a leader, s", build, (System.nanoTime() - begun) / 1e9);
 			add("three processes to a leader, processor s", build,
 					a.processorSeconds() + b.processorSeconds() + c.processorSeconds());

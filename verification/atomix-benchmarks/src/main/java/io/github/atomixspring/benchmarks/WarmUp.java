@@ -26,7 +26,7 @@ import java.util.List;
 final class WarmUp {
 
 	/** How many windows may bring nothing new. */
-	private static final int PATIENCE = 3;
+	private static final int PLATEAU_ROUNDS = 3;
 
 	private static final double GROWTH = 1.03;
 
@@ -53,7 +53,7 @@ final class WarmUp {
 	}
 
 	private boolean grows() {
-		int recent = this.rates.size() - PATIENCE;
+		int recent = this.rates.size() - PLATEAU_ROUNDS;
 		return recent <= 0 || max(recent, this.rates.size()) > max(0, recent) * GROWTH;
 	}
 

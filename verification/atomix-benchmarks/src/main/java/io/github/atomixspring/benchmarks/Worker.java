@@ -76,11 +76,11 @@ final class Worker implements AutoCloseable {
 	}
 
 	void awaitReady() throws IOException {
-		answer(Patience.LIMIT);
+		answer(Polling.LIMIT);
 	}
 
 	boolean isLeader() throws IOException {
-		return Boolean.parseBoolean(ask("leader", Patience.LIMIT));
+		return Boolean.parseBoolean(ask("leader", Polling.LIMIT));
 	}
 
 	StepResult run(Step step, Duration duration) throws IOException {
@@ -88,23 +88,23 @@ final class Worker implements AutoCloseable {
 	}
 
 	void fill() throws IOException {
-		ask("fill", Patience.LIMIT);
+		ask("fill", Polling.LIMIT);
 	}
 
 	void ballast(int entries) throws IOException {
-		ask("ballast " + entries, Patience.LIMIT);
+		ask("ballast " + entries, Polling.LIMIT);
 	}
 
 	void awaitCaughtUp() throws IOException {
-		ask("catch-up", Patience.LIMIT);
+		ask("catch-up", Polling.LIMIT);
 	}
 
 	void beginProbe() throws IOException {
-		ask("probe", Patience.LIMIT);
+		ask("probe", Polling.LIMIT);
 	}
 
 	StepResult endProbe() throws IOException {
-		return StepResult.parse(ask("end-probe", Patience.LIMIT));
+		return StepResult.parse(ask("end-probe", Polling.LIMIT));
 	}
 
 	/**

@@ -85,7 +85,7 @@ public final class WorkerProcess {
 			case "leader" -> Boolean.toString(this.node.isLeader());
 			case "run" -> workload().run(Step.valueOf(words[1]), Duration.ofMillis(Long.parseLong(words[2]))).format();
 			case "end-probe" ->
-				Objects.requireNonNull(this.probe).end().get(Patience.LIMIT.toSeconds(), TimeUnit.SECONDS).format();
+				Objects.requireNonNull(this.probe).end().get(Polling.LIMIT.toSeconds(), TimeUnit.SECONDS).format();
 			default -> {
 				obey(words);
 				yield "done";

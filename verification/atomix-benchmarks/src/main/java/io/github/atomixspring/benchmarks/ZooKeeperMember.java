@@ -78,7 +78,7 @@ final class ZooKeeperMember extends QuorumPeerMain implements Node {
 
 	@Override
 	public void awaitCaughtUp() throws IOException {
-		Patience.await("the server to catch up", () -> this.peer.getZabState() == QuorumPeer.ZabState.BROADCAST);
+		Polling.await("the server to catch up", () -> this.peer.getZabState() == QuorumPeer.ZabState.BROADCAST);
 	}
 
 }

@@ -56,7 +56,7 @@ final class ZooKeeperSystem implements KeyValueSystem {
 		List<String> servers = new ArrayList<>();
 		for (String member : topology.members()) {
 			int port = topology.port(member);
-			Patience.await(member + " to serve", () -> describe(port).contains("Mode: "));
+			Polling.await(member + " to serve", () -> describe(port).contains("Mode: "));
 			if (describe(port).contains("Mode: " + mode)) {
 				servers.add(Topology.HOST + ":" + port);
 			}

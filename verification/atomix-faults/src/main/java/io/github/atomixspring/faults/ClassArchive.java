@@ -79,10 +79,10 @@ final class ClassArchive {
 			cluster.awaitLeader();
 			host.ask("run",
 					new RunOrder(Arrays.stream(Workload.values()).map(Workload::id).toList(), System.nanoTime(), 1, 1),
-					Pods.PATIENCE);
-			host.ask("halt", null, Pods.PATIENCE);
+					Pods.TIMEOUT);
+			host.ask("halt", null, Pods.TIMEOUT);
 			host.stop();
-			if (host.awaitEnd(Pods.PATIENCE) != 0 || !Files.exists(archive)) {
+			if (host.awaitEnd(Pods.TIMEOUT) != 0 || !Files.exists(archive)) {
 				throw new IOException("Java made no archive of classes, see the log in " + directory);
 			}
 		}

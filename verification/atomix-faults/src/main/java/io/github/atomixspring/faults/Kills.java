@@ -97,7 +97,7 @@ final class Kills {
 		Host newcomer = stage.pods().launch(1).get(0);
 		try (SlowLink link = stage.throttle(newcomer)) {
 			long begin = System.nanoTime();
-			while (link.bytes() < ballast.totalBytes() / 10 && Clock.since(begin).compareTo(Pods.PATIENCE) < 0) {
+			while (link.bytes() < ballast.totalBytes() / 10 && Clock.since(begin).compareTo(Pods.TIMEOUT) < 0) {
 				Clock.pass(POLL_MILLIS);
 			}
 			stage.pods().kill(strike, List.of(newcomer));
@@ -168,7 +168,7 @@ final class Kills {
 				.check(stage.cluster().answered() < dead && Cluster.epoch(survivor) == epoch,
 						survivor + " did not wait for a person");
 			long begin = System.nanoTime();
-			survivor.ask("force", null, Pods.PATIENCE);
+			survivor.ask("force", null, Pods.TIMEOUT);
 			stage.figures()
 				.time("time to go on after the confirmation", stage.awaitWrites(begin), Stage.LOSSY_TAKEOVER);
 		});

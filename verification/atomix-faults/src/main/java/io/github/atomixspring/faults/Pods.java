@@ -48,7 +48,7 @@ final class Pods {
 	/**
 	 * Far beyond all limits, so that a row can say by how much it has missed one.
 	 */
-	static final Duration PATIENCE = Duration.ofSeconds(90);
+	static final Duration TIMEOUT = Duration.ofSeconds(90);
 
 	private final Cluster cluster;
 
@@ -126,7 +126,7 @@ final class Pods {
 		halt(hosts);
 		// Without a leader this would wait, and the node would leave after the fault.
 		for (Host host : hosts) {
-			host.ask("close-reader", null, PATIENCE);
+			host.ask("close-reader", null, TIMEOUT);
 		}
 	}
 
@@ -179,7 +179,7 @@ final class Pods {
 	}
 
 	Host awaitOne(String what, Predicate<NodeView> wanted) throws IOException {
-		Host found = Clock.awaitValue(PATIENCE,
+		Host found = Clock.awaitValue(TIMEOUT,
 				() -> this.cluster.members().stream().filter((host) -> says(host, wanted)).findFirst().orElse(null));
 		if (found == null) {
 			throw inVain(what);
@@ -188,13 +188,13 @@ final class Pods {
 	}
 
 	void await(String what, BooleanSupplier condition) throws IOException {
-		if (!Clock.await(PATIENCE, condition)) {
+		if (!Clock.await(TIMEOUT, condition)) {
 			throw inVain(what);
 		}
 	}
 
 	private IOException inVain(String what) {
-		return new IOException("Waited %d s in vain until %s:%s".formatted(PATIENCE.toSeconds(), what,
+		return new IOException("Waited %d s in vain until %s:%s".formatted(TIMEOUT.toSeconds(), what,
 				this.cluster.all()
 					.stream()
 					.map((host) -> "\n" + host + ": " + host.view().orElse(null))

@@ -83,7 +83,7 @@ final class ReusedAddress {
 		Set<String> visitors = new LinkedHashSet<>();
 		long begin = System.nanoTime();
 		do {
-			stranger.ask("sessions", null, Pods.PATIENCE).forEach((node) -> visitors.add(node.asString()));
+			stranger.ask("sessions", null, Pods.TIMEOUT).forEach((node) -> visitors.add(node.asString()));
 			Clock.pass(POLL_MILLIS);
 		}
 		while (Clock.since(begin).compareTo(duration) < 0);

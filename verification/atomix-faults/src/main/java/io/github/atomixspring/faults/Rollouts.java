@@ -99,7 +99,7 @@ final class Rollouts {
 
 	private static void measureMemory(Stage stage, Host host, String role) throws IOException {
 		stage.figures().bytes("resident memory, " + role, host.residentBytes());
-		stage.figures().bytes("live heap, " + role, host.ask("heap", null, Pods.PATIENCE).asLong());
+		stage.figures().bytes("live heap, " + role, host.ask("heap", null, Pods.TIMEOUT).asLong());
 	}
 
 }

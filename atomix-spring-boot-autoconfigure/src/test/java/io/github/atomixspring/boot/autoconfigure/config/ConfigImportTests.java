@@ -82,7 +82,7 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 class ConfigImportTests {
 
-	private static final Duration PATIENCE = Duration.ofMinutes(1);
+	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 	private static OneMember cluster;
 
@@ -154,7 +154,7 @@ class ConfigImportTests {
 			Motto motto = context.getBean(Motto.class);
 			Changes changes = context.getBean(Changes.class);
 			Atomix node = context.getBean(Atomix.class);
-			await().atMost(PATIENCE).until(() -> node.session().state() == SessionState.CONNECTED);
+			await().atMost(TIMEOUT).until(() -> node.session().state() == SessionState.CONNECTED);
 			long session = node.session().id();
 			assertThat(motto.text()).isEqualTo("tea: from the command line");
 
@@ -164,20 +164,20 @@ class ConfigImportTests {
 			}
 			config.put("shop.name", "coffee");
 			config.put("shop.motto", "from the cluster");
-			await().atMost(PATIENCE).until(() -> shop.getName().equals("coffee"));
-			await().atMost(PATIENCE).until(() -> shop.getSize() == 50);
-			await().atMost(PATIENCE).until(() -> motto.text().equals("coffee: from the command line"));
+			await().atMost(TIMEOUT).until(() -> shop.getName().equals("coffee"));
+			await().atMost(TIMEOUT).until(() -> shop.getSize() == 50);
+			await().atMost(TIMEOUT).until(() -> motto.text().equals("coffee: from the command line"));
 			assertThat(changes.keys()).containsAll(Set.of("shop.size", "shop.name"));
 			long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
 			assertThat((long) changes.count()).isBetween(1L, seconds + 2);
 
 			config.remove("shop.name");
-			await().atMost(PATIENCE).until(() -> shop.getName().equals("none"));
+			await().atMost(TIMEOUT).until(() -> shop.getName().equals("none"));
 			assertThat(node.isRunning()).isTrue();
 			assertThat(node.session().id()).isEqualTo(session);
 			// Spring Cloud binds one bean after the other again, each from its defaults
 			// on.
-			await().atMost(PATIENCE)
+			await().atMost(TIMEOUT)
 				.until(() -> context.getBean(AtomixProperties.class).getMode() == AtomixProperties.Mode.CLIENT);
 		}
 	}
@@ -192,9 +192,9 @@ class ConfigImportTests {
 				.doesNotContain("-prod' of 'spring.config.import'");
 			map(this.map + "-prod").put("shop.name", "prod");
 			map(this.map).put("shop.name", "all");
-			await().atMost(PATIENCE).until(() -> shop.getName().equals("prod"));
+			await().atMost(TIMEOUT).until(() -> shop.getName().equals("prod"));
 			map(this.map + "-prod").clear();
-			await().atMost(PATIENCE).until(() -> shop.getName().equals("all"));
+			await().atMost(TIMEOUT).until(() -> shop.getName().equals("all"));
 		}
 	}
 
@@ -204,7 +204,7 @@ class ConfigImportTests {
 		try (ConfigurableApplicationContext context = start(Changing.class, "--spring.config.import=atomix:" + this.map,
 				"--test.map=" + this.map)) {
 			Shop shop = context.getBean(Shop.class);
-			await().atMost(PATIENCE).until(() -> shop.getName().equals("during the start"));
+			await().atMost(TIMEOUT).until(() -> shop.getName().equals("during the start"));
 		}
 	}
 
@@ -247,7 +247,7 @@ class ConfigImportTests {
 				assertThat(this.output.getAll())
 					.contains("Configuration could not be imported from the map '" + this.map);
 				cable.mend();
-				await().atMost(PATIENCE).until(() -> shop.getName().equals("tea"));
+				await().atMost(TIMEOUT).until(() -> shop.getName().equals("tea"));
 			}
 		}
 	}
@@ -264,7 +264,7 @@ class ConfigImportTests {
 			.contains("atomix.config.timeout")
 			.doesNotContain("\tat io.github.atomixspring");
 		// The threads of a connection end a little after it.
-		await().atMost(PATIENCE)
+		await().atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
 				.noneMatch((thread) -> thread.getName().contains("-config")));
 	}
@@ -323,12 +323,12 @@ class ConfigImportTests {
 		List<AtomixReplica> replicas = members.stream().map((member) -> replica(member, members, directory)).toList();
 		try {
 			replicas.forEach(AtomixReplica::start);
-			await().atMost(PATIENCE)
+			await().atMost(TIMEOUT)
 				.until(() -> replicas.stream()
 					.allMatch((replica) -> replica.session().state() == SessionState.CONNECTED));
 			replicas.get(0).map(this.map, String.class, String.class).put("shop.name", "tea");
 			AtomixReplica last = replicas.get(2);
-			await().atMost(PATIENCE).until(() -> last.status().appliedIndex() > 0);
+			await().atMost(TIMEOUT).until(() -> last.status().appliedIndex() > 0);
 			last.close();
 			try (ConfigurableApplicationContext context = start("--spring.config.import=atomix:" + this.map,
 					"--atomix.mode=replica", "--atomix.node.id=n3",
@@ -338,7 +338,7 @@ class ConfigImportTests {
 				assertThat(shop.getName()).isEqualTo("tea");
 				assertThat(context.getBean(AtomixReplica.class).status().node()).isEqualTo("n3");
 				replicas.get(1).map(this.map, String.class, String.class).put("shop.name", "coffee");
-				await().atMost(PATIENCE).until(() -> shop.getName().equals("coffee"));
+				await().atMost(TIMEOUT).until(() -> shop.getName().equals("coffee"));
 			}
 		}
 		finally {

@@ -83,7 +83,7 @@ import static org.awaitility.Awaitility.await;
  */
 class AtomixDiscoveryAutoConfigurationTests {
 
-	private static final Duration PATIENCE = Duration.ofMinutes(1);
+	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 	private static final AutoConfigurations SPRING_CLOUD = AutoConfigurations.of(UtilAutoConfiguration.class,
 			CompositeDiscoveryClientAutoConfiguration.class, SimpleDiscoveryClientAutoConfiguration.class,
@@ -132,7 +132,7 @@ class AtomixDiscoveryAutoConfigurationTests {
 	void applicationIsRegisteredWithThePortOfItsWebServer() {
 		web(cluster.node(), "ports").withPropertyValues("atomix.discovery.metadata.zone=a").run((context) -> {
 			int port = port(context.getSourceApplicationContext());
-			await().atMost(PATIENCE).until(() -> instances(context, "orders").size() == 1);
+			await().atMost(TIMEOUT).until(() -> instances(context, "orders").size() == 1);
 			ServiceInstance instance = instances(context, "orders").get(0);
 			assertThat(instance.getUri()).hasToString("http://127.0.0.1:" + port);
 			assertThat(instance.getInstanceId()).isEqualTo("orders:127.0.0.1:" + port);
@@ -142,7 +142,7 @@ class AtomixDiscoveryAutoConfigurationTests {
 			assertThat(context.getBean(AtomixServiceRegistry.class)
 				.<String>getStatus(context.getBean(AtomixRegistration.class))).isEqualTo("UP");
 		});
-		await().atMost(PATIENCE).until(() -> members("ports").isEmpty());
+		await().atMost(TIMEOUT).until(() -> members("ports").isEmpty());
 	}
 
 	@Test
@@ -159,7 +159,7 @@ class AtomixDiscoveryAutoConfigurationTests {
 		web(cluster.node(), "steps").withBean("drain", Drain.class, () -> new Drain(steps))
 			.withBean("steps", Steps.class, () -> new Steps(steps))
 			.withBean("events", Events.class, () -> new Events(steps))
-			.run((context) -> await().atMost(PATIENCE).until(() -> members("steps").size() == 1));
+			.run((context) -> await().atMost(TIMEOUT).until(() -> members("steps").size() == 1));
 		assertThat(steps).containsExactly("before start", "after start", "registered", "before stop", "after stop",
 				"drain without members");
 	}
@@ -167,13 +167,13 @@ class AtomixDiscoveryAutoConfigurationTests {
 	@Test
 	void contextCanBePausedAndRestarted() {
 		web(cluster.node(), "paused").run((context) -> {
-			await().atMost(PATIENCE).until(() -> instances(context, "orders").size() == 1);
+			await().atMost(TIMEOUT).until(() -> instances(context, "orders").size() == 1);
 			ConfigurableApplicationContext configurable = (ConfigurableApplicationContext) context
 				.getSourceApplicationContext();
 			configurable.stop();
-			await().atMost(PATIENCE).until(() -> members("paused").isEmpty());
+			await().atMost(TIMEOUT).until(() -> members("paused").isEmpty());
 			configurable.start();
-			await().atMost(PATIENCE)
+			await().atMost(TIMEOUT)
 				.untilAsserted(() -> assertThat(instances(context, "orders")).singleElement()
 					.extracting(ServiceInstance::getPort)
 					.isEqualTo(port(configurable)));
@@ -193,7 +193,7 @@ class AtomixDiscoveryAutoConfigurationTests {
 			.withPropertyValues("atomix.discovery.group=balanced", "spring.cloud.loadbalancer.cache.enabled=false")
 			.run((context) -> {
 				RestClient orders = context.getBean(RestClient.Builder.class).baseUrl("http://orders").build();
-				await().atMost(PATIENCE).until(() -> instances(context, "orders").size() == 2);
+				await().atMost(TIMEOUT).until(() -> instances(context, "orders").size() == 2);
 				List<String> answers = List.of(name(orders), name(orders), name(orders), name(orders));
 				String firstPort = "port " + port(first.getSourceApplicationContext());
 				String secondPort = "port " + port(second.getSourceApplicationContext());
@@ -201,7 +201,7 @@ class AtomixDiscoveryAutoConfigurationTests {
 
 				second.getBean(AtomixServiceRegistry.class)
 					.setStatus(second.getBean(AtomixRegistration.class), "OUT_OF_SERVICE");
-				await().atMost(PATIENCE).until(() -> instances(context, "orders").size() == 1);
+				await().atMost(TIMEOUT).until(() -> instances(context, "orders").size() == 1);
 				assertThat(List.of(name(orders), name(orders))).containsOnly(firstPort);
 			})));
 	}
@@ -224,7 +224,7 @@ class AtomixDiscoveryAutoConfigurationTests {
 				assertThat(registration.getInstanceId()).isEqualTo("p1");
 				assertThat(registration.getUri()).hasToString("https://prices.example.org:99");
 				// No web server, but a port: it is registered all the same.
-				await().atMost(PATIENCE)
+				await().atMost(TIMEOUT)
 					.untilAsserted(() -> assertThat(members("properties")).singleElement()
 						.extracting(GroupMember::metadata)
 						.satisfies((metadata) -> assertThat(metadata).containsEntry("status", "OUT_OF_SERVICE")
@@ -399,7 +399,7 @@ class AtomixDiscoveryAutoConfigurationTests {
 		public void stop() {
 			this.running = false;
 			// What leaves after this has stopped would never be gone here.
-			await().atMost(PATIENCE).until(() -> members("steps").isEmpty());
+			await().atMost(TIMEOUT).until(() -> members("steps").isEmpty());
 			this.steps.add("drain without members");
 		}
 

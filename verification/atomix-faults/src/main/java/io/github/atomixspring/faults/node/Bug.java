@@ -125,7 +125,7 @@ public enum Bug {
 		 * Readers stay with a leader that does not answer their keep-alives.
 		 */
 		@Override
-		Duration patience(Duration usual) {
+		Duration sessionTimeout(Duration usual) {
 			return Duration.ofSeconds(40);
 		}
 
@@ -154,7 +154,7 @@ public enum Bug {
 	/**
 	 * Returns the timeout of the sessions of readers that helps it to show.
 	 */
-	Duration patience(Duration usual) {
+	Duration sessionTimeout(Duration usual) {
 		return usual;
 	}
 

@@ -72,7 +72,7 @@ final class Node implements AutoCloseable {
 		this.config = config;
 		this.registry = (config.registry() != null) ? config.registry().open() : null;
 		this.atomix = (config.data() != null) ? replica(config, config.data()) : client(config.id(), session(config));
-		this.reader = client(config.id() + "-reader", patience(config));
+		this.reader = client(config.id() + "-reader", sessionTimeout(config));
 	}
 
 	/**
@@ -92,8 +92,8 @@ final class Node implements AutoCloseable {
 		}
 	}
 
-	private static Duration patience(NodeConfig config) {
-		return (config.bug() != null) ? Bug.of(config.bug()).patience(session(config)) : session(config);
+	private static Duration sessionTimeout(NodeConfig config) {
+		return (config.bug() != null) ? Bug.of(config.bug()).sessionTimeout(session(config)) : session(config);
 	}
 
 	private static Duration session(NodeConfig config) {

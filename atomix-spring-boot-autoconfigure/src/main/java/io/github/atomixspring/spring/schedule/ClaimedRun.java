@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param execution that entry, as it was at the start
  * @param rerun whether the run is repeated if it is abandoned
  */
-record Claim(long entry, JobExecution execution, boolean rerun) {
+record ClaimedRun(long entry, JobExecution execution, boolean rerun) {
 
 	boolean isOf(@Nullable JobExecution other) {
 		return other != null && other.fencingToken() == this.execution.fencingToken();

@@ -48,7 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * way.
  */
 @Tag("slow")
-class StrayPeersIntegrationTests {
+class StrayPeerRemoverIntegrationTests {
 
 	private static final int PARTITIONS = 3;
 
@@ -66,13 +66,13 @@ class StrayPeersIntegrationTests {
 			removeFromTheFirst(cluster, leaders.get(0), stray);
 			for (String id : left) {
 				Awaitility.await()
-					.atMost(TestCluster.PATIENCE)
+					.atMost(TestCluster.TIMEOUT)
 					.untilAsserted(() -> assertThat(peers(cluster, id)).as(id)
 						.isEqualTo(List.of(Set.copyOf(left), Set.copyOf(left), Set.copyOf(left))));
 			}
 			// Both are needed for a majority in each partition, and have it.
 			Awaitility.await()
-				.atMost(TestCluster.PATIENCE)
+				.atMost(TestCluster.TIMEOUT)
 				.untilAsserted(() -> assertThat(cluster.status(left.get(1)).partitions())
 					.allMatch((partition) -> left.contains(String.valueOf(partition.leader()))));
 			cluster.awaitLeader(left);
@@ -84,7 +84,7 @@ class StrayPeersIntegrationTests {
 	 * @return the leaders by partition, as all see them
 	 */
 	private static List<String> awaitSpread(TestCluster cluster) {
-		return Awaitility.await().atMost(TestCluster.PATIENCE).until(() -> {
+		return Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> {
 			Set<List<String>> seen = cluster.ids()
 				.stream()
 				.map((id) -> cluster.status(id)

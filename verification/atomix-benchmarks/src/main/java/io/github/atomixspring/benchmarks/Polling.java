@@ -23,13 +23,13 @@ import java.util.concurrent.locks.LockSupport;
 /**
  * Waits for what cannot say when it happens.
  */
-final class Patience {
+final class Polling {
 
 	static final Duration LIMIT = Duration.ofMinutes(5);
 
 	private static final Duration INTERVAL = Duration.ofMillis(100);
 
-	private Patience() {
+	private Polling() {
 	}
 
 	static void await(String what, Condition condition) throws IOException {
