@@ -16,7 +16,14 @@
 
 package io.github.atomixspring.codec;
 
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +35,10 @@ import org.jspecify.annotations.Nullable;
  * @param verdict what follows from that
  */
 record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
+
+	private static final String KEEP_IGNORED = "If it may be stored and sent, replace the annotation with"
+			+ " @JsonProperty(access = WRITE_ONLY), which still hides it from a web API. Mark references in both"
+			+ " directions with @JsonManagedReference and @JsonBackReference, and store the side that has the former";
 
 	/**
 	 * Returns whether the value must not be stored with this difference.
@@ -48,15 +59,15 @@ record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
 	 * @return whether other forms are worth trying
 	 */
 	boolean isAvoidable() {
-		return this.kind != Kind.LEFT_OUT && this.kind != Kind.NOT_STORABLE;
+		return this.kind != Kind.LEFT_OUT && this.kind != Kind.IGNORED && this.kind != Kind.IGNORED_IN_CACHE;
 	}
 
 	/**
-	 * Returns whether {@code equals} has a say. It never looks at comparators, and that
-	 * of an entity does not look at the associations that would be lost.
+	 * Returns whether {@code equals} has a say. It never looks at comparators, and a hit
+	 * of a cache must also have what {@code equals} does not look at.
 	 */
 	boolean dependsOnEquals() {
-		return this.kind != Kind.COMPARATOR && this.kind != Kind.IGNORED && this.kind != Kind.NOT_STORABLE;
+		return this.kind != Kind.COMPARATOR && this.kind != Kind.IGNORED_IN_CACHE;
 	}
 
 	/**
@@ -83,8 +94,30 @@ record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
 		return isRefused() ? new Difference(this.path, this.kind, Verdict.TOLERATED) : this;
 	}
 
-	Loss toLoss() {
-		return new Loss(Loss.at(this.path.get()) + " " + this.kind.text, this.kind.remedy, null);
+	/**
+	 * Returns the path without indexes, which all elements of a list share.
+	 */
+	String property() {
+		return this.path.get().replaceAll("\\[\\d+]", "");
+	}
+
+	/**
+	 * Describes differences, with each property and each remedy once.
+	 */
+	static Loss toLoss(List<Difference> differences) {
+		Set<String> properties = new HashSet<>();
+		Map<Kind, List<String>> places = new EnumMap<>(Kind.class);
+		for (Difference difference : differences) {
+			if (properties.add(difference.property())) {
+				places.computeIfAbsent(difference.kind, (kind) -> new ArrayList<>())
+					.add(Loss.at(difference.path.get()));
+			}
+		}
+		List<String> reasons = new ArrayList<>();
+		places.forEach((kind, paths) -> reasons
+			.add(((paths.size() > 1) ? "each of " : "") + String.join(", ", paths) + " " + kind.text));
+		return new Loss(String.join("; ", reasons),
+				places.keySet().stream().map((kind) -> kind.remedy).distinct().collect(Collectors.joining(". ")), null);
 	}
 
 	/**
@@ -96,16 +129,15 @@ record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
 
 		CHANGED("would come back changed", Loss.CHANGED),
 
-		LEFT_OUT("is left out as transient or ignored, and the value does not come back equal",
-				"Remove the modifier or the annotation, or leave the property out of equals"),
+		LEFT_OUT("is left out as transient, and the value does not come back equal",
+				"Remove the modifier, or leave the property out of equals"),
 
-		IGNORED("is hidden by a Jackson annotation, and would be lost",
-				"Remove the annotation to learn why it cannot be stored, or make the field transient if it need not be"),
+		IGNORED("is left out by a Jackson annotation, and would be lost",
+				"If that is intended, write a record without the property, or a copy in which it is null. "
+						+ KEEP_IGNORED),
 
-		NOT_STORABLE(
-				"is hidden by a Jackson annotation, and would be lost: it is an association, a reference back, or no data",
-				"Store a record with the data that you need, mark references in both directions with"
-						+ " @JsonManagedReference and @JsonBackReference, or make the field transient if it need not be stored"),
+		IGNORED_IN_CACHE(IGNORED.text,
+				"Return a record without the property, or a copy in which it is null. " + KEEP_IGNORED),
 
 		COMPARATOR("would come back without its comparator or its order of priority",
 				"Use a List or a LinkedHashMap, or let the constructor or the setter of the class that holds it"

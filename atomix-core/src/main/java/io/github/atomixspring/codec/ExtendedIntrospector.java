@@ -37,7 +37,6 @@ import tools.jackson.databind.annotation.JsonPOJOBuilder;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
-import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.PotentialCreator;
 import tools.jackson.databind.jsontype.NamedType;
 import tools.jackson.databind.util.ClassUtil;
@@ -75,7 +74,7 @@ final class ExtendedIntrospector extends StateIntrospector {
 	}
 
 	private boolean isBypassed(Annotated annotated, Class<? extends Annotation> type) {
-		return this.scope.isUnformatted() && ExactProperties.bypasses(annotated, type);
+		return this.scope == StateModule.Scope.UNFORMATTED && ExactProperties.bypasses(annotated, type);
 	}
 
 	@Override
@@ -86,23 +85,7 @@ final class ExtendedIntrospector extends StateIntrospector {
 	@Override
 	public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated annotated) {
 		JsonIgnoreProperties.Value ignored = super.findPropertyIgnoralByName(config, annotated);
-		if (ignored.getAllowGetters() || ignored.getAllowSetters()) {
-			return ignored.withoutIgnored();
-		}
-		return this.scope.isComplete()
-				? ignored.withIgnored(IgnoredFields.withoutStorable(annotated, ignored.getIgnored())) : ignored;
-	}
-
-	@Override
-	public boolean hasIgnoreMarker(MapperConfig<?> config, AnnotatedMember member) {
-		return super.hasIgnoreMarker(config, member) && !(this.scope.isComplete() && IgnoredFields.isStorable(member));
-	}
-
-	@Override
-	public @Nullable Boolean isIgnorableType(MapperConfig<?> config, AnnotatedClass type) {
-		Boolean ignorable = super.isIgnorableType(config, type);
-		return (ignorable != null && this.scope.isComplete() && IgnoredFields.isStorable(type.getType())) ? null
-				: ignorable;
+		return ignored.getAllowGetters() ? ignored.withoutIgnored() : ignored;
 	}
 
 	@Override

@@ -70,7 +70,7 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 		this.use = use;
 		this.reader = new JsonReader(mappers, type);
 		this.messageWriter = (use == Use.MESSAGES) ? new MessageWriter(mappers, type, this.reader) : null;
-		for (StateModule.Scope form : JsonWriter.KEY_FORMS) {
+		for (StateModule.Scope form : JsonWriter.FORMS) {
 			this.unsetFields.add(new UnsetFields(() -> writer().writer(form), this.reader::read));
 		}
 		this.unsetFields.add(2, new UnsetFields(() -> mappers.former().writerFor(type), this.reader::read));

@@ -18,6 +18,7 @@ package io.github.atomixspring.codec;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.DateTimeFeature;
@@ -54,6 +56,8 @@ final class JsonMappers {
 
 	private final Map<StateModule.Scope, JsonMapper> mappers = new ConcurrentHashMap<>();
 
+	private final Map<String, Set<String>> loggedProperties = new ConcurrentHashMap<>();
+
 	private volatile @Nullable JsonMapper former;
 
 	/**
@@ -66,6 +70,14 @@ final class JsonMappers {
 
 	List<JacksonModule> modules() {
 		return this.modules;
+	}
+
+	/**
+	 * Returns the properties of a type whose loss has been logged. All codecs of the type
+	 * share them, since an application may create a codec for each use.
+	 */
+	Set<String> loggedProperties(JavaType type) {
+		return this.loggedProperties.computeIfAbsent(type.toCanonical(), (name) -> ConcurrentHashMap.newKeySet());
 	}
 
 	/**

@@ -20,8 +20,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectReader;
@@ -30,8 +28,6 @@ import tools.jackson.databind.ObjectReader;
  * Reads the JSON of one type, in whatever form this or an earlier release has written it.
  */
 final class JsonReader {
-
-	private static final Logger logger = LoggerFactory.getLogger(JsonReader.class);
 
 	private final JsonMappers mappers;
 
@@ -51,16 +47,6 @@ final class JsonReader {
 	 */
 	@Nullable Object read(byte[] bytes) {
 		byte[] exact = ExactProperties.select(bytes);
-		if (IgnoredFields.isMarked(bytes)) {
-			try {
-				return read((exact != null) ? exact : bytes, StateModule.Scope.COMPLETE_UNFORMATTED);
-			}
-			catch (JacksonException ex) {
-				// The class has changed, and an ignored field must not make it
-				// unreadable.
-				logger.debug("A value of {} is read without its ignored fields", this.type, ex);
-			}
-		}
 		if (exact != null) {
 			return read(exact, StateModule.Scope.UNFORMATTED);
 		}

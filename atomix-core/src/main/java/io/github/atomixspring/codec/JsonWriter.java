@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,14 +41,10 @@ import tools.jackson.databind.ObjectWriter;
 final class JsonWriter {
 
 	/**
-	 * The forms of keys, in the order in which they are tried. Values have one more.
+	 * The forms, in the order in which they are tried.
 	 */
-	static final List<StateModule.Scope> KEY_FORMS = List.of(StateModule.Scope.SHOWN, StateModule.Scope.WHOLE,
+	static final List<StateModule.Scope> FORMS = List.of(StateModule.Scope.SHOWN, StateModule.Scope.WHOLE,
 			StateModule.Scope.EXTENDED, StateModule.Scope.EXACT);
-
-	private static final List<StateModule.Scope> VALUE_FORMS = Stream
-		.concat(KEY_FORMS.stream(), Stream.of(StateModule.Scope.COMPLETE))
-		.toList();
 
 	private static final Logger logger = LoggerFactory.getLogger(JsonWriter.class);
 
@@ -59,9 +54,9 @@ final class JsonWriter {
 
 	private final JsonReader reader;
 
-	private final boolean keys;
+	private final JsonCodec.Use use;
 
-	private final boolean cached;
+	private final boolean keys;
 
 	private final LossLog log;
 
@@ -84,8 +79,8 @@ final class JsonWriter {
 		this.type = type;
 		this.reader = reader;
 		this.keys = use == JsonCodec.Use.KEYS;
-		this.cached = use == JsonCodec.Use.CACHED;
-		this.log = new LossLog(type);
+		this.use = use;
+		this.log = new LossLog(mappers, type);
 		this.roundTrip = new RoundTrip(mappers, type);
 		this.unchecked = (mappers.modules().isEmpty() && ExactTypes.contains(type))
 				? writer(StateModule.Scope.SHOWN).withAttribute(OrderedContainerSerializer.UNCHECKED, true) : null;
@@ -98,7 +93,7 @@ final class JsonWriter {
 		ObjectWriter writer = this.writers.get(form);
 		if (writer == null) {
 			writer = OrderedContainerSerializer.writer(this.mappers.get(form), this.type, !this.keys);
-			if (this.cached) {
+			if (this.use == JsonCodec.Use.CACHED) {
 				writer = writer.withAttribute(OrderedContainerSerializer.ANY_ORDER, true);
 			}
 			else if (!this.keys) {
@@ -123,7 +118,7 @@ final class JsonWriter {
 			}
 		}
 		Attempts attempts = new Attempts(value);
-		for (StateModule.Scope form : this.keys ? KEY_FORMS : VALUE_FORMS) {
+		for (StateModule.Scope form : FORMS) {
 			if (attempts.tryForm(form)) {
 				break;
 			}
@@ -132,12 +127,12 @@ final class JsonWriter {
 		if (bytes == null) {
 			throw refusal.apply(Objects.requireNonNull(attempts.loss));
 		}
-		for (Difference difference : attempts.differences) {
-			if (difference.isReported() && this.cached) {
-				throw refusal.apply(difference.toLoss());
-			}
+		List<Difference> reported = attempts.differences.stream().filter(Difference::isReported).toList();
+		if (this.use == JsonCodec.Use.CACHED && !reported.isEmpty()) {
+			throw refusal.apply(Difference.toLoss(reported));
 		}
-		this.log.changed(attempts.differences);
+		this.leftOut.addAll(attempts.judged);
+		this.log.changed(reported);
 		if (attempts.lossOfEarlierReleases != null) {
 			this.log.movedKey(attempts.lossOfEarlierReleases);
 		}
@@ -156,6 +151,8 @@ final class JsonWriter {
 		private byte @Nullable [] best;
 
 		private List<Difference> differences = List.of();
+
+		private Set<Field> judged = Set.of();
 
 		private @Nullable Loss loss;
 
@@ -182,12 +179,12 @@ final class JsonWriter {
 			if (read == null || (form == StateModule.Scope.SHOWN && !isFirstChoice(bytes))) {
 				return false;
 			}
-			List<Difference> found = new StateComparison(JsonWriter.this.mappers, !JsonWriter.this.keys,
-					JsonWriter.this.leftOut)
-				.compare(this.value, read);
+			StateComparison comparison = new StateComparison(JsonWriter.this.mappers, JsonWriter.this.use,
+					JsonWriter.this.leftOut);
+			List<Difference> found = comparison.compare(this.value, read);
 			Optional<Difference> refused = found.stream().filter(Difference::isRefused).findFirst();
 			if (refused.isPresent()) {
-				this.loss = refused.get().toLoss();
+				this.loss = Difference.toLoss(List.of(refused.get()));
 				if (JsonWriter.this.keys && !form.isExtended() && this.lossOfEarlierReleases == null) {
 					this.lossOfEarlierReleases = this.loss;
 				}
@@ -196,6 +193,7 @@ final class JsonWriter {
 			if (this.best == null || countAvoidable(found) < countAvoidable(this.differences)) {
 				this.best = bytes;
 				this.differences = found;
+				this.judged = comparison.judged();
 			}
 			return JsonWriter.this.keys || countAvoidable(found) == 0;
 		}
@@ -218,8 +216,7 @@ final class JsonWriter {
 
 		private byte @Nullable [] write(StateModule.Scope form) {
 			try {
-				byte[] json = writer(form).writeValueAsBytes(this.value);
-				return form.isComplete() ? IgnoredFields.mark(json) : json;
+				return writer(form).writeValueAsBytes(this.value);
 			}
 			catch (JacksonException | StackOverflowError ex) {
 				// What is lost in a form that can be written is the better explanation.
@@ -239,10 +236,10 @@ final class JsonWriter {
 				this.loss = Loss.ofReading(ex);
 				return null;
 			}
-			String change = (read != null) ? JsonWriter.this.roundTrip.findLoss(this.value, read)
-					: "it would come back as null";
+			Loss change = (read != null) ? JsonWriter.this.roundTrip.findLoss(this.value, read)
+					: Loss.ofChange("it would come back as null");
 			if (change != null) {
-				this.loss = new Loss(change, Loss.CHANGED, null);
+				this.loss = change;
 				return null;
 			}
 			return read;

@@ -46,10 +46,20 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 	static final String CHANGED = "Declare it as the type that it has, make its getter, its serializer and its"
 			+ " constructor keep the content, or make it transient if it need not be stored";
 
+	/**
+	 * The remedy for content whose class neither JSON nor its declaration tells.
+	 */
+	static final String UNDECLARED = "Use a record, or declare the type of the values, as in Map<String, Long>, since"
+			+ " JSON does not keep the class of what is declared as Object or as a supertype";
+
 	private static final String CYCLE = "Mark the two sides with @JsonManagedReference and @JsonBackReference,"
 			+ " or store a record with the data that you need";
 
 	private static final int MAX_STEPS = 12;
+
+	static Loss ofChange(String reason) {
+		return new Loss(reason, CHANGED, null);
+	}
 
 	/**
 	 * Explains why a value could not be written.

@@ -16,9 +16,9 @@
 
 package io.github.atomixspring.codec;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import org.slf4j.Logger;
@@ -32,27 +32,35 @@ final class LossLog {
 
 	private static final Logger logger = LoggerFactory.getLogger(JsonWriter.class);
 
-	private static final int MAX_PROPERTIES = 32;
+	private static final int MAX_PROPERTIES = 256;
 
 	private final JavaType type;
 
-	private final Set<String> properties = ConcurrentHashMap.newKeySet();
+	private final Set<String> properties;
 
 	private final AtomicBoolean order = new AtomicBoolean();
 
 	private final AtomicBoolean key = new AtomicBoolean();
 
-	LossLog(JavaType type) {
+	LossLog(JsonMappers mappers, JavaType type) {
+		this.properties = mappers.loggedProperties(type);
 		this.type = type;
 	}
 
+	/**
+	 * Logs one warning with all properties that no earlier warning has named.
+	 */
 	void changed(List<Difference> differences) {
+		List<Difference> unreported = new ArrayList<>();
 		for (Difference difference : differences) {
 			if (difference.isReported() && this.properties.size() < MAX_PROPERTIES
-					&& this.properties.add(difference.path().get().replaceAll("\\[\\d+]", ""))) {
-				logger.warn("A value of {} is stored, but does not come back as it is: {}. This is logged once",
-						this.type.toCanonical(), difference.toLoss());
+					&& this.properties.add(difference.property())) {
+				unreported.add(difference);
 			}
+		}
+		if (!unreported.isEmpty()) {
+			logger.warn("A value of {} is stored, but does not come back as it is: {}. This is logged once",
+					this.type.toCanonical(), Difference.toLoss(unreported));
 		}
 	}
 

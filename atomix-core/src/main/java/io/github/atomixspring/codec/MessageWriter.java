@@ -36,9 +36,10 @@ import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Writes the messages of one class for a receiver that may declare another type, or run
- * an earlier release. A message has all that its getters give. What annotations hide, and
- * the names of the subtypes of sealed types, are only added where it would not come back
- * without them, as properties that other readers skip. Nothing is refused.
+ * an earlier release. A message has all that its getters give. What formats and access
+ * rules hide, and the names of the subtypes of sealed types, are only added where it
+ * would not come back without them, as properties that other readers skip. Nothing is
+ * refused.
  */
 final class MessageWriter {
 
@@ -66,7 +67,7 @@ final class MessageWriter {
 		this.reader = reader;
 		this.exact = ExactTypes.contains(type);
 		this.sealedType = findSealedSupertype(type.getRawClass()).orElse(null);
-		this.log = new LossLog(type);
+		this.log = new LossLog(mappers, type);
 	}
 
 	private static Optional<Class<?>> findSealedSupertype(Class<?> type) {
@@ -85,48 +86,54 @@ final class MessageWriter {
 		if (told != null && this.exact) {
 			return told;
 		}
-		List<Difference> lost = compare(message, told);
+		StateComparison comparison = comparison();
+		List<Difference> lost = compare(comparison, message, told);
 		if (lost == null || lost.stream().anyMatch(Difference::isAvoidable)) {
-			byte[] json = write(message, this.type, StateModule.Scope.COMPLETE_TOLD);
-			byte[] complete = (json != null) ? IgnoredFields.mark(json) : null;
-			List<Difference> remaining = compare(message, complete);
+			byte[] exact = write(message, this.type, StateModule.Scope.EXACT_TOLD);
+			List<Difference> remaining = compare(comparison(), message, exact);
 			if (remaining != null && (lost == null || remaining.size() < lost.size())) {
-				told = complete;
+				told = exact;
 				lost = remaining;
 			}
 		}
+		this.leftOut.addAll(comparison.judged());
 		// A generic class does not tell as which type the receiver reads its content.
 		if (lost != null && this.type.getRawClass().getTypeParameters().length == 0 && !this.type.isContainerType()) {
 			this.log.changed(lost.stream().map(Difference::tolerate).toList());
 		}
+		else {
+			this.log.changed(comparison().findIgnored(message));
+		}
 		return told;
+	}
+
+	private StateComparison comparison() {
+		return new StateComparison(this.mappers, JsonCodec.Use.MESSAGES, this.leftOut);
 	}
 
 	/**
 	 * Adds the name by which a receiver that declares a sealed supertype finds the class.
 	 */
 	byte[] addTypeName(Object message, byte[] json) {
-		int start = IgnoredFields.isMarked(json) ? 1 : 0;
-		if (this.sealedType == null || json[start] != '{' || hasTypeName(json, start)) {
+		if (this.sealedType == null || json[0] != '{' || hasTypeName(json)) {
 			return json;
 		}
 		byte[] typed = write(message, JsonMappers.TYPES.constructType(this.sealedType), StateModule.Scope.EXTENDED);
-		if (typed == null || !hasTypeName(typed, 0)) {
+		if (typed == null || !hasTypeName(typed)) {
 			return json;
 		}
 		ByteArrayOutputStream named = new ByteArrayOutputStream();
-		named.write(json, 0, start);
 		named.write(typed, 0, KeyForm.endOfField(typed, 1));
-		if (json[start + 1] != '}') {
+		if (json[1] != '}') {
 			named.write(',');
 		}
-		named.write(json, start + 1, json.length - start - 1);
+		named.write(json, 1, json.length - 1);
 		return named.toByteArray();
 	}
 
-	private static boolean hasTypeName(byte[] json, int start) {
-		int end = start + TYPE_NAME.length;
-		return json.length > end && Arrays.equals(json, start, end, TYPE_NAME, 0, TYPE_NAME.length);
+	private static boolean hasTypeName(byte[] json) {
+		int end = TYPE_NAME.length;
+		return json.length > end && Arrays.equals(json, 0, end, TYPE_NAME, 0, TYPE_NAME.length);
 	}
 
 	private byte @Nullable [] write(Object message, JavaType declared, StateModule.Scope scope) {
@@ -144,10 +151,10 @@ final class MessageWriter {
 	 * Returns what a message loses, or null if only a receiver with another type can read
 	 * it.
 	 */
-	private @Nullable List<Difference> compare(Object message, byte @Nullable [] json) {
+	private @Nullable List<Difference> compare(StateComparison comparison, Object message, byte @Nullable [] json) {
 		try {
 			Object read = (json != null) ? this.reader.read(json) : null;
-			return (read != null) ? new StateComparison(this.mappers, true, this.leftOut).compare(message, read) : null;
+			return (read != null) ? comparison.compare(message, read) : null;
 		}
 		catch (RuntimeException ex) {
 			logger.trace("A message of {} cannot be read as its own class", this.type, ex);

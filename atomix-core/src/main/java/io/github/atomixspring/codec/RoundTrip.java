@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,8 @@ import tools.jackson.databind.json.JsonMapper;
  * here can change the bytes of keys.
  */
 final class RoundTrip {
+
+	private static final Pattern PROPERTY_NAME = Pattern.compile("[A-Za-z][A-Za-z_-]{0,30}\\d?");
 
 	private final JsonMappers mappers;
 
@@ -69,7 +72,7 @@ final class RoundTrip {
 	 * @param read what has come back
 	 * @return where and what, without its content, or null if nothing
 	 */
-	@Nullable String findLoss(Object value, Object read) {
+	@Nullable Loss findLoss(Object value, Object read) {
 		for (ObjectWriter writer : writers()) {
 			byte[] before;
 			try {
@@ -80,17 +83,17 @@ final class RoundTrip {
 			}
 			return findLoss(value, before, read, writer);
 		}
-		return "it cannot be compared with what would come back";
+		return Loss.ofChange("it cannot be compared with what would come back");
 	}
 
-	private @Nullable String findLoss(Object value, byte[] before, Object read, ObjectWriter writer) {
+	private @Nullable Loss findLoss(Object value, byte[] before, Object read, ObjectWriter writer) {
 		byte[] after;
 		try {
 			after = writer.writeValueAsBytes(read);
 		}
 		catch (JacksonException ex) {
 			return (value.equals(read) && read.equals(value)) ? null
-					: "it would come back as " + read.getClass().getName();
+					: Loss.ofChange("it would come back as " + read.getClass().getName());
 		}
 		if (Arrays.equals(before, after) || isSame(value, read, writer)) {
 			return null;
@@ -125,7 +128,7 @@ final class RoundTrip {
 	 * @param after what would come back
 	 * @param path the way to them
 	 */
-	private static String findDifference(JsonNode before, JsonNode after, String path) {
+	private static Loss findDifference(JsonNode before, JsonNode after, String path) {
 		String kind = kind(before);
 		if (kind != null && Objects.equals(kind, kind(after))) {
 			JsonNode left = before.get(1);
@@ -151,23 +154,29 @@ final class RoundTrip {
 			}
 		}
 		if (before.isString() && KindTyping.NULL.equals(before.asString())) {
-			return Loss.at(path) + " is null and would come back empty";
+			return Loss.ofChange(Loss.at(path) + " is null and would come back empty");
 		}
 		String other = kind(after);
 		if (after.isMissingNode() || after.isNull()) {
-			return Loss.at(path) + " would be lost";
+			return Loss.ofChange(Loss.at(path) + " would be lost");
 		}
-		return Loss.at(path) + " would come back " + ((kind != null || other != null)
-				? "as " + name(other, after) + " instead of " + name(kind, before) : "changed");
+		if (kind == null && other == null) {
+			return Loss.ofChange(Loss.at(path) + " would come back changed");
+		}
+		return new Loss(
+				Loss.at(path) + " would come back as " + name(other, after) + " instead of " + name(kind, before),
+				path.endsWith("]") ? Loss.UNDECLARED : Loss.CHANGED, null);
 	}
 
-	private static String findDifferenceOfMaps(JsonNode before, JsonNode after, String path) {
+	private static Loss findDifferenceOfMaps(JsonNode before, JsonNode after, String path) {
 		for (String key : names(before, after)) {
 			if (before.has(key) && after.has(key) && !before.get(key).equals(after.get(key))) {
-				return findDifference(before.get(key), after.get(key), path + "[key]");
+				// Other keys are likely to be data, which may be secret.
+				boolean named = before.get(key).path(1).isNumber() && PROPERTY_NAME.matcher(key).matches();
+				return findDifference(before.get(key), after.get(key), path + "[" + (named ? key : "key") + "]");
 			}
 		}
-		return "a key of " + Loss.at(path) + " would come back changed";
+		return Loss.ofChange("a key of " + Loss.at(path) + " would come back changed");
 	}
 
 	private static Iterable<String> names(JsonNode before, JsonNode after) {

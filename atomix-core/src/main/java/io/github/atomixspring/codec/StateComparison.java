@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -32,6 +33,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.codec.Difference.Kind;
@@ -40,6 +44,7 @@ import io.github.atomixspring.internal.runtime.HibernateProxies;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Compares a value with what has come back, field by field. Unlike {@link RoundTrip} it
@@ -51,9 +56,11 @@ final class StateComparison {
 
 	private final JsonMappers mappers;
 
-	private final boolean values;
+	private final JsonCodec.Use use;
 
 	private final Set<Field> leftOut;
+
+	private final Set<Field> judged = new HashSet<>();
 
 	private final Map<Object, Object> visited = new IdentityHashMap<>();
 
@@ -61,15 +68,14 @@ final class StateComparison {
 
 	/**
 	 * Creates a comparison.
-	 * @param values whether they are values, whose comparators and ignored fields count,
-	 * or keys
+	 * @param use what is compared; comparators do not count in keys
 	 * @param leftOut the fields that are left out on purpose and have been judged before.
 	 * Each is judged once, because {@code equals} may load associations.
 	 */
-	StateComparison(JsonMappers mappers, boolean values, Set<Field> leftOut) {
+	StateComparison(JsonMappers mappers, JsonCodec.Use use, Set<Field> leftOut) {
 		this.leftOut = leftOut;
 		this.mappers = mappers;
-		this.values = values;
+		this.use = use;
 	}
 
 	/**
@@ -82,6 +88,61 @@ final class StateComparison {
 		return this.found;
 	}
 
+	/**
+	 * Returns the fields that need not be judged again once the value is written.
+	 */
+	Set<Field> judged() {
+		return this.judged;
+	}
+
+	/**
+	 * Finds the ignored fields that have a value, where there is no copy to compare with.
+	 */
+	List<Difference> findIgnored(Object value) {
+		findIgnored(value, new Place(null, "", Set.of()));
+		return this.found;
+	}
+
+	private void findIgnored(@Nullable Object written, Place place) {
+		Object value = (written != null) ? HibernateProxies.unwrapIfLoaded(written) : null;
+		if (value == null || HibernateProxies.isUnloaded(value) || this.visited.put(value, value) != null) {
+			return;
+		}
+		Collection<?> elements = elements(value);
+		if (elements != null) {
+			elements.forEach((element) -> findIgnored(element, place.element(0)));
+			return;
+		}
+		for (StateFields.StateField field : StateFields.of(value.getClass())) {
+			Object content = field.get(value);
+			if (content == null || Modifier.isTransient(field.field().getModifiers()) || !isData(field, content)) {
+				continue;
+			}
+			Place inner = new Place(place, field.name(), field.ignoredWithin());
+			if (!field.leftOut() && !place.ignores(field.name())) {
+				findIgnored(content, inner);
+			}
+			else if (field.field().getType().isPrimitive()
+					? !content.equals(ClassUtil.defaultValue(field.field().getType()))
+					: this.visited.get(content) == null || !StateFields.isReadable(content.getClass())) {
+				this.found.add(new Difference(inner::path, Kind.IGNORED, Verdict.TOLERATED));
+			}
+		}
+	}
+
+	private static @Nullable Collection<?> elements(Object value) {
+		if (value instanceof Map<?, ?> map) {
+			return map.values();
+		}
+		if (value instanceof Optional<?> optional) {
+			return optional.stream().toList();
+		}
+		if (value instanceof Object[] array) {
+			return Arrays.asList(array);
+		}
+		return (value instanceof Collection<?> collection) ? collection : null;
+	}
+
 	private void compare(@Nullable Object written, @Nullable Object after, Place place) {
 		Object before = (written != null && written != after) ? HibernateProxies.unwrapIfLoaded(written) : written;
 		if (before == after) {
@@ -92,6 +153,11 @@ final class StateComparison {
 		}
 		else if (before instanceof JsonNode || before instanceof URL) {
 			// Nodes differ in the width of their numbers, and URLs resolve their hosts.
+			addUnless(before.toString().equals(after.toString()), place);
+		}
+		else if (before instanceof AtomicInteger || before instanceof AtomicLong || before instanceof AtomicBoolean
+				|| before instanceof StringBuilder) {
+			// They have content, but no equals.
 			addUnless(before.toString().equals(after.toString()), place);
 		}
 		else if (before instanceof Optional<?> left && after instanceof Optional<?> right) {
@@ -149,9 +215,9 @@ final class StateComparison {
 			Place inner = new Place(place, field.name(), field.ignoredWithin());
 			try {
 				boolean leftOut = field.leftOut() || place.ignores(field.name());
-				if (leftOut && this.values && !Modifier.isTransient(field.field().getModifiers())) {
+				if (leftOut && !Modifier.isTransient(field.field().getModifiers())) {
 					if (!StateFields.isCachedHash(field.field(), before)) {
-						compareIgnored(field.field(), field.get(before), field.get(after), inner);
+						compareIgnored(field, field.get(before), field.get(after), inner);
 					}
 				}
 				else if (leftOut) {
@@ -169,39 +235,43 @@ final class StateComparison {
 		}
 	}
 
-	private void compareIgnored(Field field, @Nullable Object before, @Nullable Object after, Place place) {
-		boolean storable = IgnoredFields.isStorable(field);
-		boolean same = (before == null || after == null || HibernateProxies.isUnloaded(before)) ? before == after
-				: (storable ? isSame(before, after) : isRecreated(before, after));
-		if (!same) {
-			this.found.add(new Difference(place::path, storable ? Kind.IGNORED : Kind.NOT_STORABLE, Verdict.TOLERATED));
+	private void compareIgnored(StateFields.StateField field, @Nullable Object before, @Nullable Object after,
+			Place place) {
+		boolean cached = this.use == JsonCodec.Use.CACHED;
+		if (before == after || (before == null && !cached)) {
+			return;
 		}
-	}
-
-	private boolean isSame(Object before, Object after) {
-		return new StateComparison(this.mappers, true, this.leftOut).compare(before, after)
-			.stream()
-			.allMatch((difference) -> difference.verdict() == Verdict.EQUAL);
+		boolean unloaded = before != null && HibernateProxies.isUnloaded(before);
+		if (unloaded && !cached) {
+			if (this.leftOut.contains(field.field())) {
+				return;
+			}
+			this.judged.add(field.field());
+		}
+		if (unloaded || !isRestored(field, before, after, place)) {
+			this.found
+				.add(new Difference(place::path, cached ? Kind.IGNORED_IN_CACHE : Kind.IGNORED, Verdict.TOLERATED));
+		}
 	}
 
 	/**
-	 * Returns whether a field that is not stored has its content again: a reference back
-	 * that Jackson restores, an empty container, or something that the class makes
+	 * Returns whether a field that is not stored has its content again: its initial
+	 * value, a reference back that Jackson restores, or something that the class makes
 	 * itself.
 	 */
-	private boolean isRecreated(Object before, Object after) {
-		Object loaded = HibernateProxies.unwrapIfLoaded(before);
-		if (this.visited.get(loaded) == after) {
-			return true;
+	private boolean isRestored(StateFields.StateField field, @Nullable Object before, @Nullable Object after,
+			Place place) {
+		int first = this.found.size();
+		try {
+			compareField(field, before, after, place);
+			return this.found.stream().skip(first).allMatch((difference) -> difference.verdict() == Verdict.EQUAL);
 		}
-		if (isContainer(loaded) && isContainer(after)) {
-			return size(loaded) == size(after);
+		catch (RuntimeException ex) {
+			return false; // content that cannot be inspected is reported as lost
 		}
-		return loaded.getClass() == after.getClass() && !Boolean.FALSE.equals(isEqual(loaded, after));
-	}
-
-	private static int size(Object container) {
-		return (container instanceof Map<?, ?> map) ? map.size() : ((Collection<?>) container).size();
+		finally {
+			this.found.subList(first, this.found.size()).clear();
+		}
 	}
 
 	private void compareLeftOut(Field field, @Nullable Object before, @Nullable Object after, Place place) {
@@ -209,7 +279,7 @@ final class StateComparison {
 			return;
 		}
 		if (before == null || after == null || Boolean.FALSE.equals(isEqual(before, after))) {
-			this.leftOut.add(field);
+			this.judged.add(field);
 			add(place, Kind.LEFT_OUT);
 		}
 	}
@@ -231,7 +301,7 @@ final class StateComparison {
 	}
 
 	private void compareContainers(Object before, Object after, Place place) {
-		if (this.values && Comparators.isLost(before, after)) {
+		if (this.use != JsonCodec.Use.KEYS && Comparators.isLost(before, after)) {
 			this.found.add(new Difference(place::path, Kind.COMPARATOR, Verdict.UNEQUAL));
 		}
 		else if (before instanceof Map<?, ?> left && after instanceof Map<?, ?> right) {

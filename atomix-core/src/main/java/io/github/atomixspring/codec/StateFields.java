@@ -149,7 +149,7 @@ final class StateFields {
 		List<AnnotatedElement> members = new ArrayList<>(List.of(field));
 		Set<String> names = new HashSet<>(Set.of(normalize(name)));
 		boolean shown = Modifier.isPublic(field.getModifiers());
-		boolean leftOut = field.getType().isAnnotationPresent(JsonIgnoreType.class);
+		boolean leftOut = isIgnoredType(field.getType());
 		List<Class<?>> hierarchy = new ArrayList<>(List.of(type));
 		for (int i = 0; i < hierarchy.size(); i++) {
 			Class<?> owner = hierarchy.get(i);
@@ -183,7 +183,14 @@ final class StateFields {
 		return new StateField(field, shown, leftOut, Set.copyOf(ignoredWithin));
 	}
 
-	static boolean isAccessor(Method method, String field) {
+	private static boolean isIgnoredType(Class<?> type) {
+		JsonIgnoreType ignored = type.getAnnotation(JsonIgnoreType.class);
+		return (ignored != null) ? ignored.value()
+				: Stream.<Class<?>>concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+					.anyMatch(StateFields::isIgnoredType);
+	}
+
+	private static boolean isAccessor(Method method, String field) {
 		String property = field.replaceFirst("^is(?=\\p{Lu})", "");
 		return method.getParameterCount() <= 1 && Stream.of(field, "get" + field, "is" + property, "set" + property)
 			.anyMatch(method.getName()::equalsIgnoreCase);
@@ -191,7 +198,7 @@ final class StateFields {
 
 	private static List<String> ignoredBy(AnnotatedElement element) {
 		JsonIgnoreProperties ignored = element.getAnnotation(JsonIgnoreProperties.class);
-		return (ignored != null && !ignored.allowGetters() && !ignored.allowSetters())
+		return (ignored != null && !ignored.allowGetters())
 				? Stream.of(ignored.value()).map(StateFields::normalize).toList() : List.of();
 	}
 

@@ -110,34 +110,16 @@ final class StateModule extends JacksonModule {
 		UNFORMATTED,
 
 		/**
-		 * As {@link #EXACT}, and also the {@link IgnoredFields} that can be stored.
+		 * As {@link #EXACT}, and also what methods derive, as in {@link #TOLD}.
 		 */
-		COMPLETE,
-
-		/**
-		 * As {@link #COMPLETE}, and also what methods derive, as in {@link #TOLD}.
-		 */
-		COMPLETE_TOLD,
-
-		/**
-		 * Reads what the two complete scopes write, and writes nothing.
-		 */
-		COMPLETE_UNFORMATTED;
+		EXACT_TOLD;
 
 		boolean isExtended() {
-			return this == EXTENDED || isExact() || isUnformatted();
+			return this == EXTENDED || this == UNFORMATTED || isExact();
 		}
 
 		boolean isExact() {
-			return this == EXACT || this == COMPLETE || this == COMPLETE_TOLD;
-		}
-
-		boolean isUnformatted() {
-			return this == UNFORMATTED || this == COMPLETE_UNFORMATTED;
-		}
-
-		boolean isComplete() {
-			return this == COMPLETE || this == COMPLETE_TOLD || this == COMPLETE_UNFORMATTED;
+			return this == EXACT || this == EXACT_TOLD;
 		}
 
 	}

@@ -81,7 +81,7 @@ final class StateSerializers extends ValueSerializerModifier {
 		AnnotationIntrospector annotations = config.getAnnotationIntrospector();
 		Class<?> builder = annotations.findPOJOBuilder(config, description.getClassInfo());
 		boolean compared = this.scope == StateModule.Scope.COMPARED;
-		boolean keepsDerived = this.scope == StateModule.Scope.COMPLETE_TOLD;
+		boolean keepsDerived = this.scope == StateModule.Scope.EXACT_TOLD;
 		writers.removeIf((writer) -> {
 			BeanPropertyDefinition definition = definitions.get(writer.getName());
 			// What an annotation asks for is written, and says nothing if it is not read.

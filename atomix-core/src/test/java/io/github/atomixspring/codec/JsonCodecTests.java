@@ -221,8 +221,10 @@ class JsonCodecTests {
 	void annotationsAreObeyed() {
 		Annotated annotated = new Annotated();
 		annotated.name = "x";
+		annotated.secret = "y";
 		Annotated read = readBack(Annotated.class, annotated);
 		assertThat(read.name).isEqualTo("x");
+		assertThat(read.secret).isNull();
 		assertThat(json(Annotated.class, annotated)).isEqualTo(former(Annotated.class, annotated))
 			.contains("\"length\":1", "\"title\":\"x\"");
 		assertThat(readBack(Built.class, new Built("x")).getName()).isEqualTo("x");

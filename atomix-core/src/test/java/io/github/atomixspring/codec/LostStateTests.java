@@ -37,9 +37,7 @@ import java.util.TreeSet;
 
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonIgnoreType;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonManagedReference;
@@ -54,10 +52,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
-import tools.jackson.databind.annotation.JsonNaming;
 import tools.jackson.databind.annotation.JsonSerialize;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -100,15 +96,6 @@ class LostStateTests {
 		}
 		Files files = new Files(new File("a"), Path.of("b"));
 		assertThat(StoredValues.readBack(files)).isEqualTo(files);
-	}
-
-	@Test
-	void propertyThatIsIgnoredByItsJsonNameComesBack() {
-		@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
-		@JsonIgnoreProperties("api_key")
-		record Partner(String name, String apiKey) {
-		}
-		assertThat(StoredValues.readBack(new Partner("ann", "secret"))).isEqualTo(new Partner("ann", "secret"));
 	}
 
 	@Test
@@ -180,42 +167,6 @@ class LostStateTests {
 			.asString()
 			.contains("'password' is left out")
 			.doesNotContain("secret");
-	}
-
-	@Test
-	void ignoredDataComesBackAndEarlierReleasesSkipIt() {
-		@JsonIgnoreType
-		record Audit(String by) {
-		}
-		record Address(String city, String code) {
-		}
-		record Login(String name, @JsonIgnore String password, @JsonIgnore List<Booking> bookings, Audit audit,
-				@JsonIgnoreProperties("code") List<Address> addresses) {
-		}
-		Login login = new Login("ann", "secret", List.of(new Booking(START)), new Audit("bob"),
-				List.of(new Address("Paris", "75")));
-		assertThat(StoredValues.readBack(login)).isEqualTo(login);
-		assertThat(StoredValues.readByFirstRelease(Login.class, login))
-			.isEqualTo(new Login("ann", null, null, new Audit("bob"), List.of(new Address("Paris", null))));
-		Member member = new Member();
-		assertThat(StoredValues.json(Member.class, member)).isEqualTo("{\"name\":\"ann\"}");
-		member.setPasswordHash("secret");
-		member.blocked = true;
-		assertThat(StoredValues.readBack(member)).usingRecursiveComparison().isEqualTo(member);
-		assertThat(this.log.messages()).isEmpty();
-	}
-
-	@Test
-	void eachIgnoredReferenceThatIsLostIsLoggedOnce() {
-		Member member = new Member();
-		member.blocked = true;
-		member.sponsor = member;
-		member.guests.add(new Member());
-		Codec<Member> codec = Codecs.json(Member.class);
-		codec.encode(member);
-		assertThat(codec.decode(codec.encode(member)).blocked).isTrue();
-		assertThat(this.log.messages()).satisfiesExactly((first) -> assertThat(first).contains("'sponsor'"),
-				(second) -> assertThat(second).contains("'guests'"));
 	}
 
 	@Test
@@ -389,32 +340,6 @@ class LostStateTests {
 				this.hash = 31 + this.hashtagCount;
 			}
 			return this.hash;
-		}
-
-	}
-
-	public static class Member {
-
-		public String name = "ann";
-
-		@JsonIgnore
-		public boolean blocked;
-
-		@JsonIgnore
-		public @Nullable Member sponsor;
-
-		@JsonIgnore
-		public List<Member> guests = new ArrayList<>();
-
-		private @Nullable String passwordHash;
-
-		@JsonIgnore
-		public @Nullable String getPasswordHash() {
-			return this.passwordHash;
-		}
-
-		public void setPasswordHash(String passwordHash) {
-			this.passwordHash = passwordHash;
 		}
 
 	}

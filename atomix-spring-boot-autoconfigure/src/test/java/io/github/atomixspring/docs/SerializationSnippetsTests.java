@@ -103,7 +103,7 @@ class SerializationSnippetsTests {
 			Shop shop = entities.find(Shop.class, 1L);
 			assertThat(shops.decode(shops.encode(shop)).getName()).isEqualTo("corner");
 			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> Codecs.forCaches(shops).encode(shop))
-				.withMessageContaining("'items' is hidden");
+				.withMessageContaining("'items' is left out");
 			assertThat(Hibernate.isInitialized(shop.items)).isFalse();
 		});
 	}

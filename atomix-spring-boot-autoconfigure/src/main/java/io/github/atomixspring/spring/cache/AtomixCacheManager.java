@@ -102,6 +102,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 	public void afterSingletonsInstantiated() {
 		if (this.valueTypes instanceof CachedReturnTypes returnTypes) {
 			returnTypes.check((name) -> this.known.getOrDefault(name, this.defaults).valueCodec() == null);
+			returnTypes.checkKeys((name) -> this.known.getOrDefault(name, this.defaults).keyCodec() == null);
 		}
 	}
 

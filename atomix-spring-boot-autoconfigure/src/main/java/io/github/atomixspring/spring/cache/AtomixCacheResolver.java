@@ -28,7 +28,8 @@ import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 /**
  * {@link CacheResolver} with which methods with {@code @Cacheable} go on without their
  * caches while the cluster does not answer. Other annotations say that a cache must be
- * changed: where it cannot be, their methods fail as without this resolver.
+ * changed: where it cannot be, their methods fail as without this resolver. No method
+ * fails because of a key that cannot be stored.
  *
  * @since 0.1.0
  */
@@ -45,16 +46,16 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 	@Override
 	public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> context) {
 		Collection<? extends Cache> caches = super.resolveCaches(context);
-		return (context.getOperation() instanceof CacheableOperation)
-				? caches.stream().map(AtomixCacheResolver::optional).toList() : caches;
+		boolean cacheable = context.getOperation() instanceof CacheableOperation;
+		return caches.stream().map((cache) -> optional(cache, cacheable)).toList();
 	}
 
-	private static Cache optional(Cache cache) {
+	private static Cache optional(Cache cache, boolean cacheable) {
 		if (cache instanceof AtomixCache atomixCache) {
-			return new OptionalCache(atomixCache);
+			return new OptionalCache(atomixCache, cacheable);
 		}
 		return (cache instanceof TransactionAwareCacheDecorator decorator)
-				? new TransactionAwareCacheDecorator(optional(decorator.getTargetCache())) : cache;
+				? new TransactionAwareCacheDecorator(optional(decorator.getTargetCache(), cacheable)) : cache;
 	}
 
 }

@@ -76,7 +76,8 @@ final class CacheKeys {
 			return true;
 		}
 		catch (CodecException ex) {
-			this.uncached.report(ex.getMessage() + ". Methods with @Cacheable run for each call with such a key");
+			this.uncached.report(ex.getMessage()
+					+ ". Nothing is cached for such a key: @Cacheable methods run for each call, and @CachePut and @CacheEvict do nothing");
 			return false;
 		}
 	}

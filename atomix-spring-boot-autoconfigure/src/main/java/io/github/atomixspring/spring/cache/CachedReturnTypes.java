@@ -173,7 +173,20 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 		}
 	}
 
+	/**
+	 * Logs a warning for each method whose keys cannot be stored.
+	 * @param caches selects the names of the caches to check
+	 */
+	void checkKeys(Predicate<String> caches) {
+		KeyParameters parameters = new KeyParameters(this.beanFactory, this.operations, caches);
+		beanTypes().forEach(parameters::check);
+	}
+
 	private Map<String, List<CachedMethod>> find() {
+		return beanTypes().stream().flatMap(this::find).collect(Collectors.groupingBy(CachedMethod::cache));
+	}
+
+	private Set<Class<?>> beanTypes() {
 		Set<Class<?>> types = new LinkedHashSet<>();
 		for (String name : this.beanFactory.getBeanNamesForType(Object.class, true, false)) {
 			Class<?> type = AutoProxyUtils.determineTargetClass(this.beanFactory, name);
@@ -181,7 +194,7 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 				types.add(ClassUtils.getUserClass(type));
 			}
 		}
-		return types.stream().flatMap(this::find).collect(Collectors.groupingBy(CachedMethod::cache));
+		return types;
 	}
 
 	private Stream<CachedMethod> find(Class<?> type) {

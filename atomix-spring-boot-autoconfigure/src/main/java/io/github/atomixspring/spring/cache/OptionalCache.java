@@ -31,11 +31,11 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.support.NoOpCache;
 
 /**
- * A cache as one call of a method with {@code @Cacheable} uses it: to look something up
- * and, where it is missing, to put what the method has returned. Without the cluster
- * nothing is found, and nothing is put: the cache stays as it is, and whoever evicts from
- * it is told that it could not be done. So what it has when the cluster is back is still
- * right. Nothing is found or put for a key that cannot be stored, either.
+ * A cache as one call of an annotated method uses it. Nothing is found, put or evicted
+ * for a key that cannot be stored. Without the cluster, {@code @Cacheable} finds nothing
+ * and puts nothing: the cache stays as it is, while {@code @CachePut} and
+ * {@code @CacheEvict} fail. So what the cache has when the cluster is back is still
+ * right.
  */
 final class OptionalCache implements Cache {
 
@@ -44,12 +44,18 @@ final class OptionalCache implements Cache {
 	private final AtomixCache cache;
 
 	/**
+	 * Whether a put only follows a miss, so that it may be left out.
+	 */
+	private final boolean cacheable;
+
+	/**
 	 * Whether the look-up got no answer: what the method returns may be old by the time
 	 * that the cluster is back.
 	 */
 	private volatile boolean unanswered;
 
-	OptionalCache(AtomixCache cache) {
+	OptionalCache(AtomixCache cache, boolean cacheable) {
+		this.cacheable = cacheable;
 		this.cache = cache;
 	}
 
@@ -116,6 +122,10 @@ final class OptionalCache implements Cache {
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
+		if (!this.cacheable) {
+			cacheFor(key).put(key, value);
+			return;
+		}
 		if (this.unanswered || this.cache.isSilent() || !this.cache.isStorableKey(key)) {
 			return;
 		}
@@ -134,12 +144,12 @@ final class OptionalCache implements Cache {
 
 	@Override
 	public void evict(Object key) {
-		this.cache.evict(key);
+		cacheFor(key).evict(key);
 	}
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		return this.cache.evictIfPresent(key);
+		return cacheFor(key).evictIfPresent(key);
 	}
 
 	@Override

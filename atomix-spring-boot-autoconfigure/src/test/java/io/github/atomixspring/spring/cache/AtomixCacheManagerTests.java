@@ -189,7 +189,7 @@ class AtomixCacheManagerTests {
 			assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> cache.put("tea", 5));
 			assertThat(cache.<Integer>get("tea", () -> 4)).isEqualTo(4);
 			assertThat(cache.retrieve("tea", () -> CompletableFuture.completedFuture(4)).get()).isEqualTo(4);
-			Cache optional = new OptionalCache(cache);
+			Cache optional = new OptionalCache(cache, true);
 			assertThat(optional.get("tea")).isNull();
 			assertThat(optional.get("tea", Integer.class)).isNull();
 			assertThat(optional.retrieve("tea").get()).isNull();

@@ -50,6 +50,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.context.ApplicationContext;
@@ -99,18 +100,20 @@ class UncacheableResultsTests {
 	}
 
 	@Test
-	void ignoredDataIsCachedAndAnIgnoredReferenceBackIsNot(CapturedOutput output) {
+	void resultThatWouldLoseIgnoredPropertiesIsNotCached(CapturedOutput output) {
 		this.contextRunner.run((context) -> {
 			Bank bank = context.getBean(Bank.class);
 			Account account = new Account();
-			account.blocked = true;
 			bank.account(1, account);
-			assertThat(bank.account(1, null).orElseThrow().blocked).isTrue();
+			assertThat(bank.account(1, null)).isPresent();
+			account.blocked = true;
+			bank.account(3, account);
+			assertThat(bank.account(3, account)).containsSame(account);
 			account.notes.add(new Note());
 			account.notes.get(0).account = account;
 			bank.account(2, account);
 			assertThat(bank.account(2, account)).containsSame(account);
-			assertReported(context, output, "Cache 'accounts' cannot keep", "'notes[0].account'");
+			assertReported(context, output, "Cache 'accounts' cannot keep", "'blocked', 'notes[0].account'");
 			bank.save(1, account);
 			assertThat(bank.account(1, null)).isEmpty();
 		});
@@ -134,7 +137,9 @@ class UncacheableResultsTests {
 		this.contextRunner.withBean(Controller.class).run((context) -> {
 			Map<String, Object> counts = Map.of("count", 5L);
 			assertThat(context.getBean(Bank.class).counts(1, counts)).isSameAs(counts);
-			assertReported(context, output, "Cache 'counts' cannot keep", "Long");
+			assertReported(context, output, "Cache 'counts' cannot keep",
+					"'[count]' would come back as java.lang.Integer");
+			assertThat(output).contains("Use a record, or declare the type of the values");
 			assertThat(output).doesNotContain("StoredSlice").contains("Controller.get", "Cache its body instead");
 			assertThat(context.getBean(Controller.class).get(1).getBody()).isEqualTo("body");
 		});
@@ -148,6 +153,19 @@ class UncacheableResultsTests {
 			assertThat(bank.linesOnce(Set.of(1L), List.of("a"))).containsExactly("a");
 			assertThat(bank.linesLater(Set.of(1L), List.of("a")).join()).containsExactly("a");
 			assertReported(context, output, "Cache 'names' cannot have the key", "'key' attribute");
+		});
+	}
+
+	@Test
+	void setAsAKeyIsReportedAtTheStartAndFailsNoAnnotatedMethod(CapturedOutput output) {
+		this.contextRunner.withBean(Totals.class).run((context) -> {
+			assertThat(output).contains("Totals.get in cache 'totals'", "Totals.put in", "Totals.evict in")
+				.doesNotContain("Totals.clear", "Totals.bySize");
+			Totals totals = context.getBean(Totals.class);
+			assertThat(totals.put(Set.of(1L), 7)).isEqualTo(7);
+			totals.evict(Set.of(1L));
+			assertThat(totals.get(Set.of(1L))).isEqualTo(1);
+			assertReported(context, output, "Cache 'totals' cannot have the key", "'key' attribute");
 		});
 	}
 
@@ -244,6 +262,33 @@ class UncacheableResultsTests {
 		@Cacheable(cacheNames = "counts", key = "#p0", sync = true)
 		public Map<String, Object> counts(Object key, Map<String, Object> result) {
 			return result;
+		}
+
+	}
+
+	public static class Totals {
+
+		@Cacheable("totals")
+		public int get(Set<Long> ids) {
+			return ids.size();
+		}
+
+		@Cacheable(cacheNames = "totals", key = "#ids.size()")
+		public int bySize(Set<Long> ids) {
+			return ids.size();
+		}
+
+		@CachePut(cacheNames = "totals", key = "#ids")
+		public int put(Set<Long> ids, int total) {
+			return total;
+		}
+
+		@CacheEvict("totals")
+		public void evict(Set<Long> ids) {
+		}
+
+		@CacheEvict(cacheNames = "totals", allEntries = true)
+		public void clear(Set<Long> ids) {
 		}
 
 	}
