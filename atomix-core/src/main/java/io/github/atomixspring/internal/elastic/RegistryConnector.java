@@ -132,7 +132,7 @@ public final class RegistryConnector implements Connector {
 		}
 		String objection = current.proof().objection(welcome, current.calls().problem() == null);
 		if (objection != null) {
-			// The member may be right, and the last reading old.
+			// The member may be right, and the cached record outdated.
 			current.store().refresh(current.proof().readInterval());
 		}
 		return objection;
