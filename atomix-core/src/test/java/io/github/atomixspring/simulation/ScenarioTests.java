@@ -181,6 +181,23 @@ class ScenarioTests {
 				&& line.contains("[app-2] have not announced a shutdown"));
 	}
 
+	@Test
+	void lateGossipFromTheFormerHistoryDoesNotPreventTheBackupOfTheLastCopy() {
+		List<ServerInstance> nodes = form(3);
+		List<ServerInstance> majority = nodes.subList(0, 2);
+		ServerInstance survivor = nodes.get(2);
+		this.cluster.registry.fail(RegistryModel.Mode.AWAY, majority::contains, TIMEOUT);
+		this.world.network.dropPackets(survivor::equals, majority::contains, TIMEOUT);
+		this.world.network.delay(majority::contains, survivor::equals, Duration.ofSeconds(20), TIMEOUT);
+		this.world.time.runFor(Duration.ofSeconds(25));
+		this.world.network.partition(survivor::equals, TIMEOUT);
+		await(() -> this.cluster.losses.newHistories() == 1);
+		this.world.time.runFor(Duration.ofSeconds(35));
+		survivor.stop();
+		await(() -> !survivor.isAlive());
+		assertThat(this.cluster.backups).hasSize(1);
+	}
+
 	private List<ServerInstance> form(int size) {
 		return form(size, Settings.DEFAULTS);
 	}

@@ -23,6 +23,7 @@ import java.util.stream.LongStream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,6 +50,7 @@ class SimulationTests {
 
 	@Test
 	@Tag("long")
+	@Timeout(value = 1, unit = TimeUnit.DAYS)
 	void manySeedsKeepThePromises() {
 		Long given = Long.getLong("simulation.seed");
 		long first = (given != null) ? given : 1;

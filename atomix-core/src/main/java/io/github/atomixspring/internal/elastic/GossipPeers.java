@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.link.PeerProblemException;
 import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.GossipClient;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -121,7 +122,7 @@ final class GossipPeers {
 	 */
 	void calledBy(Gossip caller) {
 		if (this.proof.isForeign(caller)) {
-			this.staying.forget(caller);
+			forgetForeign(caller, null);
 			return;
 		}
 		KnownPeer other = find(caller.peer());
@@ -131,6 +132,20 @@ final class GossipPeers {
 		Answer known = other.answer;
 		if (known == null || isNews(known.gossip(), caller)) {
 			other.urgent = true;
+		}
+	}
+
+	/**
+	 * Stops counting a node that seems to use another registry among the staying ones,
+	 * unless its message may be older than the present history. A former voter looks
+	 * foreign in such a message, and may still need the data.
+	 * @param question the claim of this node in the question, or null for an incoming
+	 * call, whose age is unknown
+	 */
+	private void forgetForeign(Gossip node, @Nullable RegistryClaim question) {
+		RegistryClaim current = this.proof.claim();
+		if (current != null && (current.copy() || (question != null && question.history() == current.history()))) {
+			this.staying.forget(node);
 		}
 	}
 
@@ -309,7 +324,7 @@ final class GossipPeers {
 					if (GossipPeers.this.proof.isForeign(gossip)) {
 						// For the cluster of this registry, that node does not exist.
 						this.problem = "it uses another registry";
-						GossipPeers.this.staying.forget(gossip);
+						forgetForeign(gossip, self.claim());
 						this.answer = null;
 						this.failures.incrementAndGet();
 						return;
