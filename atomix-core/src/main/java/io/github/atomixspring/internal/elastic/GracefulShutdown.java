@@ -137,13 +137,29 @@ final class GracefulShutdown {
 			return;
 		}
 		this.context.scheduler().schedule(POLL_INTERVAL, () -> {
-			long now = this.context.scheduler().nanoTime();
-			long neededAt = (isNeeded()) ? now : lastNeededAt;
-			if (now - start >= this.context.config().leaveTimeout().toNanos() || now - neededAt >= IDLE_TIMEOUT) {
-				end(false);
+			try {
+				check(start, lastNeededAt);
 			}
-			scheduleCheck(start, neededAt);
+			catch (RuntimeException | Error ex) {
+				// No further check is scheduled, so the stop would wait forever.
+				try {
+					end(false);
+				}
+				finally {
+					this.outcome.completeExceptionally(ex);
+				}
+				throw ex;
+			}
 		});
+	}
+
+	private void check(long start, long lastNeededAt) {
+		long now = this.context.scheduler().nanoTime();
+		long neededAt = (isNeeded()) ? now : lastNeededAt;
+		if (now - start >= this.context.config().leaveTimeout().toNanos() || now - neededAt >= IDLE_TIMEOUT) {
+			end(false);
+		}
+		scheduleCheck(start, neededAt);
 	}
 
 	// While a new voter catches up, the leader needs its followers for a majority and

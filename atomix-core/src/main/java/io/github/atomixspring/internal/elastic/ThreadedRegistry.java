@@ -77,12 +77,14 @@ final class ThreadedRegistry implements AsyncRegistry {
 		if (this.closed || this.running == MAX_CALLS) {
 			return CompletableFuture.failedFuture(new RejectedExecutionException());
 		}
-		this.running++;
 		EventLoop loop = takeLoop();
-		return CompletableFuture.supplyAsync(call, (task) -> loop.execute(() -> {
+		CompletableFuture<T> result = CompletableFuture.supplyAsync(call, (task) -> loop.execute(() -> {
 			task.run();
 			release(loop);
 		}));
+		// Counted last, since a call for which no thread can be started never ends.
+		this.running++;
+		return result;
 	}
 
 	private EventLoop takeLoop() {

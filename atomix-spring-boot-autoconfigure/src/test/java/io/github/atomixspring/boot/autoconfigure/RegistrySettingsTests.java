@@ -95,7 +95,7 @@ class RegistrySettingsTests {
 				assertThat(replica.getBean(Atomix.class).session().node()).isEqualTo("a");
 			});
 		assertThat(this.directory).isEmptyDirectory();
-		assertThat(output).doesNotContain("a cluster of its own", "have no effect")
+		assertThat(output).doesNotContain("is a cluster of its own", "is alone", "have no effect")
 			.containsOnlyOnce("'atomix.cluster.name' is not set")
 			.contains("set atomix.cluster.name=shop");
 	}
