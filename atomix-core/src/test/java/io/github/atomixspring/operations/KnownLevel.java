@@ -26,6 +26,8 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.github.atomixspring.internal.protocol.FeatureLevel;
+
 /**
  * Tells feature levels: that which a release knows, and that of a directory.
  */
@@ -48,9 +50,10 @@ final class KnownLevel {
 			urls[i] = Path.of(entries[i]).toUri().toURL();
 		}
 		try (URLClassLoader release = new URLClassLoader(urls, null)) {
-			return release.loadClass("io.github.atomixspring.internal.protocol.FeatureLevel")
-				.getField("LATEST")
-				.getInt(null);
+			// Up to commit 3027a7a, the class was not below the package internal.
+			String former = "io.github.atomixspring.protocol.FeatureLevel";
+			boolean moved = release.getResource(former.replace('.', '/') + ".class") == null;
+			return release.loadClass((moved) ? FeatureLevel.class.getName() : former).getField("LATEST").getInt(null);
 		}
 		catch (ClassNotFoundException ex) {
 			// The first releases had no levels.
