@@ -661,6 +661,8 @@
 							<doclint>all,-missing</doclint>
 							<failOnWarnings>true</failOnWarnings>
 							<excludePackageNames>*.internal:*.internal.*:*.atomixspring.proxy</excludePackageNames>
+							<!-- The pages of uses would list hidden types. -->
+							<use>false</use>
 						</configuration>
 						<executions>
 							<execution>
