@@ -48,7 +48,7 @@
 			<artifactId>kubernetes-model-rbac</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- For the application of docs/getting-started.md. -->
+		<!-- For the application of docs/start/getting-started.md. -->
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-jdbc</artifactId>

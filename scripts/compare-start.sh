@@ -1,7 +1,7 @@
 #!/bin/sh
 # Compares the start of the sample with that of a release: as a jar, with the archive of
 # deploy/image/train.sh, and with that and without the optimizing compiler. Package the sample
-# and the benchmarks first. See docs/benchmarks.md.
+# and the benchmarks first. See docs/internals/benchmarks.md.
 set -eu
 
 release=${1:?Usage: compare-start.sh SAMPLE-JAR-OF-A-RELEASE [ROUNDS]}

@@ -2,7 +2,7 @@
 # Upgrades clusters of processes from the software of a commit, or of the jar of
 # atomix-core of a release, to that of the working tree, one by one under load and with
 # an old client all along: fixed members, which are also taken back, and instances with a
-# registry if the release has one. See docs/architecture.md.
+# registry if the release has one. See docs/internals/architecture.md.
 # Usage: scripts/rolling-upgrade.sh COMMIT|JAR [option of Maven ...]
 set -euo pipefail
 : "${1:?the commit or the jar to upgrade from is missing}"

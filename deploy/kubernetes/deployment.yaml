@@ -1,4 +1,4 @@
-# An application whose pods are an Atomix cluster, without volumes. See docs/deployment.md.
+# An application whose pods are an Atomix cluster, without volumes. See docs/production/platforms.md.
 
 apiVersion: v1
 kind: ServiceAccount
@@ -161,7 +161,7 @@ spec:
             # the pod, or a backup that it writes while it exits is deleted with it.
             - name: ATOMIX_STORAGE_BACKUPDIRECTORY
               value: /tmp/backups
-            # Relies on the network policy. For TLS, see docs/security.md.
+            # Relies on the network policy. For TLS, see docs/production/tls.md.
             - name: ATOMIX_SECURITY_INSECURE
               value: "true"
           ports:

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Asserts what the API of Ratis lacks; see {@code docs/ratis.md}.
+ * Asserts what the API of Ratis lacks; see {@code docs/internals/ratis.md}.
  */
 @Tag("slow")
 @ExtendWith(RatisPage.class)

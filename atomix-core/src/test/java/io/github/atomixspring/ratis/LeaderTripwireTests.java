@@ -40,7 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Asserts the defects of Ratis as a leader; see {@code docs/ratis.md}.
+ * Asserts the defects of Ratis as a leader; see {@code docs/internals/ratis.md}.
  */
 class LeaderTripwireTests extends AbstractServerTripwireTests {
 

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /**
- * The entries of {@code docs/ratis.md}. As an extension, it makes a failed tripwire name
+ * The entries of {@code docs/internals/ratis.md}. As an extension, it makes a failed tripwire name
  * the workaround that may now be deleted.
  */
 class RatisPage implements TestExecutionExceptionHandler {
@@ -40,12 +40,12 @@ class RatisPage implements TestExecutionExceptionHandler {
 			.findFirst()
 			.orElseThrow(() -> failure);
 		throw new AssertionError("Ratis has changed. Check whether it has fixed \"" + entry.title()
-				+ "\" (docs/ratis.md)." + " If so, delete the workaround in " + String.join(", ", entry.workarounds())
+				+ "\" (docs/internals/ratis.md)." + " If so, delete the workaround in " + String.join(", ", entry.workarounds())
 				+ ", its entry and this test", failure);
 	}
 
 	static List<Entry> entries() throws IOException {
-		return Stream.of(Files.readString(Path.of("..", "docs", "ratis.md")).split("\n### "))
+		return Stream.of(Files.readString(Path.of("..", "docs", "internals", "ratis.md")).split("\n### "))
 			.skip(1)
 			.map((text) -> new Entry(text.lines().findFirst().orElseThrow(), names(text, "Workaround"),
 					names(text, "Tripwire")))

@@ -33,7 +33,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Asserts the defects in how Ratis opens and maintains its files; see
- * {@code docs/ratis.md}.
+ * {@code docs/internals/ratis.md}.
  */
 class StorageTripwireTests extends AbstractServerTripwireTests {
 

@@ -28,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that sessions end and writes are lost only where {@code docs/registry.md} says
+ * Checks that sessions end and writes are lost only where {@code docs/production/registry.md} says
  * so. It judges by the faults that were injected and by the logs on the disks, not by
  * what the nodes believe. The comments quote that page.
  */

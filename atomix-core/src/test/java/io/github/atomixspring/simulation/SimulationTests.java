@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs the deterministic simulation of clusters with a registry, which
- * {@code docs/simulation.md} describes.
+ * {@code docs/internals/how-it-is-tested.md} describes.
  */
 class SimulationTests {
 

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/backup.md}.
+ * The examples of {@code docs/production/fixed-members.md}.
  */
 class BackupSnippetsTests {
 

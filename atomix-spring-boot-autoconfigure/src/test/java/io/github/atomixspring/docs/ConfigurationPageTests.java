@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ConfigurationPageTests {
 
-	private static final Path PAGE = Pages.root().resolve("docs/configuration.md");
+	private static final Path PAGE = Pages.root().resolve("docs/reference/configuration.md");
 
 	private static final Pattern TABLE = Pattern.compile("(?s)(<!-- properties: ([^>]+) -->\n).*?(<!-- end -->)");
 

@@ -47,7 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.BDDMockito.then;
 
 /**
- * The examples of {@code docs/configuration.md}.
+ * The examples of {@code docs/reference/configuration.md}.
  */
 class ConfigurationSnippetsTests {
 

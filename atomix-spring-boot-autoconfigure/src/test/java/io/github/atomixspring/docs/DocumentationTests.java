@@ -22,6 +22,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -105,7 +106,7 @@ class DocumentationTests {
 
 	static List<Path> pages() {
 		Path root = Pages.root();
-		try (Stream<Path> docs = Files.list(root.resolve("docs"))) {
+		try (Stream<Path> docs = Files.walk(root.resolve("docs"))) {
 			return Stream
 				.concat(Stream.of(root.resolve("README.md"), root.resolve("CONTRIBUTING.md")),
 						docs.filter((file) -> file.toString().endsWith(".md")).sorted())
@@ -213,15 +214,14 @@ class DocumentationTests {
 	}
 
 	@Test
-	void readmeLeadsToEachPage() {
-		List<String> links = LINK.matcher(Pages.read(Pages.root().resolve("README.md")))
+	void indexLeadsToEachPage() {
+		Path index = Pages.root().resolve("docs/README.md");
+		List<Path> linked = LINK.matcher(Pages.read(index))
 			.results()
-			.map((link) -> link.group(1))
+			.map((link) -> index.resolveSibling(link.group(1)))
 			.toList();
-		assertThat(links).contains(pages().stream()
-			.map((page) -> Pages.root().relativize(page).toString())
-			.filter((page) -> page.startsWith("docs"))
-			.toArray(String[]::new));
+		assertThat(linked).containsAll(
+				pages().stream().filter((page) -> page.startsWith(index.getParent()) && !page.equals(index)).toList());
 	}
 
 	@ParameterizedTest
@@ -243,10 +243,13 @@ class DocumentationTests {
 
 	private static List<String> anchors(Path page) {
 		String text = FENCED.matcher(Pages.read(page)).replaceAll("");
-		return HEADING.matcher(text)
-			.results()
-			.map((heading) -> heading.group(1).toLowerCase().replaceAll("[^\\w\\- ]", "").replace(' ', '-'))
-			.toList();
+		Map<String, Integer> uses = new HashMap<>();
+		return HEADING.matcher(text).results().map((heading) -> {
+			String anchor = heading.group(1).toLowerCase().replaceAll("[^\\w\\- ]", "").replace(' ', '-');
+			// GitHub numbers the anchors of a repeated heading.
+			int earlier = uses.merge(anchor, 1, Integer::sum) - 1;
+			return (earlier > 0) ? anchor + "-" + earlier : anchor;
+		}).toList();
 	}
 
 	private static List<PropertySource<?>> sources(Block block) throws IOException {

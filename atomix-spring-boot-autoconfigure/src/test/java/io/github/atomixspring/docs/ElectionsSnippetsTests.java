@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/elections.md}.
+ * The examples of {@code docs/guides/leader-election.md}.
  */
 @ExtendWith(SingleMember.class)
 class ElectionsSnippetsTests {

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
- * The examples of {@code docs/guarantees.md}.
+ * The examples of {@code docs/reference/guarantees.md}.
  */
 @ExtendWith(SingleMember.class)
 class GuaranteesSnippetsTests {

@@ -54,7 +54,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/jobs.md}, and those of jobs in {@code docs/migrating.md}.
+ * The examples of {@code docs/guides/jobs.md}, and those of jobs in {@code docs/start/migrating.md}.
  */
 @ExtendWith(SingleMember.class)
 class JobsSnippetsTests {

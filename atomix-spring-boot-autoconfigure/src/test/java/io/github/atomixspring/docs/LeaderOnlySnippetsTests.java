@@ -65,7 +65,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/leader-only.md}.
+ * The examples of {@code docs/guides/leader-election.md}.
  */
 class LeaderOnlySnippetsTests {
 

@@ -48,7 +48,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/locks.md}.
+ * The examples of {@code docs/guides/locks.md}.
  */
 class LockedSnippetsTests {
 

@@ -37,7 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/maps.md}.
+ * The examples of {@code docs/guides/shared-data.md}.
  */
 @ExtendWith(SingleMember.class)
 class MapsSnippetsTests {

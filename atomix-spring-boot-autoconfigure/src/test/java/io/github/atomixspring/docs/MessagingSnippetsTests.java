@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/messaging.md}.
+ * The examples of {@code docs/guides/messaging.md}.
  */
 @ExtendWith(SingleMember.class)
 class MessagingSnippetsTests {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of {@code docs/metrics.md}.
+ * The examples of {@code docs/production/monitoring.md}.
  */
 @ExtendWith(SingleMember.class)
 class MetricsSnippetsTests {

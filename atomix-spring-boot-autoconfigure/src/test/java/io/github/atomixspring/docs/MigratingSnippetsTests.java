@@ -52,7 +52,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/migrating.md}.
+ * The examples of {@code docs/start/migrating.md}.
  */
 @ExtendWith(SingleMember.class)
 class MigratingSnippetsTests {

@@ -57,7 +57,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/security.md}, and its commands as they stand there.
+ * The examples of {@code docs/production/tls.md}, and its commands as they stand there.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class SecuritySnippetsTests {
@@ -131,7 +131,7 @@ class SecuritySnippetsTests {
 
 	private static List<String> blocks(String language) {
 		return Pattern.compile("(?ms)^```" + language + "$\\n(.*?)^```$")
-			.matcher(Pages.read(Pages.root().resolve("docs/security.md")))
+			.matcher(Pages.read(Pages.root().resolve("docs/production/tls.md")))
 			.results()
 			.map((MatchResult block) -> block.group(1))
 			.toList();

@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/spring-integration.md}.
+ * The examples of {@code docs/integrations/spring-integration.md}.
  */
 @ExtendWith(SingleMember.class)
 class ShedLockSnippetsTests {

@@ -45,7 +45,7 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of {@code docs/spring-cache.md}.
+ * The examples of {@code docs/guides/caching.md}.
  */
 @ExtendWith(SingleMember.class)
 class SpringCacheSnippetsTests {

@@ -46,7 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/spring-cloud.md}.
+ * The examples of {@code docs/integrations/spring-cloud.md}.
  */
 @ExtendWith(SingleMember.class)
 class SpringCloudSnippetsTests {

@@ -55,7 +55,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/spring-messaging.md}.
+ * The examples of {@code docs/guides/messaging.md}.
  */
 class SpringMessagingSnippetsTests {
 

@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/synchronizers.md}.
+ * The examples of {@code docs/reference/primitives.md}.
  */
 @ExtendWith(SingleMember.class)
 class SynchronizersSnippetsTests {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The examples of {@code docs/transactions.md}.
+ * The examples of {@code docs/guides/shared-data.md}.
  */
 @ExtendWith(SingleMember.class)
 class TransactionsSnippetsTests {

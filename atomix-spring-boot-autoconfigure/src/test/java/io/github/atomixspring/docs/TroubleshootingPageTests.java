@@ -51,7 +51,7 @@ class TroubleshootingPageTests {
 	@Test
 	void messagesAreThoseOfTheCode() {
 		String code = code();
-		List<String> messages = MESSAGES.matcher(Pages.read(Pages.root().resolve("docs/troubleshooting.md")))
+		List<String> messages = MESSAGES.matcher(Pages.read(Pages.root().resolve("docs/production/troubleshooting.md")))
 			.results()
 			.flatMap((cell) -> MESSAGE.matcher(cell.group(1)).results())
 			.map((message) -> message.group(1))

@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/testing.md} that start clusters.
+ * The examples of {@code docs/guides/testing.md} that start clusters.
  */
 @Tag("slow")
 class ClusterSnippetsIntegrationTests {

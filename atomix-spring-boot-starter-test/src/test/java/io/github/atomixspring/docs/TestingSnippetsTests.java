@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.BDDMockito.given;
 
 /**
- * The examples of {@code docs/testing.md}.
+ * The examples of {@code docs/guides/testing.md}.
  */
 class TestingSnippetsTests {
 

@@ -46,7 +46,7 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The application of the page {@code docs/getting-started.md} as three fixed members,
+ * The application of the page {@code docs/start/getting-started.md} as three fixed members,
  * with the sources and the configuration that are on the page. Only the ports are other
  * ones, and the meters can be seen, too.
  */

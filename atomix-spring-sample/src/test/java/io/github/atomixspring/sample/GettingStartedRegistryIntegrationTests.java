@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The application of the page {@code docs/getting-started.md} as three processes that
+ * The application of the page {@code docs/start/getting-started.md} as three processes that
  * share a database, with the configuration that is on the page. Only the ports are other
  * ones.
  */

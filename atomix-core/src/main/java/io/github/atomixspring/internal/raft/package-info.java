@@ -19,7 +19,7 @@
  * public only for the other packages of this library.
  * <p>
  * Each workaround, here and in other packages, says up to which release of Ratis it is
- * needed, and has an entry in {@code docs/ratis.md}.
+ * needed, and has an entry in {@code docs/internals/ratis.md}.
  */
 @NullMarked
 package io.github.atomixspring.internal.raft;
