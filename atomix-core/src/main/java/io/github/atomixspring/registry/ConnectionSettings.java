@@ -39,14 +39,16 @@ final class ConnectionSettings implements AutoCloseable {
 		this.autoCommit = connection.getAutoCommit();
 	}
 
-	void apply(SqlDialect dialect, int timeoutMillis) throws SQLException {
+	void apply(int timeoutMillis) throws SQLException {
 		this.connection.setNetworkTimeout(Runnable::run, timeoutMillis);
 		if (!this.autoCommit) {
 			// A node that froze before its commit would lock the row against all others.
 			this.connection.setAutoCommit(true);
 		}
-		this.readUncommitted = dialect.canReadUncommitted()
-				&& this.connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED;
+	}
+
+	void preventDirtyReads() throws SQLException {
+		this.readUncommitted = this.connection.getTransactionIsolation() == Connection.TRANSACTION_READ_UNCOMMITTED;
 		if (this.readUncommitted) {
 			this.connection.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
 		}

@@ -18,8 +18,11 @@ package io.github.atomixspring.registry;
 
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.sql.Statement;
 import java.util.Locale;
 import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * What differs between databases: how to read their clock and their role, and what their
@@ -42,13 +45,16 @@ enum SqlDialect {
 				return dialect;
 			}
 		}
-		throw new RegistrySetupException("The JDBC registry does not know the database '" + product + "'",
-				"Give it a DataSource of PostgreSQL, MySQL, MariaDB, Oracle, SQL Server or H2, or implement ClusterRegistry",
+		throw new RegistrySetupException("The JDBC registry and archive do not know the database '" + product + "'",
+				"Use a DataSource of PostgreSQL, MySQL, MariaDB, Oracle, SQL Server or H2, or implement ClusterRegistry and ClusterArchive",
 				null);
 	}
 
-	String script() {
-		return "io/github/atomixspring/registry/schema-" + name().toLowerCase(Locale.ROOT) + ".sql";
+	/**
+	 * Returns the name of the database in the names of scripts.
+	 */
+	String platform() {
+		return name().toLowerCase(Locale.ROOT);
 	}
 
 	/**
@@ -86,13 +92,32 @@ enum SqlDialect {
 	}
 
 	/**
-	 * Returns whether a warning may mean that a write is not durable. PostgreSQL reports
-	 * success with a warning when its wait for a synchronous standby is canceled. That
-	 * warning has no state of its own, and its text is translated.
-	 * @param warning a warning of a statement that has succeeded
+	 * Returns a query for the user of the connection, quoted as {@code GRANT} needs it.
 	 */
-	boolean castsDoubt(SQLWarning warning) {
-		return this == POSTGRESQL && hasState(warning, "01000");
+	String selectCurrentUser() {
+		return switch (this) {
+			case POSTGRESQL -> "SELECT QUOTE_IDENT(CURRENT_USER)";
+			case MYSQL, MARIADB -> "SELECT CONCAT(QUOTE(SUBSTRING_INDEX(CURRENT_USER(), '@', 1)), '@',"
+					+ " QUOTE(SUBSTRING_INDEX(CURRENT_USER(), '@', -1)))";
+			case ORACLE -> "SELECT USER FROM DUAL";
+			case SQLSERVER -> "SELECT QUOTENAME(USER_NAME())";
+			case H2 -> "SELECT CURRENT_USER";
+		};
+	}
+
+	/**
+	 * Returns a warning that may mean that a write is not durable. PostgreSQL reports
+	 * success with a warning when its wait for a synchronous standby is canceled. That
+	 * warning has no state of its own, and its text is translated. Other drivers are not
+	 * asked, since that can cost a round trip.
+	 * @param statement a statement that has succeeded
+	 */
+	@Nullable SQLWarning findDurabilityWarning(Statement statement) throws SQLException {
+		SQLWarning warning = (this == POSTGRESQL) ? statement.getWarnings() : null;
+		while (warning != null && !hasState(warning, "01000")) {
+			warning = warning.getNextWarning();
+		}
+		return warning;
 	}
 
 	/**
@@ -131,17 +156,31 @@ enum SqlDialect {
 	}
 
 	/**
-	 * Returns whether a schema, a table, a column or a right is missing. Some databases
-	 * do not tell which.
+	 * Returns whether the table exists, and the user lacks a right on it.
+	 * @param failure the failure of a statement
+	 */
+	boolean isMissingRight(SQLException failure) {
+		return switch (this) {
+			case POSTGRESQL -> hasState(failure, "42501");
+			case MYSQL, MARIADB -> hasCode(failure, 1143);
+			case ORACLE -> hasCode(failure, 1031, 41900);
+			case SQLSERVER -> hasCode(failure, 229, 230);
+			case H2 -> hasCode(failure, 90096);
+		};
+	}
+
+	/**
+	 * Returns whether a schema, a table or a column is missing, or a column has the wrong
+	 * type. MySQL, MariaDB and Oracle report some missing rights in the same way.
 	 * @param failure the failure of a statement
 	 */
 	boolean isNotSetUp(SQLException failure) {
 		return switch (this) {
-			case POSTGRESQL -> hasState(failure, "3F000", "42P01", "42703", "42501");
-			case MYSQL, MARIADB -> hasCode(failure, 1044, 1046, 1049, 1054, 1142, 1143, 1146);
-			case ORACLE -> hasCode(failure, 904, 942, 1031, 41900);
-			case SQLSERVER -> hasCode(failure, 207, 208, 229, 230);
-			case H2 -> hasCode(failure, 42102, 42103, 42104, 42122, 90079, 90096);
+			case POSTGRESQL -> hasState(failure, "3F000", "42P01", "42703", "42804");
+			case MYSQL, MARIADB -> hasCode(failure, 1044, 1046, 1049, 1054, 1142, 1146, 1406);
+			case ORACLE -> hasCode(failure, 904, 942);
+			case SQLSERVER -> hasCode(failure, 207, 208);
+			case H2 -> hasCode(failure, 42102, 42103, 42104, 42122, 90079);
 		};
 	}
 

@@ -184,7 +184,7 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 	void missingTableNamesTheScript(String missing) {
 		ClusterRegistry registry = new JdbcClusterRegistry(this.dataSource, missing);
 		assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(() -> registry.read("shop"))
-			.withMessageContainingAll("Cannot read", missing, this.dialect.script());
+			.withMessageContainingAll("Cannot read", missing, JdbcClusterRegistry.DEFINITION.script(this.dialect));
 		assertThatExceptionOfType(RegistrySetupException.class)
 			.isThrownBy(() -> registry.compareAndSet("shop", null, "text"));
 	}
@@ -198,7 +198,7 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 			this.connections = () -> DriverManager.getConnection(url, "READER", "right");
 			assertThat(registry().read(this.cluster)).isNull();
 			assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(() -> write(null, "text"))
-				.withMessageContaining("grant SELECT, INSERT and UPDATE");
+				.withMessageContaining("GRANT SELECT, INSERT, UPDATE ON " + this.table + " TO READER;");
 			this.connections = () -> DriverManager.getConnection(url, "READER", "wrong");
 			assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(this::read)
 				.withMessageContaining("Correct the user and password");
@@ -222,10 +222,10 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 		ResultSet row = mock(ResultSet.class);
 		given(connection.getMetaData().getDatabaseProductName()).willReturn("Microsoft SQL Server");
 		given(connection.prepareStatement(anyString())).willReturn(statement);
-		given(statement.getConnection()).willReturn(connection);
 		given(statement.executeUpdate()).willReturn(-1);
 		given(statement.executeQuery()).willReturn(row);
-		given(row.next()).willReturn(true, false);
+		given(row.next()).willReturn(true, false, true, false);
+		given(row.getString(1)).willReturn("version", (String) null);
 		this.connections = () -> connection;
 		ClusterRegistry registry = new JdbcClusterRegistry(this.dataSource);
 		assertThat(registry.compareAndSet(this.cluster, "expected", "stored")).isNotNull();
@@ -259,7 +259,8 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 	}
 
 	private String script(SqlDialect database) throws Exception {
-		try (InputStream script = SqlDialect.class.getResourceAsStream("/" + database.script())) {
+		try (InputStream script = SqlDialect.class
+			.getResourceAsStream("/" + JdbcClusterRegistry.DEFINITION.script(database))) {
 			return new String(script.readAllBytes(), StandardCharsets.UTF_8).replace(";", "")
 				.replace(JdbcClusterRegistry.DEFAULT_TABLE, this.table);
 		}

@@ -91,11 +91,31 @@ public final class DatabaseServer implements AutoCloseable {
 	}
 
 	public String mariaDb() throws Exception {
+		return startMariaDb(mariaDbDirectory(), "--skip-grant-tables", "");
+	}
+
+	/**
+	 * Starts MariaDB with users and their rights, which takes longer.
+	 * @return the URL for the user root
+	 * @throws Exception if it cannot be started
+	 */
+	public String mariaDbWithUsers() throws Exception {
+		String data = mariaDbDirectory();
+		assertThat(start("nobody", "/usr/bin/mariadb-install-db", "--no-defaults", "--datadir=" + data,
+				"--auth-root-authentication-method=normal", "--skip-test-db")
+			.waitFor()).isZero();
+		return startMariaDb(data, "--skip-name-resolve", "&user=root");
+	}
+
+	private String mariaDbDirectory() throws IOException {
 		Assumptions.assumeTrue(new File("/usr/sbin/mariadbd").exists(), "MariaDB is not installed");
-		String data = directory("nobody");
-		start("nobody", "/usr/sbin/mariadbd", "--no-defaults", "--skip-grant-tables", "--datadir=" + data,
+		return directory("nobody");
+	}
+
+	private String startMariaDb(String data, String option, String login) throws IOException {
+		start("nobody", "/usr/sbin/mariadbd", "--no-defaults", option, "--datadir=" + data,
 				"--socket=" + data + "/socket", "--bind-address=127.0.0.1", "--port=" + this.port);
-		return awaitConnection("jdbc:mariadb://127.0.0.1:" + this.port + "/test?createDatabaseIfNotExist=true");
+		return awaitConnection("jdbc:mariadb://127.0.0.1:" + this.port + "/test?createDatabaseIfNotExist=true" + login);
 	}
 
 	private String directory(String user) throws IOException {

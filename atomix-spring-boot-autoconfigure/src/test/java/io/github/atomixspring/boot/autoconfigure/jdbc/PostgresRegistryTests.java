@@ -20,11 +20,14 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
+import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
+import io.github.atomixspring.registry.JdbcClusterArchive;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.registry.RegistryException;
 import io.github.atomixspring.registry.RegistrySetupException;
@@ -98,7 +101,8 @@ class PostgresRegistryTests {
 		this.primary = this.primaryServer.postgres();
 		DriverManagerDataSource direct = new DriverManagerDataSource(this.primary);
 		this.operator = new JdbcTemplate(direct);
-		new ResourceDatabasePopulator(new ClassPathResource("io/github/atomixspring/registry/schema-postgresql.sql"))
+		new ResourceDatabasePopulator(new ClassPathResource("io/github/atomixspring/registry/schema-postgresql.sql"),
+				new ClassPathResource("io/github/atomixspring/registry/schema-archive-postgresql.sql"))
 			.execute(direct);
 		this.standby = this.standbyServer.postgresStandby(this.primaryServer);
 	}
@@ -158,6 +162,20 @@ class PostgresRegistryTests {
 	}
 
 	@Test
+	void theArchiveIsNotReadFromAStandby() {
+		ClusterArchive archive = new JdbcClusterArchive(this.pool);
+		archive.put(this.cluster, "key", new byte[1]);
+		this.target = this.standby;
+		this.pool.getHikariPoolMXBean().softEvictConnections();
+		assertThatExceptionOfType(RegistryException.class).isThrownBy(() -> archive.list("a cluster without pieces"))
+			.withMessageContaining("read-only standby");
+		assertThatExceptionOfType(RegistryException.class).isThrownBy(() -> archive.get(this.cluster, List.of("key")))
+			.withMessageContaining("read-only standby");
+		this.target = this.primary;
+		assertThat(archive.list(this.cluster)).hasSize(1);
+	}
+
+	@Test
 	void thePoolLeavesAStandbyThatRefusedAWrite() {
 		assertThatThePoolLeaves(this.standby);
 	}
@@ -182,10 +200,12 @@ class PostgresRegistryTests {
 		assertThat(create()).isNotNull();
 	}
 
-	@Test
-	void aWriteWhoseWaitForTheStandbyIsCanceledIsNotConfirmed() {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aWriteWhoseWaitForTheStandbyIsCanceledIsNotConfirmed(boolean toArchive) {
 		requireStandby("missing");
-		CompletableFuture<String> write = CompletableFuture.supplyAsync(this::create);
+		CompletableFuture<Void> write = CompletableFuture.runAsync((toArchive)
+				? () -> new JdbcClusterArchive(this.pool).put(this.cluster, "key", new byte[1]) : this::create);
 		await().atMost(TIMEOUT)
 			.until(() -> write.isDone()
 					|| !this.operator.queryForList("SELECT pg_cancel_backend(pid)" + WAITING).isEmpty());
