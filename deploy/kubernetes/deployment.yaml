@@ -14,10 +14,11 @@ metadata:
   labels:
     app.kubernetes.io/name: shop
 rules:
-  # "atomix-" and the name of the cluster.
+  # "atomix-" and the name of the cluster. The other two Leases have the fingerprints of
+  # the keys for automatic TLS. A client needs get on all three, and patch on the last.
   - apiGroups: [coordination.k8s.io]
     resources: [leases]
-    resourceNames: [atomix-shop]
+    resourceNames: [atomix-shop, atomix-shop.member-keys, atomix-shop.client-keys]
     verbs: [get, patch]
   # Kubernetes cannot limit this request to a name.
   - apiGroups: [coordination.k8s.io]
@@ -51,7 +52,7 @@ spec:
     matchLabels:
       app.kubernetes.io/name: shop
 ---
-# There is no encryption and no authentication: only members and clients reach the port.
+# In addition to automatic TLS: only members and clients reach the port.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -161,9 +162,6 @@ spec:
             # the pod, or a backup that it writes while it exits is deleted with it.
             - name: ATOMIX_STORAGE_BACKUPDIRECTORY
               value: /tmp/backups
-            # Relies on the network policy. For TLS, see docs/production/tls.md.
-            - name: ATOMIX_SECURITY_INSECURE
-              value: "true"
           ports:
             - name: raft
               containerPort: 5679

@@ -27,6 +27,7 @@ import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.elastic.AsyncRegistry;
+import io.github.atomixspring.internal.elastic.ClientTransport;
 import io.github.atomixspring.internal.elastic.RegistryConnector;
 import io.github.atomixspring.internal.elastic.Startup;
 import io.github.atomixspring.internal.link.ClientConnector;
@@ -53,6 +54,8 @@ public final class AtomixClient extends AbstractNode {
 
 	private final @Nullable RegistryConnector registry;
 
+	private final @Nullable ClientTransport transport;
+
 	private final ClusterProbe probe;
 
 	private AtomixClient(SessionConfig config, List<Member> members, List<Member> preferred, @Nullable TlsConfig tls) {
@@ -69,15 +72,17 @@ public final class AtomixClient extends AbstractNode {
 			.toList());
 		this.config = config;
 		this.registry = null;
+		this.transport = null;
 		this.probe = ClusterProbe.ofMembers(config.cluster(), config.node(), tls, config.scheduler(), members,
 				clusterId::get);
 	}
 
-	private AtomixClient(SessionConfig config, RegistryConnector registry, @Nullable TlsConfig tls) {
+	private AtomixClient(SessionConfig config, RegistryConnector registry, ClientTransport transport) {
 		super(List.of(new SessionClient(config, registry, null)));
 		this.config = config;
 		this.registry = registry;
-		this.probe = ClusterProbe.ofVoters(config.cluster(), config.node(), tls, config.scheduler(),
+		this.transport = transport;
+		this.probe = ClusterProbe.ofVoters(config.cluster(), config.node(), transport::tls, config.scheduler(),
 				() -> registry.status().voters(), registry::clusterId);
 	}
 
@@ -91,7 +96,8 @@ public final class AtomixClient extends AbstractNode {
 
 	@Override
 	public Optional<RegistryStatus> registryStatus() {
-		return Optional.ofNullable(this.registry).map(RegistryConnector::status);
+		return (this.registry != null && this.transport != null)
+				? Optional.of(this.transport.addProblem(this.registry.status())) : Optional.empty();
 	}
 
 	@Override
@@ -108,8 +114,15 @@ public final class AtomixClient extends AbstractNode {
 	void startServer() {
 		this.probe.start();
 		// There is none: the session finds a member by itself.
-		if (this.registry != null) {
+		if (this.registry != null && this.transport != null) {
 			Startup.await(this.registry.start());
+			try {
+				Startup.await(this.transport.start(this.registry::announcesAutomaticTls));
+			}
+			catch (RuntimeException ex) {
+				this.registry.close();
+				throw ex;
+			}
 		}
 	}
 
@@ -171,7 +184,8 @@ public final class AtomixClient extends AbstractNode {
 
 		/**
 		 * Lets this client find the members by their registry instead of a list. It only
-		 * reads it.
+		 * reads it, unless the members use {@linkplain #tls automatic TLS}: it then
+		 * publishes the fingerprint of its key there.
 		 * @param newRegistry the registry
 		 * @return this builder
 		 */
@@ -206,10 +220,10 @@ public final class AtomixClient extends AbstractNode {
 			if (found != null) {
 				checkRegistry(!this.preferredMembers.isEmpty());
 				Scheduler scheduler = Scheduler.system(node);
-				return new AtomixClient(session(node, scheduler),
-						new RegistryConnector(found.toString(), () -> AsyncRegistry.of(found, node, scheduler),
-								clusterName(), node, new Links(node, 0, tlsForAnyHost()), scheduler),
-						tlsForAnyHost());
+				ClientTransport transport = new ClientTransport(found, clusterName(), node, tlsForAnyHost(), scheduler);
+				return new AtomixClient(session(node, scheduler), new RegistryConnector(found.toString(),
+						() -> AsyncRegistry.of(found, node, scheduler), clusterName(), node, transport, scheduler),
+						transport);
 			}
 			if (members().isEmpty()) {
 				throw new ClusterConfigurationException(

@@ -34,8 +34,11 @@ import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.TlsConfig;
+import io.github.atomixspring.internal.elastic.AutomaticTls;
 import io.github.atomixspring.internal.elastic.ElasticConfig;
 import io.github.atomixspring.internal.elastic.OwnAddress;
+import io.github.atomixspring.internal.elastic.Startup;
+import io.github.atomixspring.internal.link.KeyRole;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.RaftMember;
@@ -69,12 +72,15 @@ public final class AtomixReplica extends AbstractNode {
 
 	private final RaftMember member;
 
-	private AtomixReplica(RaftMember member, SessionConfig session) {
+	private final @Nullable AutomaticTls automaticTls;
+
+	private AtomixReplica(RaftMember member, SessionConfig session, @Nullable AutomaticTls automaticTls) {
 		super(IntStream.range(0, session.partitions())
 			.mapToObj((partition) -> new SessionClient(session, member.connector(partition),
 					member.localReader(partition)))
 			.toList());
 		this.member = member;
+		this.automaticTls = automaticTls;
 	}
 
 	/**
@@ -97,12 +103,40 @@ public final class AtomixReplica extends AbstractNode {
 
 	@Override
 	void startServer() {
-		this.member.start();
+		boolean started = false;
+		try {
+			if (this.automaticTls != null) {
+				Startup.await(this.automaticTls.start());
+			}
+			this.member.start();
+			started = true;
+		}
+		finally {
+			if (!started) {
+				stopAutomaticTls();
+			}
+		}
 	}
 
 	@Override
 	void stopServer() {
-		this.member.stop();
+		stopServer(this.member::stop);
+	}
+
+	// A voter that hands its data over still needs the keys of new nodes.
+	private void stopServer(Runnable stopMember) {
+		try {
+			stopMember.run();
+		}
+		finally {
+			stopAutomaticTls();
+		}
+	}
+
+	private void stopAutomaticTls() {
+		if (this.automaticTls != null) {
+			this.automaticTls.stop();
+		}
 	}
 
 	@Override
@@ -118,7 +152,7 @@ public final class AtomixReplica extends AbstractNode {
 	 * {@link #stop()}.
 	 */
 	public void terminate() {
-		terminate(this.member::terminate);
+		terminate(() -> stopServer(this.member::terminate));
 	}
 
 	/**
@@ -131,7 +165,8 @@ public final class AtomixReplica extends AbstractNode {
 
 	@Override
 	public Optional<RegistryStatus> registryStatus() {
-		return this.member.registryStatus();
+		Optional<RegistryStatus> status = this.member.registryStatus();
+		return (this.automaticTls != null) ? status.map(this.automaticTls::addProblem) : status;
 	}
 
 	/**
@@ -623,7 +658,8 @@ public final class AtomixReplica extends AbstractNode {
 
 		/**
 		 * Sets whether the server may listen on other interfaces than loopback without
-		 * {@linkplain #tls TLS}. By default it may not.
+		 * {@linkplain #tls TLS}. By default it may not: with a registry it then uses
+		 * automatic TLS, and with fixed members it does not start.
 		 * @param newInsecure whether it may
 		 * @return this builder
 		 */
@@ -669,10 +705,16 @@ public final class AtomixReplica extends AbstractNode {
 			String bind = (this.bindHost != null) ? this.bindHost : self.host();
 			clusterName(ServerConfig.storedName(clusterName(), directory));
 			TlsConfig tls = (elastic != null) ? tlsForAnyHost() : tls();
+			AutomaticTls automaticTls = null;
+			if (elastic != null && tls == null && !this.insecure && AutomaticTls.isNeededFor(bind)) {
+				automaticTls = new AutomaticTls(elastic.registry(), clusterName(), self.id(), KeyRole.MEMBER,
+						scheduler);
+				tls = automaticTls.config();
+			}
 			ServerConfig server = new ServerConfig(clusterName(), self, all, directory, bind, sessionTimeout(),
 					this.electionTimeout, this.snapshotThreshold, this.raftProperties, this.insecure, tls, partitions(),
 					this.minFreeSpace, this.maxHeapUse, this.single, elastic, scheduler);
-			return new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()));
+			return new AtomixReplica(factory.apply(server), session(self.id(), server.scheduler()), automaticTls);
 		}
 
 		private List<Member> knownMembers() {

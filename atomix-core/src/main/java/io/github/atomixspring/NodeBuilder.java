@@ -114,9 +114,15 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 
 	/**
 	 * Sets the protection of all connections. All nodes of a cluster have it or none has.
-	 * By default there is none. With a registry it needs the
-	 * {@linkplain TlsConfig#withMembers(List) names of members}.
-	 * @param newTls the protection, or null for none
+	 * With a registry it needs the {@linkplain TlsConfig#withMembers(List) names of
+	 * members}.
+	 * <p>
+	 * By default there is none, except for <em>automatic TLS</em>: a replica with a
+	 * registry that listens on another address than loopback, and is not
+	 * {@linkplain AtomixReplica.Builder#insecure insecure}, generates a key, publishes
+	 * its fingerprint in the registry, and trusts the fingerprints that it finds there.
+	 * The clients of such replicas do the same.
+	 * @param newTls the protection, or null for the default
 	 * @return this builder
 	 */
 	public S tls(@Nullable TlsConfig newTls) {

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * A place outside of a cluster that keeps one small text for it. Nodes that come and go
  * find each other by it, and it decides who makes a cluster or takes one over.
  * <p>
+ * With automatic TLS, a cluster has two more entries for the fingerprints of its keys.
+ * They are read and written like those of clusters whose names end in
+ * {@code .member-keys} and {@code .client-keys}.
+ * <p>
  * The operations must be linearizable and durable: a read sees each write that has ended
  * before it began, and of all writes that expect the same version at most one succeeds. A
  * cache or a read replica is not good enough.

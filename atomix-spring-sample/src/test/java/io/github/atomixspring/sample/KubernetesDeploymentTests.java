@@ -74,12 +74,12 @@ class KubernetesDeploymentTests {
 	}
 
 	@Test
-	void podMayChangeOnlyTheLeaseOfItsCluster() {
+	void podMayChangeOnlyTheLeasesOfItsCluster() {
 		Role role = this.manifests.the(Role.class);
 		assertThat(role.getRules())
 			.map((rule) -> rule.getVerbs() + " " + rule.getResources() + " " + rule.getResourceNames())
-			.containsExactly("[get, patch] [leases] [atomix-" + properties().getCluster().getName() + "]",
-					"[create] [leases] []");
+			.containsExactly("[get, patch] [leases] [atomix-%1$s, atomix-%1$s.member-keys, atomix-%1$s.client-keys]"
+				.formatted(properties().getCluster().getName()), "[create] [leases] []");
 		RoleBinding binding = this.manifests.the(RoleBinding.class);
 		assertThat(binding.getRoleRef().getName()).isEqualTo(role.getMetadata().getName());
 		assertThat(this.pod.getServiceAccountName()).isEqualTo(binding.getSubjects().get(0).getName())

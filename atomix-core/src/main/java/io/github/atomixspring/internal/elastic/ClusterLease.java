@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
+import io.github.atomixspring.internal.link.TlsMode;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.statemachine.ClusterBootstrap;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,8 @@ final class ClusterLease {
 
 	private final LongSupplier lastNumber;
 
+	private final TlsMode tls;
+
 	private volatile Grant grant = new Grant("", 0);
 
 	/**
@@ -57,7 +60,8 @@ final class ClusterLease {
 	 * @param length how long it lasts
 	 * @param lastNumber the greatest number that the cluster is known to have given
 	 */
-	ClusterLease(RecordStore store, Duration length, LongSupplier lastNumber, Scheduler scheduler) {
+	ClusterLease(RecordStore store, Duration length, LongSupplier lastNumber, TlsMode tls, Scheduler scheduler) {
+		this.tls = tls;
 		this.scheduler = scheduler;
 		this.store = store;
 		this.length = length.toMillis();
@@ -106,8 +110,8 @@ final class ClusterLease {
 
 	private CompletableFuture<Boolean> write(RegistryView basis, ClusterRecord record, long lease, boolean proven) {
 		long clock = Math.max(nextHistory(basis), record.epoch().history());
-		return this.store.write(basis,
-				new RecordText(RecordText.FORMAT, clock, lease, record, (proven) ? null : Boolean.TRUE));
+		return this.store.write(basis, new RecordText(RecordText.FORMAT, clock, lease, record,
+				(proven) ? null : Boolean.TRUE, (this.tls == TlsMode.AUTOMATIC) ? Boolean.TRUE : null));
 	}
 
 	/**

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.elastic;
 
+import io.github.atomixspring.internal.link.TlsMode;
 import io.github.atomixspring.internal.peer.GossipClient;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.raft.LogStorage;
@@ -34,7 +35,8 @@ record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine e
 		Scheduler scheduler = member.scheduler();
 		RegistryCalls calls = new RegistryCalls(registry, member.self().id(), scheduler);
 		RecordStore store = new RecordStore(calls, member.cluster().strip(), scheduler);
-		ClusterLease lease = new ClusterLease(store, config.options().lease(), engine::lastNumber, scheduler);
+		ClusterLease lease = new ClusterLease(store, config.options().lease(), engine::lastNumber,
+				TlsMode.of(member.tls()), scheduler);
 		SupersededLog superseded = new SupersededLog(member, storage);
 		LocalLog log = new LocalLog(member.self().address(), storage, engine, superseded);
 		RegistryProof proof = new RegistryProof(store::view, calls.registryName(),

@@ -37,9 +37,12 @@ import tools.jackson.databind.json.JsonMapper;
  * @param lease for how many milliseconds after this was written the cluster may serve
  * @param unproven true if the writer had no {@link RegistryProof}, or else absent. It
  * only describes this write, so a release that does not know it may drop it
+ * @param automaticTls true if the writer uses {@link AutomaticTls}, so that clients need
+ * it too, or else absent. It also describes only this write
  */
 record RecordText(int format, long clock, long lease, ClusterRecord cluster,
-		@JsonInclude(Include.NON_NULL) @Nullable Boolean unproven) {
+		@JsonInclude(Include.NON_NULL) @Nullable Boolean unproven,
+		@JsonInclude(Include.NON_NULL) @Nullable Boolean automaticTls) {
 
 	static final int FORMAT = 1;
 
@@ -50,7 +53,7 @@ record RecordText(int format, long clock, long lease, ClusterRecord cluster,
 	}
 
 	RecordText(int format, long clock, long lease, ClusterRecord cluster) {
-		this(format, clock, lease, cluster, null);
+		this(format, clock, lease, cluster, null, null);
 	}
 
 	boolean hasUnprovenWriter() {

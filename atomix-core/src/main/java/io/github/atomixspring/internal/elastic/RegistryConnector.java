@@ -124,6 +124,17 @@ public final class RegistryConnector implements Connector {
 		return (claim != null) ? claim.clusterId() : null;
 	}
 
+	/**
+	 * Returns whether the record said, when it was last read, that the members use
+	 * {@link AutomaticTls}.
+	 */
+	public boolean announcesAutomaticTls() {
+		Source current = this.source;
+		RegistryView view = (current != null) ? current.store().view() : null;
+		RecordText text = (view != null) ? view.text() : null;
+		return text != null && Boolean.TRUE.equals(text.automaticTls());
+	}
+
 	@Override
 	public @Nullable String objection(ServerFrame.Welcome welcome) {
 		Source current = this.source;

@@ -43,20 +43,28 @@ public final class CurrentTrust extends X509ExtendedTrustManager {
 		return this.tls.credentials().trustManager();
 	}
 
+	private X509ExtendedTrustManager trustFor(X509Certificate[] chain) throws UntrustedKeyException {
+		if (KeyRole.of(chain[0]) != null && TlsMode.of(this.tls) != TlsMode.AUTOMATIC) {
+			throw new UntrustedKeyException(
+					"it uses automatic TLS, and this node has a certificate of its own" + TlsMode.SAME_BUNDLE, false);
+		}
+		return current();
+	}
+
 	@Override
 	public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-		current().checkClientTrusted(chain, type, socket);
+		trustFor(chain).checkClientTrusted(chain, type, socket);
 	}
 
 	@Override
 	public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) throws CertificateException {
-		current().checkServerTrusted(chain, type, socket);
+		trustFor(chain).checkServerTrusted(chain, type, socket);
 		checkName(chain[0]);
 	}
 
 	@Override
 	public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-		current().checkClientTrusted(chain, type, engine);
+		trustFor(chain).checkClientTrusted(chain, type, engine);
 	}
 
 	@Override
@@ -68,18 +76,18 @@ public final class CurrentTrust extends X509ExtendedTrustManager {
 			parameters.setEndpointIdentificationAlgorithm("");
 			engine.setSSLParameters(parameters);
 		}
-		current().checkServerTrusted(chain, type, engine);
+		trustFor(chain).checkServerTrusted(chain, type, engine);
 		checkName(chain[0]);
 	}
 
 	@Override
 	public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-		current().checkClientTrusted(chain, type);
+		trustFor(chain).checkClientTrusted(chain, type);
 	}
 
 	@Override
 	public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
-		current().checkServerTrusted(chain, type);
+		trustFor(chain).checkServerTrusted(chain, type);
 		checkName(chain[0]);
 	}
 

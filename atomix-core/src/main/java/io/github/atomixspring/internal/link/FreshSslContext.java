@@ -86,6 +86,10 @@ final class FreshSslContext extends SslContext {
 		return builder.build();
 	}
 
+	TlsMode mode() {
+		return TlsMode.of(this.tls);
+	}
+
 	private SslContext fresh() {
 		try {
 			return build();

@@ -48,7 +48,7 @@ final class GrpcLink extends ClientCall.Listener<byte[]> implements Link {
 
 	private final String address;
 
-	private final boolean tls;
+	private final TlsMode tls;
 
 	private final LinkHandler handler;
 
@@ -62,7 +62,7 @@ final class GrpcLink extends ClientCall.Listener<byte[]> implements Link {
 
 	private volatile boolean closed;
 
-	private GrpcLink(String address, boolean tls, ManagedChannel channel, LinkHandler handler,
+	private GrpcLink(String address, TlsMode tls, ManagedChannel channel, LinkHandler handler,
 			Consumer<GrpcLink> whenClosed) {
 		this.address = address;
 		this.tls = tls;
@@ -95,7 +95,7 @@ final class GrpcLink extends ClientCall.Listener<byte[]> implements Link {
 			.keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
 			.maxInboundMessageSize(GrpcFrames.MAX_FRAME_BYTES)
 			.build();
-		GrpcLink link = new GrpcLink(address, ssl != null, channel, handler, whenClosed);
+		GrpcLink link = new GrpcLink(address, GrpcTls.mode(ssl), channel, handler, whenClosed);
 		link.start(partition);
 		return link;
 	}

@@ -58,6 +58,14 @@ public final class GrpcTls {
 	}
 
 	/**
+	 * Returns how the connections of a context are protected.
+	 * @param context a context of this class, or null for plain text
+	 */
+	public static TlsMode mode(@Nullable SslContext context) {
+		return (context instanceof FreshSslContext fresh) ? fresh.mode() : TlsMode.NONE;
+	}
+
+	/**
 	 * Returns what makes the engines of connections over the wire, which check the same.
 	 * @param context the context of the end that opens them, or null
 	 * @param member where they lead

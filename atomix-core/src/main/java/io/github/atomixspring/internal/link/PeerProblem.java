@@ -48,33 +48,59 @@ public final class PeerProblem {
 	 */
 	private static final String GAVE_UP = "AEAD cipher fragment (2)";
 
+	private static final String KEY_REFUSED = "it does not accept the key of this node: it has yet to read the key,"
+			+ " cannot reach the registry, or uses another registry, as when this node runs on a copy of the database";
+
+	private static final int MAX_DEPTH = 20;
+
 	private PeerProblem() {
 	}
 
 	/**
 	 * Describes a failure.
 	 * @param failure what the library says
-	 * @param tls whether this node speaks TLS
+	 * @param tls how this node protects its connections
 	 * @return the problem in words, or null if the failure is of another kind
 	 */
-	public static @Nullable String describe(@Nullable Throwable failure, boolean tls) {
+	public static @Nullable String describe(@Nullable Throwable failure, TlsMode tls) {
 		String problem = null;
 		int depth = 0;
 		// The causes know best.
-		for (Throwable cause = failure; cause != null && depth < 20; cause = cause.getCause(), depth++) {
-			String found = (tls || isRefusal(cause)) ? describeOne(cause) : describePlain(cause);
+		for (Throwable cause = failure; cause != null && depth < MAX_DEPTH; cause = cause.getCause(), depth++) {
+			String found = (tls != TlsMode.NONE || isRefusal(cause)) ? describeOne(cause, tls) : describePlain(cause);
 			problem = (found != null) ? found : problem;
 		}
 		return problem;
 	}
 
-	private static @Nullable String describeOne(Throwable cause) {
+	/**
+	 * Returns whether a handshake has failed as it may whenever a node with automatic TLS
+	 * is new: one end has yet to read the key of the other. If that lasts, the end that
+	 * misses the key reports it.
+	 */
+	public static boolean isExpected(Throwable failure, TlsMode tls) {
+		int depth = 0;
+		for (Throwable cause = failure; cause != null && depth < MAX_DEPTH; cause = cause.getCause(), depth++) {
+			if (cause instanceof UntrustedKeyException untrusted) {
+				return untrusted.isExpected();
+			}
+		}
+		return KEY_REFUSED.equals(describe(failure, tls));
+	}
+
+	private static @Nullable String describeOne(Throwable cause, TlsMode tls) {
 		String text = String.valueOf(cause.getMessage());
 		if (isRefusal(cause)) {
 			return "it refuses this node (" + text + ")";
 		}
 		if (cause instanceof NotSslRecordException) {
-			return "it does not speak TLS, this node does";
+			return "it does not speak TLS, this node does" + ((tls == TlsMode.AUTOMATIC)
+					? ". Its TLS is automatic: set atomix.security.insecure on all members or on none, and do not mix"
+							+ " loopback with other addresses. To change that, stop all members first"
+					: "");
+		}
+		if (cause instanceof UntrustedKeyException) {
+			return text;
 		}
 		if (cause instanceof CertificateExpiredException) {
 			return "its certificate has expired (" + text + ")";
@@ -89,7 +115,7 @@ public final class PeerProblem {
 		if (cause instanceof CertificateException) {
 			return "its certificate is not accepted (" + text + ")";
 		}
-		return (cause instanceof SSLException) ? describeHandshake(text) : null;
+		return (cause instanceof SSLException) ? describeHandshake(text, tls) : null;
 	}
 
 	private static @Nullable String describePlain(Throwable cause) {
@@ -98,9 +124,9 @@ public final class PeerProblem {
 				? "it hangs up: it was just stopped, or it speaks TLS, this node does not" : null;
 	}
 
-	private static @Nullable String describeHandshake(String text) {
+	private static @Nullable String describeHandshake(String text, TlsMode tls) {
 		if (text.startsWith(ALERT)) {
-			return describeAlert(text.substring(ALERT.length()));
+			return describeAlert(text.substring(ALERT.length()), tls);
 		}
 		if (text.contains("mpty client certificate chain")) {
 			return "it shows no certificate from an authority that this node trusts";
@@ -109,10 +135,12 @@ public final class PeerProblem {
 		return (left) ? null : "TLS cannot be agreed on (" + text + ")";
 	}
 
-	private static String describeAlert(String alert) {
-		return (alert.contains("certificate") || alert.contains("unknown_ca") || alert.contains("access_denied"))
-				? "it does not accept the certificate of this node (" + alert + ")"
-				: "it broke off the agreement on TLS (" + alert + ")";
+	private static String describeAlert(String alert, TlsMode tls) {
+		if (!alert.contains("certificate") && !alert.contains("unknown_ca") && !alert.contains("access_denied")) {
+			return "it broke off the agreement on TLS (" + alert + ")";
+		}
+		return (tls == TlsMode.AUTOMATIC) ? KEY_REFUSED
+				: "it does not accept the certificate of this node (" + alert + ")";
 	}
 
 	private static boolean isRefusal(Throwable cause) {

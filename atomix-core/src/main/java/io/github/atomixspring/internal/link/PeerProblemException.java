@@ -36,11 +36,11 @@ public final class PeerProblemException extends IOException {
 	 * Translates a failure.
 	 * @param address the address of the other node
 	 * @param failure what the library says
-	 * @param tls whether this node speaks TLS
+	 * @param tls how this node protects its connections
 	 * @return an exception that says why the nodes do not accept each other, or the
 	 * failure itself if it is of another kind
 	 */
-	public static Throwable translate(String address, Throwable failure, boolean tls) {
+	public static Throwable translate(String address, Throwable failure, TlsMode tls) {
 		String problem = PeerProblem.describe(failure, tls);
 		return (problem != null) ? new PeerProblemException(address, problem, failure) : failure;
 	}

@@ -28,6 +28,7 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.link.CallThreads;
 import io.github.atomixspring.internal.link.GrpcTls;
 import io.github.atomixspring.internal.link.PeerProblemException;
+import io.github.atomixspring.internal.link.TlsMode;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ProtocolException;
 import io.github.atomixspring.internal.runtime.Scheduler;
@@ -206,7 +207,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 		}
 		CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
 		ClientCalls.asyncUnaryCall(channel.newCall(method, options), request,
-				new Completer<>(address, this.ssl != null, future, codec));
+				new Completer<>(address, GrpcTls.mode(this.ssl), future, codec));
 		future.whenComplete((answer, failure) -> {
 			if (failure == null) {
 				connection.heardAt = this.scheduler.nanoTime();
@@ -270,7 +271,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 
 		private final String address;
 
-		private final boolean tls;
+		private final TlsMode tls;
 
 		private final CompletableFuture<T> future;
 
@@ -278,7 +279,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 
 		private byte @Nullable [] answer;
 
-		Completer(String address, boolean tls, CompletableFuture<T> future, MessageCodec<T> codec) {
+		Completer(String address, TlsMode tls, CompletableFuture<T> future, MessageCodec<T> codec) {
 			this.address = address;
 			this.tls = tls;
 			this.future = future;

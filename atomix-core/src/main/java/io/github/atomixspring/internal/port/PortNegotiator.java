@@ -21,7 +21,9 @@ import java.net.SocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.link.GrpcTls;
 import io.github.atomixspring.internal.link.PeerProblem;
+import io.github.atomixspring.internal.link.TlsMode;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator;
@@ -54,7 +56,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 
 	private final String node;
 
-	private final boolean tls;
+	private final TlsMode tls;
 
 	private final WirePort wire;
 
@@ -72,7 +74,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 	PortNegotiator(String node, @Nullable SslContext context, WirePort wire) {
 		this.wire = wire;
 		this.node = node;
-		this.tls = context != null;
+		this.tls = GrpcTls.mode(context);
 		this.negotiator = (context != null) ? InternalProtocolNegotiators.serverTls(context)
 				: InternalProtocolNegotiators.serverPlaintext();
 		GrpcLogFilter.limit();
@@ -86,7 +88,8 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 	@Override
 	public ChannelHandler newHandler(GrpcHttp2ConnectionHandler handler) {
 		ChannelHandler next = this.negotiator.newHandler(handler);
-		return new ProtocolSwitch((this.tls) ? new HandshakeFailureLogger(next) : new PrefaceCheck(next), this.wire,
+		return new ProtocolSwitch(
+				(this.tls != TlsMode.NONE) ? new HandshakeFailureLogger(next) : new PrefaceCheck(next), this.wire,
 				this.pending);
 	}
 
@@ -100,7 +103,8 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 		String source = (peer instanceof InetSocketAddress address) ? address.getHostString() : String.valueOf(peer);
 		// A mere port probe has no problem to report. The text in parentheses may vary,
 		// so it is not part of the key for throttling.
-		if (problem != null && this.warnings.isDue(source + problem.replaceAll(" \\(.*", ""))) {
+		boolean expected = failure != null && PeerProblem.isExpected(failure, this.tls);
+		if (problem != null && !expected && this.warnings.isDue(source + problem.replaceAll(" \\(.*", ""))) {
 			logger.warn("Node '{}' refused a connection from {}: {}", this.node, peer, problem);
 		}
 		else {
@@ -131,7 +135,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 		public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
 			if (!this.logged) {
 				this.logged = true;
-				logRefusal(context.channel(), PeerProblem.describe(cause, true), cause);
+				logRefusal(context.channel(), PeerProblem.describe(cause, PortNegotiator.this.tls), cause);
 			}
 			context.fireExceptionCaught(cause);
 		}

@@ -48,7 +48,7 @@ public final class ClusterProbe {
 
 	private final String node;
 
-	private final @Nullable TlsConfig tls;
+	private final Supplier<@Nullable TlsConfig> tls;
 
 	private final Scheduler scheduler;
 
@@ -63,9 +63,11 @@ public final class ClusterProbe {
 
 	private @Nullable NodeClient client;
 
+	private @Nullable TlsConfig clientTls;
+
 	private boolean running;
 
-	private ClusterProbe(String cluster, String node, @Nullable TlsConfig tls, Scheduler scheduler,
+	private ClusterProbe(String cluster, String node, Supplier<@Nullable TlsConfig> tls, Scheduler scheduler,
 			UnaryOperator<List<Member>> members, Supplier<@Nullable String> clusterId) {
 		this.clusterId = clusterId;
 		this.cluster = cluster;
@@ -84,7 +86,7 @@ public final class ClusterProbe {
 	 */
 	public static ClusterProbe ofMembers(String cluster, String node, @Nullable TlsConfig tls, Scheduler scheduler,
 			List<Member> configured, Supplier<@Nullable String> clusterId) {
-		return new ClusterProbe(cluster, node, tls, scheduler, (named) -> (named.isEmpty()) ? configured
+		return new ClusterProbe(cluster, node, () -> tls, scheduler, (named) -> (named.isEmpty()) ? configured
 				: named.stream().map((member) -> atConfiguredAddress(member, configured)).toList(), clusterId);
 	}
 
@@ -93,8 +95,8 @@ public final class ClusterProbe {
 	 * @param node the id of the client
 	 * @param clusterId supplies the id that the registry names, or null
 	 */
-	public static ClusterProbe ofVoters(String cluster, String node, @Nullable TlsConfig tls, Scheduler scheduler,
-			Supplier<List<Member>> voters, Supplier<@Nullable String> clusterId) {
+	public static ClusterProbe ofVoters(String cluster, String node, Supplier<@Nullable TlsConfig> tls,
+			Scheduler scheduler, Supplier<List<Member>> voters, Supplier<@Nullable String> clusterId) {
 		return new ClusterProbe(cluster, node, tls, scheduler, (named) -> voters.get(), clusterId);
 	}
 
@@ -115,6 +117,10 @@ public final class ClusterProbe {
 	 */
 	public synchronized void stop() {
 		this.running = false;
+		closeClient();
+	}
+
+	private void closeClient() {
 		if (this.client != null) {
 			this.client.close();
 			this.client = null;
@@ -122,8 +128,13 @@ public final class ClusterProbe {
 	}
 
 	private synchronized @Nullable NodeClient client() {
+		TlsConfig current = this.tls.get();
+		if (current != this.clientTls) {
+			closeClient();
+			this.clientTls = current;
+		}
 		if (this.running && this.client == null) {
-			this.client = new NodeClient(this.node, this.tls, this.scheduler);
+			this.client = new NodeClient(this.node, current, this.scheduler);
 		}
 		return this.client;
 	}

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.elastic;
 import java.time.Duration;
 import java.util.Objects;
 
+import io.github.atomixspring.internal.link.TlsMode;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistrySetupException;
@@ -45,7 +46,8 @@ class RecordStoreTests {
 
 	private final RecordStore store = new RecordStore(this.calls, "shop", this.scheduler);
 
-	private final ClusterLease lease = new ClusterLease(this.store, Duration.ofMinutes(10), () -> 0, this.scheduler);
+	private final ClusterLease lease = new ClusterLease(this.store, Duration.ofMinutes(10), () -> 0, TlsMode.NONE,
+			this.scheduler);
 
 	private final ClusterRecord record = Sketches.record("a +b!");
 
@@ -132,7 +134,7 @@ class RecordStoreTests {
 		long ahead = System.currentTimeMillis() + 100 * HOUR;
 		RegistryView reading = read("v", this.record, ahead, Duration.ofHours(2));
 		assertThat(this.lease.nextHistory(reading)).isGreaterThan(ahead + 2 * HOUR);
-		new ClusterLease(this.store, Duration.ofMinutes(1), () -> 2 * ahead * 1024, this.scheduler)
+		new ClusterLease(this.store, Duration.ofMinutes(1), () -> 2 * ahead * 1024, TlsMode.NONE, this.scheduler)
 			.write(reading, this.record)
 			.join();
 		assertThat(this.lease.nextHistory(reading())).isGreaterThan(2 * ahead);

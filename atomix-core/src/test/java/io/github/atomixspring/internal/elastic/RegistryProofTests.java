@@ -73,7 +73,7 @@ class RegistryProofTests {
 		assertThat(this.proof.mayRenew(leader(true, 5_000))).isFalse();
 		assertThat(this.proof.mayRenew(leader(false, 7_000))).isFalse();
 		assertThat(this.proof.mayRenew(leader(false, 5_000))).isTrue();
-		String renewed = new RecordText(RecordText.FORMAT, 6_000, LEASE, this.record, true).content();
+		String renewed = new RecordText(RecordText.FORMAT, 6_000, LEASE, this.record, true, null).content();
 		this.reading = new RegistryView(RecordText.parse(renewed, "cluster"), "renewed", this.now, this.now);
 		assertThat(this.proof.claim().proven()).isFalse();
 		assertThat(this.proof.mayRenew(leader(false, 5_000))).isTrue();

@@ -108,7 +108,7 @@ class CurrentTrustTests {
 		try {
 			Throwable failure = catchThrowable(() -> ClientCalls.blockingUnaryCall(channel, NodeService.TERM,
 					CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS), new byte[0]));
-			return Objects.requireNonNullElse(PeerProblem.describe(failure, true),
+			return Objects.requireNonNullElse(PeerProblem.describe(failure, TlsMode.CONFIGURED),
 					Status.fromThrowable(failure).getCode().name());
 		}
 		finally {

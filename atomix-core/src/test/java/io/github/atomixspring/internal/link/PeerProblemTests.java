@@ -31,9 +31,9 @@ class PeerProblemTests {
 	void nodeThatGivesUpWaitingForAHandshakeHasNoProblemWithTls() {
 		assertThat(PeerProblem.describe(new SSLHandshakeException(
 				"Insufficient buffer remaining for AEAD cipher fragment (2). Needs to be more than tag size (16)"),
-				true))
+				TlsMode.CONFIGURED))
 			.isNull();
-		assertThat(PeerProblem.describe(new SSLHandshakeException("no cipher suites in common"), true))
+		assertThat(PeerProblem.describe(new SSLHandshakeException("no cipher suites in common"), TlsMode.CONFIGURED))
 			.isEqualTo("TLS cannot be agreed on (no cipher suites in common)");
 	}
 

@@ -615,7 +615,8 @@ public class AtomixProperties extends PrimitivesProperties {
 
 		/**
 		 * Whether a replica may listen on an address other than loopback without
-		 * encryption and authentication. Not needed with an SSL bundle.
+		 * encryption and authentication. Not needed with an SSL bundle, nor with a
+		 * registry, where TLS is automatic unless this is set.
 		 */
 		private boolean insecure = false;
 
@@ -623,7 +624,7 @@ public class AtomixProperties extends PrimitivesProperties {
 		 * Comma-separated list of names of which the certificate of a member has at least
 		 * one: host names, addresses or URIs, in which * stands for any characters but
 		 * dots and slashes, or common names after CN=. By default the hosts of the
-		 * members. Required for TLS with a registry, on clients too.
+		 * members. Required for an SSL bundle with a registry, on clients too.
 		 */
 		private List<String> members = new ArrayList<>();
 
@@ -666,7 +667,8 @@ public class AtomixProperties extends PrimitivesProperties {
 	public static class Ssl {
 
 		/**
-		 * Whether to use TLS. By default if there is a bundle.
+		 * Whether to use TLS with the SSL bundle. By default if there is a bundle. If
+		 * false, a replica with a registry does not use automatic TLS either.
 		 */
 		private @Nullable Boolean enabled;
 
@@ -677,6 +679,10 @@ public class AtomixProperties extends PrimitivesProperties {
 
 		public boolean isEnabled() {
 			return (this.enabled != null) ? this.enabled : this.bundle != null;
+		}
+
+		boolean isTurnedOff() {
+			return Boolean.FALSE.equals(this.enabled);
 		}
 
 		public void setEnabled(boolean enabled) {

@@ -111,9 +111,17 @@ record NodeSettings(String id, List<Member> members) {
 		checkStillSo(properties, AtomixProperties.Mode.REPLICA);
 		checkPrintable(properties.getCluster().getName().strip());
 		check(properties);
-		checkExposure(properties, "this node", RegistrySettings.HOST, properties.getRegistry().getHost(), tls);
+		checkExposure(properties, "this node", RegistrySettings.HOST, properties.getRegistry().getHost(),
+				tls || allowsAutomaticTls(properties));
 		String id = properties.getNode().getId();
 		return (id != null) ? single(properties.getNode()).id() : null;
+	}
+
+	// Names of certificates show that a bundle was forgotten: automatic TLS would ignore
+	// them.
+	private static boolean allowsAutomaticTls(AtomixProperties properties) {
+		AtomixProperties.Security security = properties.getSecurity();
+		return !properties.getSsl().isTurnedOff() && security.getMembers().isEmpty() && security.getClients().isEmpty();
 	}
 
 	/**
@@ -250,7 +258,11 @@ record NodeSettings(String id, List<Member> members) {
 							+ "port could change the state",
 					"Protect it with atomix.ssl.bundle, use a loopback address"
 							+ ((host != null) ? "" : " (" + property + "=127.0.0.1)")
-							+ ", or set atomix.security.insecure=true if the network is protected otherwise");
+							+ ", or set atomix.security.insecure=true if the network is protected otherwise"
+							+ ((hostProperty.equals(RegistrySettings.HOST))
+									? ". For automatic TLS, leave out atomix.ssl.enabled, "
+											+ "atomix.security.members and atomix.security.clients"
+									: ""));
 		}
 	}
 

@@ -88,10 +88,12 @@ class RegistryStartTests {
 			.contains("cannot use its registry", "ATOMIX_CLUSTER", "initialize-schema=always");
 	}
 
-	@Test
-	void neitherTlsNorInsecure(CapturedOutput output) {
-		assertThat(analysis(output, JDBC)).contains("atomix.ssl.bundle", "atomix.registry.host=127.0.0.1",
-				"atomix.security.insecure=true");
+	@ParameterizedTest
+	@ValueSource(strings = { "--atomix.ssl.enabled=false", "--atomix.security.members=members.shop",
+			"--atomix.security.clients=reports.shop" })
+	void settingThatRulesOutAutomaticTls(String setting, CapturedOutput output) {
+		assertThat(analysis(output, JDBC, setting)).contains("atomix.ssl.bundle", "atomix.registry.host=127.0.0.1",
+				"atomix.security.insecure=true", "For automatic TLS");
 	}
 
 	@Test
