@@ -63,6 +63,9 @@ public class AtomixProperties extends PrimitivesProperties {
 	@NestedConfigurationProperty
 	private final RegistryProperties registry = new RegistryProperties();
 
+	@NestedConfigurationProperty
+	private final PersistenceProperties persistence = new PersistenceProperties();
+
 	private final Node node = new Node();
 
 	private final Client client = new Client();
@@ -120,6 +123,10 @@ public class AtomixProperties extends PrimitivesProperties {
 
 	public RegistryProperties getRegistry() {
 		return this.registry;
+	}
+
+	public PersistenceProperties getPersistence() {
+		return this.persistence;
 	}
 
 	public Node getNode() {

@@ -81,6 +81,8 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 
 	private static final Pattern NUMBER_WITHOUT_UNIT = Pattern.compile("\\s*[1-9]\\d*\\s*");
 
+	private static final Pattern SECRET = Pattern.compile("jdbc[.:]|pass|pwd|secret", Pattern.CASE_INSENSITIVE);
+
 	private final ConfigurableEnvironment environment;
 
 	MisspelledProperties(ConfigurableEnvironment environment) {
@@ -186,9 +188,14 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 			.collect(Collectors.joining(". "));
 		String guess = similarTo(first.getName(), known).map((meant) -> " (did you mean '" + meant + "'?)").orElse("");
 		InvalidConfigurationException failure = new InvalidConfigurationException(first.getName().toString(),
-				first.getValue(), "there is no such property" + guess, action);
+				shownValue(first), "there is no such property" + guess, action);
 		failure.initCause(new UnboundConfigurationPropertiesException(unknown));
 		return failure;
+	}
+
+	// Any misspelled name beside a URL or a password may hold one of them.
+	private static Object shownValue(ConfigurationProperty property) {
+		return (SECRET.matcher(property.getName() + "=" + property.getValue()).find()) ? "******" : property.getValue();
 	}
 
 	private Optional<String> checkValue(String name, Class<?> type, ConfigurationProperty property) {

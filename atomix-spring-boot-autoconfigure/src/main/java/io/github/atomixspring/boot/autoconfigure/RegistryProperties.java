@@ -196,13 +196,31 @@ public class RegistryProperties {
 	public static class Jdbc {
 
 		/**
-		 * When to create the table if it is missing; embedded is for in-memory databases
-		 * only.
+		 * JDBC URL of the database of the registry and the archive, for example to bypass
+		 * PgBouncer. By default they use the DataSource of the application, whose user
+		 * and password do not apply to this URL.
+		 */
+		private @Nullable String url;
+
+		/**
+		 * Database user of the registry and the archive. Without a URL, this user
+		 * connects to the database of the application.
+		 */
+		private @Nullable String user;
+
+		/**
+		 * Password of atomix.registry.jdbc.user.
+		 */
+		private @Nullable String password;
+
+		/**
+		 * When to create the tables of the registry and the archive if they are missing;
+		 * embedded is for in-memory databases only.
 		 */
 		private SchemaInitialization initializeSchema = SchemaInitialization.EMBEDDED;
 
 		/**
-		 * Location of the SQL script that creates the table.
+		 * Location of the SQL script that creates the table of the registry.
 		 */
 		private String schema = "classpath:io/github/atomixspring/registry/schema-@@platform@@.sql";
 
@@ -213,9 +231,34 @@ public class RegistryProperties {
 		private @Nullable String platform;
 
 		/**
-		 * Name of the table. It also replaces the default name in the script.
+		 * Name of the table of the registry. It also replaces the default name in the
+		 * script.
 		 */
 		private String tableName = "ATOMIX_CLUSTER";
+
+		public @Nullable String getUrl() {
+			return this.url;
+		}
+
+		public void setUrl(@Nullable String url) {
+			this.url = url;
+		}
+
+		public @Nullable String getUser() {
+			return this.user;
+		}
+
+		public void setUser(@Nullable String user) {
+			this.user = user;
+		}
+
+		public @Nullable String getPassword() {
+			return this.password;
+		}
+
+		public void setPassword(@Nullable String password) {
+			this.password = password;
+		}
 
 		public SchemaInitialization getInitializeSchema() {
 			return this.initializeSchema;

@@ -27,8 +27,8 @@ import javax.sql.DataSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 
 /**
- * Qualifies the {@link DataSource} of the registry, if that is not to be derived from the
- * primary one of the application. It is used as it is.
+ * Qualifies the {@link DataSource} of the registry and the archive, if that is not to be
+ * derived from the primary one of the application. It is used as it is.
  *
  * @since 0.1.0
  */

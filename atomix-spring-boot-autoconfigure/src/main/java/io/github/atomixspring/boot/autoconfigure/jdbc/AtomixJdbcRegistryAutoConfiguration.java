@@ -17,6 +17,7 @@
 package io.github.atomixspring.boot.autoconfigure.jdbc;
 
 import java.util.Locale;
+import java.util.function.Function;
 
 import javax.sql.DataSource;
 
@@ -25,8 +26,13 @@ import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesConfiguration;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
+import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
+import io.github.atomixspring.registry.JdbcClusterArchive;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -35,20 +41,25 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
+import org.springframework.boot.jdbc.metadata.CompositeDataSourcePoolMetadataProvider;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadata;
+import org.springframework.boot.jdbc.metadata.DataSourcePoolMetadataProvider;
 import org.springframework.boot.sql.init.dependency.DatabaseInitializationDependencyConfigurer;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
+import org.springframework.util.StringUtils;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for a {@link JdbcClusterRegistry}.
- * The node depends on it, so it starts after the migrations of the database and stops
- * before the connections are closed.
+ * {@link EnableAutoConfiguration Auto-configuration} for a {@link JdbcClusterRegistry}
+ * and a {@link JdbcClusterArchive}. The node depends on them, so it starts after the
+ * migrations of the database and stops before the connections are closed.
  *
  * @since 0.1.0
  */
@@ -61,7 +72,17 @@ import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
 @ImportRuntimeHints(JdbcRegistryRuntimeHints.class)
 public final class AtomixJdbcRegistryAutoConfiguration {
 
+	private static final Log logger = LogFactory.getLog(AtomixJdbcRegistryAutoConfiguration.class);
+
 	private static final String REGISTRY = "atomix.cluster.registry";
+
+	private static final String JDBC = "atomix.registry.jdbc.";
+
+	/**
+	 * In a smaller pool, a reserved connection would starve the application and the
+	 * registry.
+	 */
+	private static final int MIN_POOL_SIZE_TO_RESERVE = 3;
 
 	@Bean
 	RegistryDatabase atomixRegistryDatabase(AtomixProperties properties,
@@ -74,26 +95,46 @@ public final class AtomixJdbcRegistryAutoConfiguration {
 					"the application was processed ahead of time with 'jdbc'",
 					"Process it without that value, or start it without spring.aot.enabled");
 		}
+		RegistryProperties.Jdbc jdbc = properties.getRegistry().getJdbc();
+		String url = textOrNull(jdbc.getUrl());
+		String user = textOrNull(jdbc.getUser());
+		if (url == null && user == null && StringUtils.hasLength(jdbc.getPassword())) {
+			throw new InvalidConfigurationException(JDBC + "user", null, JDBC + "password needs a user",
+					"Set the user, or leave out the password");
+		}
 		DataSource dedicated = qualified.getIfAvailable();
 		if (dedicated != null) {
+			if (url != null || user != null) {
+				logger.warn(
+						JDBC + "url, user and password have no effect, since a DataSource bean has @AtomixDataSource");
+			}
 			return RegistryDatabase.of(dedicated);
 		}
+		return (url != null) ? RegistryDatabase.at(url, user, jdbc.getPassword())
+				: RegistryDatabase.derivedFrom(primary(dataSources, environment), user, jdbc.getPassword());
+	}
+
+	private static @Nullable String textOrNull(@Nullable String value) {
+		return (StringUtils.hasText(value)) ? value.strip() : null;
+	}
+
+	private static DataSource primary(ObjectProvider<DataSource> dataSources, Environment environment) {
 		DataSource primary = dataSources.getIfUnique();
 		if (primary != null) {
-			return RegistryDatabase.derivedFrom(primary);
+			return primary;
 		}
 		if (dataSources.stream().findAny().isPresent()) {
 			throw new InvalidConfigurationException(REGISTRY, "jdbc",
 					"the application has several DataSource beans, and none is primary",
-					"Annotate the one for the registry with @AtomixDataSource");
+					"Annotate the one for the registry with @AtomixDataSource, or set atomix.registry.jdbc.url");
 		}
 		if (environment.containsProperty("spring.r2dbc.url")) {
 			throw new InvalidConfigurationException(REGISTRY, "jdbc",
 					"the application has no DataSource, since Spring Boot creates none beside R2DBC",
-					"Add the JDBC driver of the database, and define a DataSource bean with @AtomixDataSource");
+					"Add the JDBC driver of the database, and set atomix.registry.jdbc.url, user and password");
 		}
 		throw new InvalidConfigurationException(REGISTRY, "jdbc", "the application has no DataSource",
-				"Set spring.datasource.url to a database that all instances share, or define a DataSource bean "
+				"Set spring.datasource.url or atomix.registry.jdbc.url to a database that all instances share, or define a DataSource bean "
 						+ "with @AtomixDataSource");
 	}
 
@@ -102,16 +143,78 @@ public final class AtomixJdbcRegistryAutoConfiguration {
 	JdbcClusterRegistry atomixClusterRegistry(RegistryDatabase database, AtomixProperties properties,
 			ResourceLoader resources) {
 		RegistryProperties.Jdbc jdbc = properties.getRegistry().getJdbc();
-		JdbcClusterRegistry registry;
+		JdbcClusterRegistry registry = inTable(JDBC + "table-name", jdbc.getTableName().strip(),
+				(table) -> new JdbcClusterRegistry(database.dataSource(), table));
+		RegistrySchema.ofRegistry(database, jdbc, resources).initialize();
+		return registry;
+	}
+
+	// The script of the registry runs first, since an application's own may create both
+	// tables.
+	@Bean
+	@ConditionalOnMissingBean
+	@DependsOn("atomixClusterRegistry")
+	ClusterArchive atomixClusterArchive(RegistryDatabase database, AtomixProperties properties,
+			ResourceLoader resources, ObjectProvider<DataSourcePoolMetadataProvider> pools) {
+		DataSource dataSource = database.dataSource();
+		boolean reserves = database.isShared() && hasConnectionToSpare(dataSource, pools);
+		String table = archiveTable(properties);
+		ClusterArchive archive = inTable("atomix.persistence.jdbc.table-name", table,
+				(name) -> (reserves) ? new ReservingArchive(dataSource, name, ReservingArchive.IDLE_TIMEOUT)
+						: new JdbcClusterArchive(dataSource, name));
+		Boolean enabled = properties.getPersistence().getEnabled();
+		if (properties.getMode() == AtomixProperties.Mode.REPLICA && !Boolean.FALSE.equals(enabled)) {
+			initializeArchive(RegistrySchema.ofArchive(database, properties.getRegistry().getJdbc(), resources, table),
+					enabled != null);
+		}
+		return archive;
+	}
+
+	/**
+	 * Clusters of the same name may be kept apart only by the tables of their registries.
+	 * In one archive, they would restore and delete each other's data.
+	 */
+	private static String archiveTable(AtomixProperties properties) {
+		String configured = properties.getPersistence().getJdbc().getTableName();
+		if (configured != null) {
+			return configured.strip();
+		}
+		String registry = properties.getRegistry().getJdbc().getTableName().strip();
+		int start = registry.lastIndexOf('.') + 1;
+		return (registry.substring(start).equalsIgnoreCase(JdbcClusterRegistry.DEFAULT_TABLE))
+				? registry.substring(0, start) + JdbcClusterArchive.DEFAULT_TABLE : registry + "_ARCHIVE";
+	}
+
+	private static boolean hasConnectionToSpare(DataSource dataSource,
+			ObjectProvider<DataSourcePoolMetadataProvider> pools) {
+		DataSourcePoolMetadata pool = new CompositeDataSourcePoolMetadataProvider(pools.orderedStream().toList())
+			.getDataSourcePoolMetadata(dataSource);
+		Integer size = (pool != null) ? pool.getMax() : null;
+		return size == null || size < 0 || size >= MIN_POOL_SIZE_TO_RESERVE;
+	}
+
+	private static void initializeArchive(RegistrySchema schema, boolean required) {
 		try {
-			registry = new JdbcClusterRegistry(database.dataSource(), jdbc.getTableName().strip());
+			schema.initialize();
+		}
+		catch (InvalidConfigurationException ex) {
+			if (required) {
+				throw ex;
+			}
+			// The node knows whether its cluster needs the archive, and warns or fails
+			// with the SQL.
+			logger.info("The table of the archive was not initialized: " + ex.getMessage());
+		}
+	}
+
+	private static <T> T inTable(String property, String table, Function<String, T> factory) {
+		try {
+			return factory.apply(table);
 		}
 		catch (IllegalArgumentException ex) {
-			throw new InvalidConfigurationException("atomix.registry.jdbc.table-name", jdbc.getTableName(),
-					String.valueOf(ex.getMessage()), "Correct the name or leave it out");
+			throw new InvalidConfigurationException(property, table, String.valueOf(ex.getMessage()),
+					"Correct the name or leave it out");
 		}
-		new RegistrySchema(database, jdbc, resources).initialize();
-		return registry;
 	}
 
 }

@@ -27,7 +27,7 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.TypeReference;
 
 /**
- * Makes known the scripts that create the table, the fields by which a pool is copied,
+ * Makes known the scripts that create the tables, the fields by which a pool is copied,
  * and the method by which it evicts a connection.
  */
 class JdbcRegistryRuntimeHints implements RuntimeHintsRegistrar {

@@ -18,41 +18,53 @@ package io.github.atomixspring.boot.autoconfigure.jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Properties;
 import java.util.function.Function;
 
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
 import com.zaxxer.hikari.util.DriverDataSource;
+import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.SingleNode;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.jdbc.datasource.AbstractDriverBasedDataSource;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
+import org.springframework.util.ClassUtils;
 
 /**
- * The connections of the registry. This is no {@link DataSource} bean, which would stand
- * in the way of that of the application.
+ * The connections of the registry and the archive. This is no {@link DataSource} bean,
+ * which would stand in the way of that of the application.
  */
 @SuppressWarnings("deprecation")
 final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 
 	private static final Log logger = LogFactory.getLog(RegistryDatabase.class);
 
+	private static final String HIKARI = "com.zaxxer.hikari.HikariDataSource";
+
 	private final DataSource dataSource;
 
 	private final @Nullable Runnable closer;
 
+	private final boolean shared;
+
 	private @Nullable Boolean inMemory;
 
-	private RegistryDatabase(DataSource dataSource, @Nullable Runnable closer) {
+	private RegistryDatabase(DataSource dataSource, @Nullable Runnable closer, boolean shared) {
+		this.shared = shared;
 		this.dataSource = dataSource;
 		this.closer = closer;
 	}
@@ -62,7 +74,29 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	 * @param dataSource the connections, which their owner closes
 	 */
 	static RegistryDatabase of(DataSource dataSource) {
-		return new RegistryDatabase(dataSource, null);
+		return new RegistryDatabase(dataSource, null, false);
+	}
+
+	/**
+	 * Connects to a URL, with a pool if HikariCP is on the class path.
+	 */
+	static RegistryDatabase at(String url, @Nullable String user, @Nullable String password) {
+		try {
+			DataSourceBuilder<?> builder = DataSourceBuilder.create().url(url).username(user).password(password);
+			if (ClassUtils.isPresent(HIKARI, RegistryDatabase.class.getClassLoader())) {
+				return Hikari.copy(Hikari.configure(builder), null, null);
+			}
+			logger.warn("The registry and the archive open a connection for each statement, which makes writes slow."
+					+ " Add HikariCP to the class path");
+			return of(builder.type(SimpleDriverDataSource.class).build());
+		}
+		catch (RuntimeException ex) {
+			// The URL may have a password in it, and the exception may quote the URL.
+			throw new InvalidConfigurationException("atomix.registry.jdbc.url",
+					url.replaceFirst("(?s)^((jdbc:)?\\w*:?).*", "$1..."),
+					"no JDBC driver on the class path accepts it (" + ex.getClass().getSimpleName() + ")",
+					"Use a URL such as jdbc:postgresql://host/database, and add the driver of that database");
+		}
 	}
 
 	/**
@@ -70,25 +104,40 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	 * wait for a lock in a transaction may hold all connections of that, and would wait
 	 * for good if the cluster paused for lack of one.
 	 * @param dataSource the connections of the application
+	 * @param user the user of the registry, or null for that of the application
 	 */
-	static RegistryDatabase derivedFrom(DataSource dataSource) {
+	static RegistryDatabase derivedFrom(DataSource dataSource, @Nullable String user, @Nullable String password) {
 		if (dataSource instanceof LazyConnectionDataSourceProxy
 				|| dataSource instanceof TransactionAwareDataSourceProxy) {
 			DataSource target = ((DelegatingDataSource) dataSource).getTargetDataSource();
 			if (target != null) {
-				return derivedFrom(target);
+				return derivedFrom(target, user, password);
 			}
 		}
 		// Subclasses and other wrappers may route or log in as no copy would.
-		if (dataSource.getClass().getName().equals("com.zaxxer.hikari.HikariDataSource")) {
-			return Hikari.copy(dataSource);
+		if (dataSource.getClass().getName().equals(HIKARI)) {
+			return Hikari.copy(dataSource, user, password);
 		}
-		if (!(dataSource instanceof AbstractDriverBasedDataSource || dataSource instanceof EmbeddedDatabase)) {
-			logger.warn("The registry shares the connections of the application, since a "
-					+ dataSource.getClass().getName() + " cannot be copied. While all of them are in use, this node "
-					+ "cannot renew the lease of the cluster. Define a small DataSource bean with @AtomixDataSource");
+		if (user != null) {
+			throw new InvalidConfigurationException(
+					"atomix.registry.jdbc.user", user, "the DataSource of the application is a "
+							+ dataSource.getClass().getName() + ", which cannot be copied for another user",
+					"Set atomix.registry.jdbc.url, too");
 		}
-		return of(dataSource);
+		if (dataSource instanceof AbstractDriverBasedDataSource || dataSource instanceof EmbeddedDatabase) {
+			return of(dataSource);
+		}
+		logger.warn("The registry shares the connections of the application, since a " + dataSource.getClass().getName()
+				+ " cannot be copied. While all of them are in use, this node "
+				+ "cannot renew the lease of the cluster. Set atomix.registry.jdbc.url, or define a small DataSource bean with @AtomixDataSource");
+		return new RegistryDatabase(dataSource, null, true);
+	}
+
+	/**
+	 * Returns whether the application competes for these connections.
+	 */
+	boolean isShared() {
+		return this.shared;
 	}
 
 	DataSource dataSource() {
@@ -143,14 +192,20 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	 */
 	private static final class Hikari {
 
-		private static final int CONNECTIONS = 2;
+		// Two for the registry, and one for the archive.
+		private static final int CONNECTIONS = 3;
 
 		// Before the node gives the call up, so that it learns the cause.
 		private static final long CONNECTION_TIMEOUT_MILLIS = 4000;
 
 		private static final long VALIDATION_TIMEOUT_MILLIS = 2000;
 
-		static RegistryDatabase copy(DataSource dataSource) {
+		// The result only holds settings: it never connects, and needs no closing.
+		static DataSource configure(DataSourceBuilder<?> builder) {
+			return builder.type(HikariDataSource.class).build();
+		}
+
+		static RegistryDatabase copy(DataSource dataSource, @Nullable String user, @Nullable String password) {
 			HikariDataSource original = (HikariDataSource) dataSource;
 			HikariDataSource pool = new HikariDataSource();
 			original.copyStateTo(pool);
@@ -159,7 +214,12 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 			pool.setMaximumPoolSize(CONNECTIONS);
 			pool.setMinimumIdle(0);
 			pool.setAutoCommit(true);
-			DataSource driver = driver(original);
+			if (user != null) {
+				Credentials credentials = Credentials.of(user, password);
+				pool.setCredentials(credentials);
+				pool.setCredentialsProvider(() -> credentials);
+			}
+			DataSource driver = driver(pool, user != null);
 			if (driver != null) {
 				pool.setDataSource(new OwnLoginTimeout(driver));
 			}
@@ -169,18 +229,21 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 				// Passwords are rotated by setting them on the pool of the application.
 				pool.setCredentialsProvider(original::getCredentials);
 			}
-			return new RegistryDatabase(pool, pool::close);
+			return new RegistryDatabase(pool, pool::close, false);
 		}
 
 		// Null if each pool creates or looks up its own.
-		private static @Nullable DataSource driver(HikariDataSource original) {
-			String url = original.getJdbcUrl();
-			if (original.getDataSource() != null || original.getDataSourceClassName() != null || url == null) {
-				return original.getDataSource();
+		private static @Nullable DataSource driver(HikariDataSource pool, boolean ownUser) {
+			String url = pool.getJdbcUrl();
+			if (pool.getDataSource() != null || pool.getDataSourceClassName() != null || url == null) {
+				return pool.getDataSource();
 			}
-			return new DriverDataSource(url, original.getDriverClassName(),
-					OwnLoginTimeout.addTo(original.getDataSourceProperties(), url), original.getUsername(),
-					original.getPassword());
+			Properties properties = OwnLoginTimeout.addTo(pool.getDataSourceProperties(), url);
+			if (ownUser) {
+				properties.keySet().removeAll(List.of("user", "username", "password"));
+			}
+			return new DriverDataSource(url, pool.getDriverClassName(), properties, pool.getUsername(),
+					pool.getPassword());
 		}
 
 	}

@@ -22,12 +22,12 @@ import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
+import io.github.atomixspring.registry.JdbcClusterArchive;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -44,15 +44,15 @@ import org.springframework.jdbc.datasource.init.ScriptException;
 import org.springframework.util.StringUtils;
 
 /**
- * Creates the table of the registry. Several instances may do so at once, so a script may
- * fail if the table is there afterward. The initializers of Spring Boot would ignore each
- * failure, missing rights among them.
+ * Creates the table of the registry or of the archive. Several instances may do so at
+ * once, so a script may fail if the table is there afterward. The initializers of Spring
+ * Boot would ignore each failure, missing rights among them.
  */
 final class RegistrySchema {
 
 	private static final Log logger = LogFactory.getLog(RegistrySchema.class);
 
-	private static final Pattern DEFAULT_TABLE = Pattern.compile("\\b" + JdbcClusterRegistry.DEFAULT_TABLE + "\\b");
+	private static final String ARCHIVE_SCRIPT = "classpath:io/github/atomixspring/registry/schema-archive-@@platform@@.sql";
 
 	private final RegistryDatabase database;
 
@@ -60,19 +60,35 @@ final class RegistrySchema {
 
 	private final ResourceLoader resources;
 
-	private final String table;
+	private final Table table;
 
-	/**
-	 * Creates an instance.
-	 * @param properties the properties, with a name of the table that the registry has
-	 * accepted
-	 * @param resources loads the script
-	 */
-	RegistrySchema(RegistryDatabase database, RegistryProperties.Jdbc properties, ResourceLoader resources) {
+	private RegistrySchema(RegistryDatabase database, RegistryProperties.Jdbc properties, ResourceLoader resources,
+			Table table) {
 		this.database = database;
 		this.properties = properties;
 		this.resources = resources;
-		this.table = properties.getTableName().strip();
+		this.table = table;
+	}
+
+	/**
+	 * Returns the schema of the registry.
+	 * @param properties the properties, with a name of the table that the registry has
+	 * accepted
+	 */
+	static RegistrySchema ofRegistry(RegistryDatabase database, RegistryProperties.Jdbc properties,
+			ResourceLoader resources) {
+		return new RegistrySchema(database, properties, resources, new Table("registry",
+				properties.getTableName().strip(), JdbcClusterRegistry.DEFAULT_TABLE, properties.getSchema().strip()));
+	}
+
+	/**
+	 * Returns the schema of the archive.
+	 * @param table a name that the archive has accepted
+	 */
+	static RegistrySchema ofArchive(RegistryDatabase database, RegistryProperties.Jdbc properties,
+			ResourceLoader resources, String table) {
+		return new RegistrySchema(database, properties, resources,
+				new Table("archive", table, JdbcClusterArchive.DEFAULT_TABLE, ARCHIVE_SCRIPT));
 	}
 
 	/**
@@ -87,12 +103,14 @@ final class RegistrySchema {
 		};
 		try {
 			if (wanted && this.database.withAutoCommit(this::createIfMissing)) {
-				logger.info("Initialized the table " + this.table + " of the registry");
+				logger.info("Initialized the table " + this.table.name() + " of the " + this.table.purpose());
 			}
 		}
 		catch (SQLException ex) {
 			throw notCreated(new CannotGetJdbcConnectionException("Failed to obtain JDBC Connection", ex),
-					"Start the database or correct spring.datasource");
+					"Start the database or correct " + ((StringUtils.hasText(this.properties.getUrl())
+							|| StringUtils.hasText(this.properties.getUser()))
+									? "atomix.registry.jdbc.url, user and password" : "spring.datasource"));
 		}
 	}
 
@@ -110,25 +128,26 @@ final class RegistrySchema {
 			if (!exists(connection)) {
 				throw notCreated(ex, "Let the user of the database create tables");
 			}
-			logger.info("The table " + this.table + " of the registry is there, though its script failed; another "
-					+ "instance may have been faster: " + ex.getMostSpecificCause().getMessage());
+			logger.info("The table " + this.table.name() + " of the " + this.table.purpose()
+					+ " is there, though its script failed; another " + "instance may have been faster: "
+					+ ex.getMostSpecificCause().getMessage());
 			return false;
 		}
 	}
 
 	private boolean exists(DataSource connection) {
 		try {
-			new JdbcTemplate(connection).execute("SELECT 1 FROM " + this.table + " WHERE 1 = 0");
+			new JdbcTemplate(connection).execute("SELECT 1 FROM " + this.table.name() + " WHERE 1 = 0");
 			return true;
 		}
 		catch (DataAccessException ex) {
-			logger.debug("The table " + this.table + " cannot be read", ex);
+			logger.debug("The table " + this.table.name() + " cannot be read", ex);
 			return false;
 		}
 	}
 
 	private Resource script(DataSource connection) {
-		String schema = this.properties.getSchema().strip();
+		String schema = this.table.script();
 		String platform = this.properties.getPlatform();
 		PlatformPlaceholderDatabaseDriverResolver resolver = new PlatformPlaceholderDatabaseDriverResolver();
 		try {
@@ -136,7 +155,8 @@ final class RegistrySchema {
 					: resolver.resolveAll(connection, schema))
 				.get(0);
 			String script = this.resources.getResource(location).getContentAsString(StandardCharsets.UTF_8);
-			String renamed = DEFAULT_TABLE.matcher(script).replaceAll(Matcher.quoteReplacement(this.table));
+			String renamed = script.replaceAll("\\b" + this.table.nameInScript() + "\\b",
+					Matcher.quoteReplacement(this.table.name()));
 			return new ByteArrayResource(renamed.getBytes(StandardCharsets.UTF_8), location);
 		}
 		catch (IOException | IllegalStateException ex) {
@@ -148,7 +168,7 @@ final class RegistrySchema {
 
 	private InvalidConfigurationException notCreated(DataAccessException cause, String action) {
 		return invalid("initialize-schema", this.properties.getInitializeSchema().name().toLowerCase(Locale.ROOT),
-				"the table " + this.table + " cannot be created", cause,
+				"the table " + this.table.name() + " cannot be created", cause,
 				action + ", or create the table yourself and set atomix.registry.jdbc.initialize-schema=never");
 	}
 
@@ -158,6 +178,10 @@ final class RegistrySchema {
 				value, reason + ": " + Objects.requireNonNullElse(cause.getCause(), cause).getMessage(), action);
 		failure.initCause(cause);
 		return failure;
+	}
+
+	private record Table(String purpose, String name, String nameInScript, String script) {
+
 	}
 
 }

@@ -17,10 +17,13 @@
 package io.github.atomixspring.boot.autoconfigure.jdbc;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.time.Duration;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -29,9 +32,12 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
+import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesCheckAutoConfiguration;
+import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.registry.RegistryEntry;
+import io.github.atomixspring.registry.RegistryException;
 import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
 import org.junit.jupiter.api.Test;
@@ -57,6 +63,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link AtomixJdbcRegistryAutoConfiguration}.
@@ -223,10 +230,131 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "platform=db2, schema-db2.sql", "table-name=two words, atomix.registry.jdbc.table-name" })
+	@CsvSource({ "registry.jdbc.platform=db2, schema-db2.sql",
+			"registry.jdbc.table-name=two words, atomix.registry.jdbc.table-name",
+			"persistence.jdbc.table-name=two words, atomix.persistence.jdbc.table-name",
+			"registry.jdbc.password=secret, needs a user" })
 	void wrongPropertyIsNamed(String property, String message) {
-		this.runner.withPropertyValues("atomix.registry.jdbc." + property)
+		this.runner.withPropertyValues("atomix." + property)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining(message));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "registry.jdbc.table-name=public.atomix_cluster, public.ATOMIX_ARCHIVE",
+			"registry.jdbc.table-name=STAGING, STAGING_ARCHIVE", "persistence.jdbc.table-name=KEPT, KEPT" })
+	void tableOfTheArchiveFollowsThatOfTheRegistryUnlessItIsNamed(String property, String table) {
+		this.runner.withPropertyValues("atomix." + property).run((context) -> {
+			context.getBean(ClusterArchive.class).put("shop", "key", new byte[1]);
+			assertThat(operator().queryForList("SELECT PIECE FROM " + table, String.class)).containsExactly("key");
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "atomix.mode=client", "atomix.persistence.enabled=false" })
+	void tableOfTheArchiveIsNotCreatedForANodeThatDoesNotUseIt(String property) {
+		this.runner.withPropertyValues(property).run(this::assertWorks);
+		assertThat(operator().queryForList("SHOW TABLES")).hasSize(1);
+	}
+
+	@Test
+	void archiveThatCannotBeCreatedFailsTheStartOnlyIfPersistenceIsRequired() {
+		ApplicationContextRunner impossible = this.runner
+			.withPropertyValues("atomix.persistence.jdbc.table-name=MISSING.KEPT");
+		impossible.run(this::assertWorks);
+		impossible.withPropertyValues("atomix.persistence.enabled=true")
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("MISSING.KEPT cannot be created"));
+	}
+
+	@Test
+	void ownUrlNeedsNoDataSourceBean() {
+		operator().execute("CREATE USER ATOMIX PASSWORD 'secret' ADMIN");
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixJdbcRegistryAutoConfiguration.class))
+			.withPropertyValues("atomix.cluster.registry=jdbc", "atomix.registry.jdbc.url=" + this.url,
+					"atomix.registry.jdbc.user=atomix", "atomix.registry.jdbc.password=secret")
+			.run(this::assertUsesOwnUser);
+	}
+
+	@Test
+	void ownUserConnectsToTheDatabaseOfTheApplication() {
+		operator().execute("CREATE USER ATOMIX PASSWORD 'secret' ADMIN");
+		this.runner.withPropertyValues("atomix.registry.jdbc.user=atomix", "atomix.registry.jdbc.password=secret")
+			.run((context) -> {
+				assertUsesOwnUser(context);
+				assertThat(currentUser(context.getBean(DataSource.class))).isEqualTo("SA");
+			});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "url=jdbc:none://db/shop?password=hunter2", "url=postgres://shop:hunter2@db/shop",
+			"url=jdbc:postgresql://db:port/shop?password=hunter2", "pasword=hunter2",
+			"uri=jdbc:h2:shop;PASSWORD=hunter2" })
+	void failureDoesNotShowAPassword(String property) {
+		this.withNode.withConfiguration(AutoConfigurations.of(AtomixPropertiesCheckAutoConfiguration.class))
+			.withPropertyValues("atomix.registry.jdbc." + property)
+			.run((context) -> {
+				StringWriter trace = new StringWriter();
+				context.getStartupFailure().printStackTrace(new PrintWriter(trace));
+				assertThat(trace.toString()).contains("atomix.registry.jdbc.").doesNotContain("hunter2");
+			});
+	}
+
+	@Test
+	void archiveKeepsAConnectionOfASharedPoolOnceItIsUsed() {
+		withSharedPool(3, (archive, pool) -> {
+			archive.list("shop");
+			assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
+			archive.put("shop", "first", new byte[1]);
+			try (Connection one = pool.getConnection(); Connection other = pool.getConnection()) {
+				assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isEqualTo(3);
+				archive.put("shop", "second", new byte[1]);
+			}
+			assertThatExceptionOfType(RegistryException.class)
+				.isThrownBy(() -> archive.put("shop", "first", new byte[1]));
+			assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
+			assertThat(archive.list("shop")).hasSize(2);
+			assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isOne();
+		});
+	}
+
+	@Test
+	void archiveLeavesATinySharedPoolToTheApplication() {
+		withSharedPool(1, (archive, pool) -> {
+			archive.put("shop", "key", new byte[1]);
+			assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
+		});
+	}
+
+	@Test
+	void idleArchiveReturnsItsConnection() {
+		withSharedPool(3, (unused, pool) -> {
+			new ReservingArchive(pool, "ATOMIX_ARCHIVE", Duration.ofMillis(50)).put("shop", "key", new byte[1]);
+			await().until(() -> pool.getHikariPoolMXBean().getActiveConnections() == 0);
+		});
+	}
+
+	private void withSharedPool(int size, SharedPoolTest test) {
+		try (HikariDataSource pool = new HikariDataSource()) {
+			pool.setJdbcUrl(this.url);
+			pool.setMaximumPoolSize(size);
+			this.runner.withBean(DataSource.class, () -> new DelegatingDataSource(pool))
+				.run((context) -> test.accept(context.getBean(ClusterArchive.class), pool));
+			assertThat(pool.getHikariPoolMXBean().getActiveConnections()).isZero();
+		}
+	}
+
+	private void assertUsesOwnUser(ApplicationContext context) {
+		assertWorks(context);
+		assertThat(context.getBean(ClusterArchive.class).list("shop")).isEmpty();
+		assertThat(currentUser(context.getBean(RegistryDatabase.class).dataSource())).isEqualTo("ATOMIX");
+	}
+
+	private static String currentUser(DataSource dataSource) {
+		return new JdbcTemplate(dataSource).queryForObject("SELECT CURRENT_USER", String.class);
+	}
+
+	private JdbcTemplate operator() {
+		return new JdbcTemplate(new DriverManagerDataSource(this.url, "sa", ""));
 	}
 
 	private ApplicationContextRunner withScript(String sql) throws IOException {
@@ -238,6 +366,12 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 		ClusterRegistry registry = context.getBean(ClusterRegistry.class);
 		registry.compareAndSet("shop", null, "text");
 		assertThat(registry.read("shop")).extracting(RegistryEntry::content).isEqualTo("text");
+	}
+
+	private interface SharedPoolTest {
+
+		void accept(ClusterArchive archive, HikariDataSource pool) throws Exception;
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -240,10 +240,10 @@ class PostgresRegistryTests {
 		this.pool.setAutoCommit(false);
 		RegistryProperties.Jdbc properties = new RegistryProperties.Jdbc();
 		properties.setInitializeSchema(RegistryProperties.SchemaInitialization.ALWAYS);
-		try (RegistryDatabase database = (ownPool) ? RegistryDatabase.derivedFrom(this.pool)
+		try (RegistryDatabase database = (ownPool) ? RegistryDatabase.derivedFrom(this.pool, null, null)
 				: RegistryDatabase.of(this.pool)) {
 			assertThat(database.isInMemory()).isFalse();
-			new RegistrySchema(database, properties, new DefaultResourceLoader()).initialize();
+			RegistrySchema.ofRegistry(database, properties, new DefaultResourceLoader()).initialize();
 			new JdbcClusterRegistry(database.dataSource()).compareAndSet("shop", null, "text");
 		}
 		assertThat(this.operator.queryForList("SELECT * FROM " + schema + ".ATOMIX_CLUSTER")).hasSize(1);
