@@ -84,10 +84,10 @@ class ConfigurationSnippetsTests {
 		node.contextRunner()
 			.withPropertyValues("atomix.semaphores.printers.permits=3",
 					"atomix.maps.prices.value-type=java.lang.Integer", "atomix.maps.prices.time-to-live=10m")
-			.withUserConfiguration(Office.class)
+			.withUserConfiguration(PrintShop.class)
 			.run((context) -> {
-				assertThat(context.getBean(Office.class).printers().name()).isEqualTo("printers");
-				assertThat(context.getBean(Office.class).prices().name()).isEqualTo("prices");
+				assertThat(context.getBean(PrintShop.class).printers.name()).isEqualTo("printers");
+				assertThat(context.getBean(PrintShop.class).prices.name()).isEqualTo("prices");
 				then(node.atomix()).should().semaphore("printers", 3);
 				then(node.atomix()).should()
 					.map("prices",
@@ -161,17 +161,25 @@ class ConfigurationSnippetsTests {
 	record Shop(@Primitive("prices") DistributedMap<String, Price> prices,
 			@Primitive("baskets") ObjectProvider<DistributedMap<String, List<Price>>> baskets,
 			@Lazy @Primitive("${shop.lock}") DistributedLock lock) {
-		// end::shop[]
-
 	}
+	// end::shop[]
 
 	record Price(long cents) {
 
 	}
 
-	// tag::office[]
-	record Office(@Primitive("printers") DistributedSemaphore printers,
-			@Primitive("prices") DistributedMap<String, Integer> prices) {
+	static class PrintShop {
+
+		private final DistributedSemaphore printers;
+
+		private final DistributedMap<String, Integer> prices;
+
+		// tag::office[]
+		PrintShop(@Primitive("printers") DistributedSemaphore printers,
+				@Primitive("prices") DistributedMap<String, Integer> prices) {
+			this.printers = printers;
+			this.prices = prices;
+		}
 		// end::office[]
 
 	}

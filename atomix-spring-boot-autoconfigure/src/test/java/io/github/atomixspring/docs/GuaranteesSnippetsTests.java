@@ -23,9 +23,12 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.lock.DistributedLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.slf4j.Logger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
 
 /**
  * The examples of {@code docs/reference/guarantees.md}.
@@ -55,21 +58,20 @@ class GuaranteesSnippetsTests {
 	@Test
 	void session() {
 		Atomix atomix = this.atomix;
-		List<String> states = new CopyOnWriteArrayList<>();
+		Logger logger = mock(Logger.class);
 		// tag::session[]
 		atomix.session().addListener((id, state) -> {
 			switch (state) {
-				case CONNECTED -> states.add("session " + id + " is within its lease");
-				case SUSPENDED -> states.add("what session " + id + " held counts as lost");
-				case EXPIRED -> states.add("session " + id + " has ended, a new one is opened");
-				case CLOSED -> states.add("this node was stopped");
+				case CONNECTED -> logger.info("Session {} is connected", id);
+				case SUSPENDED -> logger.warn("Session {} is suspended, and its locks are lost", id);
+				case EXPIRED -> logger.warn("Session {} has expired, and a new one is being opened", id);
+				case CLOSED -> logger.info("Session {} is closed", id);
 			}
 		});
 		// end::session[]
-		assertThat(states).isEmpty();
+		then(logger).shouldHaveNoInteractions();
 	}
 
-	// tag::ledger[]
 	static class Ledger {
 
 		private final List<String> entries = new CopyOnWriteArrayList<>();
@@ -89,6 +91,5 @@ class GuaranteesSnippetsTests {
 		}
 
 	}
-	// end::ledger[]
 
 }

@@ -23,8 +23,10 @@ import java.net.URL;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -52,6 +54,8 @@ final class PropertyReference {
 	private static final Pattern PACKAGE = Pattern.compile("\\b[a-z][\\w.]*\\.(?=[A-Z])|\\w+\\$");
 
 	private static final Pattern ANNOTATION = Pattern.compile("@\\w+");
+
+	private static final String BEAN = ".<bean>.";
 
 	private final FieldComments comments = new FieldComments();
 
@@ -99,9 +103,42 @@ final class PropertyReference {
 	 * @return the table in Markdown, without a line break at its end
 	 */
 	String table(List<String> prefixes) {
-		Stream<String> head = Stream.of("| Property | Type | Default | Meaning |", "|---|---|---|---|");
-		return Stream.concat(head, prefixes.stream().flatMap(this::in).map(Property::row))
-			.collect(Collectors.joining("\n"));
+		List<Property> shown = prefixes.stream().flatMap(this::in).toList();
+		if (shown.stream().allMatch((property) -> property.name().contains(BEAN))) {
+			return optionsTable(shown);
+		}
+		return markdown(List.of("Property", "Type", "Default", "Meaning"), shown.stream().map(Property::cells));
+	}
+
+	// Most kinds of primitives share their options, so each option gets one row, which
+	// names the kinds that have it.
+	private static String optionsTable(List<Property> properties) {
+		Map<Property, List<String>> kinds = new LinkedHashMap<>();
+		for (Property property : properties) {
+			String[] kindAndOption = property.name().substring("atomix.".length()).split(Pattern.quote(BEAN));
+			Property option = new Property(kindAndOption[1], property.type(), property.defaultValue(),
+					property.description());
+			kinds.computeIfAbsent(option, (key) -> new ArrayList<>()).add(code(kindAndOption[0]));
+		}
+		Comparator<Property> nameFirst = Comparator.comparing((Property option) -> !option.name().equals("name"))
+			.thenComparing(Property::name);
+		Stream<List<String>> rows = kinds.keySet().stream().sorted(nameFirst).map((option) -> {
+			List<String> cells = new ArrayList<>(option.cells());
+			cells.add(1, String.join(", ", kinds.get(option)));
+			return cells;
+		});
+		return markdown(List.of("Option", "Kinds that have it", "Type", "Default", "Meaning"), rows);
+	}
+
+	private static String markdown(List<String> headers, Stream<List<String>> rows) {
+		return row(headers) + "\n" + "|---".repeat(headers.size()) + "|\n"
+				+ rows.map(PropertyReference::row).collect(Collectors.joining("\n"));
+	}
+
+	private static String row(List<String> cells) {
+		return cells.stream()
+			.map((cell) -> (cell.isEmpty()) ? "" : cell + " ")
+			.collect(Collectors.joining("| ", "| ", "|"));
 	}
 
 	private Stream<Property> in(String prefix) {
@@ -111,7 +148,7 @@ final class PropertyReference {
 	}
 
 	private List<Property> group(String name, Class<?> type) {
-		String prefix = name + (DeclaredPrimitive.class.isAssignableFrom(type) ? ".<bean>." : ".<name>.");
+		String prefix = name + (DeclaredPrimitive.class.isAssignableFrom(type) ? BEAN : ".<name>.");
 		Object defaults = BeanUtils.instantiateClass(type);
 		return Stream.of(BeanUtils.getPropertyDescriptors(type))
 			.filter((descriptor) -> descriptor.getWriteMethod() != null)
@@ -186,10 +223,8 @@ final class PropertyReference {
 	 */
 	private record Property(String name, String type, String defaultValue, String description) {
 
-		String row() {
-			return Stream.of(code(this.name), this.type, this.defaultValue, this.description)
-				.map((cell) -> (cell.isEmpty()) ? "" : cell + " ")
-				.collect(Collectors.joining("| ", "| ", "|"));
+		List<String> cells() {
+			return List.of(code(this.name), this.type, this.defaultValue, this.description);
 		}
 
 	}
