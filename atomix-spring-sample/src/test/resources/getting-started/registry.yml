@@ -1,13 +1,17 @@
 spring:
   application.name: shop
   datasource.url: jdbc:h2:tcp://127.0.0.1:9092/./shop
+
 atomix:
-  cluster.name: shop
-  cluster.registry: jdbc
+  cluster:
+    name: shop
+    registry: jdbc                 # find the other instances through the database
+
+  # The rest is only for this tutorial.
   registry:
-    host: 127.0.0.1
-    jdbc.initialize-schema: always
-  session.timeout: 3s
-management:
-  endpoints.web.exposure.include: health, atomix
-  endpoint.health.show-details: always
+    jdbc.initialize-schema: always # create the tables
+    host: 127.0.0.1                # keep the cluster on this machine
+  console:
+    enabled: true
+    allow-operations: true
+server.address: 127.0.0.1          # the console has no login

@@ -17,33 +17,16 @@
 // tag::application[]
 package com.example.shop;
 
-import io.github.atomixspring.spring.annotation.LeaderOnly;
-import io.github.atomixspring.spring.election.Leadership;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.scheduling.annotation.EnableScheduling;
-import org.springframework.scheduling.annotation.Scheduled;
 
-/**
- * A shop whose accounts are settled by one instance at a time.
- */
 @SpringBootApplication
 @EnableScheduling
 public class ShopApplication {
 
-	private static final Logger logger = LoggerFactory.getLogger(ShopApplication.class);
-
 	public static void main(String[] args) {
 		SpringApplication.run(ShopApplication.class, args);
-	}
-
-	@Scheduled(fixedRate = 1_000)
-	@LeaderOnly
-	void settle() {
-		logger.info("Settled in term {}", Leadership.current().orElseThrow().term());
 	}
 
 }

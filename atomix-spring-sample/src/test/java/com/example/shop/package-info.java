@@ -15,7 +15,7 @@
  */
 
 /**
- * The application of the README and of getting started, as the pages have it.
+ * The application of {@code docs/start/getting-started.md}.
  */
 @NullMarked
 package com.example.shop;

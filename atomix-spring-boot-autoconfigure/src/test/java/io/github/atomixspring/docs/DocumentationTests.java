@@ -104,12 +104,16 @@ class DocumentationTests {
 
 	private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+?)\\s*$");
 
+	/** The first row of a table, which the row of dashes follows. */
+	private static final Pattern TABLE_HEADER = Pattern.compile("(?m)^ *(\\|.*\\|)\\R *\\|[-:| ]+\\|$");
+
 	static List<Path> pages() {
 		Path root = Pages.root();
 		try (Stream<Path> docs = Files.walk(root.resolve("docs"))) {
 			return Stream
-				.concat(Stream.of(root.resolve("README.md"), root.resolve("CONTRIBUTING.md")),
-						docs.filter((file) -> file.toString().endsWith(".md")).sorted())
+				.concat(Stream
+					.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "SECURITY.md", "atomix-spring-sample/README.md")
+					.map(root::resolve), docs.filter((file) -> file.toString().endsWith(".md")).sorted())
 				.toList();
 		}
 		catch (IOException ex) {
@@ -227,24 +231,34 @@ class DocumentationTests {
 	@ParameterizedTest
 	@MethodSource("pages")
 	void linksLeadSomewhere(Path page) {
-		Matcher links = LINK.matcher(Pages.read(page));
-		while (links.find()) {
-			URI link = URI.create(links.group(1));
-			if (link.isAbsolute()) {
-				continue;
-			}
-			Path target = (link.getPath().isEmpty()) ? page : page.resolveSibling(link.getPath());
-			assertThat(target).as("link %s in %s", link, page).exists();
-			if (link.getFragment() != null) {
-				assertThat(anchors(target)).as("anchors of %s, for %s", target, page).contains(link.getFragment());
-			}
-		}
+		List<URI> broken = LINK.matcher(Pages.read(page))
+			.results()
+			.map((link) -> URI.create(link.group(1)))
+			.filter((link) -> !link.isAbsolute() && !resolves(page, link))
+			.toList();
+		assertThat(broken).as("broken links in %s", page).isEmpty();
+	}
+
+	@ParameterizedTest
+	@MethodSource("pages")
+	void eachColumnOfATableHasAHeader(Path page) {
+		assertThat(TABLE_HEADER.matcher(withoutCode(page)).results().map((table) -> table.group(1)))
+			.as("headers in %s", page)
+			.noneMatch((header) -> header.replace(" ", "").contains("||"));
+	}
+
+	private static boolean resolves(Path page, URI link) {
+		Path target = (link.getPath().isEmpty()) ? page : page.resolveSibling(link.getPath());
+		return Files.exists(target) && (link.getFragment() == null || anchors(target).contains(link.getFragment()));
+	}
+
+	private static String withoutCode(Path page) {
+		return FENCED.matcher(Pages.read(page)).replaceAll("");
 	}
 
 	private static List<String> anchors(Path page) {
-		String text = FENCED.matcher(Pages.read(page)).replaceAll("");
 		Map<String, Integer> uses = new HashMap<>();
-		return HEADING.matcher(text).results().map((heading) -> {
+		return HEADING.matcher(withoutCode(page)).results().map((heading) -> {
 			String anchor = heading.group(1).toLowerCase().replaceAll("[^\\w\\- ]", "").replace(' ', '-');
 			// GitHub numbers the anchors of a repeated heading.
 			int earlier = uses.merge(anchor, 1, Integer::sum) - 1;

@@ -35,25 +35,30 @@ import java.util.stream.Stream;
 
 import com.example.shop.ShopApplication;
 import io.github.atomixspring.sample.SampleProcess.Printed;
+import io.github.atomixspring.spring.annotation.LeaderOnly;
+import io.github.atomixspring.spring.election.Leadership;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
+
+import org.springframework.scheduling.annotation.Scheduled;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The application of the page {@code docs/start/getting-started.md} as three fixed members,
- * with the sources and the configuration that are on the page. Only the ports are other
- * ones, and the meters can be seen, too.
+ * Runs the application of {@code docs/start/getting-started.md} as three fixed members,
+ * with a leader-only method that shows which of them leads.
  */
 @Tag("slow")
 class GettingStartedIntegrationTests {
 
-	/** The session timeout of the page, two seconds, and the interval of the job. */
+	/** The session timeout, two seconds for an election, and the interval of the job. */
 	private static final Duration MOVE = Duration.ofSeconds(6);
 
 	private static final Duration CALM = Duration.ofSeconds(2);
@@ -98,7 +103,7 @@ class GettingStartedIntegrationTests {
 	}
 
 	@Test
-	void worksOnThreeMembersAsThePageSays() {
+	void pricesAndLeadershipSurviveKilledMembers() {
 		raisesOfAllMembersAddUp();
 		this.price = price(current("a"));
 		assertPrice();
@@ -137,6 +142,7 @@ class GettingStartedIntegrationTests {
 		this.current.put(node,
 				this.processes.start(node, this.root, shop(),
 						List.of("--node=" + node, "--server.port=0", "--atomix.cluster.members=" + this.members,
+								"--spring.main.sources=" + LeaderOnlySettlement.class.getName(),
 								"--management.endpoints.web.exposure.include=health,atomix,prometheus")));
 	}
 
@@ -318,6 +324,18 @@ class GettingStartedIntegrationTests {
 		Matcher matcher = Pattern.compile("(?m)^" + meter + "(?:\\{.*})? (\\S+)$").matcher(scrape);
 		assertThat(matcher.find()).as(meter).isTrue();
 		return Double.parseDouble(matcher.group(1));
+	}
+
+	static class LeaderOnlySettlement {
+
+		private static final Logger logger = LoggerFactory.getLogger(LeaderOnlySettlement.class);
+
+		@Scheduled(fixedRate = 1_000)
+		@LeaderOnly
+		void settle() {
+			logger.info("Settled in term {}", Leadership.current().orElseThrow().term());
+		}
+
 	}
 
 }

@@ -19,7 +19,9 @@ package io.github.atomixspring.sample;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.h2.tools.Server;
@@ -31,42 +33,42 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The application of the page {@code docs/start/getting-started.md} as three processes that
- * share a database, with the configuration that is on the page. Only the ports are other
- * ones.
+ * Follows the steps of {@code docs/start/getting-started.md} with real processes and the
+ * configuration of that page, on other ports.
  */
 @Tag("long")
 class GettingStartedRegistryIntegrationTests {
 
-	private static final Pattern RUN = Pattern.compile("Settled in term");
+	private static final Pattern REPORT = Pattern.compile("Sending sales report (\\d+)");
 
 	@TempDir
 	private Path root;
 
 	@Test
-	void priceOutlivesTheInstancesAsThePageSays() throws SQLException {
+	void priceAndJobSurviveTheKillOfAllInstances() throws SQLException {
 		System.setProperty("h2.bindAddress", "127.0.0.1");
 		Server database = Server.createTcpServer("-tcpPort", "0", "-ifNotExists", "-baseDir", this.root.toString())
 			.start();
 		try (SampleProcesses processes = new SampleProcesses()) {
-			List<SampleProcess> shops = Stream.of("a", "b", "c")
-				.map((name) -> start(processes, name, database))
-				.toList();
-			shops.forEach((shop) -> shop.awaitHealthy(Limits.TIMEOUT));
-			SampleProcess last = shops.get(2);
-			awaitVoters(last, 3);
-			assertThat(shops.get(0).postAsync("/prices/tea/raise?cents=300", Limits.TIMEOUT).join().body())
-				.isEqualTo("300");
-			shops.get(0).kill();
-			awaitVoters(last, 2);
-			shops.get(1).kill();
-			awaitVoters(last, 1);
-			int runs = last.printed(RUN).size();
-			await().atMost(Limits.TIMEOUT).until(() -> last.printed(RUN).size() > runs);
-			SampleProcess next = start(processes, "d", database);
-			next.awaitHealthy(Limits.TIMEOUT);
-			awaitVoters(next, 2);
-			assertThat(next.get("/prices/tea").body()).isEqualTo("300");
+			SampleProcess first = start(processes, "first", database);
+			first.awaitHealthy(Limits.TIMEOUT);
+			SampleProcess second = start(processes, "second", database);
+			second.awaitHealthy(Limits.TIMEOUT);
+			awaitVoters(first, 2);
+			raiseConcurrently(first, second);
+			assertThat(first.get("/prices/tea").body()).isEqualTo("40");
+			assertThat(first.get("/atomix").isOk()).isTrue();
+
+			second.kill();
+			awaitVoters(first, 1);
+			awaitNextReport(first);
+			first.kill();
+
+			SampleProcess restarted = start(processes, "restarted", database);
+			restarted.awaitHealthy(Limits.TIMEOUT);
+			assertThat(restarted.get("/prices/tea").body()).isEqualTo("40");
+			awaitNextReport(restarted);
+			assertThat(reports(first, second, restarted)).doesNotHaveDuplicates();
 		}
 		finally {
 			database.stop();
@@ -76,8 +78,29 @@ class GettingStartedRegistryIntegrationTests {
 
 	private SampleProcess start(SampleProcesses processes, String name, Server database) {
 		return processes.start(name, this.root, GettingStartedIntegrationTests.shop(),
-				List.of("--spring.config.name=registry", "--server.port=0", "--atomix.storage.directory=" + this.root,
+				List.of("--spring.config.name=registry", "--server.port=0",
+						"--management.endpoints.web.exposure.include=health,atomix",
+						"--atomix.storage.directory=" + this.root,
 						"--spring.datasource.url=jdbc:h2:tcp://127.0.0.1:" + database.getPort() + "/./shop"));
+	}
+
+	private static void raiseConcurrently(SampleProcess... shops) {
+		List<CompletableFuture<Reply>> raises = IntStream.range(0, 40)
+			.mapToObj((i) -> shops[i % shops.length].postAsync("/prices/tea/raise?cents=1", Limits.TIMEOUT))
+			.toList();
+		assertThat(raises).map(CompletableFuture::join).allMatch(Reply::isOk);
+	}
+
+	private static void awaitNextReport(SampleProcess shop) {
+		int before = reports(shop).size();
+		await().atMost(Limits.TIMEOUT).until(() -> reports(shop).size() > before);
+	}
+
+	private static List<String> reports(SampleProcess... shops) {
+		return Stream.of(shops)
+			.flatMap((shop) -> shop.printed(REPORT).stream())
+			.map((line) -> line.match().group(1))
+			.toList();
 	}
 
 	private static void awaitVoters(SampleProcess shop, int voters) {

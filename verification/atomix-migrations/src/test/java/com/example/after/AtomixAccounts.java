@@ -18,7 +18,7 @@ package com.example.after;
 
 import java.util.concurrent.TimeUnit;
 
-import com.example.Ledger;
+import com.example.Billing;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.lock.DistributedLock;
 
@@ -30,18 +30,18 @@ class AtomixAccounts {
 
 	private final Atomix atomix;
 
-	private final Ledger ledger;
+	private final Billing billing;
 
-	AtomixAccounts(Atomix atomix, Ledger ledger) {
+	AtomixAccounts(Atomix atomix, Billing billing) {
 		this.atomix = atomix;
-		this.ledger = ledger;
+		this.billing = billing;
 	}
 
 	void book(String account) {
 		DistributedLock lock = this.atomix.lock("account-" + account);
 		lock.lock();
 		try {
-			this.ledger.write(account, lock.fencingToken());
+			this.billing.charge(account, lock.fencingToken());
 		}
 		finally {
 			lock.unlock();
@@ -54,7 +54,7 @@ class AtomixAccounts {
 			return false;
 		}
 		try {
-			this.ledger.write(account, lock.fencingToken());
+			this.billing.charge(account, lock.fencingToken());
 			return true;
 		}
 		finally {

@@ -16,7 +16,7 @@
 
 package com.example.after;
 
-import com.example.Ledger;
+import com.example.Billing;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.sync.DistributedSemaphore;
 import io.github.atomixspring.value.DistributedLong;
@@ -36,10 +36,10 @@ class AtomixInvoices {
 		this.numbers = atomix.atomicLong("invoices");
 	}
 
-	void print(Ledger ledger) throws InterruptedException {
+	void print(Billing billing) throws InterruptedException {
 		this.printers.acquire();
 		try {
-			ledger.write("invoice " + this.numbers.incrementAndGet());
+			billing.printInvoice(this.numbers.incrementAndGet());
 		}
 		finally {
 			this.printers.release();

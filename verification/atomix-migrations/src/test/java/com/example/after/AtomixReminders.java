@@ -16,7 +16,7 @@
 
 package com.example.after;
 
-import com.example.Ledger;
+import com.example.Billing;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.OnLeadershipGranted;
 import io.github.atomixspring.spring.annotation.OnLeadershipRevoked;
@@ -29,29 +29,29 @@ import org.springframework.stereotype.Service;
 @Service
 class AtomixReminders {
 
-	private final Ledger ledger;
+	private final Billing billing;
 
 	private final LeaderElections elections;
 
-	AtomixReminders(Ledger ledger, LeaderElections elections) {
-		this.ledger = ledger;
+	AtomixReminders(Billing billing, LeaderElections elections) {
+		this.billing = billing;
 		this.elections = elections;
 	}
 
 	@OnLeadershipGranted("billing")
 	void granted() {
-		this.ledger.write("opened");
+		this.billing.connectToMailServer();
 	}
 
 	@OnLeadershipRevoked("billing")
 	void revoked() {
-		this.ledger.write("closed");
+		this.billing.disconnectFromMailServer();
 	}
 
 	@Scheduled(fixedDelay = 1_000)
 	@LeaderOnly("billing")
 	void remind() {
-		this.ledger.write("reminded");
+		this.billing.sendDueReminders();
 	}
 
 	void stepDown() {

@@ -16,7 +16,7 @@
 
 package com.example.after;
 
-import com.example.Ledger;
+import com.example.Billing;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.MissedTicks;
 import io.github.atomixspring.spring.schedule.Overrun;
@@ -28,21 +28,21 @@ import org.springframework.stereotype.Service;
 @Service
 public class AtomixSettlement {
 
-	private final Ledger ledger;
+	private final Billing billing;
 
-	AtomixSettlement(Ledger ledger) {
-		this.ledger = ledger;
+	AtomixSettlement(Billing billing) {
+		this.billing = billing;
 	}
 
 	@ClusterScheduled(name = "settlement", cron = "0 30 2 * * *", zone = "Europe/Berlin", reruns = 2)
 	@Retryable(maxRetries = 2, delay = 500, multiplier = 3)
 	public void settle() {
-		this.ledger.write("settled");
+		this.billing.settleAccounts();
 	}
 
 	@ClusterScheduled(name = "rates", fixedRate = "15m", missed = MissedTicks.SKIP, overrun = Overrun.SKIP)
 	public void fetchRates() {
-		this.ledger.write("rates");
+		this.billing.updateExchangeRates();
 	}
 
 }

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import com.example.Ledger;
+import com.example.Billing;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.test.AutoConfigureAtomix;
 import io.github.atomixspring.lock.LockHandle;
@@ -55,7 +55,7 @@ class MigratedApplicationTests {
 	private Atomix atomix;
 
 	@Autowired
-	private RecordingLedger ledger;
+	private RecordingBilling billing;
 
 	@Test
 	void locksExcludeAndTokensGrow(@Autowired AtomixAccounts accounts) throws InterruptedException {
@@ -64,14 +64,14 @@ class MigratedApplicationTests {
 			assertThat(accounts.tryBook("7")).isFalse();
 		}
 		await().atMost(Duration.ofMinutes(1)).until(() -> accounts.tryBook("7"));
-		assertThat(this.ledger.tokens).hasSize(2).isSorted().doesNotHaveDuplicates().allMatch((token) -> token > 1e15);
+		assertThat(this.billing.tokens).hasSize(2).isSorted().doesNotHaveDuplicates().allMatch((token) -> token > 1e15);
 	}
 
 	@Test
 	void counterGoesOnFromItsLastValue(@Autowired AtomixInvoices invoices) throws InterruptedException {
 		this.atomix.atomicLong("invoices").compareAndSet(0, 41);
-		invoices.print(this.ledger);
-		assertThat(this.ledger.entries).contains("invoice 42");
+		invoices.print(this.billing);
+		assertThat(this.billing.entries).contains("invoice 42");
 		assertThat(this.atomix.semaphore("printers", 3).availablePermits()).isEqualTo(3);
 	}
 
@@ -94,7 +94,7 @@ class MigratedApplicationTests {
 	}
 
 	private void awaitEntries(String... entries) {
-		await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(this.ledger.entries).contains(entries));
+		await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(this.billing.entries).contains(entries));
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -102,7 +102,7 @@ class MigratedApplicationTests {
 	@EnableScheduling
 	@EnableResilientMethods
 	@Import({ AtomixAccounts.class, AtomixInvoices.class, AtomixReminders.class, AtomixSettlement.class,
-			RecordingLedger.class })
+			RecordingBilling.class })
 	static class Application {
 
 	}
@@ -110,22 +110,47 @@ class MigratedApplicationTests {
 	/**
 	 * Refuses the first settlement.
 	 */
-	static class RecordingLedger implements Ledger {
+	static class RecordingBilling implements Billing {
 
 		private final CopyOnWriteArrayList<String> entries = new CopyOnWriteArrayList<>();
 
 		private final List<Long> tokens = new CopyOnWriteArrayList<>();
 
 		@Override
-		public void write(String entry) {
-			if (entry.equals("settled") && this.entries.addIfAbsent("refused")) {
+		public void settleAccounts() {
+			if (this.entries.addIfAbsent("refused")) {
 				throw new IllegalStateException("Not yet");
 			}
-			this.entries.add(entry);
+			this.entries.add("settled");
 		}
 
 		@Override
-		public void write(String entry, long token) {
+		public void updateExchangeRates() {
+			this.entries.add("rates");
+		}
+
+		@Override
+		public void connectToMailServer() {
+			this.entries.add("opened");
+		}
+
+		@Override
+		public void disconnectFromMailServer() {
+			this.entries.add("closed");
+		}
+
+		@Override
+		public void sendDueReminders() {
+			this.entries.add("reminded");
+		}
+
+		@Override
+		public void printInvoice(long number) {
+			this.entries.add("invoice " + number);
+		}
+
+		@Override
+		public void charge(String account, long token) {
 			this.tokens.add(token);
 		}
 

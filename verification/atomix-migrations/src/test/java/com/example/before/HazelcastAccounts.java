@@ -18,7 +18,7 @@ package com.example.before;
 
 import java.util.concurrent.TimeUnit;
 
-import com.example.Ledger;
+import com.example.Billing;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.cp.lock.FencedLock;
 
@@ -30,18 +30,18 @@ class HazelcastAccounts {
 
 	private final HazelcastInstance hazelcast;
 
-	private final Ledger ledger;
+	private final Billing billing;
 
-	HazelcastAccounts(HazelcastInstance hazelcast, Ledger ledger) {
+	HazelcastAccounts(HazelcastInstance hazelcast, Billing billing) {
 		this.hazelcast = hazelcast;
-		this.ledger = ledger;
+		this.billing = billing;
 	}
 
 	void book(String account) {
 		FencedLock lock = this.hazelcast.getCPSubsystem().getLock("account-" + account);
 		long fence = lock.lockAndGetFence();
 		try {
-			this.ledger.write(account, fence);
+			this.billing.charge(account, fence);
 		}
 		finally {
 			lock.unlock();
@@ -55,7 +55,7 @@ class HazelcastAccounts {
 			return false;
 		}
 		try {
-			this.ledger.write(account, fence);
+			this.billing.charge(account, fence);
 			return true;
 		}
 		finally {

@@ -16,7 +16,7 @@
 
 package com.example.before;
 
-import com.example.Ledger;
+import com.example.Billing;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.cp.IAtomicLong;
 import com.hazelcast.cp.ISemaphore;
@@ -37,10 +37,10 @@ class HazelcastInvoices {
 		this.numbers = hazelcast.getCPSubsystem().getAtomicLong("invoices");
 	}
 
-	void print(Ledger ledger) throws InterruptedException {
+	void print(Billing billing) throws InterruptedException {
 		this.printers.acquire();
 		try {
-			ledger.write("invoice " + this.numbers.incrementAndGet());
+			billing.printInvoice(this.numbers.incrementAndGet());
 		}
 		finally {
 			this.printers.release();

@@ -16,7 +16,7 @@
 
 package com.example.before;
 
-import com.example.Ledger;
+import com.example.Billing;
 import org.jobrunr.jobs.annotations.Job;
 import org.jobrunr.jobs.annotations.Recurring;
 
@@ -26,22 +26,22 @@ import org.springframework.stereotype.Service;
 @Service
 public class JobRunrSettlement {
 
-	private final Ledger ledger;
+	private final Billing billing;
 
-	JobRunrSettlement(Ledger ledger) {
-		this.ledger = ledger;
+	JobRunrSettlement(Billing billing) {
+		this.billing = billing;
 	}
 
 	@Recurring(id = "settlement", cron = "30 2 * * *", zoneId = "Europe/Berlin")
 	@Job(retries = 2)
 	public void settle() {
-		this.ledger.write("settled");
+		this.billing.settleAccounts();
 	}
 
 	@Recurring(id = "rates", interval = "PT15M")
 	@Job(retries = 0)
 	public void fetchRates() {
-		this.ledger.write("rates");
+		this.billing.updateExchangeRates();
 	}
 
 }

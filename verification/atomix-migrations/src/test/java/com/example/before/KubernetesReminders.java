@@ -16,7 +16,7 @@
 
 package com.example.before;
 
-import com.example.Ledger;
+import com.example.Billing;
 
 import org.springframework.cloud.kubernetes.commons.leader.LeadershipController;
 import org.springframework.context.event.EventListener;
@@ -29,33 +29,33 @@ import org.springframework.stereotype.Service;
 @Service
 class KubernetesReminders {
 
-	private final Ledger ledger;
+	private final Billing billing;
 
 	private final LeadershipController controller;
 
 	private volatile boolean leader;
 
-	KubernetesReminders(Ledger ledger, LeadershipController controller) {
-		this.ledger = ledger;
+	KubernetesReminders(Billing billing, LeadershipController controller) {
+		this.billing = billing;
 		this.controller = controller;
 	}
 
 	@EventListener(OnGrantedEvent.class)
 	void granted() {
 		this.leader = true;
-		this.ledger.write("opened");
+		this.billing.connectToMailServer();
 	}
 
 	@EventListener(OnRevokedEvent.class)
 	void revoked() {
 		this.leader = false;
-		this.ledger.write("closed");
+		this.billing.disconnectFromMailServer();
 	}
 
 	@Scheduled(fixedDelay = 1_000)
 	void remind() {
 		if (this.leader) {
-			this.ledger.write("reminded");
+			this.billing.sendDueReminders();
 		}
 	}
 

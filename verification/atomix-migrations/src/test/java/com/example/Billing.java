@@ -17,12 +17,22 @@
 package com.example;
 
 /**
- * What the examples write to.
+ * The business logic that the examples call.
  */
-public interface Ledger {
+public interface Billing {
 
-	void write(String entry);
+	void settleAccounts();
 
-	void write(String entry, long token);
+	void updateExchangeRates();
+
+	void connectToMailServer();
+
+	void disconnectFromMailServer();
+
+	void sendDueReminders();
+
+	void charge(String account, long fencingToken);
+
+	void printInvoice(long number);
 
 }
