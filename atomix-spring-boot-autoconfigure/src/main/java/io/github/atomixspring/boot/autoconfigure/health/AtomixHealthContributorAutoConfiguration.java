@@ -43,7 +43,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.CompositeHealthContributor;
 import org.springframework.boot.health.contributor.Health;
-import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -53,7 +52,8 @@ import org.springframework.context.annotation.Configuration;
  * {@link AtomixClusterHealthIndicator} and {@link AtomixSessionHealthIndicator}, the
  * components {@code cluster} and {@code session} of {@code atomix}. A client has no
  * {@code cluster}. A node with a registry also has {@link AtomixRegistryHealthIndicator},
- * and is part of the readiness by default.
+ * and is part of the readiness by default. Once it has joined its cluster, it stays UP
+ * during an outage of the registry.
  * <p>
  * An application that must not get requests while it has no quorum adds the component to
  * its readiness: {@code management.endpoint.health.group.readiness.include} is set to
@@ -73,7 +73,7 @@ public final class AtomixHealthContributorAutoConfiguration {
 	@SuppressWarnings("deprecation")
 	CompositeHealthContributor atomixHealthContributor(Atomix atomix, ObjectProvider<SingleNode> singleNode,
 			ObjectProvider<ForeignTokens> foreignTokens, ObjectProvider<ClusterJobs> clusterJobs) {
-		Map<String, HealthContributor> contributors = new LinkedHashMap<>();
+		Map<String, HealthIndicator> contributors = new LinkedHashMap<>();
 		if (atomix instanceof AtomixReplica replica) {
 			SingleNode single = singleNode.getIfAvailable();
 			contributors.put("cluster",
@@ -86,6 +86,10 @@ public final class AtomixHealthContributorAutoConfiguration {
 									: Optional.empty()));
 		}
 		contributors.put("session", new AtomixSessionHealthIndicator(atomix));
+		if (atomix.registryStatus().isPresent()) {
+			RegistryOutageTolerance tolerance = new RegistryOutageTolerance(atomix);
+			contributors.replaceAll((name, indicator) -> tolerance.applyTo(indicator));
+		}
 		foreignTokens.ifAvailable((tokens) -> contributors.put("fencing", new FencingHealthIndicator(tokens)));
 		// It stays up, or callers could take all instances out of service by filling a
 		// budget.

@@ -18,11 +18,14 @@ package io.github.atomixspring.boot.autoconfigure.actuate;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.registry.OutagePolicy;
+import io.github.atomixspring.session.Session;
+import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.actuate.AtomixEndpoint;
 import io.github.atomixspring.spring.actuate.AtomixOperation;
 import io.github.atomixspring.spring.actuate.AtomixOperationDescriptor.Outcome;
@@ -35,6 +38,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.actuate.endpoint.IndicatedHealthDescriptor;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -54,17 +58,23 @@ class RegistryActuatorTests {
 	private final MemoryRegistry registry = new MemoryRegistry();
 
 	@Test
-	void pauseTakesOutOfServiceAndLeavesAlive() {
+	void pauseLeavesThoseReadyThatHaveJoinedAndShowsInTheDetails() {
 		try (ConfigurableApplicationContext context = start()) {
 			awaitHealth(context, Status.UP, "readiness");
 			assertThat(takeOver(context)).isEqualTo(Outcome.REFUSED);
+			Session session = context.getBean(AtomixReplica.class).session();
 			this.registry.setAway(true);
-			awaitHealth(context, Status.OUT_OF_SERVICE, "atomix", "registry");
-			assertThat(health(context, "readiness")).isEqualTo(Status.OUT_OF_SERVICE);
+			await().until(() -> gauge(context, "paused") == 1 && session.state() != SessionState.CONNECTED);
+			assertThat(health(context)).isEqualTo(Status.UP);
+			assertThat(health(context, "readiness")).isEqualTo(Status.UP);
 			assertThat(health(context, "liveness")).isEqualTo(Status.UP);
-			assertThat(gauge(context, "paused")).isOne();
+			assertThat(details(context, "registry")).containsEntry("paused", true);
+			assertThat(details(context, "session")).containsKey("problem");
+			try (ConfigurableApplicationContext newcomer = start()) {
+				assertThat(health(newcomer, "readiness")).isEqualTo(Status.OUT_OF_SERVICE);
+			}
 			this.registry.setAway(false);
-			awaitHealth(context, Status.UP, "readiness");
+			await().until(() -> session.state() == SessionState.CONNECTED);
 		}
 	}
 
@@ -144,6 +154,11 @@ class RegistryActuatorTests {
 
 	private static Status health(ApplicationContext context, String... path) {
 		return Objects.requireNonNull(context.getBean(HealthEndpoint.class).healthForPath(path)).getStatus();
+	}
+
+	private static Map<String, Object> details(ApplicationContext context, String part) {
+		return ((IndicatedHealthDescriptor) context.getBean(HealthEndpoint.class).healthForPath("atomix", part))
+			.getDetails();
 	}
 
 	private static double gauge(ApplicationContext context, String name) {
