@@ -28,6 +28,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -39,6 +40,12 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ApiServer {
 
+	/**
+	 * The longest Retry-After that is honored. A longer wait would use up too much of the
+	 * lease.
+	 */
+	private static final int MAX_RETRY_AFTER_SECONDS = 4;
+
 	private final URI address;
 
 	private final boolean tls;
@@ -47,11 +54,16 @@ final class ApiServer {
 
 	private final Duration timeout;
 
+	private final LongSupplier nanoClock;
+
+	private volatile @Nullable Throttling throttling;
+
 	private @Nullable HttpClient client;
 
 	private String trusted = "";
 
-	ApiServer(URI address, ServiceAccount account, Duration timeout) {
+	ApiServer(URI address, ServiceAccount account, Duration timeout, LongSupplier nanoClock) {
+		this.nanoClock = nanoClock;
 		this.address = address;
 		this.tls = "https".equals(address.getScheme());
 		this.account = account;
@@ -100,6 +112,11 @@ final class ApiServer {
 	}
 
 	private Answer send(HttpRequest.Builder request) {
+		Throttling last = this.throttling;
+		if (last != null && last.until() - this.nanoClock.getAsLong() > 0) {
+			throw new RegistryException(
+					"Status " + last.status() + " from " + this + ", which has asked for a pause (Retry-After)", null);
+		}
 		Future<HttpResponse<String>> response = client().sendAsync(request.build(), BodyHandlers.ofString());
 		try {
 			// The timeout of a request would end with the headers of the answer.
@@ -120,6 +137,12 @@ final class ApiServer {
 	}
 
 	private Answer parse(HttpResponse<String> response) {
+		String retryAfter = response.headers().firstValue("Retry-After").orElse("");
+		if (response.statusCode() / 100 != 2 && retryAfter.matches("\\d{1,9}")) {
+			long seconds = Math.min(Long.parseLong(retryAfter), MAX_RETRY_AFTER_SECONDS);
+			this.throttling = new Throttling(response.statusCode(),
+					this.nanoClock.getAsLong() + TimeUnit.SECONDS.toNanos(seconds));
+		}
 		try {
 			return new Answer(response.statusCode(), JsonMapper.shared().readTree(response.body()));
 		}
@@ -163,6 +186,12 @@ final class ApiServer {
 			return reason.equals(this.body.path("reason").asString(""));
 		}
 
+	}
+
+	/**
+	 * A refusal after which no request is sent until the given time.
+	 */
+	private record Throttling(int status, long until) {
 	}
 
 }

@@ -34,10 +34,11 @@ import tools.jackson.databind.node.ObjectNode;
  * A registry with one Lease of Kubernetes for each cluster. That of the cluster
  * {@code shop} is {@code atomix-shop}; a name that Kubernetes would refuse is simplified
  * and gets a digest. The service account of the pod needs {@code get}, {@code create} and
- * {@code patch} on it.
+ * {@code patch} on it. It needs no {@code create} if an administrator has created an
+ * empty Lease of that name.
  * <p>
- * Each call is one request, which is given up after five seconds. The API server does not
- * tell the age of an entry, which is therefore always zero.
+ * Each request is given up after five seconds. The API server does not tell the age of an
+ * entry, which is therefore always zero.
  *
  * @since 0.1.0
  */
@@ -74,7 +75,7 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 	public @Nullable RegistryEntry read(String cluster) {
 		String name = leaseName(cluster);
 		Answer answer = this.server.get(this.leases + "/" + name);
-		return answer.is("NotFound") ? null : entry("get", name, answer);
+		return (answer.is("NotFound") || isPrepared(answer)) ? null : entry("get", name, answer);
 	}
 
 	@Override
@@ -85,11 +86,26 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 		ObjectNode metadata = lease.putObject("metadata").put("name", name);
 		// A write that changes nothing would keep the version.
 		metadata.putObject("annotations").put(CONTENT, content).put(WRITE, SCHEDULER.randomUuid().toString());
-		if (expectedVersion == null) {
-			Answer answer = this.server.create(this.leases, lease);
-			return answer.is("AlreadyExists") ? null : entry("create", name, answer).version();
+		return (expectedVersion != null) ? patch(name, expectedVersion, lease) : create(name, lease);
+	}
+
+	private @Nullable String create(String name, ObjectNode lease) {
+		Answer created = this.server.create(this.leases, lease);
+		if (!created.is("AlreadyExists") && !created.is("Forbidden")) {
+			return entry("create", name, created).version();
 		}
-		metadata.put("resourceVersion", expectedVersion);
+		Answer existing = this.server.get(this.leases + "/" + name);
+		if (isPrepared(existing)) {
+			return patch(name, versionOf(existing), lease);
+		}
+		if (created.is("Forbidden") && versionOf(existing).isEmpty()) {
+			throw failure("create", name, (existing.is("NotFound") || existing.is("Forbidden")) ? created : existing);
+		}
+		return null;
+	}
+
+	private @Nullable String patch(String name, String expectedVersion, ObjectNode lease) {
+		lease.withObject("metadata").put("resourceVersion", expectedVersion);
 		// An update would create a Lease that was deleted, whatever version it expects.
 		Answer answer = this.server.patch(this.leases + "/" + name, lease);
 		return (answer.is("Conflict") || answer.is("NotFound")) ? null : entry("patch", name, answer).version();
@@ -99,17 +115,36 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 		return "atomix-" + EntryName.of(cluster);
 	}
 
+	/**
+	 * Returns whether an answer is an empty Lease, which an administrator has created for
+	 * the cluster.
+	 */
+	private static boolean isPrepared(Answer answer) {
+		return !versionOf(answer).isEmpty() && contentOf(answer).isMissingNode()
+				&& answer.body().at("/spec/holderIdentity").asString("").isEmpty();
+	}
+
+	/**
+	 * Returns the version of the Lease in an answer, or an empty text if it has none.
+	 */
+	private static String versionOf(Answer answer) {
+		return (answer.status() / 100 == 2) ? answer.body().at("/metadata/resourceVersion").asString("") : "";
+	}
+
+	private static JsonNode contentOf(Answer answer) {
+		return answer.body().at("/metadata/annotations").path(CONTENT);
+	}
+
 	private RegistryEntry entry(String verb, String name, Answer answer) {
-		JsonNode metadata = answer.body().path("metadata");
-		String version = metadata.path("resourceVersion").asString("");
-		if (answer.status() / 100 != 2 || version.isEmpty()) {
+		String version = versionOf(answer);
+		if (version.isEmpty()) {
 			throw failure(verb, name, answer);
 		}
-		JsonNode content = metadata.path("annotations").path(CONTENT);
+		JsonNode content = contentOf(answer);
 		if (!content.isString()) {
 			throw new RegistrySetupException(
-					"The Lease " + this.namespace + "/" + name + " is not that of a cluster: it has no annotation "
-							+ CONTENT,
+					"The Lease " + this.namespace + "/" + name
+							+ " is not that of a cluster: it has a holder, and no annotation " + CONTENT,
 					"Choose another atomix.cluster.name, or delete the Lease if nothing uses it", null);
 		}
 		return new RegistryEntry(version, content.asString(), Duration.ZERO);
@@ -219,7 +254,7 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 		public KubernetesClusterRegistry build() {
 			URI address = (this.apiServer != null) ? this.apiServer : ApiServer.addressIn(System.getenv());
 			ServiceAccount account = new ServiceAccount(this.serviceAccount);
-			return new KubernetesClusterRegistry(new ApiServer(address, account, TIMEOUT),
+			return new KubernetesClusterRegistry(new ApiServer(address, account, TIMEOUT, SCHEDULER::nanoTime),
 					(this.namespace != null) ? this.namespace : checked(account.namespace()));
 		}
 

@@ -23,9 +23,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import javax.net.ssl.SSLHandshakeException;
 
+import com.sun.net.httpserver.HttpHandler;
 import io.github.atomixspring.cluster.TlsCredentials;
 import io.github.atomixspring.testing.TestAuthority;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -130,10 +134,48 @@ class KubernetesClusterRegistryTests extends ClusterRegistryContract {
 
 	@Test
 	void leaseOfSomebodyElseIsRefused() {
-		write(null, "text");
-		this.server.leases.values().forEach((lease) -> ((ObjectNode) lease.get("metadata")).remove("annotations"));
-		assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(this::read)
+		prepareLease().putObject("spec").put("holderIdentity", "controller");
+		assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(() -> this.registry.read("shop"))
 			.withMessageContaining("is not that of a cluster");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void preparedLeaseCountsAsNoEntry(boolean mayCreate) {
+		prepareLease();
+		HttpHandler serving = this.server.handler;
+		this.server.handler = (exchange) -> {
+			if (!mayCreate && exchange.getRequestMethod().equals("POST")) {
+				FakeApiServer.refuse(exchange, 403, "Forbidden");
+			}
+			else {
+				serving.handle(exchange);
+			}
+		};
+		assertThat(this.registry.read("shop")).isNull();
+		assertThat(this.registry.compareAndSet("shop", null, "first")).isNotNull();
+		assertThat(this.registry.compareAndSet("shop", null, "second")).isNull();
+		assertThat(this.registry.read("shop").content()).isEqualTo("first");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, 2", "3600, 4" })
+	void retryAfterIsHonoredUpToALimit(String retryAfter, int seconds) {
+		AtomicLong clock = new AtomicLong();
+		this.registry = new KubernetesClusterRegistry(new ApiServer(this.server.address(),
+				new ServiceAccount(this.account), Duration.ofSeconds(30), clock::get), "shop");
+		HttpHandler serving = this.server.handler;
+		this.server.handler = (exchange) -> {
+			this.server.handler = serving;
+			exchange.getResponseHeaders().add("Retry-After", retryAfter);
+			FakeApiServer.answer(exchange, 429, "Too many requests");
+		};
+		assertThatExceptionOfType(RegistryException.class).isThrownBy(this::read);
+		clock.set(TimeUnit.SECONDS.toNanos(seconds) - 1);
+		assertThatExceptionOfType(RegistryException.class).isThrownBy(this::read)
+			.withMessageContainingAll("429", "Retry-After");
+		clock.incrementAndGet();
+		assertThat(this.registry.read("shop")).isNull();
 	}
 
 	@Test
@@ -142,7 +184,8 @@ class KubernetesClusterRegistryTests extends ClusterRegistryContract {
 			exchange.sendResponseHeaders(200, 100);
 			exchange.getResponseBody().flush();
 		};
-		ApiServer api = new ApiServer(this.server.address(), new ServiceAccount(this.account), Duration.ofMillis(500));
+		ApiServer api = new ApiServer(this.server.address(), new ServiceAccount(this.account), Duration.ofMillis(500),
+				System::nanoTime);
 		this.registry = new KubernetesClusterRegistry(api, "shop");
 		assertThatExceptionOfType(RegistryException.class).isThrownBy(this::read)
 			.withMessageMatching("No answer from .* in 500 ms|.*connect timed out");
@@ -179,6 +222,13 @@ class KubernetesClusterRegistryTests extends ClusterRegistryContract {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> builder().apiServer(URI.create("https://me:secret@api.invalid")))
 			.withMessageNotContaining("secret");
+	}
+
+	private ObjectNode prepareLease() {
+		ObjectNode lease = JsonNodeFactory.instance.objectNode();
+		lease.putObject("metadata").put("name", "atomix-shop").put("resourceVersion", "prepared");
+		this.server.leases.put("atomix-shop", lease);
+		return lease;
 	}
 
 	private KubernetesClusterRegistry.Builder builder() {
