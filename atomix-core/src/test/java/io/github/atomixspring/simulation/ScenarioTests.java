@@ -144,6 +144,31 @@ class ScenarioTests {
 	}
 
 	@Test
+	void aStartThatWaitsForTheLeaseCountsDownAndLogsOnce() {
+		form(1).get(0).kill(false);
+		ServerInstance next = this.cluster.startServer();
+		awaitProblem(next, "The lease ends in 20 s");
+		awaitProblem(next, "The lease ends in 1 s");
+		await(next::isReady);
+		assertThat(this.world.trace.lines()).filteredOn((line) -> line.contains("The lease ends in")).hasSize(1);
+		assertThat(this.world.trace.lines()).noneMatch((line) -> line.contains("The cluster is alive"));
+	}
+
+	@Test
+	void aNodeThatCannotReachALivingClusterSaysSoUntilThatDies() {
+		ServerInstance first = form(1).get(0);
+		this.world.network.partition(first::equals, TIMEOUT);
+		ServerInstance second = this.cluster.startServer();
+		this.world.time.runFor(Duration.ofSeconds(14));
+		assertThat(second.status.problem()).doesNotContain("The cluster is alive");
+		this.world.time.runFor(Duration.ofSeconds(11));
+		assertThat(this.world.trace.lines())
+			.anyMatch((line) -> line.contains("The cluster is alive, but this instance cannot reach it"));
+		first.kill(false);
+		awaitProblem(second, "The lease ends in");
+	}
+
+	@Test
 	void aFollowerThatCannotCallTheLeaderReportsNone() {
 		List<ServerInstance> nodes = form(3);
 		this.world.network.blockConnections(nodes.get(1)::equals, nodes.get(0)::equals, TIMEOUT);

@@ -44,6 +44,12 @@ final class ElasticStatusReporter {
 	 */
 	private static final int WARNING_DELAY_TIMEOUTS = 4;
 
+	/**
+	 * For how long the lease must go on being renewed, while no voter answers, until the
+	 * cluster is reported as unreachable.
+	 */
+	private static final long UNREACHABLE_TIMEOUT = TimeUnit.SECONDS.toNanos(15);
+
 	private final ElasticContext context;
 
 	private final LogThrottle warnings;
@@ -60,6 +66,8 @@ final class ElasticStatusReporter {
 
 	private boolean warned;
 
+	private @Nullable Silence silence;
+
 	ElasticStatusReporter(ElasticContext context) {
 		this.context = context;
 		this.warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(30), context.scheduler()::nanoTime);
@@ -71,6 +79,7 @@ final class ElasticStatusReporter {
 	 * @param leader what the leader says
 	 */
 	ElasticStatus withLeader(ClusterRecord record, Gossip self, Gossip leader) {
+		this.silence = null;
 		Gossip.Lead lead = Objects.requireNonNull(leader.lead());
 		String peer = self.peer().id();
 		boolean voter = isVoter(record, self) && self.log().stage() == Gossip.Log.VOTING;
@@ -97,7 +106,7 @@ final class ElasticStatusReporter {
 			problem = "The cluster pauses until a node has renewed its lease in the registry"
 					+ " (atomix.registry.on-outage); do not restart the nodes, which have its data";
 		}
-		return report((running) ? NodeState.RUNNING : NodeState.JOINING, problem, voter,
+		return report((running) ? NodeState.RUNNING : NodeState.JOINING, problem, "", voter,
 				(loading) ? null : leader.peer().node());
 	}
 
@@ -141,8 +150,18 @@ final class ElasticStatusReporter {
 		boolean running = self.peer().equals(this.accepted);
 		String problem = (running) ? null : "Looks for cluster '" + self.cluster() + "'";
 		RegistryClaim claim = self.claim();
+		boolean unreachable = isAliveButUnreachable(self);
+		String countdown = "";
 		if (record != null && claim != null && claim.copy()) {
 			problem = describeCopy(record, claim);
+			countdown = (record.endsWithLease()) ? leaseCountdown() : "";
+		}
+		else if (record != null && unreachable) {
+			problem = "The cluster is alive, but this instance cannot reach it: its lease is being renewed"
+					+ missing(record, self)
+					+ ". Instances must reach each other directly, so check firewalls, network policies, service meshes and the"
+					+ " addresses (atomix.registry.host, atomix.registry.port). On Cloud Run, App Runner, Azure Container Apps and"
+					+ " Heroku's Common Runtime they cannot. " + IsolatingPlatforms.REMEDY;
 		}
 		else if (record != null && decision != null) {
 			problem = "There is no leader" + missing(record, self) + ". " + switch (decision) {
@@ -156,8 +175,33 @@ final class ElasticStatusReporter {
 							+ " alone had";
 				default -> "The nodes that are left elect one, or take over" + disconnected();
 			};
+			countdown = (decision == TakeoverPolicy.Decision.AWAIT_LEASE) ? leaseCountdown() : "";
 		}
-		return report((running) ? NodeState.RUNNING : NodeState.FORMING, problem, isVoter(record, self), null);
+		return report((running) ? NodeState.RUNNING : NodeState.FORMING, problem, countdown, isVoter(record, self),
+				null);
+	}
+
+	private boolean isAliveButUnreachable(Gossip self) {
+		RegistryView view = this.context.store().view();
+		RecordText text = (view != null) ? view.text() : null;
+		if (view == null || text == null || text.cluster().voters().isEmpty() || text.cluster().abandoned()
+				|| this.context.peers().answers().stream().anyMatch((node) -> text.cluster().names(node.peer().id()))
+				|| text.cluster().names(self.peer().id())) {
+			this.silence = null;
+			return false;
+		}
+		if (this.silence == null || !this.silence.epoch().equals(text.cluster().epoch())) {
+			this.silence = new Silence(text.cluster().epoch(), this.context.scheduler().nanoTime());
+		}
+		// A living cluster renews its lease at the latest when half of it is left.
+		return view.writtenAt() - this.silence.since() >= UNREACHABLE_TIMEOUT
+				&& view.leaseLeft(this.context.scheduler()) > text.lease() / 3;
+	}
+
+	private String leaseCountdown() {
+		RegistryView view = this.context.store().view();
+		long millis = (view != null) ? view.leaseLeft(this.context.scheduler()) : 0;
+		return (millis > 0) ? ". The lease ends in " + (millis + 999) / 1000 + " s" : "";
 	}
 
 	private String describeCopy(ClusterRecord record, RegistryClaim claim) {
@@ -196,7 +240,12 @@ final class ElasticStatusReporter {
 		return (missing.isEmpty()) ? "" : ", and no answer from the voters " + missing;
 	}
 
-	private ElasticStatus report(NodeState state, @Nullable String problem, boolean voter, @Nullable String leader) {
+	/**
+	 * Returns a status, and logs its problem when that is due.
+	 * @param countdown is appended to the problem; its changes make no new problem
+	 */
+	private ElasticStatus report(NodeState state, @Nullable String problem, String countdown, boolean voter,
+			@Nullable String leader) {
 		if (!Objects.equals(problem, this.lastProblem)) {
 			this.lastProblem = problem;
 			this.since = this.context.scheduler().nanoTime();
@@ -209,13 +258,19 @@ final class ElasticStatusReporter {
 			return new ElasticStatus(state, null, voter, leader);
 		}
 		String registry = this.context.calls().problem();
-		String text = (registry != null) ? problem + ". The registry cannot be used: " + registry : problem;
+		String text = problem + countdown + ((registry != null) ? ". The registry cannot be used: " + registry : "");
 		if (this.context.scheduler().nanoTime() - this.since > this.context.electionTimeouts(WARNING_DELAY_TIMEOUTS)
 				&& this.warnings.isDue(problem)) {
 			this.warned = true;
 			logger.warn("Node '{}': {}", this.context.node(), text);
 		}
 		return new ElasticStatus(state, text, voter, leader);
+	}
+
+	/**
+	 * Since when no voter of an epoch has answered this node.
+	 */
+	private record Silence(ClusterRecord.Epoch epoch, long since) {
 	}
 
 }
