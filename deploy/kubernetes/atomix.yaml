@@ -68,6 +68,11 @@ spec:
   # The first start waits for all members: none may wait for another one to be ready.
   podManagementPolicy: Parallel
   # An update goes from the last pod to the first, and on when a pod has been ready for so long.
+  # It ignores the disruption budget and waits only for pods with a higher number, so it can
+  # stop a second member while one is down. Begin it only when all are ready:
+  #   kubectl rollout status statefulset/atomix && kubectl apply -f atomix.yaml
+  # With the feature gate MaxUnavailableStatefulSet, the controller counts all pods.
+  # With the type OnDelete, you delete each pod yourself.
   updateStrategy:
     type: RollingUpdate
   minReadySeconds: 10
@@ -78,6 +83,15 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: atomix
+      annotations:
+        # The cluster autoscaler removes no node whose pods have an emptyDir, unless told so.
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
+        # Keeps the port of the cluster out of the sidecars of Istio and Linkerd, which
+        # neither route nor admit its traffic as it needs. No effect without a mesh.
+        traffic.sidecar.istio.io/excludeInboundPorts: "5679"
+        traffic.sidecar.istio.io/excludeOutboundPorts: "5679"
+        config.linkerd.io/skip-inbound-ports: "5679"
+        config.linkerd.io/skip-outbound-ports: "5679"
     spec:
       # preStop, then what the application takes to stop.
       terminationGracePeriodSeconds: 60

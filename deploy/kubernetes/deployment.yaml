@@ -46,7 +46,8 @@ metadata:
   labels:
     app.kubernetes.io/name: shop
 spec:
-  # The state lives only as long as a pod has it.
+  # Evictions take one pod at a time, so that each can hand its data over. This does not
+  # protect the only pod: without persistence, give an autoscaler minReplicas of 2 or more.
   maxUnavailable: 1
   selector:
     matchLabels:
@@ -89,7 +90,8 @@ metadata:
     app.kubernetes.io/name: shop
 spec:
   replicas: 3
-  # A new pod takes part before an old one goes. Recreate would lose the state.
+  # A new pod takes part before an old one goes. Recreate and scaling to zero lose the
+  # state, unless it is persistent (atomix.persistence), which needs a database.
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -103,6 +105,19 @@ spec:
     metadata:
       labels:
         app.kubernetes.io/name: shop
+      annotations:
+        # The cluster autoscaler removes no node whose pods have an emptyDir, unless told so.
+        cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
+        # Keeps the port of the cluster out of the sidecars of Istio and Linkerd, which
+        # neither route nor admit its traffic as it needs. No effect without a mesh.
+        traffic.sidecar.istio.io/excludeInboundPorts: "5679"
+        traffic.sidecar.istio.io/excludeOutboundPorts: "5679"
+        config.linkerd.io/skip-inbound-ports: "5679"
+        config.linkerd.io/skip-outbound-ports: "5679"
+        # A pod that stops needs the registry until it has given its vote back, so a
+        # sidecar must outlive it. Native sidecars do; others need a longer drain time.
+        sidecar.istio.io/nativeSidecar: "true"
+        config.alpha.linkerd.io/proxy-enable-native-sidecar: "true"
     spec:
       serviceAccountName: shop
       automountServiceAccountToken: true
@@ -181,7 +196,8 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
-          # The member takes part and knows a leader.
+          # The member takes part and knows a leader. Once it has joined, it stays ready
+          # while the registry is away.
           readinessProbe:
             httpGet:
               path: /actuator/health/readiness
@@ -208,7 +224,8 @@ spec:
               drop:
                 - ALL
           volumeMounts:
-            # Has the log and the snapshots.
+            # Has the log and the snapshots. It outlives a restart of the container, so
+            # that the only pod continues with its data.
             - name: tmp
               mountPath: /tmp
       volumes:

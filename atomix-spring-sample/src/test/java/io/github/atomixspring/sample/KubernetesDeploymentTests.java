@@ -26,6 +26,7 @@ import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -91,6 +92,21 @@ class KubernetesDeploymentTests {
 		assertThat(this.deployment.getStrategy().getRollingUpdate().getMaxUnavailable()).isEqualTo(new IntOrString(0));
 		assertThat(this.labels).isEqualTo(this.deployment.getSelector().getMatchLabels())
 			.isEqualTo(this.manifests.the(PodDisruptionBudget.class).getSpec().getSelector().getMatchLabels());
+	}
+
+	@Test
+	void annotationsNameThePortAndTheVolumesOfThePod() {
+		StatefulSet fixed = Manifests.read(DeployedEnvironment.read("kubernetes/atomix.yaml")).the(StatefulSet.class);
+		assertThat(List.of(this.deployment.getTemplate(), fixed.getSpec().getTemplate())).allSatisfy((template) -> {
+			Map<String, String> annotations = template.getMetadata().getAnnotations();
+			assertThat(annotations.keySet()).filteredOn((key) -> key.matches(".*[Pp]orts"))
+				.hasSize(4)
+				.map(annotations::get)
+				.containsOnly(String.valueOf(properties().getRegistry().getPort()));
+			assertThat(template.getSpec().getVolumes()).filteredOn((volume) -> volume.getEmptyDir() != null)
+				.map(Volume::getName)
+				.containsExactly(annotations.get("cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes"));
+		});
 	}
 
 	@Test
