@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.elastic.AutomaticTls;
 import io.github.atomixspring.internal.elastic.ElasticConfig;
 import io.github.atomixspring.internal.elastic.OwnAddress;
 import io.github.atomixspring.internal.elastic.Startup;
+import io.github.atomixspring.internal.elastic.Subnet;
 import io.github.atomixspring.internal.link.KeyRole;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.runtime.Scheduler;
@@ -457,6 +458,10 @@ public final class AtomixReplica extends AbstractNode {
 
 		private RegistryOptions options = RegistryOptions.defaults();
 
+		private @Nullable Subnet subnet;
+
+		private int announcedPort;
+
 		private Duration leaveTimeout = Duration.ofSeconds(50);
 
 		private @Nullable Path backupDirectory;
@@ -529,6 +534,33 @@ public final class AtomixReplica extends AbstractNode {
 		public Builder registry(ClusterRegistry registry, RegistryOptions options) {
 			this.registry = Objects.requireNonNull(registry, "'registry' must not be null");
 			this.options = Objects.requireNonNull(options, "'options' must not be null");
+			return this;
+		}
+
+		/**
+		 * Sets the subnet from which a node with a registry prefers to take its address,
+		 * for machines with several networks. A {@linkplain RegistryOptions#host() host}
+		 * takes precedence. If the machine has no such address, the node logs a warning
+		 * and takes another one.
+		 * @param newSubnet the subnet in CIDR notation, such as {@code 10.0.1.0/24}
+		 * @return this builder
+		 */
+		public Builder subnet(String newSubnet) {
+			this.subnet = Subnet.parse(Objects.requireNonNull(newSubnet, "'subnet' must not be null"));
+			return this;
+		}
+
+		/**
+		 * Sets the port that a node with a registry tells other nodes to call, if that is
+		 * forwarded to the {@linkplain RegistryOptions#port() port} on which it listens.
+		 * @param newAnnouncedPort the port, or 0 for the one on which the node listens
+		 * @return this builder
+		 */
+		public Builder announcedPort(int newAnnouncedPort) {
+			if (newAnnouncedPort < 0 || newAnnouncedPort > 65535) {
+				throw new IllegalArgumentException("'announcedPort' must be from 0 to 65535, not " + newAnnouncedPort);
+			}
+			this.announcedPort = newAnnouncedPort;
 			return this;
 		}
 
@@ -722,7 +754,8 @@ public final class AtomixReplica extends AbstractNode {
 				return (members().isEmpty()) ? List.of(alone()) : members();
 			}
 			checkRegistry(this.single);
-			List<Member> own = List.of(OwnAddress.of(this.nodeId, this.options, Scheduler.system("builder")));
+			List<Member> own = List.of(OwnAddress.of(this.nodeId, this.options, this.subnet, this.announcedPort,
+					Scheduler.system("builder")));
 			ServerConfig.checkHosts(own);
 			return own;
 		}

@@ -33,11 +33,15 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.RegistryOptions;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Chooses the id and the address of a node with a registry, unless they are configured.
  */
 public final class OwnAddress {
+
+	private static final Logger logger = LoggerFactory.getLogger(OwnAddress.class);
 
 	// Below the ephemeral ports: an outgoing connection could take the port while the
 	// server restarts.
@@ -56,21 +60,39 @@ public final class OwnAddress {
 	 * Returns this node.
 	 * @param id its id, or null for the name of this machine and a random suffix
 	 * @param options its host and port, as far as they are given
+	 * @param subnet the preferred subnet of its address, unless the host is given
+	 * @param announcedPort the port that others call, or 0 for the one that it listens on
 	 * @throws ClusterConfigurationException if others could not reach it
 	 */
-	public static Member of(@Nullable String id, RegistryOptions options, Scheduler scheduler) {
-		String host = (options.host() != null) ? options.host().strip() : host();
+	public static Member of(@Nullable String id, RegistryOptions options, @Nullable Subnet subnet, int announcedPort,
+			Scheduler scheduler) {
+		if (announcedPort != 0 && options.port() == 0) {
+			throw new ClusterConfigurationException("The port " + announcedPort
+					+ " (atomix.registry.announced-port) cannot be forwarded to a random one: set the port on which this node listens (atomix.registry.port)");
+		}
+		int port = (announcedPort != 0) ? announcedPort : options.port();
+		warnOfIsolatingPlatform();
+		String host = (options.host() != null) ? options.host().strip() : host(subnet);
 		if (host.matches("[0.:]+")) {
 			throw new ClusterConfigurationException("Other nodes cannot reach this one at '" + host
 					+ "' (atomix.registry.host): set an address of this machine, or leave it out");
 		}
 		String node = (id != null) ? id : id(scheduler);
 		try {
-			return new Member(node, host, (options.port() != 0) ? options.port() : freePort(scheduler));
+			return new Member(node, host, (port != 0) ? port : freePort(scheduler));
 		}
 		catch (IllegalArgumentException ex) {
 			throw new ClusterConfigurationException("There can be no node '" + node + "' (atomix.node.id) at '" + host
 					+ "' (atomix.registry.host): " + ex.getMessage(), ex);
+		}
+	}
+
+	private static void warnOfIsolatingPlatform() {
+		String platform = IsolatingPlatforms.detect(System.getenv());
+		if (platform != null) {
+			logger.warn(
+					"This process seems to run on {}, where instances cannot rely on reaching each other. The first instance works, but no further one gets ready, not even during a deployment. {}",
+					platform, IsolatingPlatforms.REMEDY);
 		}
 	}
 
@@ -80,7 +102,7 @@ public final class OwnAddress {
 				+ scheduler.randomUuid().toString().substring(0, 6);
 	}
 
-	private static String host() {
+	private static String host(@Nullable Subnet subnet) {
 		try {
 			List<InetAddress> addresses = new ArrayList<>();
 			for (NetworkInterface network : NetworkInterface.networkInterfaces()
@@ -90,7 +112,7 @@ public final class OwnAddress {
 					network.inetAddresses().forEach(addresses::add);
 				}
 			}
-			return choose(addresses, localHost().orElse(null)).getHostAddress().replaceAll("%.*", "");
+			return choose(addresses, localHost().orElse(null), subnet).getHostAddress().replaceAll("%.*", "");
 		}
 		catch (SocketException ex) {
 			throw new ClusterConfigurationException("The address of this machine cannot be found (" + ex.getMessage()
@@ -102,13 +124,33 @@ public final class OwnAddress {
 	 * Chooses the address that others most likely reach.
 	 * @param addresses those of this machine, in the order of its interfaces
 	 * @param named the one that the name of this machine stands for, if any
+	 * @param subnet the preferred subnet, if any
 	 */
-	static InetAddress choose(List<InetAddress> addresses, @Nullable InetAddress named) {
-		return addresses.stream()
+	static InetAddress choose(List<InetAddress> addresses, @Nullable InetAddress named, @Nullable Subnet subnet) {
+		Comparator<InetAddress> order = Comparator.comparing((InetAddress address) -> !address.equals(named))
+			.thenComparing((address) -> !(address instanceof Inet4Address));
+		Optional<InetAddress> preferred = addresses.stream()
+			.filter((address) -> subnet != null && subnet.contains(address))
+			.min(order);
+		if (preferred.isPresent()) {
+			return preferred.get();
+		}
+		InetAddress chosen = addresses.stream()
 			.filter((address) -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
-			.min(Comparator.comparing((InetAddress address) -> !address.equals(named))
-				.thenComparing((address) -> !(address instanceof Inet4Address)))
+			.min(order)
 			.orElse(InetAddress.getLoopbackAddress());
+		List<String> all = addresses.stream().map(InetAddress::getHostAddress).toList();
+		if (subnet != null) {
+			logger.warn(
+					"None of the addresses {} of this machine is in the subnet {} (atomix.registry.subnet), so this node announces {}",
+					all, subnet, chosen.getHostAddress());
+		}
+		if (chosen.isLoopbackAddress()) {
+			logger.warn(
+					"This machine only has loopback and link-local addresses {}, so this node announces {}, and instances on other machines cannot reach it. Set the address under which they can (atomix.registry.host), or set that to 127.0.0.1 if all instances run here",
+					all, chosen.getHostAddress());
+		}
+		return chosen;
 	}
 
 	private static Optional<InetAddress> localHost() {

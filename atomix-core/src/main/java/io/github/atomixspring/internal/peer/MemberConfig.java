@@ -57,6 +57,12 @@ public interface MemberConfig {
 	String bindHost();
 
 	/**
+	 * Returns the port on which the server listens. The port of {@link #self()} may be
+	 * forwarded to it.
+	 */
+	int bindPort();
+
+	/**
 	 * Returns the minimum election timeout. The maximum is twice that.
 	 */
 	Duration effectiveElectionTimeout();

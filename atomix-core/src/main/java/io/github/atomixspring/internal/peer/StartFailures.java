@@ -65,7 +65,7 @@ public final class StartFailures {
 						+ "' or its bind host", failure);
 			}
 			if (cause instanceof BindException || text.contains("Address already in use")) {
-				return new PortInUseException(config.bindHost(), config.self().port(), failure);
+				return new PortInUseException(config.bindHost(), config.bindPort(), failure);
 			}
 			if (text.contains("already locked")) {
 				return new StorageLockedException(directory, "another node", failure);

@@ -176,6 +176,12 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		return (quarter.compareTo(MIN_DEFAULT_ELECTION_TIMEOUT) < 0) ? MIN_DEFAULT_ELECTION_TIMEOUT : quarter;
 	}
 
+	@Override
+	public int bindPort() {
+		int configured = (this.elastic != null) ? this.elastic.options().port() : 0;
+		return (configured != 0) ? configured : this.self.port();
+	}
+
 	/**
 	 * Returns the members on which all configurations must agree, or none with a
 	 * registry.
@@ -239,7 +245,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	void checkPort() {
 		try (ServerSocket socket = new ServerSocket()) {
 			socket.setReuseAddress(true);
-			socket.bind(new InetSocketAddress(this.bindHost, this.self.port()));
+			socket.bind(new InetSocketAddress(this.bindHost, bindPort()));
 		}
 		catch (IOException ex) {
 			throw StartFailures.translate(ex, this, null);

@@ -62,6 +62,8 @@ final class Fleet implements AutoCloseable {
 
 	Path backupDirectory;
 
+	int announcedPort;
+
 	private final Path directory;
 
 	private final List<AtomixReplica> replicas = new ArrayList<>();
@@ -76,6 +78,7 @@ final class Fleet implements AutoCloseable {
 		AtomixReplica replica = AtomixReplica.builder()
 			.nodeId(id)
 			.registry(this.registry.seenBy(id), this.options)
+			.announcedPort(this.announcedPort)
 			.leaveTimeout(this.leaveTimeout)
 			.backupDirectory(this.backupDirectory)
 			.storageDirectory(this.directory)

@@ -17,11 +17,15 @@
 package io.github.atomixspring.internal.elastic;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NetworkFilter.Message;
 import io.github.atomixspring.testing.Firewall;
+import io.github.atomixspring.testing.FreePorts;
+import io.github.atomixspring.testing.Relay;
 import io.github.atomixspring.testing.TestCluster;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +69,22 @@ class NewcomerIntegrationTests {
 		assertThat(Fleet.status(leader).epoch()).as("no takeover was needed for it").isOne();
 		this.fleet.firewall.heal();
 		this.fleet.awaitCalm();
+	}
+
+	@Test
+	void aNewcomerIsCalledAtItsAnnouncedPortAndCanLead() {
+		AtomixReplica old = this.fleet.form("old").get(0);
+		old.atomicLong("count").set(7);
+		List<Integer> ports = FreePorts.find(2);
+		Relay forwarding = new Relay(ports.get(0), ports.get(1));
+		try (forwarding) {
+			this.fleet.announcedPort = ports.get(0);
+			this.fleet.options = this.fleet.options.withPort(ports.get(1));
+			AtomixReplica newcomer = this.fleet.form("new").get(0);
+			old.stop();
+			assertThat(this.fleet.client().atomicLong("count").get()).isEqualTo(7);
+			assertThat(Fleet.status(newcomer).voters()).extracting(Member::port).containsExactly(ports.get(0));
+		}
 	}
 
 }

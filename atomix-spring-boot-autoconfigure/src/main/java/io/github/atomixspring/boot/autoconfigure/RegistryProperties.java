@@ -37,9 +37,21 @@ public class RegistryProperties {
 	private @Nullable String host;
 
 	/**
+	 * Subnet from which this replica prefers to take its address, such as 10.0.1.0/24,
+	 * for machines with several networks. Has no effect if the host is set.
+	 */
+	private @Nullable String subnet;
+
+	/**
 	 * Port of this replica, or 0 for a random free one from 20000 to 29999.
 	 */
 	private int port = 0;
+
+	/**
+	 * Port that other nodes call, if it is forwarded to the port of this replica, as a
+	 * published port of a container is. By default the port of this replica.
+	 */
+	private @Nullable Integer announcedPort;
 
 	/**
 	 * Greatest number of replicas that keep the state and vote, 3 or 5; the same on all.
@@ -89,12 +101,28 @@ public class RegistryProperties {
 		this.host = host;
 	}
 
+	public @Nullable String getSubnet() {
+		return this.subnet;
+	}
+
+	public void setSubnet(@Nullable String subnet) {
+		this.subnet = subnet;
+	}
+
 	public int getPort() {
 		return this.port;
 	}
 
 	public void setPort(int port) {
 		this.port = port;
+	}
+
+	public @Nullable Integer getAnnouncedPort() {
+		return this.announcedPort;
+	}
+
+	public void setAnnouncedPort(@Nullable Integer announcedPort) {
+		this.announcedPort = announcedPort;
 	}
 
 	public int getVoters() {

@@ -91,6 +91,12 @@ class ReplicaConfiguration {
 			.backupDirectory(properties.getStorage().getBackupDirectory());
 		RegistrySettings.checked("atomix.registry.leave-timeout", properties.getRegistry().getLeaveTimeout(),
 				builder::leaveTimeout);
+		PropertyMapper map = PropertyMapper.get();
+		map.from(properties.getRegistry()::getSubnet)
+			.whenHasText()
+			.to((subnet) -> RegistrySettings.checked("atomix.registry.subnet", subnet, builder::subnet));
+		map.from(properties.getRegistry()::getAnnouncedPort)
+			.to((port) -> RegistrySettings.checked("atomix.registry.announced-port", port, builder::announcedPort));
 		String id = NodeSettings.replicaIdWithRegistry(properties, tls);
 		if (id != null) {
 			builder.nodeId(id);
