@@ -48,7 +48,10 @@ import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.metrics.ReplicaStatistics;
+import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
+import io.github.atomixspring.registry.PersistenceOptions;
+import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryOptions;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
@@ -168,6 +171,15 @@ public final class AtomixReplica extends AbstractNode {
 	public Optional<RegistryStatus> registryStatus() {
 		Optional<RegistryStatus> status = this.member.registryStatus();
 		return (this.automaticTls != null) ? status.map(this.automaticTls::addProblem) : status;
+	}
+
+	/**
+	 * Returns whether the data of the cluster is persistent, and how far the archive is
+	 * behind, without asking anyone.
+	 * @return the status, or none if this replica has no registry
+	 */
+	public Optional<PersistenceStatus> persistenceStatus() {
+		return this.member.persistenceStatus();
 	}
 
 	/**
@@ -462,6 +474,10 @@ public final class AtomixReplica extends AbstractNode {
 
 		private int announcedPort;
 
+		private @Nullable ClusterArchive archive;
+
+		private PersistenceOptions persistence = PersistenceOptions.defaults();
+
 		private Duration leaveTimeout = Duration.ofSeconds(50);
 
 		private @Nullable Path backupDirectory;
@@ -534,6 +550,42 @@ public final class AtomixReplica extends AbstractNode {
 		public Builder registry(ClusterRegistry registry, RegistryOptions options) {
 			this.registry = Objects.requireNonNull(registry, "'registry' must not be null");
 			this.options = Objects.requireNonNull(options, "'options' must not be null");
+			return this;
+		}
+
+		/**
+		 * Sets where a cluster with a registry keeps its data, so that the data survives
+		 * the loss of all instances. A new cluster uses the archive if that is set up. An
+		 * existing one only does after persistence is {@linkplain #persistence turned
+		 * on}.
+		 * @param archive the archive, the same for all replicas. It must be usable until
+		 * the replica has stopped
+		 * @return this builder
+		 */
+		public Builder archive(ClusterArchive archive) {
+			this.archive = Objects.requireNonNull(archive, "'archive' must not be null");
+			return this;
+		}
+
+		/**
+		 * Sets the {@linkplain #archive(ClusterArchive) archive} and the
+		 * {@linkplain #persistence options} for it.
+		 * @param archive the archive
+		 * @param options the options
+		 * @return this builder
+		 */
+		public Builder archive(ClusterArchive archive, PersistenceOptions options) {
+			return archive(archive).persistence(options);
+		}
+
+		/**
+		 * Sets whether and how a cluster with a registry uses its archive. A replica that
+		 * turns persistence off needs no archive.
+		 * @param options the options
+		 * @return this builder
+		 */
+		public Builder persistence(PersistenceOptions options) {
+			this.persistence = Objects.requireNonNull(options, "'options' must not be null");
 			return this;
 		}
 
@@ -726,8 +778,8 @@ public final class AtomixReplica extends AbstractNode {
 		 * @param factory makes the member
 		 */
 		AtomixReplica build(Function<ServerConfig, RaftMember> factory) {
-			ElasticConfig elastic = (this.registry != null)
-					? new ElasticConfig(this.registry, this.options, this.leaveTimeout, this.backupDirectory) : null;
+			ElasticConfig elastic = (this.registry != null) ? new ElasticConfig(this.registry, this.options,
+					this.leaveTimeout, this.backupDirectory, this.archive, this.persistence) : null;
 			List<Member> all = knownMembers();
 			Member self = thisMember(all);
 			Scheduler scheduler = Scheduler.system(self.id());
@@ -751,6 +803,10 @@ public final class AtomixReplica extends AbstractNode {
 
 		private List<Member> knownMembers() {
 			if (this.registry == null) {
+				if (this.archive != null || Boolean.TRUE.equals(this.persistence.enabled())) {
+					throw new ClusterConfigurationException("An archive (atomix.persistence) needs a registry"
+							+ " (atomix.cluster.registry). Fixed members keep their data on their own disks");
+				}
 				return (members().isEmpty()) ? List.of(alone()) : members();
 			}
 			checkRegistry(this.single);

@@ -98,7 +98,8 @@ class ArchitectureTests {
 			.layer("consensus")
 			.definedBy(INTERNAL + ".raft")
 			.layer("nodes")
-			.definedBy(INTERNAL + ".server", BASE + ".session", INTERNAL + ".session", INTERNAL + ".elastic")
+			.definedBy(INTERNAL + ".server", BASE + ".session", INTERNAL + ".session", INTERNAL + ".elastic",
+					INTERNAL + ".archive")
 			.layer("proxies")
 			.definedBy(BASE + ".proxy", INTERNAL + ".proxy")
 			.layer("primitives")
@@ -222,7 +223,7 @@ class ArchitectureTests {
 
 	@Test
 	void bothFacesOfAPrimitiveHaveTheSameOperations() throws Exception {
-		List<Class<?>> faces = api().filter((type) -> hasMethod(type, "async")).toList();
+		List<Class<?>> faces = api().filter((type) -> !type.isRecord() && hasMethod(type, "async")).toList();
 		assertThat(faces).filteredOn((type) -> type.getSimpleName().startsWith("Distributed"))
 			.containsAll(api().filter((type) -> type.getSimpleName().startsWith("Distributed"))
 				.filter((type) -> !type.equals(DistributedPrimitive.class))

@@ -23,24 +23,25 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says whether and how a cluster with a registry keeps its data in a
- * {@link ClusterArchive}. Instances are immutable.
+ * {@link ClusterArchive}.
  *
+ * @param enabled true to turn persistence on, false to turn it off, or null to leave an
+ * existing cluster as it is
+ * @param async the names of the primitives whose writes do not wait for the archive, in
+ * which {@code *} stands for any text
+ * @param acceptLoss the history whose damaged archive may be given up, or 0 for none
  * @since 0.1.0
  */
-public final class PersistenceOptions {
+public record PersistenceOptions(@Nullable Boolean enabled, List<String> async, long acceptLoss) {
 
-	private static final PersistenceOptions DEFAULTS = new PersistenceOptions(null, List.of(), 0);
-
-	private final @Nullable Boolean enabled;
-
-	private final List<String> async;
-
-	private final long acceptLoss;
-
-	private PersistenceOptions(@Nullable Boolean enabled, List<String> async, long acceptLoss) {
-		this.enabled = enabled;
-		this.async = async;
-		this.acceptLoss = acceptLoss;
+	public PersistenceOptions {
+		async = List.copyOf(Objects.requireNonNull(async, "'async' must not be null"));
+		if (async.stream().anyMatch(String::isBlank)) {
+			throw new IllegalArgumentException("'async' must not contain an empty name, but is " + async);
+		}
+		if (acceptLoss < 0) {
+			throw new IllegalArgumentException("'acceptLoss' must not be negative, but is " + acceptLoss);
+		}
 	}
 
 	/**
@@ -50,7 +51,7 @@ public final class PersistenceOptions {
 	 * @return the options
 	 */
 	public static PersistenceOptions defaults() {
-		return DEFAULTS;
+		return new PersistenceOptions(null, List.of(), 0);
 	}
 
 	/**
@@ -68,53 +69,22 @@ public final class PersistenceOptions {
 	 * Returns a copy with other primitives whose writes do not wait for the archive. A
 	 * crash of most instances can lose their latest writes. The state and the history of
 	 * scheduled jobs always wait, and rate limits never do.
-	 * @param names the names of the primitives, in which {@code *} stands for any text
+	 * @param newAsync the names of the primitives, in which {@code *} stands for any text
 	 * @return the copy
 	 */
-	public PersistenceOptions withAsync(List<String> names) {
-		List<String> copy = List.copyOf(Objects.requireNonNull(names, "'names' must not be null"));
-		if (copy.stream().anyMatch(String::isBlank)) {
-			throw new IllegalArgumentException("'async' must not contain an empty name, but is " + copy);
-		}
-		return new PersistenceOptions(this.enabled, copy, this.acceptLoss);
+	public PersistenceOptions withAsync(List<String> newAsync) {
+		return new PersistenceOptions(this.enabled, newAsync, this.acceptLoss);
 	}
 
 	/**
 	 * Returns a copy that lets a cluster start although its archive is damaged. The
 	 * cluster then starts with what can still be read, which may be nothing.
-	 * @param history the number that the refusal of the archive names, or 0 to accept no
-	 * loss. It does not apply to any later damage
+	 * @param newAcceptLoss the number that the refusal of the archive names, or 0 to
+	 * accept no loss. It does not apply to any later damage
 	 * @return the copy
 	 */
-	public PersistenceOptions withAcceptLoss(long history) {
-		if (history < 0) {
-			throw new IllegalArgumentException("'acceptLoss' must not be negative, but is " + history);
-		}
-		return new PersistenceOptions(this.enabled, this.async, history);
-	}
-
-	/**
-	 * Returns whether persistence is to be turned on or off.
-	 * @return the choice, or null if an existing cluster stays as it is
-	 */
-	public @Nullable Boolean enabled() {
-		return this.enabled;
-	}
-
-	/**
-	 * Returns the primitives whose writes do not wait for the archive.
-	 * @return their names, in which {@code *} stands for any text
-	 */
-	public List<String> async() {
-		return this.async;
-	}
-
-	/**
-	 * Returns the history whose damaged archive may be given up.
-	 * @return its number, or 0 for none
-	 */
-	public long acceptLoss() {
-		return this.acceptLoss;
+	public PersistenceOptions withAcceptLoss(long newAcceptLoss) {
+		return new PersistenceOptions(this.enabled, this.async, newAcceptLoss);
 	}
 
 }

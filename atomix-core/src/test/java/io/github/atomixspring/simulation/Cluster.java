@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+import io.github.atomixspring.registry.PersistenceOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +38,13 @@ final class Cluster {
 	final Settings settings;
 
 	final RegistryModel registry;
+
+	final ArchiveModel archive;
+
+	/**
+	 * The options with which the next instances start.
+	 */
+	PersistenceOptions persistence = PersistenceOptions.defaults();
 
 	/**
 	 * The instances whose processes exist, the oldest first.
@@ -70,8 +78,10 @@ final class Cluster {
 		this.name = name;
 		this.settings = settings;
 		this.registry = new RegistryModel(world, name, settings.registryHasClock());
+		this.archive = new ArchiveModel(world, this.registry);
+		this.archive.missing = !settings.hasArchive();
 		this.claims = new ClaimChecker(this);
-		this.counter = new CounterChecker(world);
+		this.counter = new CounterChecker(world, this::isPersistent);
 		this.losses = new LossChecker(this);
 		this.registry.onWrite(this::written);
 		world.time.afterEachStep(this.claims::check);
@@ -85,6 +95,18 @@ final class Cluster {
 			this.losses.recordChanged(before, this.record, write);
 			this.recordListeners.forEach(Runnable::run);
 		}
+	}
+
+	boolean isPersistent() {
+		return this.record != null && this.record.persistent();
+	}
+
+	/**
+	 * Creates the table of the archive, and lets the next instances turn persistence on.
+	 */
+	void enablePersistence() {
+		this.archive.missing = false;
+		this.persistence = this.persistence.withEnabled(true);
 	}
 
 	void onRecordChange(Runnable listener) {
@@ -142,6 +164,9 @@ final class Cluster {
 		if (!this.record.isSettled() || this.record.voters().size() != wanted
 				|| !servers.containsAll(this.record.voters())) {
 			return "The instances " + servers + " have the record " + this.record;
+		}
+		if (!isPersistent() && servers().stream().allMatch((server) -> server.enablesPersistence)) {
+			return "The cluster is not persistent";
 		}
 		return (this.claims.hasLeader()) ? null : "The election has no leader";
 	}

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.internal.protocol.LongMessages;
@@ -35,7 +36,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that the counter is linearizable within each history: no call returns less than
  * was answered before it began, and each increment takes effect at most once. It also
- * knows which log entries the answers came from.
+ * knows which log entries the answers came from. While the cluster is persistent, the
+ * counter must also be linearizable across histories.
  */
 final class CounterChecker {
 
@@ -56,7 +58,14 @@ final class CounterChecker {
 
 	private long answers;
 
-	CounterChecker(World world) {
+	private final BooleanSupplier persistent;
+
+	private final Set<Long> persistentResults = new HashSet<>();
+
+	private long persistentFloor;
+
+	CounterChecker(World world, BooleanSupplier persistent) {
+		this.persistent = persistent;
 		this.world = world;
 	}
 
@@ -103,6 +112,21 @@ final class CounterChecker {
 		return this.history.lastAnswered;
 	}
 
+	/**
+	 * Extends the promise of the archive to what was answered before it was turned on.
+	 */
+	void becamePersistent() {
+		this.persistentFloor = this.history.floor;
+	}
+
+	/**
+	 * Ends the promise of the archive for what was answered so far, after a damage.
+	 */
+	void acceptLoss() {
+		this.persistentFloor = 0;
+		this.persistentResults.clear();
+	}
+
 	long answers() {
 		return this.answers;
 	}
@@ -128,6 +152,10 @@ final class CounterChecker {
 
 		private final long floor = this.begunIn.floor;
 
+		private final long persistentFloor = CounterChecker.this.persistentFloor;
+
+		private final boolean persistent = CounterChecker.this.persistent.getAsBoolean();
+
 		private Call(Instance caller, boolean increment) {
 			this.caller = caller;
 			this.increment = increment;
@@ -144,6 +172,9 @@ final class CounterChecker {
 			History current = CounterChecker.this.history;
 			CounterChecker.this.openIncrements -= (this.increment) ? 1 : 0;
 			CounterChecker.this.answers++;
+			if (this.persistent && CounterChecker.this.persistent.getAsBoolean()) {
+				checkAcrossHistories(value);
+			}
 			// A call that overlaps a loss may have been answered before or after it.
 			if (current != this.begunIn) {
 				return;
@@ -159,6 +190,14 @@ final class CounterChecker {
 				current.lastAnswered = source.getValue();
 			}
 			current.floor = Math.max(current.floor, value);
+		}
+
+		private void checkAcrossHistories(long value) {
+			check(value >= this.persistentFloor + ((this.increment) ? 1 : 0), value,
+					"although the persistent cluster had answered " + this.persistentFloor);
+			check(!this.increment || CounterChecker.this.persistentResults.add(value), value,
+					"like an earlier one of the persistent cluster");
+			CounterChecker.this.persistentFloor = Math.max(CounterChecker.this.persistentFloor, value);
 		}
 
 		private void check(boolean condition, long value, String problem) {

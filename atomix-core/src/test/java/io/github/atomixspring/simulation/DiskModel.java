@@ -45,6 +45,8 @@ final class DiskModel implements LogStorage {
 
 	private @Nullable RaftLog replayed;
 
+	private @Nullable RaftLog seed;
+
 	DiskModel(ServerInstance host) {
 		this.host = host;
 	}
@@ -98,6 +100,26 @@ final class DiskModel implements LogStorage {
 	@Override
 	public void inheritSealed(String group, PeerInfo founder) {
 		this.current = this.current.inheritedBy(group, founder);
+	}
+
+	@Override
+	public void releaseState() {
+		// The model always replays the log.
+	}
+
+	@Override
+	public void writeSeed(ReplicatedState state, long index) {
+		this.seed = RaftLog.ofSnapshot(state, index);
+	}
+
+	@Override
+	public void inheritSeed(String group, PeerInfo founder) {
+		this.current = this.seed.inheritedBy(group, founder);
+	}
+
+	@Override
+	public void deleteSeed() {
+		this.seed = null;
 	}
 
 	@Override

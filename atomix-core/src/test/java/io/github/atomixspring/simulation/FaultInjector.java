@@ -91,9 +91,10 @@ final class FaultInjector {
 		switch (this.dice.oneOf(this.mix)) {
 			case STOP -> server().stop();
 			case SCALE -> this.deployment.scale(this.dice.between(1, Deployment.MAX_REPLICAS));
-			case ROLLOUT -> this.deployment.rollOut(this.dice.chance(0.6));
+			case ROLLOUT -> rollOut();
 			case KILL -> server().kill(this.dice.chance(0.5));
 			case KILL_SEVERAL -> someServers().forEach((server) -> server.kill(this.dice.chance(0.5)));
+			case KILL_ALL -> this.cluster.servers().forEach((server) -> server.kill(this.dice.chance(0.5)));
 			case FREEZE -> instance().freeze(duration());
 			case SUSPEND -> instance().suspend(duration());
 			case STALL_DISK -> server().stallDisk(duration());
@@ -105,9 +106,24 @@ final class FaultInjector {
 			case RESET_LINKS -> resetLinks();
 			case REGISTRY_OUTAGE -> failRegistry(this.cluster.running);
 			case REGISTRY_CUT -> failRegistry(someServers());
+			case ARCHIVE_OUTAGE -> failArchive((this.dice.chance(0.5)) ? this.cluster.running : someServers());
 			case WALL_CLOCK_STEP -> instance().stepWallClock(this.dice.millis(-600_000, 600_000));
 			case NEIGHBOR_GETS_ADDRESS -> giveAddressToNeighbor();
 		}
+	}
+
+	private void rollOut() {
+		if (this.dice.chance(0.3)) {
+			this.world.trace.note("ENABLE persistence");
+			this.cluster.enablePersistence();
+		}
+		this.deployment.rollOut(this.dice.chance(0.6));
+	}
+
+	private void failArchive(List<? extends Instance> callers) {
+		Duration duration = duration();
+		note("ARCHIVE fails for " + callers, duration);
+		this.cluster.archive.fail(callers::contains, duration);
 	}
 
 	private void stopBesideSilentPeer() {
@@ -196,6 +212,8 @@ final class FaultInjector {
 		Cluster neighbor = new Cluster(this.world, "neighbor" + ++this.neighbors, this.cluster.settings);
 		if (this.dice.chance(0.3)) {
 			neighbor.registry.copy(this.cluster.registry);
+			neighbor.archive.rows.putAll(this.cluster.archive.rows);
+			neighbor.archive.missing = this.cluster.archive.missing;
 		}
 		ServerInstance stranger = neighbor.startServer(victim.address);
 		Duration duration = this.dice.millis(3000, 15_000);
@@ -251,9 +269,9 @@ final class FaultInjector {
 	 */
 	private enum Fault {
 
-		STOP, SCALE, ROLLOUT, KILL, KILL_SEVERAL, FREEZE, SUSPEND, STALL_DISK, STOP_BESIDE_SILENT_PEER, PARTITION,
-		ONE_WAY_CUT, DELAY, DELAY_THEN_CUT, RESET_LINKS, REGISTRY_OUTAGE, REGISTRY_CUT, WALL_CLOCK_STEP,
-		NEIGHBOR_GETS_ADDRESS
+		STOP, SCALE, ROLLOUT, KILL, KILL_SEVERAL, KILL_ALL, FREEZE, SUSPEND, STALL_DISK, STOP_BESIDE_SILENT_PEER,
+		PARTITION, ONE_WAY_CUT, DELAY, DELAY_THEN_CUT, RESET_LINKS, REGISTRY_OUTAGE, REGISTRY_CUT, ARCHIVE_OUTAGE,
+		WALL_CLOCK_STEP, NEIGHBOR_GETS_ADDRESS
 
 	}
 

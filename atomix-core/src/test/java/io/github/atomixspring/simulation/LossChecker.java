@@ -18,9 +18,11 @@ package io.github.atomixspring.simulation;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -28,9 +30,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that sessions end and writes are lost only where {@code docs/production/registry.md} says
- * so. It judges by the faults that were injected and by the logs on the disks, not by
- * what the nodes believe. The comments quote that page.
+ * Checks that sessions end and writes are lost only where
+ * {@code docs/production/registry.md} says so. It judges by the faults that were injected
+ * and by the logs on the disks, not by what the nodes believe. The comments quote that
+ * page.
  */
 final class LossChecker {
 
@@ -56,11 +59,15 @@ final class LossChecker {
 	 */
 	private final Map<String, Optional<RaftLog.Entry>> inheritances = new HashMap<>();
 
+	private final Set<Long> archivedHistories = new HashSet<>();
+
 	private long foundedHistory;
 
 	private int takeovers;
 
 	private int newHistories;
+
+	private int restores;
 
 	LossChecker(Cluster cluster) {
 		this.cluster = cluster;
@@ -75,9 +82,19 @@ final class LossChecker {
 		return this.newHistories;
 	}
 
+	int restores() {
+		return this.restores;
+	}
+
 	void recordChanged(@Nullable RegistryRecord before, RegistryRecord after, RegistryModel.Write write) {
 		ServerInstance writer = (ServerInstance) write.writer();
 		this.histories.put(after.group(), after.history());
+		if (after.persistent()) {
+			this.archivedHistories.add(after.history());
+		}
+		if (before != null && !before.persistent() && after.persistent() && before.history() == after.history()) {
+			this.cluster.counter.becamePersistent();
+		}
 		if (before == null) {
 			this.inheritances.put(after.group(), Optional.empty());
 		}
@@ -130,6 +147,12 @@ final class LossChecker {
 				before.voters().isEmpty() || isMajority(lost, before.voters())
 						|| isMajority(lost, votersAfterChange(before)),
 				() -> writer + " begins a new history although half of the voters of " + before + " are left");
+		if (before.persistent()) {
+			this.restores++;
+			// The history begins with the archive, which the CounterChecker judges.
+			this.inheritances.put(after.group(), Optional.empty());
+			return;
+		}
 		// "When the lease has ended, the newest log among the nodes that reach each other
 		// wins. The registry also lists the voters that were lost since the last one was
 		// added, so that a new instance asks them first."
@@ -185,6 +208,9 @@ final class LossChecker {
 
 	// "No node discards its state until a copy that is at least as new exists elsewhere."
 	void deleted(ServerInstance owner, RaftLog log) {
+		if (this.archivedHistories.contains(this.histories.get(log.group))) {
+			return;
+		}
 		RaftLog.Entry last = this.cluster.counter.lastAnsweredIn(log::contains);
 		long since = knowledgeSince(owner, this.world.now());
 		Stream<RaftLog> copies = this.cluster.allServers.values()

@@ -23,11 +23,13 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
+import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a Raft peer keeps on disk: its entries, its term and its vote. The model has no
- * snapshots. All logs that have an entry share one object for it.
+ * What a Raft peer keeps on disk: its entries, its term and its vote. The only snapshot
+ * is that with which a log begins that comes from the archive. All logs that have an
+ * entry share one object for it.
  */
 final class RaftLog {
 
@@ -61,6 +63,22 @@ final class RaftLog {
 		inherited.entries.addAll(this.entries);
 		inherited.term = this.term;
 		return inherited;
+	}
+
+	/**
+	 * Returns a log without a group that has nothing but a snapshot.
+	 */
+	static RaftLog ofSnapshot(ReplicatedState state, long index) {
+		RaftLog log = new RaftLog("", List.of());
+		log.term = 1;
+		List<SnapshotPart> parts = new ArrayList<>();
+		state.capture().forEachRemaining(parts::add);
+		for (long i = 0; i <= index; i++) {
+			Entry entry = new Entry(1, i, null, null);
+			entry.snapshot = (i == index) ? parts : List.of();
+			log.entries.add(entry);
+		}
+		return log;
 	}
 
 	long lastIndex() {
@@ -121,7 +139,12 @@ final class RaftLog {
 	 */
 	ReplicatedState replay() {
 		ReplicatedState state = new ReplicatedState();
-		this.entries.stream().filter((entry) -> entry.command != null).forEach((entry) -> state.apply(entry.command));
+		for (Entry entry : this.entries) {
+			state = entry.restoredOr(state);
+			if (entry.command != null) {
+				state.apply(entry.command);
+			}
+		}
 		return state;
 	}
 
@@ -138,11 +161,22 @@ final class RaftLog {
 
 		final @Nullable Configuration configuration;
 
+		/**
+		 * The parts of a snapshot at this index, none if a later one covers the entry, or
+		 * null for an ordinary entry.
+		 */
+		@Nullable List<SnapshotPart> snapshot;
+
 		Entry(long term, long index, byte @Nullable [] command, @Nullable Configuration configuration) {
 			this.term = term;
 			this.index = index;
 			this.command = command;
 			this.configuration = configuration;
+		}
+
+		ReplicatedState restoredOr(ReplicatedState state) {
+			return (this.snapshot != null && !this.snapshot.isEmpty())
+					? ReplicatedState.restore(this.snapshot.iterator()) : state;
 		}
 
 		@Override

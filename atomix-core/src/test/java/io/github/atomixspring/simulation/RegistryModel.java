@@ -129,7 +129,7 @@ final class RegistryModel {
 	}
 
 	// The operation takes effect outside of the caller, which may be dead by then.
-	private <T> CompletableFuture<T> call(Instance caller, boolean write, Supplier<T> operation) {
+	<T> CompletableFuture<T> call(Instance caller, boolean write, Supplier<T> operation) {
 		CompletableFuture<T> result = new CompletableFuture<>();
 		Runnable fail = () -> caller.process.schedule(latency(caller),
 				() -> result.completeExceptionally(new RegistryException("The registry has failed", null)));

@@ -31,18 +31,20 @@ import tools.jackson.databind.json.JsonMapper;
  * @param joining the node that is being added, if any
  * @param leaving the node that is being removed, if any
  * @param former the voters that were lost since one was last added
+ * @param persistent whether the record has a mark of the archive
  */
 record RegistryRecord(String group, long history, List<String> voters, @Nullable String joining,
-		@Nullable String leaving, List<String> former) {
+		@Nullable String leaving, List<String> former, boolean persistent) {
 
 	private static final JsonMapper MAPPER = new JsonMapper();
 
 	static RegistryRecord parse(String content) {
-		JsonNode cluster = MAPPER.readTree(content).required("cluster");
+		JsonNode text = MAPPER.readTree(content);
+		JsonNode cluster = text.required("cluster");
 		JsonNode epoch = cluster.required("epoch");
 		return new RegistryRecord(epoch.required("group").asString(), epoch.required("history").asLong(),
 				nodes(cluster.required("voters")), node(cluster.path("joining").path("peer")),
-				node(cluster.path("leaving")), nodes(cluster.path("former")));
+				node(cluster.path("leaving")), nodes(cluster.path("former")), text.has("archive"));
 	}
 
 	private static List<String> nodes(JsonNode voters) {

@@ -69,6 +69,8 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 
 	final ElasticNode node;
 
+	final boolean enablesPersistence;
+
 	/**
 	 * The gossip in which each other instance has said that it is not shutting down.
 	 */
@@ -90,14 +92,16 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 		this.address = address;
 		this.world.network.bind(this);
 		Member self = Member.parse(name + "=" + address);
-		// The node uses neither the directory nor the blocking registry of its
+		// The node uses neither the directory nor the blocking stores of its
 		// configuration.
-		ElasticConfig elastic = new ElasticConfig(null, cluster.settings.registry(), Settings.LEAVE_TIMEOUT, null);
+		ElasticConfig elastic = new ElasticConfig(null, cluster.settings.registry(), Settings.LEAVE_TIMEOUT, null, null,
+				cluster.persistence);
+		this.enablesPersistence = Boolean.TRUE.equals(cluster.persistence.enabled());
 		ServerConfig config = new ServerConfig(Settings.CLUSTER, self, List.of(self), Path.of(name), self.host(),
 				cluster.settings.sessionTimeout(), Settings.ELECTION_TIMEOUT, 100_000, Map.of(), true, null, 1, 0, 90,
 				false, elastic, this.process);
-		this.node = new ElasticNode(config, elastic, this.engine, this.disk, cluster.registry.connect(this), this,
-				Supplier::get);
+		this.node = new ElasticNode(config, elastic, this.engine, this.disk, cluster.registry.connect(this),
+				cluster.archive.connect(this), this, Supplier::get);
 		this.supervisor = new Supervisor<>(config, this);
 		then(this.node.start(), () -> {
 			this.supervisor.start();
@@ -188,12 +192,14 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 	}
 
 	/**
-	 * Blocks the supervisor or the thread that applies entries, while gossip goes on.
+	 * Blocks the supervisor, the archiver or the thread that applies entries, while
+	 * gossip goes on.
 	 */
 	void stallDisk(Duration duration) {
 		VirtualEventLoop loop = this.world.dice.oneOf(this.process.eventLoops()
 			.stream()
-			.filter((thread) -> thread == this.applyLoop || thread.name().endsWith("supervisor"))
+			.filter((thread) -> thread == this.applyLoop || thread.name().endsWith("supervisor")
+					|| thread.name().endsWith("archiver"))
 			.toList());
 		stalled("BLOCK the " + loop.name() + " thread of", duration);
 		loop.block();

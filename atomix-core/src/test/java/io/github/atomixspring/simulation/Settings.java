@@ -31,9 +31,10 @@ import io.github.atomixspring.registry.RegistryOptions;
  * @param maxDrift by which fraction a clock may run fast or slow
  * @param registryHasClock whether the registry reports the age of its entry, as a
  * database does and Kubernetes does not
+ * @param hasArchive whether the table of the archive exists from the start
  */
 record Settings(RegistryOptions registry, Duration sessionTimeout, Duration transferTime, Duration loadTime,
-		Duration maxLatency, double maxDrift, boolean registryHasClock) {
+		Duration maxLatency, double maxDrift, boolean registryHasClock, boolean hasArchive) {
 
 	static final String CLUSTER = "shop";
 
@@ -42,7 +43,7 @@ record Settings(RegistryOptions registry, Duration sessionTimeout, Duration tran
 	static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(50);
 
 	static final Settings DEFAULTS = new Settings(RegistryOptions.defaults(), Duration.ofSeconds(10), Duration.ZERO,
-			Duration.ZERO, Duration.ofMillis(2), 0, true);
+			Duration.ZERO, Duration.ofMillis(2), 0, true, false);
 
 	/**
 	 * Two clocks then differ by less than the 5 % that leases keep as a margin.
@@ -58,17 +59,22 @@ record Settings(RegistryOptions registry, Duration sessionTimeout, Duration tran
 		return new Settings(registry, Duration.ofSeconds(dice.oneOf(List.of(4, 4, 10))),
 				dice.millis(0, (muchData) ? 5000 : 100), dice.millis(0, (muchData) ? 2000 : 50),
 				Duration.ofMillis(dice.oneOf(List.of(2, 2, 20, 80))), (dice.chance(0.5)) ? MAX_DRIFT : 0,
-				dice.chance(0.7));
+				dice.chance(0.7), dice.chance(0.45));
 	}
 
 	Settings withRegistry(RegistryOptions options) {
 		return new Settings(options, this.sessionTimeout, this.transferTime, this.loadTime, this.maxLatency,
-				this.maxDrift, this.registryHasClock);
+				this.maxDrift, this.registryHasClock, this.hasArchive);
+	}
+
+	Settings withArchive() {
+		return new Settings(this.registry, this.sessionTimeout, this.transferTime, this.loadTime, this.maxLatency,
+				this.maxDrift, this.registryHasClock, true);
 	}
 
 	Settings withData(Duration transfer, Duration load) {
 		return new Settings(this.registry, this.sessionTimeout, transfer, load, this.maxLatency, this.maxDrift,
-				this.registryHasClock);
+				this.registryHasClock, this.hasArchive);
 	}
 
 }

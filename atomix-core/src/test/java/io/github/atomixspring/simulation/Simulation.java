@@ -80,7 +80,7 @@ final class Simulation {
 		}
 		cluster.awaitRecovery(RECOVERY_TIMEOUT);
 		return new Outcome(world.trace.hash(), Duration.ofNanos(world.now()), cluster.counter.answers(),
-				cluster.losses.takeovers(), cluster.losses.newHistories());
+				cluster.losses.takeovers(), cluster.losses.newHistories(), cluster.losses.restores());
 	}
 
 	/**
@@ -88,9 +88,10 @@ final class Simulation {
 	 *
 	 * @param answers how many calls of the counter were answered
 	 * @param takeovers how many epochs began without a loss, after the first
-	 * @param newHistories how many began with a possible loss
+	 * @param newHistories how many began a new history
+	 * @param restores how many of those followed a persistent one
 	 */
-	record Outcome(long hash, Duration virtualTime, long answers, int takeovers, int newHistories) {
+	record Outcome(long hash, Duration virtualTime, long answers, int takeovers, int newHistories, int restores) {
 
 	}
 

@@ -59,13 +59,14 @@ class SimulationTests {
 		List<Simulation.Outcome> outcomes = LongStream.range(first, first + count).mapToObj(Simulation::run).toList();
 		long cpu = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpuBefore;
 		System.out.printf(
-				"%d seeds from %d: hash %016x, %d virtual s in %d processor s, %d answers, %d takeovers, %d new histories%n",
+				"%d seeds from %d: hash %016x, %d virtual s in %d processor s, %d answers, %d takeovers, %d new histories, %d from the archive%n",
 				count, first,
 				outcomes.stream().mapToLong(Simulation.Outcome::hash).reduce(0, (all, hash) -> all * 31 + hash),
 				outcomes.stream().mapToLong((outcome) -> outcome.virtualTime().toSeconds()).sum(),
 				TimeUnit.NANOSECONDS.toSeconds(cpu), outcomes.stream().mapToLong(Simulation.Outcome::answers).sum(),
 				outcomes.stream().mapToInt(Simulation.Outcome::takeovers).sum(),
-				outcomes.stream().mapToInt(Simulation.Outcome::newHistories).sum());
+				outcomes.stream().mapToInt(Simulation.Outcome::newHistories).sum(),
+				outcomes.stream().mapToInt(Simulation.Outcome::restores).sum());
 	}
 
 }

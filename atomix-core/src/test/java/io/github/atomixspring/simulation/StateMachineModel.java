@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.raft.AppliedState;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies the committed entries of a {@link RaftPeer} to the production state, and
@@ -44,7 +45,7 @@ final class StateMachineModel implements RaftLogAccess, AppliedState {
 	 */
 	private static final long TRANSFER_WAIT = TimeUnit.SECONDS.toNanos(1);
 
-	final ReplicatedState state = new ReplicatedState();
+	ReplicatedState state = new ReplicatedState();
 
 	long appliedIndex = -1;
 
@@ -86,6 +87,7 @@ final class StateMachineModel implements RaftLogAccess, AppliedState {
 		Request request = this.requests.remove(entry);
 		try (DeferredTasks deliveries = DeferredTasks.open()) {
 			this.appliedIndex = entry.index;
+			this.state = entry.restoredOr(this.state);
 			if (entry.command != null) {
 				ApplyResult result = this.state.apply(entry.command);
 				this.peer.host.cluster.counter.applied(this.peer.log.group, entry, this.state);
@@ -114,6 +116,22 @@ final class StateMachineModel implements RaftLogAccess, AppliedState {
 		Request request = new Request(callId, new CompletableFuture<>());
 		this.requests.put(this.peer.leadership.append(this.peer.host.world.trace.record(bytes), null), request);
 		return request.index();
+	}
+
+	@Override
+	public byte @Nullable [] read(long index) {
+		RaftLog.Entry entry = this.peer.log.get(index);
+		// Now and then the entry has just been purged, so that the archive needs a
+		// snapshot.
+		if (entry.snapshot != null || this.peer.host.world.dice.chance(0.01)) {
+			return null;
+		}
+		return (entry.command != null) ? entry.command : new byte[0];
+	}
+
+	@Override
+	public void discard() {
+		// The model always replays the log.
 	}
 
 	@Override

@@ -20,7 +20,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
+import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.link.TlsMode;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.statemachine.ClusterBootstrap;
@@ -52,6 +54,8 @@ final class ClusterLease {
 
 	private final TlsMode tls;
 
+	private final UnaryOperator<ArchiveMark> latestMark;
+
 	private volatile Grant grant = new Grant("", 0);
 
 	/**
@@ -59,8 +63,11 @@ final class ClusterLease {
 	 * @param store where the record is
 	 * @param length how long it lasts
 	 * @param lastNumber the greatest number that the cluster is known to have given
+	 * @param latestMark advances the mark of the archive, which each write carries along
 	 */
-	ClusterLease(RecordStore store, Duration length, LongSupplier lastNumber, TlsMode tls, Scheduler scheduler) {
+	ClusterLease(RecordStore store, Duration length, LongSupplier lastNumber, UnaryOperator<ArchiveMark> latestMark,
+			TlsMode tls, Scheduler scheduler) {
+		this.latestMark = latestMark;
 		this.tls = tls;
 		this.scheduler = scheduler;
 		this.store = store;
@@ -75,7 +82,18 @@ final class ClusterLease {
 	 * @return whether it was written
 	 */
 	CompletableFuture<Boolean> write(RegistryView basis, ClusterRecord record) {
-		return renew(basis, record, true);
+		return write(basis, record, basis.mark());
+	}
+
+	/**
+	 * Writes the record with another mark of the archive, and renews the lease of its
+	 * group.
+	 * @param basis what was read
+	 * @param mark the mark, or null if the cluster is not to be persistent
+	 * @return whether it was written
+	 */
+	CompletableFuture<Boolean> write(RegistryView basis, ClusterRecord record, @Nullable ArchiveMark mark) {
+		return renew(basis, record, mark, true);
 	}
 
 	/**
@@ -87,9 +105,14 @@ final class ClusterLease {
 	 * @return whether it was written
 	 */
 	CompletableFuture<Boolean> renew(RegistryView basis, ClusterRecord record, boolean proven) {
+		return renew(basis, record, basis.mark(), proven);
+	}
+
+	private CompletableFuture<Boolean> renew(RegistryView basis, ClusterRecord record, @Nullable ArchiveMark mark,
+			boolean proven) {
 		long sentAt = this.scheduler.leaseTime();
 		// The last writer may have been configured with a longer lease.
-		return write(basis, record, Math.max(this.length, basis.leaseLeft(this.scheduler)), proven)
+		return write(basis, record, mark, Math.max(this.length, basis.leaseLeft(this.scheduler)), proven)
 			.thenApply((written) -> {
 				if (written) {
 					extend(record.group(), sentAt, fullMillis());
@@ -105,13 +128,16 @@ final class ClusterLease {
 	 * @return whether it was written
 	 */
 	CompletableFuture<Boolean> release(RegistryView basis, ClusterRecord record) {
-		return write(basis, record, 0, true);
+		return write(basis, record, basis.mark(), 0, true);
 	}
 
-	private CompletableFuture<Boolean> write(RegistryView basis, ClusterRecord record, long lease, boolean proven) {
+	private CompletableFuture<Boolean> write(RegistryView basis, ClusterRecord record, @Nullable ArchiveMark mark,
+			long lease, boolean proven) {
 		long clock = Math.max(nextHistory(basis), record.epoch().history());
-		return this.store.write(basis, new RecordText(RecordText.FORMAT, clock, lease, record,
-				(proven) ? null : Boolean.TRUE, (this.tls == TlsMode.AUTOMATIC) ? Boolean.TRUE : null));
+		return this.store.write(basis,
+				new RecordText((mark != null) ? RecordText.PERSISTENT_FORMAT : RecordText.FORMAT, clock, lease, record,
+						(proven) ? null : Boolean.TRUE, (this.tls == TlsMode.AUTOMATIC) ? Boolean.TRUE : null,
+						(mark != null) ? this.latestMark.apply(mark) : null));
 	}
 
 	/**

@@ -77,6 +77,14 @@ record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable V
 				this.revision + 1, List.of(survivor), null, null, false, losers);
 	}
 
+	/**
+	 * Returns this record for an epoch that has all answered writes from the archive.
+	 */
+	ClusterRecord restored() {
+		return new ClusterRecord(new Epoch(this.epoch.number(), group(), this.epoch.history(), false), this.revision,
+				this.voters, this.joining, this.leaving, this.abandoned, this.former);
+	}
+
 	ClusterRecord adding(Voter newcomer) {
 		return new ClusterRecord(this.epoch, this.revision + 1, this.voters, newcomer, null, false, this.former);
 	}
@@ -190,8 +198,8 @@ record ClusterRecord(Epoch epoch, long revision, List<Voter> voters, @Nullable V
 	 * @param number one more than that of the epoch before
 	 * @param group the id of the group. It is new, since Ratis would let former voters of
 	 * the same group depose the survivor
-	 * @param history identifies the run of epochs without a loss of data between them; it
-	 * is the time at which the first of them began
+	 * @param history identifies the run of epochs that continue one log and its sessions;
+	 * it is the time at which the first of them began
 	 * @param lossy whether this epoch may lack writes of the one before
 	 */
 	record Epoch(long number, String group, long history, boolean lossy) {

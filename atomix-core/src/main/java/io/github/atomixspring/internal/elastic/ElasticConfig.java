@@ -23,8 +23,11 @@ import java.util.UUID;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
+import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.OutagePolicy;
+import io.github.atomixspring.registry.PersistenceOptions;
+import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryOptions;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
@@ -36,9 +39,10 @@ import org.jspecify.annotations.Nullable;
  * get its data and its vote
  * @param backupDirectory where automatic backups are written, or null for a directory
  * beside the temporary one of the node
+ * @param archive where the data is kept, or null if this node has no archive
  */
 public record ElasticConfig(ClusterRegistry registry, RegistryOptions options, Duration leaveTimeout,
-		@Nullable Path backupDirectory) {
+		@Nullable Path backupDirectory, @Nullable ClusterArchive archive, PersistenceOptions persistence) {
 
 	/**
 	 * Checks that a number of partitions goes with a registry. With several, each
@@ -68,6 +72,14 @@ public record ElasticConfig(ClusterRegistry registry, RegistryOptions options, D
 	public static RegistryStatus stopped(String registry) {
 		return new RegistryStatus(registry, "The node is stopped", 0, 0, false, List.of(), List.of(), false,
 				Duration.ZERO, false, 0, 0);
+	}
+
+	/**
+	 * Returns what a node that does not run knows of its archive.
+	 */
+	public PersistenceStatus persistenceWhileStopped() {
+		return new PersistenceStatus((this.archive != null) ? this.archive.toString() : null,
+				PersistenceStatus.State.OFF, "The node is stopped", null, Duration.ZERO, 0, 0, 0);
 	}
 
 	boolean pauses() {

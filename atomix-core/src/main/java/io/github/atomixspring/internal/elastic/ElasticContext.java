@@ -16,35 +16,39 @@
 
 package io.github.atomixspring.internal.elastic;
 
+import io.github.atomixspring.internal.archive.AsyncArchive;
 import io.github.atomixspring.internal.link.TlsMode;
 import io.github.atomixspring.internal.peer.GossipClient;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.raft.LogStorage;
 import io.github.atomixspring.internal.raft.ServingEngine;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The components that the parts of an {@link ElasticNode} share.
  */
 record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine engine, RegistryCalls calls,
 		RecordStore store, ClusterLease lease, GossipPeers peers, LocalLog log, SupersededLog superseded,
-		RegistryServingLease servingLease, RegistryProof proof, RegistryAdmission admission) {
+		RegistryServingLease servingLease, RegistryProof proof, RegistryAdmission admission, Persistence persistence) {
 
 	static ElasticContext of(MemberConfig member, ElasticConfig config, ServingEngine engine, LogStorage storage,
-			AsyncRegistry registry, GossipClient client) {
+			AsyncRegistry registry, @Nullable AsyncArchive archive, GossipClient client) {
 		Scheduler scheduler = member.scheduler();
 		RegistryCalls calls = new RegistryCalls(registry, member.self().id(), scheduler);
 		RecordStore store = new RecordStore(calls, member.cluster().strip(), scheduler);
-		ClusterLease lease = new ClusterLease(store, config.options().lease(), engine::lastNumber,
+		Persistence persistence = new Persistence(member, config, engine, store, archive);
+		ClusterLease lease = new ClusterLease(store, config.options().lease(), engine::lastNumber, persistence::advance,
 				TlsMode.of(member.tls()), scheduler);
-		SupersededLog superseded = new SupersededLog(member, storage);
+		SupersededLog superseded = new SupersededLog(member, storage, persistence::covers);
 		LocalLog log = new LocalLog(member.self().address(), storage, engine, superseded);
 		RegistryProof proof = new RegistryProof(store::view, calls.registryName(),
 				(record) -> record.names(log.peer().id()), scheduler::nanoTime);
 		RegistryAdmission admission = new RegistryAdmission(member, calls.registryName(), log::epoch);
 		return new ElasticContext(member, config, engine, calls, store, lease,
 				new GossipPeers(client, lease, proof, member.effectiveElectionTimeout().toNanos(), scheduler), log,
-				superseded, new RegistryServingLease(store, lease, log, admission, config.pauses()), proof, admission);
+				superseded, new RegistryServingLease(store, lease, log, admission, config.pauses()), proof, admission,
+				persistence);
 	}
 
 	Scheduler scheduler() {

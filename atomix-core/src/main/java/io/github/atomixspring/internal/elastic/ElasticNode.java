@@ -29,6 +29,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NodeState;
+import io.github.atomixspring.internal.archive.AsyncArchive;
 import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.GossipClient;
@@ -41,6 +42,7 @@ import io.github.atomixspring.internal.raft.ServingEngine;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
+import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
@@ -74,7 +76,11 @@ public final class ElasticNode implements AutoCloseable {
 
 	private final VoterChanges changes;
 
+	private final Founding founding;
+
 	private final Takeover takeover;
+
+	private final PersistenceReporter persistenceReporter;
 
 	private final ElasticStatusReporter statusReporter;
 
@@ -103,15 +109,17 @@ public final class ElasticNode implements AutoCloseable {
 	 * raised
 	 */
 	public ElasticNode(MemberConfig member, ElasticConfig config, ServingEngine engine, LogStorage storage,
-			AsyncRegistry registry, GossipClient client,
+			AsyncRegistry registry, @Nullable AsyncArchive archive, GossipClient client,
 			Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
-		this.context = ElasticContext.of(member, config, engine, storage, registry, client);
+		this.context = ElasticContext.of(member, config, engine, storage, registry, archive, client);
 		this.store = this.context.store();
 		this.peers = this.context.peers();
 		this.log = this.context.log();
 		this.changes = new VoterChanges(this.context, exclusion);
-		this.takeover = new Takeover(this.context);
-		this.statusReporter = new ElasticStatusReporter(this.context);
+		this.founding = new Founding(this.context, storage);
+		this.takeover = new Takeover(this.context, this.founding);
+		this.persistenceReporter = new PersistenceReporter(this.context, this.founding);
+		this.statusReporter = new ElasticStatusReporter(this.context, this.persistenceReporter);
 		this.shutdown = new GracefulShutdown(this.context);
 		this.finder = new LeaderFinder(this.context);
 		this.gossipLoop = member.scheduler().newEventLoop("atomix-" + member.self().id() + "-gossip");
@@ -122,10 +130,12 @@ public final class ElasticNode implements AutoCloseable {
 	/**
 	 * Reads the registry, and begins to talk to the nodes in it.
 	 * @return completes after the first read; fails with a {@link RegistrySetupException}
-	 * if the registry cannot work
+	 * if the registry or the archive cannot work
 	 */
 	public CompletableFuture<Void> start() {
-		return this.store.start().thenRun(() -> this.gossipLoop.repeat(ROUND_INTERVAL, this::round));
+		return this.store.start()
+			.thenCompose((read) -> this.context.persistence().start())
+			.thenRun(() -> this.gossipLoop.repeat(ROUND_INTERVAL, this::round));
 	}
 
 	private void round() {
@@ -184,7 +194,7 @@ public final class ElasticNode implements AutoCloseable {
 				this.context.engine().knownLevel(), this.context.config().pauses(), leaves,
 				this.context.calls().problem() == null, this.context.lease().remainingMillis(state.group()), state,
 				(record != null) ? this.changes.lead(record, state, leaves) : null, this.context.proof().claim(),
-				this.context.superseded().end());
+				this.context.superseded().end(), this.context.persistence().describe());
 	}
 
 	private @Nullable Gossip leader(@Nullable ClusterRecord record, Gossip self) {
@@ -261,6 +271,9 @@ public final class ElasticNode implements AutoCloseable {
 		this.context.servingLease().setVoter(named);
 		if (record != null && named && !record.epoch().equals(this.log.epoch())) {
 			this.takeover.begin(node, record.epoch());
+		}
+		if (view != null) {
+			this.founding.forgetIfOutdated(view);
 		}
 		Gossip self = describe(record);
 		if (this.voterSince == null && (named || self.log().index() >= 0)) {
@@ -383,6 +396,11 @@ public final class ElasticNode implements AutoCloseable {
 					leader != null && ElasticStatusReporter.isPaused(leader), this.leaderOutage.problem());
 	}
 
+	public PersistenceStatus persistenceStatus() {
+		ClusterRecord record = this.store.record();
+		return this.persistenceReporter.status(leader(record, describe(record)));
+	}
+
 	/**
 	 * Returns the last automatic backup of this node.
 	 * @return the file, or null if it has written none
@@ -394,6 +412,8 @@ public final class ElasticNode implements AutoCloseable {
 	@Override
 	public void close() {
 		this.gossipLoop.stop();
+		this.founding.close();
+		this.context.persistence().close();
 		this.context.calls().close();
 	}
 

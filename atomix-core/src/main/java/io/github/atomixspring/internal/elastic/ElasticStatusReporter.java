@@ -52,6 +52,8 @@ final class ElasticStatusReporter {
 
 	private final ElasticContext context;
 
+	private final PersistenceReporter persistence;
+
 	private final LogThrottle warnings;
 
 	/**
@@ -68,7 +70,8 @@ final class ElasticStatusReporter {
 
 	private @Nullable Silence silence;
 
-	ElasticStatusReporter(ElasticContext context) {
+	ElasticStatusReporter(ElasticContext context, PersistenceReporter persistence) {
+		this.persistence = persistence;
 		this.context = context;
 		this.warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(30), context.scheduler()::nanoTime);
 	}
@@ -89,7 +92,8 @@ final class ElasticStatusReporter {
 		// A spare is not ready while the leader cannot use the registry: a rolling update
 		// would stop voters that cannot be replaced.
 		boolean spare = lead.full() && lead.spares().contains(peer) && leader.connected();
-		if (!self.peer().equals(this.accepted) && ((voter && applied) || spare)) {
+		String obstacle = this.persistence.obstacle(self, leader);
+		if (!self.peer().equals(this.accepted) && obstacle == null && ((voter && applied) || spare)) {
 			this.accepted = self.peer();
 			logger.info("Node '{}' at {} takes part in epoch {} of cluster '{}' as a {}", this.context.node(),
 					self.peer().address(), record.epoch().number(), self.cluster(), (voter) ? "voter" : "spare");
@@ -98,6 +102,9 @@ final class ElasticStatusReporter {
 		String problem = (running) ? this.context.superseded().problem()
 				: "Waits to take part: " + ((leader.connected()) ? whyNotAdmitted(record, self, lead)
 						: "the leader '" + leader.peer().node() + "' cannot use the registry");
+		if (!running && obstacle != null) {
+			problem = obstacle;
+		}
 		boolean loading = self.lead() != null && raft != null && !raft.leaderReady();
 		if (loading) {
 			problem = "Leads, and serves once it has applied its log";
@@ -152,7 +159,11 @@ final class ElasticStatusReporter {
 		RegistryClaim claim = self.claim();
 		boolean unreachable = isAliveButUnreachable(self);
 		String countdown = "";
-		if (record != null && claim != null && claim.copy()) {
+		String founding = this.persistence.founding();
+		if (founding != null) {
+			problem = founding;
+		}
+		else if (record != null && claim != null && claim.copy()) {
 			problem = describeCopy(record, claim);
 			countdown = (record.endsWithLease()) ? leaseCountdown() : "";
 		}

@@ -86,11 +86,11 @@ final class GracefulShutdown {
 	}
 
 	/**
-	 * Writes that the cluster has no voters anymore.
+	 * Writes that the cluster has no voters anymore, once the archive has all changes.
 	 * @param view what the registry says
 	 */
 	void dissolve(RegistryView view) {
-		if (this.context.store().isReady()) {
+		if (this.context.store().isReady() && this.context.persistence().isComplete()) {
 			ClusterRecord empty = Objects.requireNonNull(view.record()).settled(List.of());
 			// The sessions of clients believe in their locks until the lease has ended.
 			if (this.context.engine().statistics().sessions() > 0) {
@@ -206,8 +206,12 @@ final class GracefulShutdown {
 			return;
 		}
 		long history = record.epoch().history();
-		if (!this.leftWithoutData.isEmpty() || this.context.servingLease().history() != history) {
+		boolean refused = this.context.persistence().refusal() != null;
+		if (refused || !this.leftWithoutData.isEmpty() || this.context.servingLease().history() != history) {
 			this.context.log().supersede();
+		}
+		if (refused) {
+			this.context.superseded().exitWithoutArchive();
 		}
 		this.context.superseded().exit(history, this.leftWithoutData);
 	}

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the target of a leadership transfer when the leader has a problem that Raft
- * does not notice: it cannot use the registry, or the other nodes cannot connect to it.
- * Used by one thread.
+ * does not notice: it cannot use the registry or the archive, or the other nodes cannot
+ * connect to it. Used by one thread.
  */
 final class LeaderHandover {
 
@@ -68,9 +68,9 @@ final class LeaderHandover {
 		if (!unheard.isEmpty() && Quorums.isMajority(unheard, record.oldVoters())) {
 			return new Choice(unheard.get(0), "since the other voters cannot connect to " + self.peer().address());
 		}
-		Gossip connected = voters.stream().filter(Gossip::connected).findFirst().orElse(null);
+		Gossip connected = voters.stream().filter(LeaderHandover::reachesStores).findFirst().orElse(null);
 		long now = peers.uptime();
-		if (self.connected() || connected == null) {
+		if (reachesStores(self) || connected == null) {
 			this.disconnectedSince = null;
 		}
 		else if (this.disconnectedSince == null) {
@@ -78,9 +78,14 @@ final class LeaderHandover {
 		}
 		else if (now - this.disconnectedSince > this.context.electionTimeouts(REGISTRY_OUTAGE_TIMEOUTS)) {
 			this.disconnectedSince = null;
-			return new Choice(connected.peer().id(), "which reaches the registry");
+			return new Choice(connected.peer().id(),
+					(self.connected()) ? "which may reach the archive" : "which reaches the registry");
 		}
 		return null;
+	}
+
+	private static boolean reachesStores(Gossip node) {
+		return node.connected() && node.archiveProblem() == null;
 	}
 
 	/**

@@ -135,6 +135,42 @@ final class LocalLog {
 		return fromSealed || fromSuperseded;
 	}
 
+	/**
+	 * Begins an epoch as its only voter, with the state that was read from the archive.
+	 */
+	void beginFromSeed(Consensus node, ClusterRecord.Epoch epoch) throws IOException {
+		close(node);
+		this.storage.delete();
+		this.storage.inheritSeed(epoch.group(), peer());
+		open(node, new State(epoch, List.of(peer()), null));
+	}
+
+	/**
+	 * Returns the end of the sealed or the superseded log, whichever is newer.
+	 */
+	Gossip.Position newestEnd() {
+		Gossip.Log sealed = this.state.sealed();
+		if (isSupersededLogNewer()) {
+			return Objects.requireNonNull(this.superseded.end());
+		}
+		return (sealed != null)
+				? Gossip.Position.of(Objects.requireNonNull(epoch()).history(), sealed.term(), sealed.index())
+				: Gossip.Position.NONE;
+	}
+
+	/**
+	 * Frees the states of the sealed and the superseded log. Their files remain.
+	 */
+	void releaseState() {
+		this.superseded.releaseState();
+		AppliedState closed = this.applied;
+		if (this.state.sealed() != null && closed != null) {
+			this.storage.releaseState();
+			closed.discard();
+			this.applied = null;
+		}
+	}
+
 	private boolean isSupersededLogNewer() {
 		Gossip.Log sealed = this.state.sealed();
 		Gossip.Position end = this.superseded.end();

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.RegistryEntry;
@@ -93,6 +94,11 @@ final class RecordStore {
 	@Nullable ClusterRecord record() {
 		RegistryView known = this.view;
 		return (known != null) ? known.record() : null;
+	}
+
+	@Nullable ArchiveMark mark() {
+		RegistryView known = this.view;
+		return (known != null) ? known.mark() : null;
 	}
 
 	/**

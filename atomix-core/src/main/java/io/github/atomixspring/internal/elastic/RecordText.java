@@ -20,6 +20,7 @@ import java.util.Objects;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.registry.RegistrySetupException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -39,12 +40,21 @@ import tools.jackson.databind.json.JsonMapper;
  * only describes this write, so a release that does not know it may drop it
  * @param automaticTls true if the writer uses {@link AutomaticTls}, so that clients need
  * it too, or else absent. It also describes only this write
+ * @param archive what the archive has at least, or absent if the cluster is not
+ * persistent
  */
 record RecordText(int format, long clock, long lease, ClusterRecord cluster,
 		@JsonInclude(Include.NON_NULL) @Nullable Boolean unproven,
-		@JsonInclude(Include.NON_NULL) @Nullable Boolean automaticTls) {
+		@JsonInclude(Include.NON_NULL) @Nullable Boolean automaticTls,
+		@JsonInclude(Include.NON_NULL) @Nullable ArchiveMark archive) {
 
 	static final int FORMAT = 1;
+
+	/**
+	 * The format of a persistent cluster. A release that knows no archive refuses it, and
+	 * so cannot replace the data with an empty cluster.
+	 */
+	static final int PERSISTENT_FORMAT = 2;
 
 	private static final JsonMapper MAPPER = new JsonMapper();
 
@@ -53,7 +63,7 @@ record RecordText(int format, long clock, long lease, ClusterRecord cluster,
 	}
 
 	RecordText(int format, long clock, long lease, ClusterRecord cluster) {
-		this(format, clock, lease, cluster, null, null);
+		this(format, clock, lease, cluster, null, null, null);
 	}
 
 	boolean hasUnprovenWriter() {
@@ -72,8 +82,9 @@ record RecordText(int format, long clock, long lease, ClusterRecord cluster,
 		try {
 			JsonNode tree = MAPPER.readTree(content);
 			int format = tree.required("format").asInt();
-			if (format > FORMAT) {
-				throw new RegistrySetupException(entry + " has the format " + format + "; this release knows " + FORMAT,
+			if (format > PERSISTENT_FORMAT) {
+				throw new RegistrySetupException(
+						entry + " has the format " + format + "; this release knows " + PERSISTENT_FORMAT,
 						"Use the newer release", null);
 			}
 			RecordText text = MAPPER.treeToValue(tree, RecordText.class);

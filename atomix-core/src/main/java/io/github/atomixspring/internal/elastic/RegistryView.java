@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.elastic;
 
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,13 @@ record RegistryView(@Nullable RecordText text, @Nullable String version, long as
 
 	@Nullable ClusterRecord record() {
 		return (this.text != null) ? this.text.cluster() : null;
+	}
+
+	/**
+	 * Returns the mark of the archive, or null if the cluster is not persistent.
+	 */
+	@Nullable ArchiveMark mark() {
+		return (this.text != null) ? this.text.archive() : null;
 	}
 
 	/**

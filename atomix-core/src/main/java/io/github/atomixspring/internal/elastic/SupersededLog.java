@@ -22,6 +22,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.peer.Gossip;
@@ -51,6 +52,8 @@ final class SupersededLog {
 
 	private final LogStorage storage;
 
+	private final LongPredicate archived;
+
 	private volatile @Nullable Kept kept;
 
 	private volatile @Nullable String problem;
@@ -61,7 +64,12 @@ final class SupersededLog {
 
 	private Interval attempts;
 
-	SupersededLog(MemberConfig member, LogStorage storage) {
+	/**
+	 * Creates an instance without a log.
+	 * @param archived whether the archive has all that was answered in a history
+	 */
+	SupersededLog(MemberConfig member, LogStorage storage, LongPredicate archived) {
+		this.archived = archived;
 		this.member = member;
 		this.storage = storage;
 		this.attempts = attempts(member);
@@ -114,7 +122,7 @@ final class SupersededLog {
 		if (current == null) {
 			return;
 		}
-		boolean continued = current.history() == history;
+		boolean continued = current.history() == history || this.archived.test(current.history());
 		if (!continued && !this.saved && this.attempts.isDue()) {
 			save(current, NEW_HISTORY);
 		}
@@ -143,8 +151,18 @@ final class SupersededLog {
 		}
 	}
 
+	/**
+	 * Writes the backup before the node exits while the archive is refused.
+	 */
+	void exitWithoutArchive() {
+		Kept current = this.kept;
+		if (current != null) {
+			save(current, "it has to exit, and the archive cannot be used");
+		}
+	}
+
 	private void save(Kept current, String reason) {
-		if (this.saved) {
+		if (this.saved || this.archived.test(current.history())) {
 			return;
 		}
 		String node = this.member.self().id();

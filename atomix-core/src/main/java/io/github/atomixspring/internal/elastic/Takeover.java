@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
@@ -69,6 +70,8 @@ final class Takeover {
 
 	private final ElasticContext context;
 
+	private final Founding founding;
+
 	private long leaderSeenAt;
 
 	private @Nullable Long formerVoterHeardAt;
@@ -82,7 +85,8 @@ final class Takeover {
 	 */
 	private boolean followsShutdown;
 
-	Takeover(ElasticContext context) {
+	Takeover(ElasticContext context, Founding founding) {
+		this.founding = founding;
 		this.context = context;
 	}
 
@@ -123,12 +127,21 @@ final class Takeover {
 			this.context.log().seal(node);
 		}
 		else if (decision == TakeoverPolicy.Decision.TAKE_OVER) {
-			claim(view, self, Objects.requireNonNull(record).epoch().history());
+			claim(view, self, Objects.requireNonNull(record).epoch().history(),
+					new PersistenceSwitch(this.context).markWithVoter(view, self), false);
 		}
 		else if (decision == TakeoverPolicy.Decision.START_OVER) {
-			claim(view, self, this.context.lease().nextHistory(view));
+			startOver(view, self);
 		}
 		return decision;
+	}
+
+	private void startOver(RegistryView view, Gossip self) {
+		Founding.Plan plan = this.founding.prepare(view, self);
+		if (plan != null) {
+			long history = Math.max(plan.minHistory(), this.context.lease().nextHistory(view));
+			claim(view, self, history, plan.mark().apply(history), plan.source() == Founding.Source.ARCHIVE);
+		}
 	}
 
 	private long maxAge() {
@@ -205,7 +218,11 @@ final class Takeover {
 			.allMatch((other) -> peers.failures(other.peer()) >= calls);
 	}
 
-	private void claim(RegistryView view, Gossip self, long history) {
+	/**
+	 * Asks the registry for the next epoch.
+	 * @param restored whether it begins with an intact archive
+	 */
+	private void claim(RegistryView view, Gossip self, long history, @Nullable ArchiveMark mark, boolean restored) {
 		ClusterRecord record = view.record();
 		this.followsShutdown = record != null && record.voters().isEmpty() && isReleased(view);
 		if (record != null && this.context.proof().isCopy()) {
@@ -213,9 +230,9 @@ final class Takeover {
 			record = record.settled(List.of());
 		}
 		String group = this.context.scheduler().randomUuid().toString();
-		this.context.lease()
-			.write(view, (record != null) ? record.succeededBy(Voter.of(self), group, history)
-					: ClusterRecord.first(Voter.of(self), group, history));
+		ClusterRecord next = (record != null) ? record.succeededBy(Voter.of(self), group, history)
+				: ClusterRecord.first(Voter.of(self), group, history);
+		this.context.lease().write(view, (restored) ? next.restored() : next, mark);
 	}
 
 	/**
@@ -224,10 +241,21 @@ final class Takeover {
 	 * @throws IOException if the log cannot be opened
 	 */
 	void begin(Consensus node, ClusterRecord.Epoch begun) throws IOException {
-		boolean inherits = this.context.log().begin(node, begun);
+		Founding.Source source = this.founding.sourceOf(begun);
+		boolean inherits = source != Founding.Source.OWN_LOG;
+		if (inherits) {
+			this.context.log().beginFromSeed(node, begun);
+		}
+		else {
+			inherits = this.context.log().begin(node, begun);
+		}
+		this.founding.forget();
 		String text = "Node '" + this.context.node() + "' begins epoch " + begun.number() + " of cluster '"
 				+ this.context.member().cluster() + "'";
-		if (!begun.lossy()) {
+		if (source != Founding.Source.OWN_LOG) {
+			logger.info("{} with the data from its archive", text);
+		}
+		else if (!begun.lossy()) {
 			logger.info("{}{}", text, (inherits) ? " with all that the one before has answered" : "");
 		}
 		else if (this.followsShutdown && !inherits) {

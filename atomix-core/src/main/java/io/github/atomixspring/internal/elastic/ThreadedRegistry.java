@@ -16,116 +16,47 @@
 
 package io.github.atomixspring.internal.elastic;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
-import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.BlockingCalls;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.RegistryEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs each blocking call of a {@link ClusterRegistry} on an event loop that has no other
- * call, so that a call that hangs does not hold up the next one. Thread-safe.
+ * Calls a {@link ClusterRegistry} on threads of its own. Thread-safe.
  */
 final class ThreadedRegistry implements AsyncRegistry {
 
-	/**
-	 * Calls that have timed out keep their threads, since some databases do not survive
-	 * an interrupt.
-	 */
-	private static final int MAX_CALLS = 16;
-
-	private static final long IDLE_TIMEOUT = TimeUnit.MINUTES.toNanos(1);
-
 	private final ClusterRegistry registry;
 
-	private final String threadName;
-
-	private final Scheduler scheduler;
-
-	private final List<Worker> idle = new ArrayList<>();
-
-	private int running;
-
-	private boolean closed;
+	private final BlockingCalls calls;
 
 	ThreadedRegistry(ClusterRegistry registry, String node, Scheduler scheduler) {
 		this.registry = registry;
-		this.threadName = "atomix-" + node + "-registry";
-		this.scheduler = scheduler;
+		this.calls = new BlockingCalls("atomix-" + node + "-registry", scheduler);
 	}
 
 	@Override
 	public CompletableFuture<@Nullable RegistryEntry> read(String cluster) {
-		return this.<@Nullable RegistryEntry>call(() -> this.registry.read(cluster));
+		return this.calls.<@Nullable RegistryEntry>call(() -> this.registry.read(cluster));
 	}
 
 	@Override
 	public CompletableFuture<@Nullable String> compareAndSet(String cluster, @Nullable String expectedVersion,
 			String content) {
-		return this.<@Nullable String>call(() -> this.registry.compareAndSet(cluster, expectedVersion, content));
-	}
-
-	private synchronized <T extends @Nullable Object> CompletableFuture<T> call(Supplier<T> call) {
-		if (this.closed || this.running == MAX_CALLS) {
-			return CompletableFuture.failedFuture(new RejectedExecutionException());
-		}
-		EventLoop loop = takeLoop();
-		CompletableFuture<T> result = CompletableFuture.supplyAsync(call, (task) -> loop.execute(() -> {
-			task.run();
-			release(loop);
-		}));
-		// Counted last, since a call for which no thread can be started never ends.
-		this.running++;
-		return result;
-	}
-
-	private EventLoop takeLoop() {
-		if (this.idle.isEmpty()) {
-			return this.scheduler.newEventLoop(this.threadName);
-		}
-		Worker worker = this.idle.remove(this.idle.size() - 1);
-		worker.idleTimeout().close();
-		return worker.loop();
-	}
-
-	private synchronized void release(EventLoop loop) {
-		this.running--;
-		if (this.closed) {
-			loop.stop();
-		}
-		else {
-			this.idle.add(new Worker(loop, loop.schedule(IDLE_TIMEOUT, () -> stopIfIdle(loop))));
-		}
-	}
-
-	private synchronized void stopIfIdle(EventLoop loop) {
-		if (this.idle.removeIf((worker) -> worker.loop() == loop)) {
-			loop.stop();
-		}
+		return this.calls.<@Nullable String>call(() -> this.registry.compareAndSet(cluster, expectedVersion, content));
 	}
 
 	@Override
-	public synchronized void close() {
-		this.closed = true;
-		this.idle.forEach((worker) -> worker.loop().stop());
-		this.idle.clear();
+	public void close() {
+		this.calls.close();
 	}
 
 	@Override
 	public String toString() {
 		return this.registry.toString();
-	}
-
-	private record Worker(EventLoop loop, Registration idleTimeout) {
-
 	}
 
 }

@@ -28,6 +28,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.raft.Consensus;
@@ -63,6 +64,8 @@ final class VoterChanges {
 
 	private final LeaderHandover leaderHandover;
 
+	private final PersistenceSwitch persistenceSwitch;
+
 	private final LogThrottle warnings;
 
 	private CompletableFuture<?> pending = CompletableFuture.completedFuture(null);
@@ -80,6 +83,7 @@ final class VoterChanges {
 		this.warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(10), context.scheduler()::nanoTime);
 		this.exclusion = exclusion;
 		this.leaderHandover = new LeaderHandover(context);
+		this.persistenceSwitch = new PersistenceSwitch(context);
 	}
 
 	/**
@@ -127,16 +131,17 @@ final class VoterChanges {
 		return (leaving) ? VoterPlan.State.LEAVING : VoterPlan.State.STAYING;
 	}
 
-	private Map<String, Voter> spares(ClusterRecord record) {
-		Map<String, Voter> spares = new LinkedHashMap<>();
+	private Map<String, Gossip> spares(ClusterRecord record) {
+		Map<String, Gossip> spares = new LinkedHashMap<>();
 		this.context.peers()
 			.answers()
 			.stream()
 			.filter((node) -> node.log().isAt(Gossip.Log.WAITING, record.group()) && node.log().index() < 0)
 			.filter((node) -> !node.leaving() && !node.lacksProof() && node.level() >= this.context.engine().level())
 			.filter((node) -> record.named().stream().noneMatch((voter) -> voter.node().equals(node.peer().node())))
+			.filter(this.persistenceSwitch::mayVote)
 			.sorted(Comparator.comparing((node) -> node.peer().id().equals(this.failed)))
-			.forEach((node) -> spares.put(node.peer().id(), Voter.of(node)));
+			.forEach((node) -> spares.put(node.peer().id(), node));
 		return spares;
 	}
 
@@ -159,15 +164,21 @@ final class VoterChanges {
 		ClusterRecord record = attempt.record;
 		List<PeerInfo> committed = status.peers();
 		if (!record.agreesWith(committed)) {
-			track(attempt.write(record.settled(committed)), "write the voters to the registry", this.failed);
+			track(attempt.write(record.settled(committed), view.mark()), "write the voters to the registry",
+					this.failed);
 			return;
 		}
 		this.newcomer = null;
+		ArchiveMark mark = this.persistenceSwitch.firstMark(view, record);
+		if (mark != null) {
+			makePersistent(attempt, mark);
+			return;
+		}
 		Map<String, VoterPlan.State> states = states(record, self.leaving());
 		if (self.leaving()) {
 			markLoading(states, status);
 		}
-		Map<String, Voter> spares = spares(record);
+		Map<String, Gossip> spares = spares(record);
 		VoterPlan.Step step = VoterPlan.next(self.peer().id(), states, List.copyOf(spares.keySet()),
 				this.context.config().options().voters());
 		// A new leader first polls the spares, since they should be added before a voter
@@ -181,6 +192,15 @@ final class VoterChanges {
 			case TRANSFER_LEADERSHIP -> handOver(node, step.peer());
 			case DISSOLVE -> dissolveUnlessAwaited();
 		}
+	}
+
+	// The new revision makes the other nodes read the record.
+	private void makePersistent(Attempt attempt, ArchiveMark mark) {
+		track(attempt.write(attempt.record.settled(attempt.status.peers()), mark).thenAccept((written) -> {
+			if (written) {
+				logger.info("Cluster '{}' is persistent from now on", this.context.member().cluster());
+			}
+		}), "make the cluster persistent", this.failed);
 	}
 
 	private void transferLeadershipIfNeeded(Consensus node, ClusterRecord record, Gossip self) {
@@ -213,20 +233,22 @@ final class VoterChanges {
 		}
 	}
 
-	private void add(Attempt attempt, Voter spare) {
+	private void add(Attempt attempt, Gossip node) {
+		Voter spare = Voter.of(node);
 		this.newcomer = spare.peer();
 		// The feature level may have been raised since the spare was chosen.
 		BooleanSupplier fit = () -> spares(attempt.record).containsKey(spare.peer());
-		track(attempt.change(attempt.record.adding(spare), fit, () -> {
-			logger.info("Node '{}' gives a vote to {}", this.context.node(), spare.toMember());
-			return attempt.node.addPeer(0, spare.toPeer());
-		}), "give a vote to '" + spare.node() + "'", spare.peer());
+		track(attempt.change(attempt.record.adding(spare), this.persistenceSwitch.markWithVoter(attempt.view, node),
+				fit, () -> {
+					logger.info("Node '{}' gives a vote to {}", this.context.node(), spare.toMember());
+					return attempt.node.addPeer(0, spare.toPeer());
+				}), "give a vote to '" + spare.node() + "'", spare.peer());
 	}
 
 	private void remove(Attempt attempt, String peer, boolean dead) {
 		String name = PeerInfo.nodeOf(peer);
 		ClusterRecord announcement = (dead) ? attempt.record.removingSilent(peer) : attempt.record.removing(peer);
-		track(attempt.change(announcement, () -> true, () -> {
+		track(attempt.change(announcement, attempt.view.mark(), () -> true, () -> {
 			if (dead) {
 				logger.warn("Node '{}' takes the vote of '{}', which does not answer", this.context.node(), name);
 			}
@@ -276,21 +298,22 @@ final class VoterChanges {
 
 		// Confirming leadership after the read shows that no later leader wrote before
 		// the read. If one writes after it, this compare-and-set fails.
-		CompletableFuture<Boolean> write(ClusterRecord next) {
+		CompletableFuture<Boolean> write(ClusterRecord next, @Nullable ArchiveMark mark) {
 			return this.node.confirmLeadership(0)
-				.thenCompose((confirmed) -> (isInTerm()) ? VoterChanges.this.context.lease().write(this.view, next)
-						: CompletableFuture.completedFuture(false));
+				.thenCompose(
+						(confirmed) -> (isInTerm()) ? VoterChanges.this.context.lease().write(this.view, next, mark)
+								: CompletableFuture.completedFuture(false));
 		}
 
-		CompletableFuture<Void> change(ClusterRecord announcement, BooleanSupplier precondition,
-				Supplier<CompletableFuture<Void>> change) {
+		CompletableFuture<Void> change(ClusterRecord announcement, @Nullable ArchiveMark mark,
+				BooleanSupplier precondition, Supplier<CompletableFuture<Void>> change) {
 			return VoterChanges.this.exclusion.apply(() -> {
 				if (!precondition.getAsBoolean()) {
 					return CompletableFuture.completedFuture(null);
 				}
 				// If the term has changed, another leader may have withdrawn the
 				// announcement.
-				return write(announcement).thenCompose(
+				return write(announcement, mark).thenCompose(
 						(written) -> (written && isInTerm()) ? change.get() : CompletableFuture.completedFuture(null));
 			});
 		}

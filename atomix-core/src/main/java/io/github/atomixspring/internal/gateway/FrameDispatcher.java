@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.gateway;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -65,6 +66,8 @@ class FrameDispatcher {
 	private final Map<String, GatewayLink> openings = new HashMap<>();
 
 	private final Set<GatewayLink> links = new LinkedHashSet<>();
+
+	private final List<HeldOperation> operations = new ArrayList<>();
 
 	private final DrainQueue queue = new DrainQueue(this::runTask);
 
@@ -215,7 +218,8 @@ class FrameDispatcher {
 			bind(session, link);
 			link.deliver(new ServerFrame.Resumed(session));
 			if (!events.isEmpty()) {
-				link.applied(index, new ApplyResult.Delivery(events, List.of()), new ElectionDeltas.Shared());
+				link.applied(index, new ApplyResult.Delivery(events, List.of()), new ElectionDeltas.Shared(),
+						List.of());
 			}
 		});
 	}
@@ -236,7 +240,7 @@ class FrameDispatcher {
 			applied.deliveries().forEach((session, delivery) -> {
 				GatewayLink link = this.sessions.get(session);
 				if (link != null) {
-					link.applied(index, delivery, shared);
+					link.applied(index, delivery, shared, applied.accesses());
 				}
 			});
 			for (long session : applied.stopped()) {
@@ -309,6 +313,33 @@ class FrameDispatcher {
 	}
 
 	/**
+	 * Answers an operation that no link has asked for, once its barrier is passed.
+	 * @param abandonment runs instead if the tenure ends first
+	 */
+	void afterBarrier(ArchiveGate.Barrier barrier, Runnable answer, Runnable abandonment) {
+		add(() -> {
+			this.operations.add(new HeldOperation(barrier, answer, abandonment));
+			releaseOperations();
+		});
+	}
+
+	/**
+	 * Sends what has waited for the archive, as far as that has it now.
+	 */
+	void releaseFrames() {
+		add(() -> {
+			List.copyOf(this.links).forEach(GatewayLink::releaseFrames);
+			releaseOperations();
+		});
+	}
+
+	private void releaseOperations() {
+		while (!this.operations.isEmpty() && this.operations.get(0).barrier().isPassed()) {
+			this.operations.remove(0).answer().run();
+		}
+	}
+
+	/**
 	 * Records that an election may be over.
 	 */
 	void leaderChanged() {
@@ -337,6 +368,9 @@ class FrameDispatcher {
 		this.links.clear();
 		this.sessions.clear();
 		this.openings.clear();
+		while (!this.operations.isEmpty()) {
+			this.operations.remove(0).abandonment().run();
+		}
 	}
 
 	/**
@@ -350,6 +384,9 @@ class FrameDispatcher {
 			this.closed = true;
 			this.loop.stop();
 		});
+	}
+
+	private record HeldOperation(ArchiveGate.Barrier barrier, Runnable answer, Runnable abandonment) {
 	}
 
 }

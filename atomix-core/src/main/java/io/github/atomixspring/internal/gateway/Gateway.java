@@ -72,6 +72,8 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 
 	private final FrameDispatcher dispatcher;
 
+	private final ArchiveGate archiveGate;
+
 	private final ServingRetry retry;
 
 	private volatile boolean closed;
@@ -87,6 +89,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		this.batcher = new EntryBatcher(info, this.loop, this.nanoClock, this.counts, this::endTenure);
 		this.dispatcher = new FrameDispatcher(scheduler, info.node(),
 				() -> !this.closed && !isServing() && info.isElecting(), leaderWait);
+		this.archiveGate = new ArchiveGate(this.nanoClock, this.dispatcher::releaseFrames);
 		this.retry = new ServingRetry(this.loop, info, this::isServing, this.nanoClock);
 	}
 
@@ -105,6 +108,10 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 
 	public LegacyClients legacyClients() {
 		return this.legacyClients;
+	}
+
+	public ArchiveGate archiveGate() {
+		return this.archiveGate;
 	}
 
 	EntryBatcher batcher() {
@@ -155,14 +162,28 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	public <T> CompletableFuture<T> append(LogEntry.@Nullable Item item, int bytes,
 			Function<ReplicatedState, T> answer) {
 		CompletableFuture<T> result = new CompletableFuture<>();
-		Submission submission = Submission.of(item, bytes, (index, state) -> result.complete(answer.apply(state)),
-				() -> result.completeExceptionally(new UnknownOutcomeException("operation of the cluster",
-						"Member '" + this.info.node() + "' does not lead any more", null)));
+		Runnable abandonment = () -> result.completeExceptionally(new UnknownOutcomeException(
+				"operation of the cluster", "Member '" + this.info.node() + "' does not lead any more", null));
+		Submission submission = Submission.of(item, bytes, (index, state) -> {
+			T value = answer.apply(state);
+			whenArchived(index, () -> result.complete(value), abandonment);
+		}, abandonment);
 		if (!this.batcher.submit(submission)) {
 			result.completeExceptionally(new UnavailableException(
 					"Member '" + this.info.node() + "' does not lead, or too much is queued", null));
 		}
 		return result;
+	}
+
+	private void whenArchived(long index, Runnable answer, Runnable abandonment) {
+		ArchiveGate.Barrier barrier = this.archiveGate.forPrimitive(index, null);
+		if (barrier == ArchiveGate.Barrier.NONE) {
+			answer.run();
+		}
+		else {
+			this.dispatcher.afterBarrier(barrier,
+					() -> ((this.info.servingLease().isValid()) ? answer : abandonment).run(), abandonment);
+		}
 	}
 
 	/**
@@ -218,6 +239,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	public void applied(long index, long callId, ApplyResult applied, ReplicatedState state) {
 		this.counts.sessions(state.sessionCount());
 		this.legacyClients.ended(applied.ended());
+		this.archiveGate.applied(index, applied);
 		LeaderTenure current = this.batcher.tenure();
 		if (current == null) {
 			return;
@@ -239,8 +261,12 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	@Override
 	public void leading(ReplicatedState state) {
 		RaftLogAccess log = this.info.log();
-		if (log == null || isServing() || !this.info.servingLease().isValid()) {
-			// Without a log or a lease, the retry leads here again.
+		// Without a log or a lease, the retry leads here again.
+		if (log == null || isServing()) {
+			return;
+		}
+		this.archiveGate.leading(log, this.info.servingLease().history());
+		if (!this.info.servingLease().isValid()) {
 			return;
 		}
 		BootstrapGate bootstrap = new BootstrapGate(this.info, state, this.batcher::reschedule);
@@ -262,6 +288,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 		if (current != null) {
 			endTenure(current);
 		}
+		this.archiveGate.notLeading();
 		this.dispatcher.leaderChanged();
 	}
 

@@ -77,6 +77,9 @@ class GatewayLink implements Link {
 	private static final ServerFrame PAUSED = new ServerFrame.Busy(
 			"The cluster pauses until it has renewed its lease in the registry");
 
+	private static final ServerFrame ARCHIVE_BEHIND = new ServerFrame.Busy(
+			"Too many answers wait until the archive has their data");
+
 	private final Gateway gateway;
 
 	private final LinkHandler handler;
@@ -86,6 +89,8 @@ class GatewayLink implements Link {
 	private final CommandFlowControl commands;
 
 	private final ElectionDeltas deltas = new ElectionDeltas();
+
+	private final HeldFrames held = new HeldFrames();
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -279,9 +284,9 @@ class GatewayLink implements Link {
 		queue(Submission.of(new LogEntry.KeepAlive(alive.session(), alive.acknowledged(), alive.eventsSeen()),
 				(overtakes) ? Submission.Urgency.OVERTAKING : Submission.Urgency.LINGERING, (index, state) -> {
 					if (state.hasSession(alive.session())) {
-						ServerFrame frame = new ServerFrame.Alive(alive.number(), changedMembers(), state.renewal(),
-								lease(), state.eventNumber(alive.session()), overtakes);
-						this.gateway.dispatcher().send(0, () -> deliver(frame));
+						ServerFrame.Alive frame = new ServerFrame.Alive(alive.number(), changedMembers(),
+								state.renewal(), lease(), state.eventNumber(alive.session()), overtakes);
+						this.gateway.dispatcher().send(0, () -> deliverAlive(frame));
 					}
 				}));
 	}
@@ -353,8 +358,8 @@ class GatewayLink implements Link {
 
 	private void ask(ClientFrame.Ask ask) {
 		if (ask.query().length == 0) {
-			// An empty query is a ping.
-			this.answers.send(ask.id(), 0, new Result.Done());
+			// An empty query is a ping, which never waits for the archive.
+			this.gateway.dispatcher().send(0, () -> transmit(new ServerFrame.Answer(ask.id(), 0, new Result.Done())));
 			return;
 		}
 		Query query;
@@ -362,11 +367,11 @@ class GatewayLink implements Link {
 			query = MessageCodec.QUERY.decode(ask.query());
 		}
 		catch (ProtocolException ex) {
-			this.answers.send(ask.id(), 0, ex.code().failure(String.valueOf(ex.getMessage())));
+			this.answers.fail(ask.id(), ex.code().failure(String.valueOf(ex.getMessage())));
 			return;
 		}
 		if (isRestricted() && !LegacyClients.isSafe(query)) {
-			this.answers.send(ask.id(), 0, ErrorCode.UNSUPPORTED.failure(LegacyClients.REFUSAL));
+			this.answers.fail(ask.id(), ErrorCode.UNSUPPORTED.failure(LegacyClients.REFUSAL));
 			return;
 		}
 		PendingRead read = new PendingRead(this, ask, query);
@@ -448,15 +453,19 @@ class GatewayLink implements Link {
 	 * @param index the log index
 	 * @param delivery the events and results
 	 * @param shared the election deltas that were already encoded for other links
+	 * @param accesses the accesses of the entry
 	 */
-	void applied(long index, ApplyResult.Delivery delivery, ElectionDeltas.Shared shared) {
+	void applied(long index, ApplyResult.Delivery delivery, ElectionDeltas.Shared shared,
+			List<ApplyResult.Access> accesses) {
 		List<NumberedResult> results = delivery.results();
 		if (!results.isEmpty()) {
 			this.answered = Math.max(this.answered, results.get(results.size() - 1).sequence());
 		}
 		List<NumberedEvent> events = (this.revision >= Revision.ELECTION_DELTAS)
 				? this.deltas.encode(delivery.events(), shared) : delivery.events();
-		AppliedFrames.of(index, events, results).forEach(this::deliver);
+		ArchiveGate.Barrier barrier = this.gateway.archiveGate()
+			.forDelivery(index, this.session, accesses, delivery.events());
+		AppliedFrames.of(index, events, results).forEach((frame) -> deliver(frame, barrier));
 	}
 
 	/**
@@ -476,6 +485,56 @@ class GatewayLink implements Link {
 	}
 
 	void deliver(ServerFrame frame) {
+		deliver(frame, ArchiveGate.Barrier.NONE);
+	}
+
+	/**
+	 * Sends a frame after all earlier ones, once its barrier is passed. Called by the
+	 * dispatcher.
+	 */
+	void deliver(ServerFrame frame, ArchiveGate.Barrier barrier) {
+		if (this.held.isEmpty() && barrier.isPassed()) {
+			transmit(frame);
+		}
+		else if (!this.closed.get() && !this.held.add(frame, barrier)) {
+			disconnect(ARCHIVE_BEHIND);
+			close();
+		}
+	}
+
+	private void deliverAlive(ServerFrame.Alive frame) {
+		if (this.held.isEmpty()) {
+			transmit(frame);
+		}
+		else if (this.held.mayBeOvertaken()) {
+			transmit(frame.overtaking());
+		}
+		else {
+			deliver(frame);
+		}
+	}
+
+	/**
+	 * Sends the frames whose data has reached the archive. Called by the dispatcher.
+	 */
+	void releaseFrames() {
+		if (this.held.isEmpty()) {
+			return;
+		}
+		for (ServerFrame frame = this.held.poll(); frame != null; frame = this.held.poll()) {
+			transmit(frame);
+		}
+		this.answers.resume();
+	}
+
+	long heldWeight() {
+		return this.held.weight();
+	}
+
+	// The lease is checked after the archive has the data. A new history reads the
+	// archive
+	// after the lease has ended, and so finds everything that was answered.
+	private void transmit(ServerFrame frame) {
 		if (!this.gateway.info().servingLease().isValid()) {
 			// Closes the link at once, so that no later frame follows the dropped one.
 			disconnect(PAUSED);

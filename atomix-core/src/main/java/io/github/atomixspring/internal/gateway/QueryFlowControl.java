@@ -91,12 +91,14 @@ final class QueryFlowControl implements StateTask {
 		PendingRead read;
 		while (hasRoom() && (read = this.due.poll()) != null) {
 			this.handler.retained(-size(read));
-			send(read.ask().id(), index, Queries.answer(state, read.query()));
+			send(read.ask().id(), index, Queries.answer(state, read.query()),
+					this.gateway.archiveGate().forQuery(index, read.query()));
 		}
 	}
 
 	private boolean hasRoom() {
-		return !this.link.isClosed() && this.undelivered.get() < MAX_UNDELIVERED && this.handler.hasRoomForAnswers();
+		return !this.link.isClosed() && this.undelivered.get() + this.link.heldWeight() < MAX_UNDELIVERED
+				&& this.handler.hasRoomForAnswers();
 	}
 
 	@Override
@@ -105,28 +107,30 @@ final class QueryFlowControl implements StateTask {
 	}
 
 	/**
-	 * Sends an answer after all earlier frames.
+	 * Answers a query that cannot be run, after all earlier frames.
 	 * @param id the number of the query
-	 * @param index the log index of the state that was read
-	 * @param result the answer
 	 */
-	void send(long id, long index, Result result) {
+	void fail(long id, Result failure) {
+		send(id, 0, failure, ArchiveGate.Barrier.NONE);
+	}
+
+	private void send(long id, long index, Result result, ArchiveGate.Barrier barrier) {
 		long weight = result.weight();
 		if (weight > AppliedFrames.MAX_BYTES) {
 			send(id, index, ErrorCode.LIMIT.failure("The answer has " + weight + " bytes; the limit is "
-					+ AppliedFrames.MAX_BYTES + ": ask for less at once"));
+					+ AppliedFrames.MAX_BYTES + ": ask for less at once"), barrier);
 			return;
 		}
 		this.undelivered.addAndGet(weight + ANSWER_OVERHEAD);
 		this.gateway.dispatcher().send(weight, () -> {
-			this.link.deliver(new ServerFrame.Answer(id, index, result));
+			this.link.deliver(new ServerFrame.Answer(id, index, result), barrier);
 			if (this.undelivered.addAndGet(-weight - ANSWER_OVERHEAD) == 0) {
 				resume();
 			}
 		});
 	}
 
-	private void resume() {
+	void resume() {
 		if (!this.due.isEmpty() && hasRoom()) {
 			this.gateway.withState(this);
 		}

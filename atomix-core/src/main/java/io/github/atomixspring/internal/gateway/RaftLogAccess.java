@@ -18,6 +18,8 @@ package io.github.atomixspring.internal.gateway;
 
 import java.util.concurrent.CompletableFuture;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The log of the division as the gateway of the leader uses it.
  */
@@ -32,6 +34,13 @@ public interface RaftLogAccess {
 	 * committed
 	 */
 	CompletableFuture<Long> append(long callId, byte[] bytes);
+
+	/**
+	 * Reads an entry that is applied here. May wait for the disk.
+	 * @return its bytes, none for an entry of Raft itself, or null if the log no longer
+	 * has it
+	 */
+	byte @Nullable [] read(long index);
 
 	/**
 	 * Runs a task once an index is applied here.

@@ -108,7 +108,7 @@ final class SendQueue implements LinkHandler {
 
 	@Override
 	public void received(ServerFrame frame) {
-		long weight = WaitingFrames.weight(frame);
+		long weight = Frames.weight(frame);
 		boolean room;
 		synchronized (this) {
 			if (this.closed) {

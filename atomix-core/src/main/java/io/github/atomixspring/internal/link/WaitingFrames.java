@@ -22,17 +22,9 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.ListIterator;
 
-import io.github.atomixspring.internal.protocol.BusMessages;
-import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.Event;
-import io.github.atomixspring.internal.protocol.GroupMessages;
-import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
-import io.github.atomixspring.internal.protocol.NumberedResult;
-import io.github.atomixspring.internal.protocol.QueueMessages;
-import io.github.atomixspring.internal.protocol.ReceiptMessages;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.protocol.TopicMessages;
 
 /**
  * The frames that wait for a link, in the order in which they are to leave. They are not
@@ -40,11 +32,6 @@ import io.github.atomixspring.internal.protocol.TopicMessages;
  * thread-safe.
  */
 final class WaitingFrames {
-
-	/**
-	 * What a frame, and each event and result in it, takes of the heap beside its weight.
-	 */
-	private static final int OVERHEAD = 96;
 
 	private final LinkedList<Waiting> frames = new LinkedList<>();
 
@@ -60,30 +47,6 @@ final class WaitingFrames {
 
 	WaitingFrames(EventBudget budget) {
 		this.budget = budget;
-	}
-
-	/**
-	 * Returns about how many bytes a frame has when it is encoded.
-	 */
-	static long weight(ServerFrame frame) {
-		long weight = overhead(frame);
-		if (frame instanceof ServerFrame.Answer answer) {
-			weight += answer.result().weight();
-		}
-		else if (frame instanceof ServerFrame.Applied applied) {
-			for (NumberedEvent event : applied.events()) {
-				weight += event.event().weight();
-			}
-			for (NumberedResult result : applied.results()) {
-				weight += result.result().weight();
-			}
-		}
-		return weight;
-	}
-
-	private static long overhead(ServerFrame frame) {
-		return OVERHEAD * ((frame instanceof ServerFrame.Applied applied)
-				? Math.max(1L, applied.events().size() + applied.results().size()) : 1L);
 	}
 
 	/**
@@ -103,31 +66,12 @@ final class WaitingFrames {
 	private void addAlive(ServerFrame.Alive alive) {
 		ListIterator<Waiting> place = this.frames.listIterator(this.frames.size());
 		while (place.hasPrevious()) {
-			if (!isBulk(place.previous().frame())) {
+			if (!Frames.isBulk(place.previous().frame())) {
 				place.next();
 				break;
 			}
 		}
 		place.add(counted((place.hasNext()) ? alive.overtaking() : alive));
-	}
-
-	/**
-	 * Returns whether a session may renew its lease before it has a frame. It must not
-	 * before an event that may end what it holds, such as the loss of a lock or a change
-	 * of leaders.
-	 * @return whether it only carries data
-	 */
-	private static boolean isBulk(ServerFrame frame) {
-		return frame instanceof ServerFrame.Answer || (frame instanceof ServerFrame.Applied applied
-				&& applied.events().stream().allMatch((event) -> isBulk(event.event())));
-	}
-
-	private static boolean isBulk(Event event) {
-		return event instanceof TopicMessages.Published || event instanceof Event.EntryChanged
-				|| event instanceof LongMessages.Changed || event instanceof DeliveryMessages.Assigned
-				|| event instanceof BusMessages.Replied || event instanceof ReceiptMessages.Ended
-				|| event instanceof QueueMessages.Granted || event instanceof QueueMessages.Ready
-				|| event instanceof GroupMessages.Delivered || event instanceof GroupMessages.Completed;
 	}
 
 	private static boolean hasResync(ServerFrame.Applied applied) {
@@ -171,22 +115,22 @@ final class WaitingFrames {
 	}
 
 	private Waiting counted(ServerFrame frame) {
-		Waiting waiting = new Waiting(frame, weight(frame));
+		Waiting waiting = new Waiting(frame, Frames.weight(frame));
 		count(waiting, 1);
 		return waiting;
 	}
 
 	private void count(Waiting waiting, int sign) {
 		this.weight += sign * waiting.weight();
-		this.overhead += sign * overhead(waiting.frame());
+		this.overhead += sign * Frames.overhead(waiting.frame());
 		if (waiting.frame() instanceof ServerFrame.Answer) {
 			this.answerWeight += sign * waiting.weight();
 		}
 		else if (waiting.frame() instanceof ServerFrame.Applied applied) {
 			for (NumberedEvent event : applied.events()) {
 				long bytes = event.event().weight();
-				this.eventWeight += sign * (bytes + OVERHEAD);
-				if (bytes > OVERHEAD) {
+				this.eventWeight += sign * (bytes + Frames.OVERHEAD);
+				if (bytes > Frames.OVERHEAD) {
 					this.budget.count(event.event(), sign);
 				}
 			}

@@ -39,11 +39,13 @@ import org.jspecify.annotations.Nullable;
  * @param lead what only the leader knows, or null if the sender does not lead
  * @param claim what it has read in its registry, or null if it has read no entry
  * @param superseded the end of a log that it has kept from an earlier membership, or null
+ * @param archive what it does about the archive, or null if it cannot use one and does
+ * not turn persistence off either
  */
 @JsonFormat(shape = Shape.ARRAY)
 public record Gossip(String cluster, PeerInfo peer, long revision, int level, boolean pauses, boolean leaving,
 		boolean connected, long lease, Log log, @Nullable Lead lead, @Nullable RegistryClaim claim,
-		@Nullable Position superseded) {
+		@Nullable Position superseded, @Nullable Archive archive) {
 
 	public Gossip {
 		DescribeRequest.checkText(cluster);
@@ -65,6 +67,18 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	 */
 	public boolean hasData() {
 		return this.log.index() >= 0 || this.superseded != null;
+	}
+
+	public boolean hasArchiveMode(int mode) {
+		return this.archive != null && this.archive.mode() == mode;
+	}
+
+	public boolean isLoadingArchive() {
+		return this.archive != null && this.archive.loading();
+	}
+
+	public @Nullable String archiveProblem() {
+		return (this.archive != null) ? this.archive.problem() : null;
 	}
 
 	/**
@@ -145,6 +159,35 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 		public int compareTo(Position other) {
 			return ORDER.compare(this, other);
 		}
+
+	}
+
+	/**
+	 * What a node does about the archive.
+	 *
+	 * @param mode {@link #FOLLOW}, {@link #ON} or {@link #OFF}
+	 * @param loading whether it leads, and shows no data until the archive has its state
+	 * @param lag for how many milliseconds the archive has lacked a change, if it leads
+	 * @param size the bytes in the archive, if it leads
+	 * @param problem why it cannot write to the archive, or null
+	 */
+	@JsonFormat(shape = Shape.ARRAY)
+	public record Archive(int mode, boolean loading, long lag, long size, @Nullable String problem) {
+
+		/**
+		 * The node uses the archive if the record says that the cluster is persistent.
+		 */
+		public static final int FOLLOW = 0;
+
+		/**
+		 * The node uses the archive, and makes the cluster persistent when it can.
+		 */
+		public static final int ON = 1;
+
+		/**
+		 * The cluster stops being persistent when the node gets a vote.
+		 */
+		public static final int OFF = 2;
 
 	}
 

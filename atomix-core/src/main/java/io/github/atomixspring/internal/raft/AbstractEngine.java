@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.gateway.ArchiveGate;
 import io.github.atomixspring.internal.gateway.Gateway;
 import io.github.atomixspring.internal.gateway.GatewayInfo;
 import io.github.atomixspring.internal.gateway.ServingLease;
@@ -86,6 +87,11 @@ public abstract class AbstractEngine implements ServingEngine, GatewayInfo {
 	@Override
 	public LinkAcceptor acceptor() {
 		return this.gateway;
+	}
+
+	@Override
+	public ArchiveGate archiveGate() {
+		return this.gateway.archiveGate();
 	}
 
 	@Override

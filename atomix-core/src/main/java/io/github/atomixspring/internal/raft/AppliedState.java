@@ -30,4 +30,9 @@ public interface AppliedState {
 	 */
 	void whenApplied(long index, StateTask task);
 
+	/**
+	 * Frees the state of a closed group. Later tasks are abandoned.
+	 */
+	void discard();
+
 }

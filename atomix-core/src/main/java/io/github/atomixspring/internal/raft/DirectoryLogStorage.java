@@ -106,6 +106,31 @@ public final class DirectoryLogStorage implements LogStorage {
 	}
 
 	@Override
+	public void releaseState() {
+		this.carryover.writeBack();
+	}
+
+	@Override
+	public void writeSeed(ReplicatedState state, long index) throws IOException {
+		deleteSeed();
+		new GroupDirectory(seedDirectory()).seed(state, index);
+	}
+
+	@Override
+	public void inheritSeed(String group, PeerInfo founder) throws IOException {
+		new LogDirectory(seedDirectory(), null).inherit(group, founder);
+	}
+
+	@Override
+	public void deleteSeed() {
+		TemporaryDirectories.delete(seedDirectory());
+	}
+
+	private Path seedDirectory() {
+		return this.storage.path().resolve("seed");
+	}
+
+	@Override
 	public @Nullable ClosedLog closedLog(String group, boolean sealed, @Nullable AppliedState state) {
 		this.carryover.writeBack();
 		Path directory = (sealed) ? sealedDirectory() : this.storage.groupDirectory(group);

@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.replication.Replication;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientAsynchronousProtocol;
@@ -38,6 +39,8 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The log of a Ratis division.
@@ -46,6 +49,8 @@ import org.jspecify.annotations.Nullable;
  * a pool of threads, which costs a hop and could change their order.
  */
 class DivisionLog implements RaftLogAccess {
+
+	private static final Logger logger = LoggerFactory.getLogger(DivisionLog.class);
 
 	private static final long STEP_DOWN_DELAY_MILLIS = 1000;
 
@@ -114,6 +119,18 @@ class DivisionLog implements RaftLogAccess {
 			throw new IllegalStateException("The entry is not known to be committed", reply.getException());
 		}
 		return reply.getLogIndex();
+	}
+
+	@Override
+	public byte @Nullable [] read(long index) {
+		try {
+			LogEntryProto entry = this.division.getRaftLog().get(index);
+			return (entry != null) ? entry.getStateMachineLogEntry().getLogData().toByteArray() : null;
+		}
+		catch (IOException | IllegalStateException ex) {
+			logger.debug("Entry {} cannot be read, since it has just been purged or the log is closed", index, ex);
+			return null;
+		}
 	}
 
 	@Override

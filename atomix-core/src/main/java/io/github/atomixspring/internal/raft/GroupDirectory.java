@@ -34,12 +34,17 @@ import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.peer.StartFailures;
+import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.DurableFiles;
+import io.github.atomixspring.internal.storage.FreeSpace;
 import io.github.atomixspring.internal.storage.SnapshotFile;
 import io.github.atomixspring.internal.storage.SpaceProbe;
 import io.github.atomixspring.internal.storage.StorageDirectory;
+import org.apache.ratis.io.MD5Hash;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.server.storage.RaftStorageMetadata;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
 import org.apache.ratis.util.MD5FileUtil;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -204,6 +209,20 @@ public final class GroupDirectory {
 	 */
 	public void setOnlyVoter(PeerInfo peer) throws IOException {
 		SnapshotFile.replace(this.log.resolve(CONFIGURATION), onlyVoter(peer, lastIndex() + 1)::writeTo);
+	}
+
+	/**
+	 * Creates a log that has nothing but a snapshot, in the first term.
+	 * @param index the index of the snapshot
+	 */
+	void seed(ReplicatedState state, long index) throws IOException {
+		DurableFiles.createDirectories(this.log);
+		DurableFiles.createDirectories(this.snapshots);
+		Path file = this.snapshots.resolve(SimpleStateMachineStorage.getSnapshotFileName(1, index));
+		byte[] md5 = SnapshotFile.write(file, state.level(), state.capture(), FreeSpace.ENOUGH);
+		MD5FileUtil.saveMD5File(file.toFile(), MD5Hash.newInstance(md5));
+		SnapshotFile.replace(this.log.resolve(TermRecovery.FILE),
+				TermRecovery.content(RaftStorageMetadata.valueOf(1, null)));
 	}
 
 	static LogEntryProto onlyVoter(PeerInfo peer, long index) {

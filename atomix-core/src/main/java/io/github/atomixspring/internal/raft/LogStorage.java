@@ -67,6 +67,28 @@ public interface LogStorage {
 	void inheritSealed(String group, PeerInfo founder) throws IOException;
 
 	/**
+	 * Frees the state that is kept in memory for the sealed log.
+	 */
+	void releaseState();
+
+	/**
+	 * Writes a state from the archive as a log that has only a snapshot, in place of any
+	 * earlier seed. May be called by another thread than the other methods.
+	 * @param index the index of its last entry
+	 */
+	void writeSeed(ReplicatedState state, long index) throws IOException;
+
+	/**
+	 * Makes the seed the log of a new group with one voter.
+	 */
+	void inheritSeed(String group, PeerInfo founder) throws IOException;
+
+	/**
+	 * Deletes the seed, if there is one. Called by the thread that writes seeds.
+	 */
+	void deleteSeed();
+
+	/**
 	 * Returns the current log while no server runs.
 	 * @param state its state, if that is still in memory
 	 * @return the log, or null if it has no files

@@ -612,6 +612,18 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 				(complete) ? RaftLog.INVALID_LOG_INDEX : current.writtenIndex());
 	}
 
+	@Override
+	public void discard() {
+		this.lock.lock();
+		try {
+			this.broken = true;
+			this.state = new ReplicatedState(this.known);
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
 	private void releaseState() {
 		this.lock.lock();
 		try {

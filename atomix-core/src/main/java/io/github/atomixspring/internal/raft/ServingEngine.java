@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.raft;
 
+import io.github.atomixspring.internal.gateway.ArchiveGate;
 import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.link.LinkAcceptor;
 import io.github.atomixspring.internal.link.LocalReader;
@@ -51,6 +52,11 @@ public interface ServingEngine {
 	 * Lets the engine serve only while a lease is valid.
 	 */
 	void limitBy(ServingLease lease);
+
+	/**
+	 * Returns what holds answers back until the archive has their data.
+	 */
+	ArchiveGate archiveGate();
 
 	/**
 	 * Returns the greatest token, version or id that the applied state has issued.

@@ -29,6 +29,7 @@ import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.StorageException;
+import io.github.atomixspring.internal.archive.AsyncArchive;
 import io.github.atomixspring.internal.elastic.AsyncRegistry;
 import io.github.atomixspring.internal.elastic.ElasticConfig;
 import io.github.atomixspring.internal.elastic.ElasticNode;
@@ -49,6 +50,8 @@ import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.RestartPolicy;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
+import io.github.atomixspring.registry.ClusterArchive;
+import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -93,11 +96,13 @@ final class ElasticMembership implements Membership {
 	ElasticMembership(MemberContext context, ElasticConfig elastic, FeatureLevelUpgrader levels) {
 		this.context = context;
 		this.self = context.config().self().id();
+		ClusterArchive archive = elastic.archive();
 		this.elasticNode = new ElasticNode(context.config(), elastic, context.engines().get(0),
 				new DirectoryLogStorage(context.config(), context.storage(), context.engines().get(0).carryover(),
 						elastic.backupDirectory()),
-				AsyncRegistry.of(elastic.registry(), this.self, context.scheduler()), context.client(),
-				levels::exclusively);
+				AsyncRegistry.of(elastic.registry(), this.self, context.scheduler()), (archive != null)
+						? AsyncArchive.of(archive, context.config().cluster(), this.self, context.scheduler()) : null,
+				context.client(), levels::exclusively);
 		this.reconnector = new PeerReconnector(this.self, context.client(), context.scheduler());
 		this.digests = new DigestChecks(context);
 		this.formerPeers = new FormerPeers(this.self);
@@ -234,6 +239,11 @@ final class ElasticMembership implements Membership {
 	@Override
 	public Optional<RegistryStatus> registryStatus() {
 		return Optional.of(this.elasticNode.status());
+	}
+
+	@Override
+	public Optional<PersistenceStatus> persistenceStatus() {
+		return Optional.of(this.elasticNode.persistenceStatus());
 	}
 
 	@Override

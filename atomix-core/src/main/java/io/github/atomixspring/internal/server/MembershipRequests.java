@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.JoinReply;
 import io.github.atomixspring.internal.peer.JoinRequest;
 import io.github.atomixspring.internal.peer.ReturnRequest;
+import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 
 /**
@@ -84,6 +85,10 @@ interface MembershipRequests {
 	}
 
 	default Optional<RegistryStatus> registryStatus() {
+		return Optional.empty();
+	}
+
+	default Optional<PersistenceStatus> persistenceStatus() {
 		return Optional.empty();
 	}
 

@@ -50,6 +50,7 @@ import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.metrics.ReplicaStatistics;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -357,6 +358,15 @@ public final class RaftMember implements AutoCloseable {
 		return membership().flatMap(MembershipRequests::registryStatus)
 			.or(() -> Optional.ofNullable(this.config.elastic())
 				.map((elastic) -> ElasticConfig.stopped(elastic.registry().toString())));
+	}
+
+	/**
+	 * Returns what the member knows of the archive of its cluster.
+	 * @return the status, or none if the members are fixed
+	 */
+	public Optional<PersistenceStatus> persistenceStatus() {
+		return membership().flatMap(MembershipRequests::persistenceStatus)
+			.or(() -> Optional.ofNullable(this.config.elastic()).map(ElasticConfig::persistenceWhileStopped));
 	}
 
 	/**

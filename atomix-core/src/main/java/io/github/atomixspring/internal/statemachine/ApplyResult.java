@@ -25,6 +25,7 @@ import java.util.TreeSet;
 
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +39,22 @@ import org.jspecify.annotations.Nullable;
  * @param failure why the whole entry was refused, or null
  * @param expired how many of the sessions ended because their time ran out
  * @param verify whether the digest of the state at this index is to be computed
+ * @param accesses the primitives that the entry may have changed, or that its answers
+ * show
+ * @param size the size of the entry in bytes
  */
 public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> opened, List<Long> ended, Set<Long> stopped,
-		@Nullable String failure, int expired, boolean verify) {
+		@Nullable String failure, int expired, boolean verify, List<Access> accesses, int size) {
+
+	/**
+	 * The use of a primitive by an entry. The end of a session is none, since a state
+	 * that lacks it gets the same effect when all of its sessions are ended.
+	 *
+	 * @param session the session whose command it was, or 0
+	 * @param primitive the primitive, or null if it may have been any
+	 */
+	public record Access(long session, @Nullable PrimitiveId primitive) {
+	}
 
 	/**
 	 * What a session is to receive.
@@ -64,9 +78,24 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 
 		private final TreeSet<Long> stopped = new TreeSet<>();
 
+		private final List<Access> accesses = new ArrayList<>();
+
+		private final int size;
+
 		private int expired;
 
 		private boolean verify;
+
+		Builder(int size) {
+			this.size = size;
+		}
+
+		void accessed(long session, @Nullable PrimitiveId primitive) {
+			Access access = new Access(session, primitive);
+			if (this.accesses.isEmpty() || !access.equals(this.accesses.get(this.accesses.size() - 1))) {
+				this.accesses.add(access);
+			}
+		}
 
 		void opened(String token, long session) {
 			this.opened.put(token, session);
@@ -106,12 +135,12 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 
 		ApplyResult complete() {
 			return new ApplyResult(this.deliveries, this.opened, this.ended, this.stopped, null, this.expired,
-					this.verify);
+					this.verify, this.accesses, this.size);
 		}
 
 		ApplyResult refused(@Nullable String reason) {
 			return new ApplyResult(this.deliveries, this.opened, this.ended, this.stopped, String.valueOf(reason), 0,
-					false);
+					false, List.of(), this.size);
 		}
 
 	}

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.ObjLongConsumer;
 import java.util.function.ToIntFunction;
 
 import io.github.atomixspring.internal.keyform.KeyForms;
@@ -57,13 +58,19 @@ final class PrimitiveTable {
 
 	private final ToIntFunction<Command> commandLevels;
 
+	private final ObjLongConsumer<PrimitiveId> accesses;
+
 	/**
 	 * Creates an empty table.
 	 * @param sessions the open sessions
 	 * @param context what services see of the state
 	 * @param commandLevels tells from which feature level on there is a command
+	 * @param accesses is told of each primitive that a command or a timer uses, with the
+	 * session or 0
 	 */
-	PrimitiveTable(SessionTable sessions, Context context, ToIntFunction<Command> commandLevels) {
+	PrimitiveTable(SessionTable sessions, Context context, ToIntFunction<Command> commandLevels,
+			ObjLongConsumer<PrimitiveId> accesses) {
+		this.accesses = accesses;
 		this.sessions = sessions;
 		this.context = context;
 		this.commandLevels = commandLevels;
@@ -114,6 +121,10 @@ final class PrimitiveTable {
 	}
 
 	private Result commit(TransactionMessages.Commit commit, int bytes, SessionRecord session) {
+		// A conflict also tells the caller something about these primitives.
+		commit.guards().forEach((guard) -> this.accesses.accept(guard.primitive(), session.id()));
+		commit.reads().forEach((read) -> this.accesses.accept(read.primitive(), session.id()));
+		commit.writes().forEach((write) -> this.accesses.accept(write.target(), session.id()));
 		Result refusal = CommitCheck.check(commit, bytes, this::find, this.context);
 		if (refusal != null) {
 			return refusal;
@@ -132,6 +143,9 @@ final class PrimitiveTable {
 
 	private Result perform(Command command, @Nullable KeyForms spellings, SessionRecord session) {
 		PrimitiveId target = command.target();
+		if (!(command instanceof Command.Listen || command instanceof Command.Unlisten)) {
+			this.accesses.accept(target, session.id());
+		}
 		Service service = this.services.get(target);
 		if (command instanceof Command.Destroy) {
 			return destroy(service);
@@ -219,6 +233,7 @@ final class PrimitiveTable {
 	void timeOut(PrimitiveId primitive, Timer timer) {
 		Service service = this.services.get(primitive);
 		if (service != null) {
+			this.accesses.accept(primitive, 0);
 			service.timeOut(timer.key(), timer.deadline(), this.context);
 			dispose(service);
 		}

@@ -69,7 +69,7 @@ public final class ReplicatedState {
 
 	private final PrimitiveTable primitives;
 
-	private ApplyResult.Builder outcome = new ApplyResult.Builder();
+	private ApplyResult.Builder outcome = new ApplyResult.Builder(0);
 
 	private long time;
 
@@ -120,7 +120,8 @@ public final class ReplicatedState {
 	 */
 	ReplicatedState(int known, ToIntFunction<Command> commandLevels) {
 		this.known = known;
-		this.primitives = new PrimitiveTable(this.sessions, this.context, commandLevels);
+		this.primitives = new PrimitiveTable(this.sessions, this.context, commandLevels,
+				(primitive, session) -> this.outcome.accessed(session, primitive));
 	}
 
 	/**
@@ -130,7 +131,7 @@ public final class ReplicatedState {
 	 * here; nothing of it was applied
 	 */
 	public ApplyResult apply(byte[] bytes) {
-		this.outcome = new ApplyResult.Builder();
+		this.outcome = new ApplyResult.Builder(bytes.length);
 		LogEntry entry;
 		try {
 			entry = MessageCodec.LOG_ENTRY.decode(bytes);
@@ -162,6 +163,9 @@ public final class ReplicatedState {
 	}
 
 	private void apply(LogEntry.Item item) {
+		if (item instanceof LogEntry.Restore || item instanceof LogEntry.Begin || item instanceof LogEntry.Raise) {
+			this.outcome.accessed(0, null);
+		}
 		if (item instanceof LogEntry.Batch batch) {
 			applyBatch(batch);
 		}
@@ -254,6 +258,16 @@ public final class ReplicatedState {
 		this.sessions.ids().forEach(this::end);
 	}
 
+	/**
+	 * Prepares a state from the archive for a new history: ends all sessions, and lets
+	 * the time pass in which no cluster ran.
+	 * @param downtime that time in milliseconds
+	 */
+	public void resumeAfter(long downtime) {
+		endSessions();
+		advance(stamp() + downtime);
+	}
+
 	private void applyBatch(LogEntry.Batch batch) {
 		SessionRecord session = touch(batch.session(), batch.acknowledged(), batch.eventsSeen());
 		if (session == null) {
@@ -287,6 +301,7 @@ public final class ReplicatedState {
 		if (sequence <= session.sequence()) {
 			NumberedResult kept = session.result(sequence);
 			if (kept != null) {
+				this.outcome.accessed(session.id(), null);
 				this.outcome.result(session.id(), kept);
 			}
 		}

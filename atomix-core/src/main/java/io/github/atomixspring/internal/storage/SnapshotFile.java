@@ -118,26 +118,15 @@ public final class SnapshotFile {
 	 * @param room checked periodically while the stream is written
 	 */
 	static void write(OutputStream stream, int level, Iterator<SnapshotPart> parts, FreeSpace room) throws IOException {
-		DigestOutputStream digesting = new DigestOutputStream(stream, sha256());
-		DataOutputStream output = new DataOutputStream(digesting);
-		output.writeInt(MAGIC);
-		output.writeInt(level);
+		Encoder encoder = new Encoder(stream, level, parts);
 		long unchecked = 0;
-		while (parts.hasNext()) {
-			byte[] bytes = CODEC.encode(parts.next());
-			output.writeInt(bytes.length);
-			output.write(bytes);
-			unchecked += bytes.length;
+		while (!encoder.isDone()) {
+			unchecked += encoder.writeNext();
 			if (unchecked > CHECK_BYTES) {
 				unchecked = 0;
 				room.require(CHECK_BYTES);
 			}
 		}
-		output.writeInt(0);
-		byte[] digest = digesting.getMessageDigest().digest();
-		digesting.on(false);
-		output.write(digest);
-		output.flush();
 	}
 
 	/**
@@ -182,7 +171,7 @@ public final class SnapshotFile {
 			}
 			int version = input.readInt();
 			if (version < 1 || version > known) {
-				throw new IOException("it has the format version " + version
+				throw new UnknownFormatException("it has the format version " + version
 						+ ", but this software knows versions up to " + known + "; run the newer software again");
 			}
 			ReplicatedState state = ReplicatedState.restore(new PartReader(input), known);
@@ -242,11 +231,75 @@ public final class SnapshotFile {
 	}
 
 	/**
+	 * Thrown for a snapshot whose format this release does not know.
+	 */
+	public static final class UnknownFormatException extends IOException {
+
+		private static final long serialVersionUID = 1L;
+
+		UnknownFormatException(String message) {
+			super(message);
+		}
+
+	}
+
+	/**
 	 * Writes the content of a file.
 	 */
 	public interface Content {
 
 		void write(OutputStream stream) throws IOException;
+
+	}
+
+	/**
+	 * Writes a snapshot part by part, for a caller that does other work in between.
+	 */
+	public static final class Encoder {
+
+		private final DigestOutputStream digesting;
+
+		private final DataOutputStream output;
+
+		private final Iterator<SnapshotPart> parts;
+
+		private boolean done;
+
+		/**
+		 * Writes the header.
+		 * @param level the feature level of the state
+		 */
+		public Encoder(OutputStream stream, int level, Iterator<SnapshotPart> parts) throws IOException {
+			this.digesting = new DigestOutputStream(stream, sha256());
+			this.output = new DataOutputStream(this.digesting);
+			this.parts = parts;
+			this.output.writeInt(MAGIC);
+			this.output.writeInt(level);
+		}
+
+		public boolean isDone() {
+			return this.done;
+		}
+
+		/**
+		 * Writes the next part, or the end of the snapshot after the last one.
+		 * @return the size of the part
+		 */
+		public int writeNext() throws IOException {
+			if (this.parts.hasNext()) {
+				byte[] bytes = CODEC.encode(this.parts.next());
+				this.output.writeInt(bytes.length);
+				this.output.write(bytes);
+				return bytes.length;
+			}
+			this.output.writeInt(0);
+			byte[] digest = this.digesting.getMessageDigest().digest();
+			this.digesting.on(false);
+			this.output.write(digest);
+			this.output.flush();
+			this.done = true;
+			return 0;
+		}
 
 	}
 

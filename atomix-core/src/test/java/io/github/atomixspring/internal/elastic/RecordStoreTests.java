@@ -46,8 +46,8 @@ class RecordStoreTests {
 
 	private final RecordStore store = new RecordStore(this.calls, "shop", this.scheduler);
 
-	private final ClusterLease lease = new ClusterLease(this.store, Duration.ofMinutes(10), () -> 0, TlsMode.NONE,
-			this.scheduler);
+	private final ClusterLease lease = new ClusterLease(this.store, Duration.ofMinutes(10), () -> 0, (mark) -> mark,
+			TlsMode.NONE, this.scheduler);
 
 	private final ClusterRecord record = Sketches.record("a +b!");
 
@@ -134,7 +134,8 @@ class RecordStoreTests {
 		long ahead = System.currentTimeMillis() + 100 * HOUR;
 		RegistryView reading = read("v", this.record, ahead, Duration.ofHours(2));
 		assertThat(this.lease.nextHistory(reading)).isGreaterThan(ahead + 2 * HOUR);
-		new ClusterLease(this.store, Duration.ofMinutes(1), () -> 2 * ahead * 1024, TlsMode.NONE, this.scheduler)
+		new ClusterLease(this.store, Duration.ofMinutes(1), () -> 2 * ahead * 1024, (mark) -> mark, TlsMode.NONE,
+				this.scheduler)
 			.write(reading, this.record)
 			.join();
 		assertThat(this.lease.nextHistory(reading())).isGreaterThan(2 * ahead);

@@ -73,7 +73,7 @@ class RegistryProofTests {
 		assertThat(this.proof.mayRenew(leader(true, 5_000))).isFalse();
 		assertThat(this.proof.mayRenew(leader(false, 7_000))).isFalse();
 		assertThat(this.proof.mayRenew(leader(false, 5_000))).isTrue();
-		String renewed = new RecordText(RecordText.FORMAT, 6_000, LEASE, this.record, true, null).content();
+		String renewed = new RecordText(RecordText.FORMAT, 6_000, LEASE, this.record, true, null, null).content();
 		this.reading = new RegistryView(RecordText.parse(renewed, "cluster"), "renewed", this.now, this.now);
 		assertThat(this.proof.claim().proven()).isFalse();
 		assertThat(this.proof.mayRenew(leader(false, 5_000))).isTrue();
@@ -148,7 +148,7 @@ class RegistryProofTests {
 	private static Gossip voter(boolean connected, long lease, @Nullable RegistryClaim claim) {
 		Gossip.Log log = new Gossip.Log("group", Gossip.Log.VOTING, 0, 1, List.of(VOTER.peer()), List.of(), true);
 		return new Gossip("cluster", VOTER.toPeer(), 1, FeatureLevel.LATEST, true, false, connected, lease, log, null,
-				claim, null);
+				claim, null, null);
 	}
 
 	private static ServerFrame.Welcome welcome(String clusterId, long history) {

@@ -273,6 +273,11 @@ public class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	}
 
 	@Override
+	public byte[] read(long index) {
+		throw new UnsupportedOperationException("This member has no archive");
+	}
+
+	@Override
 	public void whenApplied(long index, StateTask task) {
 		this.lock.lock();
 		try {

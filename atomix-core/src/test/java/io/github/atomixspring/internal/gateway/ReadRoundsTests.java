@@ -46,6 +46,11 @@ class ReadRoundsTests {
 			}
 
 			@Override
+			public byte[] read(long index) {
+				throw new UnsupportedOperationException("This member has no archive");
+			}
+
+			@Override
 			public void whenApplied(long index, StateTask task) {
 				answered.incrementAndGet();
 			}

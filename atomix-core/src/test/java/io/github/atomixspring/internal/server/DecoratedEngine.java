@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
+import io.github.atomixspring.internal.gateway.ArchiveGate;
 import io.github.atomixspring.internal.gateway.PartitionBackups;
 import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.link.LinkAcceptor;
@@ -82,6 +83,11 @@ final class DecoratedEngine implements ReplicaEngine {
 	@Override
 	public void limitBy(ServingLease mandate) {
 		this.engine.limitBy(mandate);
+	}
+
+	@Override
+	public ArchiveGate archiveGate() {
+		return this.engine.archiveGate();
 	}
 
 	@Override
