@@ -53,8 +53,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests that {@code deploy/grafana/atomix.json} and the tables of {@code docs/production/monitoring.md}
- * have what the members of a running cluster expose.
+ * Tests that {@code deploy/grafana/atomix.json} and the tables of
+ * {@code docs/production/monitoring.md} have what the members of a running cluster
+ * expose.
  */
 class GrafanaDashboardTests {
 
@@ -211,7 +212,7 @@ class GrafanaDashboardTests {
 	private static Set<String> documented() {
 		String page = Pages.read(Pages.root().resolve("docs/production/monitoring.md"));
 		Set<String> documented = new TreeSet<>();
-		ROW.matcher(page.substring(page.lastIndexOf("## Operations"), page.indexOf("## What to watch")))
+		ROW.matcher(page.substring(page.indexOf("\n## Metrics"), page.indexOf("\n## Observations")))
 			.results()
 			.forEach((row) -> documented.add(row.group(1)));
 		return documented;

@@ -25,8 +25,6 @@ import java.nio.file.StandardCopyOption;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -39,6 +37,7 @@ import io.github.atomixspring.boot.autoconfigure.TestKeyStores;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
+import io.github.atomixspring.spring.testing.MemoryRegistry;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -62,10 +61,6 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 class SecuritySnippetsTests {
 
-	private static final List<String> SHELL = blocks("sh");
-
-	private static final List<String> YAML = blocks("yaml");
-
 	@TempDir
 	private Path directory;
 
@@ -74,26 +69,28 @@ class SecuritySnippetsTests {
 	@Test
 	@Tag("slow")
 	void keysOfTheToolOfTheJdkAreUsedAndReplaced(CapturedOutput output) throws Exception {
-		run(SHELL.get(0));
+		run(block("sh", "keytool"));
 		Files.move(this.directory.resolve("reports.p12"), this.directory.resolve("next.p12"));
-		application(YAML.get(0)).run((context) -> {
-			Atomix atomix = context.getBean(Atomix.class);
-			assertThat(atomix.atomicLong("n").incrementAndGet()).isEqualTo(1);
-			Files.move(this.directory.resolve("next.p12"), this.directory.resolve("a.p12"),
-					StandardCopyOption.REPLACE_EXISTING);
-			await().atMost(Duration.ofMinutes(1))
-				.until(() -> output.toString()
-					.contains("new connections of the node use TlsCredentials of [CN=reports]"));
-			assertThat(atomix.atomicLong("n").incrementAndGet()).isEqualTo(2);
-		});
+		application(block("yaml", "jks:")).withPropertyValues("atomix.cluster.members=a=127.0.0.1:" + this.port)
+			.run((context) -> {
+				Atomix atomix = context.getBean(Atomix.class);
+				assertThat(atomix.atomicLong("n").incrementAndGet()).isEqualTo(1);
+				Files.move(this.directory.resolve("next.p12"), this.directory.resolve("a.p12"),
+						StandardCopyOption.REPLACE_EXISTING);
+				await().atMost(Duration.ofMinutes(1))
+					.until(() -> output.toString()
+						.contains("new connections of the node use TlsCredentials of [CN=reports]"));
+				assertThat(atomix.atomicLong("n").incrementAndGet()).isEqualTo(2);
+			});
 		assertThat(output).doesNotContain(TestKeyStores.PASSWORD);
 	}
 
 	@Test
-	void keysOfOpenSslAreUsed() {
+	void keysOfOpenSslAreUsedWithARegistry() {
 		Assumptions.assumeTrue(hasOpenSsl(), "OpenSSL 3 is not there");
-		run(SHELL.get(1));
-		application(YAML.get(1))
+		run(block("sh", "openssl"));
+		application(block("yaml", "pem:")).withBean(MemoryRegistry.class)
+			.withPropertyValues("atomix.registry.host=127.0.0.1")
 			.run((context) -> assertThat(context.getBean(Atomix.class).atomicLong("n").incrementAndGet()).isEqualTo(1));
 	}
 
@@ -115,7 +112,6 @@ class SecuritySnippetsTests {
 		return new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, AtomixAutoConfiguration.class))
 			.withPropertyValues("PASSWORD=" + TestKeyStores.PASSWORD, "spring.ssl.bundle.watch.file.quiet-period=100ms",
-					"atomix.cluster.members=a=127.0.0.1:" + this.port,
 					"atomix.storage.directory=" + this.directory.resolve("data"))
 			.withInitializer((context) -> {
 				byte[] bytes = yaml.replace("/etc/shop", this.directory.toString()).getBytes(StandardCharsets.UTF_8);
@@ -129,12 +125,13 @@ class SecuritySnippetsTests {
 			});
 	}
 
-	private static List<String> blocks(String language) {
-		return Pattern.compile("(?ms)^```" + language + "$\\n(.*?)^```$")
-			.matcher(Pages.read(Pages.root().resolve("docs/production/tls.md")))
-			.results()
-			.map((MatchResult block) -> block.group(1))
-			.toList();
+	private static String block(String language, String content) {
+		return Block.of(Pages.root().resolve("docs/production/tls.md"), language)
+			.stream()
+			.map(Block::text)
+			.filter((text) -> text.contains(content))
+			.findFirst()
+			.orElseThrow();
 	}
 
 	@Test
