@@ -152,9 +152,9 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 	void checkRegistry(boolean listed) {
 		if (listed || !this.members.isEmpty()) {
 			throw new ClusterConfigurationException(
-					"A node with a registry (atomix.cluster.registry) finds the members by it:"
-							+ " leave out the settings for fixed members (atomix.cluster.members, atomix.cluster.single,"
-							+ " atomix.client.preferred-members), or the registry");
+					"An instance with a registry (atomix.cluster.registry) discovers the members through it: "
+							+ "remove either the settings for fixed members (atomix.cluster.members, "
+							+ "atomix.cluster.single, atomix.client.preferred-members) or the registry");
 		}
 		ElasticConfig.checkPartitions(this.partitions);
 	}

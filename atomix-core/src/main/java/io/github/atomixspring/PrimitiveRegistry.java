@@ -215,8 +215,8 @@ final class PrimitiveRegistry {
 			}
 			else {
 				throw new IllegalArgumentException(type + " '" + name + "' is in use on this node with "
-						+ instance.options + " and cannot be had with " + options
-						+ ": use the same everywhere, or close it first");
+						+ instance.options + " and cannot be obtained with " + options + ": use the same options "
+						+ "everywhere, or close it first");
 			}
 		}
 	}

@@ -118,7 +118,7 @@ class BackupIntegrationTests {
 		prices.clear();
 		assertThat(failure(replica.restore(file))).isInstanceOf(BackupException.class)
 			.hasMessageContaining("The cluster has ")
-			.hasMessageContaining("force it");
+			.hasMessageContaining("restore with force");
 		assertThat(prices).isEmpty();
 		replica.forceRestore(file).join();
 		check(replica);
@@ -144,7 +144,7 @@ class BackupIntegrationTests {
 			.hasMessageContaining("cannot be written");
 		leader.backup(file).join();
 		assertThat(failure(leader.backup(file))).isInstanceOf(BackupException.class)
-			.hasMessageContaining("a backup replaces none");
+			.hasMessageContaining("a backup never overwrites a file");
 		assertThat(failure(leader.restore(this.directory.resolve("absent")))).isInstanceOf(BackupException.class)
 			.hasMessageContainingAll("absent is not usable", "has no file");
 		byte[] bytes = Files.readAllBytes(file);

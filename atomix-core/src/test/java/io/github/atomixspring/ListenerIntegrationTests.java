@@ -128,7 +128,7 @@ class ListenerIntegrationTests {
 		Awaitility.await()
 			.atMost(TIMEOUT)
 			.until(() -> String.valueOf(listener.status().problem()),
-					(problem) -> problem.contains("Waits for a leader") && problem.contains(others.get(0)));
+					(problem) -> problem.contains("Waiting for a leader") && problem.contains(others.get(0)));
 		assertThat(listener.status().role()).isEqualTo(Role.LISTENER);
 		assertThat(listener.status().leader()).as("a leader that is not heard of").isNull();
 		assertThat(write).isNotDone();
@@ -192,7 +192,8 @@ class ListenerIntegrationTests {
 			.orElseThrow();
 		// The voter that is left is needed, the listener never is.
 		assertThat(Replicas.failure(leader.demoteMember(other, TIMEOUT))).isInstanceOf(MembershipException.class)
-			.hasMessageContaining("of which only [" + leader.status().node() + "] run, no majority")
+			.hasMessageContaining(
+					"of which only [" + leader.status().node() + "] are running, which is not a " + "majority")
 			.hasMessageEndingWith("start the others first");
 		leader.removeMember("n4", TIMEOUT).join();
 		assertThat(Replicas.ids(leader)).doesNotContain("n4");

@@ -145,7 +145,7 @@ class MembershipIntegrationTests {
 		// The others look for it where it was, until they have the new configuration.
 		await().atMost(TIMEOUT)
 			.until(() -> String.valueOf(moved.status().problem()),
-					(problem) -> problem.contains("configure the same on all"));
+					(problem) -> problem.contains("configure the same list on all nodes"));
 		assertThat(leader().atomicLong("n").incrementAndGet()).isEqualTo(8);
 		for (String id : List.of("n1", "n2")) {
 			stop(id);
@@ -201,7 +201,8 @@ class MembershipIntegrationTests {
 		stop(followers.get(0));
 		assertThat(Replicas.failure(leader.removeMember(followers.get(1), TIMEOUT)))
 			.isInstanceOf(MembershipException.class)
-			.hasMessageContaining("of which only [" + leader.status().node() + "] run, no majority")
+			.hasMessageContaining(
+					"of which only [" + leader.status().node() + "] are running, which is not a " + "majority")
 			.hasMessageContaining("force the removal");
 		assertThat(Replicas.ids(leader)).hasSize(3);
 		// The one that does not run is not missed.

@@ -94,7 +94,7 @@ class PartedBackupIntegrationTests {
 		}
 		assertThat(PartedCluster.failure(leader().restore(file))).isInstanceOf(BackupException.class)
 			.hasMessageContaining("primitives in partition 0")
-			.hasMessageContaining("force it");
+			.hasMessageContaining("restore with force");
 		assertThat(map(leader, "a")).containsKey("later");
 		leader().forceRestore(file).join();
 		for (AtomixReplica replica : cluster.replicas().values()) {
@@ -170,14 +170,14 @@ class PartedBackupIntegrationTests {
 			single.atomicLong("a").set(7);
 			await().atMost(PartedCluster.TIMEOUT).until(() -> single.statistics().gateway().serving() == 1);
 			assertThat(PartedCluster.failure(single.forceRestore(ofFour))).isInstanceOf(BackupException.class)
-				.hasMessageContaining("is of a cluster with 4 partition(s), this one has 1")
+				.hasMessageContaining("was taken from a cluster with 4 partition(s), but this one has 1")
 				.hasMessageContaining("atomix.partitions=4");
 			assertThat(single.atomicLong("a").get()).isEqualTo(7);
 			single.backup(ofOne).join();
 		}
 		cluster.replica("n1").atomicLong("b").set(3);
 		assertThat(PartedCluster.failure(leader().forceRestore(ofOne))).isInstanceOf(BackupException.class)
-			.hasMessageContaining("is of a cluster with 1 partition(s), this one has 4");
+			.hasMessageContaining("was taken from a cluster with 1 partition(s), but this one has 4");
 		assertThat(cluster.replica("n1").atomicLong("b").get()).isEqualTo(3);
 	}
 
@@ -187,7 +187,7 @@ class PartedBackupIntegrationTests {
 		cluster.replica("n1").atomicLong("b").set(5);
 		leader().backup(file).join();
 		assertThat(PartedCluster.failure(leader().backup(file))).isInstanceOf(BackupException.class)
-			.hasMessageContaining("a backup replaces none");
+			.hasMessageContaining("a backup never overwrites a file");
 		cluster.replica("n1").atomicLong("b").set(6);
 		byte[] bytes = Files.readAllBytes(file);
 		for (int length : new int[] { 2, 10, bytes.length / 2, bytes.length - 1 }) {
@@ -195,7 +195,7 @@ class PartedBackupIntegrationTests {
 		}
 		byte[] three = bytes.clone();
 		ByteBuffer.wrap(three).putInt(COUNT_OFFSET, 3);
-		assertRefused(three, "is of a cluster with 3 partition(s)");
+		assertRefused(three, "was taken from a cluster with 3 partition(s)");
 		byte[] flipped = bytes.clone();
 		flipped[flipped.length - 1] ^= 1;
 		assertRefused(flipped, "its digest does not match");

@@ -125,7 +125,8 @@ class PartitionsIntegrationTests {
 				transaction.map(other).put("k", 7);
 				return null;
 			}))
-			.withMessageContaining("MAP 'orders{customer-7}' lives in partition 2, MAP 'sums{b}' in partition 0 of 4")
+			.withMessageContaining(
+					"MAP 'orders{customer-7}' is stored in partition 2, but MAP 'sums{b}' in partition 0 of 4")
 			.withMessageContaining("the same tag in braces");
 		DistributedLock foreign = node.lock("b");
 		foreign.lock();
@@ -142,7 +143,7 @@ class PartitionsIntegrationTests {
 				transaction.map(orders).put("k", 7);
 				return null;
 			}))
-			.withMessageContaining("ELECTION 'b' lives in partition 0");
+			.withMessageContaining("ELECTION 'b' is stored in partition 0");
 		foreign.unlock();
 		DistributedLock guard = node.lock("{customer-7}");
 		guard.lock();

@@ -43,7 +43,8 @@ public record Member(String id, String host, int port, boolean listener) {
 		}
 		if (host.isBlank() || host.chars()
 			.anyMatch((c) -> Character.isWhitespace(c) || Character.isSpaceChar(c) || c == '/' || c == '@')) {
-			throw new IllegalArgumentException("the host '" + visible(host) + "' is no host name or address");
+			throw new IllegalArgumentException(
+					"the host '" + visible(host) + "' is not a valid host name or " + "address");
 		}
 		if (port < 1 || port > MAX_PORT) {
 			throw new IllegalArgumentException("the port must be from 1 to 65535, not " + port);
@@ -84,21 +85,21 @@ public record Member(String id, String host, int port, boolean listener) {
 		else if (host.indexOf(':') >= 0) {
 			throw new IllegalArgumentException((host.matches("[\\p{XDigit}:.]+(%.+)?"))
 					? shown + " must have an IPv6 address in brackets: [::1]:5000"
-					: shown + " has a colon too many; expected [id=]host:port, with '=' behind the id");
+					: shown + " has too many colons; expected [id=]host:port, with '=' after the id");
 		}
 		int port;
 		try {
 			port = Integer.parseInt(address.substring(colon + 1));
 		}
 		catch (NumberFormatException ex) {
-			throw new IllegalArgumentException(shown + " has no number as port; expected [id=]host:port");
+			throw new IllegalArgumentException(shown + " has a port that is not a number; expected [id=]host:port");
 		}
 		String id = (equals >= 0) ? text.substring(0, equals).trim() : address;
 		try {
 			return new Member(id, host, port);
 		}
 		catch (IllegalArgumentException ex) {
-			throw new IllegalArgumentException(shown + " is no member: " + ex.getMessage());
+			throw new IllegalArgumentException(shown + " is not a valid member: " + ex.getMessage());
 		}
 	}
 
@@ -107,7 +108,8 @@ public record Member(String id, String host, int port, boolean listener) {
 			throw new IllegalArgumentException(shown + " is a URL; expected [id=]host:port, without a scheme");
 		}
 		if (text.indexOf(';') >= 0 || text.matches(".*:\\d+\\s+\\S.*")) {
-			throw new IllegalArgumentException(shown + " is more than one; members are separated by commas");
+			throw new IllegalArgumentException(
+					shown + " contains more than one member; separate members with " + "commas");
 		}
 	}
 

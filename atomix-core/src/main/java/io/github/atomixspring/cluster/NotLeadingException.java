@@ -35,7 +35,7 @@ public class NotLeadingException extends AtomixException {
 	 * @param leader the node that leads, or null if none is known
 	 */
 	public NotLeadingException(String node, @Nullable String leader) {
-		super("Node '" + node + "' does not lead the consensus: "
+		super("Node '" + node + "' is not the Raft leader: "
 				+ ((leader != null) ? "ask node '" + leader + "'" : "there is no leader at the moment"));
 		this.leader = leader;
 	}

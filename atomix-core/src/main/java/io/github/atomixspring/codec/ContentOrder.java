@@ -111,7 +111,7 @@ final class ContentOrder {
 		}
 		if (this.pending.size() == MAX_DEPTH || !this.pending.add(value)) {
 			return context.reportBadDefinition(value.getClass(),
-					"Sets and maps are nested too deeply, or within themselves");
+					"Sets and maps are nested too deeply or contain themselves");
 		}
 		try {
 			T result = sorting.apply(value, this.writer::writeValueAsBytes);

@@ -36,9 +36,10 @@ import org.jspecify.annotations.Nullable;
  */
 record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
 
-	private static final String KEEP_IGNORED = "If it may be stored and sent, replace the annotation with"
-			+ " @JsonProperty(access = WRITE_ONLY), which still hides it from a web API. Mark references in both"
-			+ " directions with @JsonManagedReference and @JsonBackReference, and store the side that has the former";
+	private static final String KEEP_IGNORED = "If it may be stored and sent, replace the annotation with "
+			+ "@JsonProperty(access = WRITE_ONLY), which still hides it from a web API. Mark references in both "
+			+ "directions with @JsonManagedReference and @JsonBackReference, and store the side that has "
+			+ "@JsonManagedReference";
 
 	/**
 	 * Returns whether the value must not be stored with this difference.

@@ -42,7 +42,7 @@ final class InnerKeyDeserializer extends KeyDeserializer {
 	public Object deserializeKey(String text, DeserializationContext context) {
 		Object key = this.keys.read(text);
 		return (key != null) ? key
-				: context.handleWeirdKey(this.type.getRawClass(), text, "no text of a key of this type");
+				: context.handleWeirdKey(this.type.getRawClass(), text, "not a valid key of this type");
 	}
 
 }

@@ -42,7 +42,7 @@ enum InstantCodec implements OrderedCodec<Instant> {
 	@Override
 	public Instant decode(byte[] bytes) {
 		if (bytes.length != SIZE) {
-			throw new CodecException(bytes.length + " bytes are no " + this, null);
+			throw new CodecException(bytes.length + " bytes are not a valid " + this, null);
 		}
 		try {
 			return Instant.ofEpochSecond(OrderedNumberCodec.read(bytes, 0, Long.BYTES),

@@ -105,8 +105,8 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 					problem.loss().cause());
 		}
 		if (problem != null) {
-			logger.warn("Values of {} will be refused unless a property is null or empty: {}", this.type.toCanonical(),
-					problem.loss());
+			logger.warn("Values of {} will be rejected unless this property is null or empty: {}",
+					this.type.toCanonical(), problem.loss());
 		}
 	}
 
@@ -125,7 +125,7 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 			return HibernateProxies.unwrap(value);
 		}
 		catch (RuntimeException ex) {
-			throw refusal(value, new Loss("it is a proxy of Hibernate whose entity cannot be loaded",
+			throw refusal(value, new Loss("it is a Hibernate proxy whose entity cannot be loaded",
 					"Load it before its session is closed, with findById or Hibernate.initialize", ex));
 		}
 	}
@@ -182,7 +182,8 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 		try {
 			Object value = this.reader.read(bytes);
 			if (value == null) {
-				throw new CodecException(bytes.length + " bytes are the null of JSON and no " + this, null);
+				throw new CodecException(bytes.length + " bytes contain a JSON null, which is not a valid " + this,
+						null);
 			}
 			return (T) value;
 		}

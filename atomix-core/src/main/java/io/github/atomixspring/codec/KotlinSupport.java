@@ -71,8 +71,10 @@ final class KotlinSupport {
 	static void warnOfDefaults(Class<?> type) {
 		if (isMissingFor(type) && Stream.of(type.getDeclaredConstructors()).anyMatch(KotlinSupport::takesDefaults)
 				&& warned.compareAndSet(false, true)) {
-			logger.warn("The Kotlin class {} has default values, which stored values that lack a property do not get."
-					+ " Add tools.jackson.module:jackson-module-kotlin to the class path", type.getName());
+			logger.warn(
+					"The Kotlin class {} has default values, but they are not applied when a stored value "
+							+ "lacks a property. Add tools.jackson.module:jackson-module-kotlin to the class path",
+					type.getName());
 		}
 	}
 

@@ -43,14 +43,14 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 	/**
 	 * The remedy for a property that comes back as something else.
 	 */
-	static final String CHANGED = "Declare it as the type that it has, make its getter, its serializer and its"
-			+ " constructor keep the content, or make it transient if it need not be stored";
+	static final String CHANGED = "Declare the property with its actual type, make sure that its getter, "
+			+ "serializer and constructor preserve the content, or make it transient if it need not be stored";
 
 	/**
 	 * The remedy for content whose class neither JSON nor its declaration tells.
 	 */
-	static final String UNDECLARED = "Use a record, or declare the type of the values, as in Map<String, Long>, since"
-			+ " JSON does not keep the class of what is declared as Object or as a supertype";
+	static final String UNDECLARED = "Use a record, or declare the type of the values, as in Map<String, Long>, "
+			+ "because JSON does not keep the class of a value that is declared as Object or as a supertype";
 
 	private static final String CYCLE = "Mark the two sides with @JsonManagedReference and @JsonBackReference,"
 			+ " or store a record with the data that you need";
@@ -67,7 +67,7 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 	 */
 	static Loss ofWriting(Throwable failure) {
 		if (!(failure instanceof JacksonException ex)) {
-			return new Loss("it is nested too deeply, or within itself", CYCLE, failure);
+			return new Loss("it is nested too deeply or contains itself", CYCLE, failure);
 		}
 		List<JacksonException.Reference> steps = ex.getPath();
 		Set<Object> owners = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -85,11 +85,11 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 					ex);
 		}
 		if (ex instanceof StreamConstraintsException || reason(ex).contains("self-reference")
-				|| reason(ex).contains("within themselves")) {
-			return new Loss(place + " is nested too deeply, or within itself", CYCLE, ex);
+				|| reason(ex).contains("or contain themselves")) {
+			return new Loss(place + " is nested too deeply or contains itself", CYCLE, ex);
 		}
 		return new Loss(place + " could not be written (" + reason(ex) + ")",
-				"Correct what fails there (see the cause), or leave the property out with @JsonIgnore", ex);
+				"Fix the cause of this exception, or leave the property out with @JsonIgnore", ex);
 	}
 
 	/**
@@ -108,7 +108,7 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 	static String remedyFor(Class<?> type) {
 		String name = type.getName();
 		if (ClassUtil.isJDKClass(type)) {
-			return "Use another type than " + name;
+			return "Use a type other than " + name;
 		}
 		if (Modifier.isAbstract(type.getModifiers())) {
 			return "Declare a class in place of " + name

@@ -59,7 +59,7 @@ final class LossLog {
 			}
 		}
 		if (!unreported.isEmpty()) {
-			logger.warn("A value of {} is stored, but does not come back as it is: {}. This is logged once",
+			logger.warn("A value of {} was stored, but will not be read back unchanged: {}. This is logged once",
 					this.type.toCanonical(), Difference.toLoss(unreported));
 		}
 	}

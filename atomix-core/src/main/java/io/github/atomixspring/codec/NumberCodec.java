@@ -65,7 +65,7 @@ final class NumberCodec<N extends Number> implements Codec<N> {
 	@Override
 	public N decode(byte[] bytes) {
 		if (bytes.length == 0 || bytes.length > Long.BYTES) {
-			throw new CodecException(bytes.length + " bytes are no " + this, null);
+			throw new CodecException(bytes.length + " bytes are not a valid " + this, null);
 		}
 		long number = bytes[0];
 		for (int i = 1; i < bytes.length; i++) {

@@ -58,8 +58,8 @@ public final class OrderedCodecs {
 		Objects.requireNonNull(type, "'type' must not be null");
 		OrderedCodec<?> natural = NATURAL.get(type);
 		if (natural == null) {
-			throw new IllegalArgumentException("There is no ordered codec of " + type.getName()
-					+ ": implement OrderedCodec, or map one of OrderedCodecs");
+			throw new IllegalArgumentException("There is no ordered codec for " + type.getName()
+					+ ": implement OrderedCodec, or derive one from OrderedCodecs with mapped()");
 		}
 		return (OrderedCodec<T>) natural;
 	}

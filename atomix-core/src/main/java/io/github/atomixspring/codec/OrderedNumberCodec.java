@@ -75,7 +75,7 @@ final class OrderedNumberCodec<T> implements OrderedCodec<T> {
 	@Override
 	public T decode(byte[] bytes) {
 		if (bytes.length != this.size) {
-			throw new CodecException(bytes.length + " bytes are no " + this, null);
+			throw new CodecException(bytes.length + " bytes are not a valid " + this, null);
 		}
 		try {
 			return this.from.apply(read(bytes, 0, this.size));

@@ -41,7 +41,7 @@ enum StringCodec implements OrderedCodec<String> {
 			return bytes;
 		}
 		catch (CharacterCodingException ex) {
-			throw new CodecException("The string has half of a surrogate pair and cannot be encoded as UTF-8", ex);
+			throw new CodecException("The string contains an unpaired surrogate and cannot be encoded as UTF-8", ex);
 		}
 	}
 
@@ -51,7 +51,7 @@ enum StringCodec implements OrderedCodec<String> {
 			return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
 		}
 		catch (CharacterCodingException ex) {
-			throw new CodecException("The bytes are no UTF-8 and cannot be decoded as a string", ex);
+			throw new CodecException("The bytes are not valid UTF-8 and cannot be decoded as a string", ex);
 		}
 	}
 

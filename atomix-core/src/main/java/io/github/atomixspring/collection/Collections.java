@@ -88,7 +88,7 @@ public final class Collections {
 		if (set instanceof SetProxy<E> proxy) {
 			return proxy.cells();
 		}
-		throw new IllegalArgumentException("'set' must be one that a node returned, not a " + set.getClass());
+		throw new IllegalArgumentException("'set' must be obtained from Atomix, not a " + set.getClass());
 	}
 
 }

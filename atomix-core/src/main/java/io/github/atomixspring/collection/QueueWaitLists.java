@@ -266,7 +266,7 @@ final class QueueWaitLists {
 
 		@Override
 		public Throwable lost() {
-			return QueueWaitLists.this.lost("an element that was on its way is gone");
+			return QueueWaitLists.this.lost("an element that was being delivered is lost");
 		}
 
 		@Override
@@ -293,7 +293,7 @@ final class QueueWaitLists {
 
 		@Override
 		public Throwable lost() {
-			return QueueWaitLists.this.lost("the element may have been put");
+			return QueueWaitLists.this.lost("the element may have been added");
 		}
 
 		@Override

@@ -139,8 +139,8 @@ final class Candidacies {
 			dropUnlessWanted(candidacy);
 		}
 		else {
-			logger.info("Candidate '{}' could not enter the election '{}' again yet: {}", candidacy.name(),
-					this.id.name(), ex.getMessage());
+			logger.info("Candidate '{}' could not re-enter the election '{}' yet: {}", candidacy.name(), this.id.name(),
+					ex.getMessage());
 			sendLater(candidacy, attempt);
 		}
 	}

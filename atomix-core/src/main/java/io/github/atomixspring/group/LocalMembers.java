@@ -171,7 +171,7 @@ final class LocalMembers {
 			giveUp(member, ex);
 		}
 		else {
-			logger.info("Member '{}' could not join the group '{}' again yet: {}", member.id(), this.id.name(),
+			logger.info("Member '{}' could not rejoin the group '{}' yet: {}", member.id(), this.id.name(),
 					ex.getMessage());
 			sendLater(member, attempt);
 		}

@@ -72,8 +72,8 @@ final class MemberConsumers {
 	<T, R> void add(GroupChannel<T, R> channel, GroupMessageHandler<T, R> handler, boolean entered,
 			CompletableFuture<Registration> added) {
 		if (this.consumers.containsKey(channel.name())) {
-			added.completeExceptionally(new IllegalStateException(
-					"The member '" + this.member + "' has a consumer of the channel '" + channel.name() + "' already"));
+			added.completeExceptionally(new IllegalStateException("The member '" + this.member
+					+ "' already has a consumer for the channel '" + channel.name() + "'"));
 			return;
 		}
 		MemberConsumer<T, R> consumer = new MemberConsumer<>(this.group, this.member, channel, handler, this.mailbox,

@@ -120,8 +120,9 @@ final class ProducerProxy<T, R> implements GroupProducer<T, R> {
 		boolean partly = this.options.delivery() == Delivery.BROADCAST
 				&& this.options.execution() == Execution.REQUEST_REPLY;
 		if (!failed.isEmpty() && !partly) {
-			throw new MessageFailedException("A message of the channel '" + this.channel + "' of the group '"
-					+ this.operations.id().name() + "' failed at " + failed + ": they are gone or could not do it",
+			throw new MessageFailedException(
+					"A message on the channel '" + this.channel + "' of the group '" + this.operations.id().name()
+							+ "' failed at " + failed + ": these members have left or could " + "not process it",
 					failed);
 		}
 		return new GroupReplies<>(replied, acknowledged, failed);

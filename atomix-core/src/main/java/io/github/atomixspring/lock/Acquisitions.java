@@ -167,7 +167,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 				});
 				case LOST -> unlocked.completeExceptionally(lost(grant));
 				case RELEASED -> unlocked.completeExceptionally(new NotLockOwnerException(
-						"Lock '" + this.id.name() + "', fencing token " + grant.token() + ": was released before"));
+						"Lock '" + this.id.name() + "', fencing token " + grant.token() + ": was already released"));
 				default -> throw new IllegalStateException("Unknown state " + grant.state());
 			}
 		});
@@ -180,7 +180,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 			if (((LockMessages.Released) result).status() != LockMessages.Released.RELEASED) {
 				this.lossHandler.lost(grant);
 				throw new LockLostException("Lock '" + this.id.name() + "', fencing token " + grant.token()
-						+ ": the cluster had already taken it back");
+						+ ": the cluster had already revoked it");
 			}
 		});
 	}
@@ -240,7 +240,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		Duration rest = Duration.ofNanos(Math.max(0, end - this.clock.getAsLong()));
 		grant.limit(end, this.session.schedule(rest, () -> this.mailbox.execute(() -> {
 			if (grant.state() == Grant.State.HELD) {
-				forfeit(grant, "its lease has run out");
+				forfeit(grant, "its lease has expired");
 			}
 		})));
 	}
@@ -292,7 +292,7 @@ final class Acquisitions implements WaitList.Protocol<Grant> {
 		else if (event instanceof LockMessages.Lost lost) {
 			Grant grant = this.held.get(lost.acquisition());
 			if (grant != null) {
-				lose(grant, "its lease ran out, or the lock was destroyed or released by force");
+				lose(grant, "its lease expired, or the lock was destroyed or released by force");
 			}
 			else {
 				this.waits.restart(lost.acquisition());

@@ -39,7 +39,7 @@ enum CountCodec implements Codec<Long> {
 	@Override
 	public Long decode(byte[] bytes) {
 		if (bytes.length != Long.BYTES) {
-			throw new CodecException(bytes.length + " bytes are no number of a counter map", null);
+			throw new CodecException(bytes.length + " bytes are not a valid value of a counter map", null);
 		}
 		return ByteBuffer.wrap(bytes).getLong();
 	}

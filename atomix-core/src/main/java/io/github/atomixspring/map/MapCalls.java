@@ -510,9 +510,11 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		return (parts.size() <= 1) ? all : all.exceptionallyCompose((failure) -> {
 			Throwable cause = AtomixException.unwrap(failure);
 			boolean none = parts.stream().allMatch((part) -> part.isCompletedExceptionally());
-			return CompletableFuture.failedFuture((none && !(cause instanceof UnknownOutcomeException)) ? cause
-					: new UnknownOutcomeException("putAll", "Of the " + parts.size() + " parts of a putAll on '"
-							+ this.operations.id().name() + "' not all were written", cause));
+			return CompletableFuture.failedFuture(
+					(none && !(cause instanceof UnknownOutcomeException)) ? cause
+							: new UnknownOutcomeException("putAll", "Not all of the " + parts.size()
+									+ " parts of a putAll on '" + this.operations.id().name() + "' were written",
+									cause));
 		});
 	}
 

@@ -63,7 +63,7 @@ public final class Maps {
 		if (map instanceof MapProxy<K, V> proxy) {
 			return proxy.cells();
 		}
-		throw new IllegalArgumentException("'map' must be one that a node returned, not a " + map.getClass());
+		throw new IllegalArgumentException("'map' must be obtained from Atomix, not a " + map.getClass());
 	}
 
 	/**
@@ -80,8 +80,8 @@ public final class Maps {
 	public static <K, V> DistributedNavigableMap<K, V> createNavigable(PrimitiveSession session, String name,
 			MapOptions<K, V> options, Runnable onClose) {
 		if (!(options.keyCodec() instanceof OrderedCodec<K> keyCodec)) {
-			throw new IllegalArgumentException("The keys of the navigable map '" + name
-					+ "' need an OrderedCodec, see OrderedCodecs, and not " + options.keyCodec());
+			throw new IllegalArgumentException("The keys of the navigable map '" + name + "' need an OrderedCodec "
+					+ "(see OrderedCodecs), not " + options.keyCodec());
 		}
 		return AbstractPrimitive.open(new NavigableMapProxy<>(session, name, options, keyCodec, onClose));
 	}

@@ -77,7 +77,7 @@ final class NodeValueCodec<V> {
 			return null;
 		}
 		if (bytes[0] != PRESENT) {
-			throw new CodecException(bytes.length + " bytes are no value of a node", null);
+			throw new CodecException(bytes.length + " bytes are not a valid value of a tree node", null);
 		}
 		return this.values.decode(content(bytes));
 	}

@@ -74,7 +74,7 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 		Objects.requireNonNull(path, "'path' must not be null");
 		if (!TreeMessages.isPath(path)) {
 			throw new IllegalArgumentException("'path' must have the form /a/b and at most "
-					+ TreeMessages.MAX_PATH_LENGTH + " characters, and not be '" + shorten(path) + "'");
+					+ TreeMessages.MAX_PATH_LENGTH + " characters, but is '" + shorten(path) + "'");
 		}
 		return path;
 	}

@@ -60,7 +60,7 @@ final class DeliveredUnreadableTask<T> extends AbstractDeliveredTask<T> implemen
 			return proxy.submitEncoded(this.delivery.content());
 		}
 		return CompletableFuture.failedFuture(
-				new IllegalArgumentException("'queue' must be one of this library, not a " + other.getClass()));
+				new IllegalArgumentException("'queue' must be obtained from Atomix, not a " + other.getClass()));
 	}
 
 	@Override

@@ -215,7 +215,7 @@ final class LeasedSubscriptions<T> {
 				return true;
 			}
 			catch (RuntimeException | Error ex) {
-				logger.warn("Listener of '{}' failed, which counts as a gap in its messages",
+				logger.warn("A listener of '{}' failed, which is treated as missed messages",
 						LeasedSubscriptions.this.topic, ex);
 				return false;
 			}

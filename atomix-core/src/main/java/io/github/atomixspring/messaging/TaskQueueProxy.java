@@ -192,13 +192,12 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	private void report(Task<T> task, Exception failure) {
 		if (!(task instanceof UnreadableTask<T> unreadable) || failure != unreadable.reason()) {
-			logger.warn("Task {} of {} failed when it was delivered for the {}. time", task.id(), this,
-					task.deliveryCount(), failure);
+			logger.warn("Task {} of {} failed on delivery attempt {}", task.id(), this, task.deliveryCount(), failure);
 		}
 		else if (Integer.bitCount(task.deliveryCount()) == 1) {
 			// It may go round for hours: told ever more seldom.
-			logger.warn("Task {} of {} cannot be read here and is delivered again, so far {} times: {}", task.id(),
-					this, task.deliveryCount(), failure.getMessage());
+			logger.warn("Task {} of {} cannot be decoded on this node and will be redelivered (attempt {}): {}",
+					task.id(), this, task.deliveryCount(), failure.getMessage());
 		}
 	}
 

@@ -49,9 +49,8 @@ record BarrierOutcome(End end, int index) {
 	}
 
 	static UnknownOutcomeException unknown(Object barrier) {
-		return new UnknownOutcomeException("await",
-				"It is not known how the wait at the " + barrier + " ended: the others have passed, or it is broken",
-				null);
+		return new UnknownOutcomeException("await", "The outcome of the wait at the " + barrier
+				+ " is unknown: either the other parties have passed, " + "or it is broken", null);
 	}
 
 	/**

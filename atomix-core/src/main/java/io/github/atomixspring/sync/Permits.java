@@ -177,7 +177,7 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 		this.mailbox.execute(() -> {
 			if (grant.left() == 0) {
 				released.completeExceptionally(new NotPermitHolderException(
-						"Semaphore '" + this.id.name() + "': the permits of this handle were released before"));
+						"Semaphore '" + this.id.name() + "': the permits of this handle were already released"));
 			}
 			else if (grant.isLost()) {
 				released.completeExceptionally(lost(grant.left(), grant.loss()));
@@ -392,7 +392,7 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 			int missing = (int) (this.expected - released);
 			if (missing != 0) {
 				Permits.this.lossHandler.accept(missing);
-				throw Permits.this.lost(this.lost + missing, "the cluster had already taken them back");
+				throw Permits.this.lost(this.lost + missing, "the cluster had already revoked them");
 			}
 			if (this.lost != 0) {
 				throw Permits.this.lost(this.lost, this.loss);

@@ -57,11 +57,11 @@ final class TransactionRouter {
 			this.partition = other;
 		}
 		else if (other != this.partition) {
-			throw new CrossPartitionException(describe(before) + " lives in partition " + this.partition + ", "
-					+ describe(id) + " in partition " + other + " of " + count
-					+ ": a transaction, with its locks and leaderships, must keep to one partition. Nothing was"
-					+ " written. Give names that belong together the same tag in braces, such as 'orders{customer-7}'"
-					+ " and 'invoices{customer-7}': only the tag says where they live");
+			throw new CrossPartitionException(describe(before) + " is stored in partition " + this.partition + ", but "
+					+ describe(id) + " in partition " + other + " of " + count + ": a transaction, "
+					+ "including its locks and leaderships, must stay within one partition. Nothing was written. "
+					+ "Give names that belong together the same tag in braces, such as 'orders{customer-7}' and "
+					+ "'invoices{customer-7}': then only the tag determines the partition");
 		}
 		return session();
 	}

@@ -169,7 +169,7 @@ final class IdRanges {
 		}
 		else {
 			Throwable cause = (failure != null) ? AtomixException.unwrap(failure)
-					: new IllegalStateException("The answer is no number");
+					: new IllegalStateException("The answer is not a number");
 			if (!(cause instanceof UnknownOutcomeException)) {
 				failWaiting(cause);
 			}

@@ -85,7 +85,7 @@ public final class Values {
 		if (number instanceof LongProxy proxy) {
 			return proxy.inTransaction();
 		}
-		throw new IllegalArgumentException("'number' must be one that a node returned, not a " + number.getClass());
+		throw new IllegalArgumentException("'number' must be obtained from Atomix, not a " + number.getClass());
 	}
 
 	/**
@@ -99,7 +99,7 @@ public final class Values {
 		if (value instanceof ValueProxy<V> proxy) {
 			return proxy.cells();
 		}
-		throw new IllegalArgumentException("'value' must be one that a node returned, not a " + value.getClass());
+		throw new IllegalArgumentException("'value' must be obtained from Atomix, not a " + value.getClass());
 	}
 
 }

@@ -151,7 +151,7 @@ class BrokenDiskIntegrationTests {
 				write(session);
 			}
 			System.out.println(">> " + cluster.status(victim).problem());
-			assertThat(cluster.status(victim).problem()).containsPattern("No space left|has no room left");
+			assertThat(cluster.status(victim).problem()).containsPattern("No space left|has no free space left");
 			long between = write(session);
 			assertThat(between).isGreaterThan(before);
 			this.disks.get(victim).clear();

@@ -307,7 +307,7 @@ class DamagedStorageIntegrationTests {
 		for (Path snapshot : snapshots()) {
 			Files.delete(snapshot);
 		}
-		assertRefused(group().resolve("current"), "there is no snapshot", "what is between is missing");
+		assertRefused(group().resolve("current"), "there is no snapshot", "the entries in between are missing");
 	}
 
 	@Test

@@ -148,9 +148,9 @@ class StorageShortageIntegrationTests {
 				.atMost(TestCluster.TIMEOUT)
 				.until(() -> nodes.cluster().status(leader).problem() != null);
 			List<String> others = nodes.others(leader);
-			assertRefused(client, "takes no writes", "'" + others.get(0) + "'", "'" + others.get(1) + "'",
+			assertRefused(client, "rejects writes", "'" + others.get(0) + "'", "'" + others.get(1) + "'",
 					"atomix.storage.min-free-space");
-			assertRefused(other, "takes no writes");
+			assertRefused(other, "rejects writes");
 			assertThat(Operations.get(client, "counter").get(60, TimeUnit.SECONDS)).isEqualTo(counted);
 			assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> lock(other, 1))
 				.withCauseInstanceOf(InsufficientStorageException.class);

@@ -241,10 +241,8 @@ final class RollingUpgrade {
 	private void checkOldNewcomer() throws IOException {
 		TemporaryDirectories.delete(this.directory.resolve("c"));
 		MemberProcess newcomer = this.cluster.start("c", this.oldClasspath);
-		this.cluster.await("the old newcomer is refused",
-				() -> newcomer.view()
-					.contains("knows the feature level " + this.oldLevel + ", not " + this.newLevel
-							+ ": run the newer software on it"));
+		this.cluster.await("the old newcomer is refused", () -> newcomer.view()
+			.contains("supports the feature level " + this.oldLevel + ", not " + this.newLevel + ": upgrade it"));
 		say("The cluster refuses an old newcomer: " + newcomer.view());
 		this.cluster.stop("c");
 		this.cluster.join("c", this.newClasspath);

@@ -127,7 +127,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 
 	@Override
 	public @Nullable String reasonToRestart(ServerModel current) {
-		return (this.node.mustStartAgain()) ? "has to join again" : null;
+		return (this.node.mustStartAgain()) ? "has to rejoin" : null;
 	}
 
 	@Override

@@ -122,7 +122,7 @@ class FencingSnippetsTests {
 				try (Registration overtaken = new Fence(Fence.LOCK, "account-1", 1, () -> true).bind()) {
 					assertThatExceptionOfType(StaleTokenException.class)
 						.isThrownBy(() -> accounts.separately(this::balance))
-						.withMessageEndingWith("of a successor");
+						.withMessageEndingWith("of a later holder");
 				}
 				assertThat(health.health().getDetails()).isEmpty();
 			});
@@ -146,7 +146,7 @@ class FencingSnippetsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "initialize-schema=never,CREATE TABLE", "transaction-managers=third,is no transaction manager",
+	@CsvSource({ "initialize-schema=never,CREATE TABLE", "transaction-managers=third,is not a transaction manager",
 			"table-name=a;b,atomix.fencing.table-name", "retention=7,less than an hour" })
 	void whatCannotWorkFailsTheStart(String property, String message) {
 		this.runner.withPropertyValues("atomix.fencing." + property)

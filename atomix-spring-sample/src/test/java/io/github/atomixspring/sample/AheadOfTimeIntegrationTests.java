@@ -76,8 +76,9 @@ class AheadOfTimeIntegrationTests {
 			SampleProcess client = cluster.startClient();
 			assertThat(client.awaitExit()).isOne();
 			assertThat(client.output())
-				.contains("'atomix.mode' is 'client': the application was processed ahead of time with 'replica'")
-				.contains("Process it with atomix.mode=client, or start it without spring.aot.enabled");
+				.contains("'atomix.mode' is 'client': the application was AOT-processed with 'replica'")
+				.contains("Run the AOT processing with atomix.mode=client, or start the application without "
+						+ "spring.aot.enabled");
 		}
 	}
 

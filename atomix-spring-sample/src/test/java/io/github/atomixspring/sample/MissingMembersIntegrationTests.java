@@ -113,7 +113,7 @@ class MissingMembersIntegrationTests {
 		ConfigurableApplicationContext first = start(0);
 		assertThat(readiness(first)).isEqualTo(Status.OUT_OF_SERVICE);
 		assertThat(first.getBean(HealthEndpoint.class).healthForPath("liveness").getStatus()).isEqualTo(Status.UP);
-		String alone = "Waits for members: reachable [" + this.members.get(0) + "], missing [" + this.members.get(1)
+		String alone = "Waiting for members: reachable [" + this.members.get(0) + "], missing [" + this.members.get(1)
 				+ ", " + this.members.get(2) + "]";
 		Awaitility.await("two lines").atMost(Limits.TIMEOUT).until(() -> lines(output, 0, alone).size() > 1);
 		List<OffsetDateTime> times = lines(output, 0, alone).stream()
@@ -134,7 +134,7 @@ class MissingMembersIntegrationTests {
 		this.contexts.forEach(ConfigurableApplicationContext::close);
 		ConfigurableApplicationContext again = start(0);
 		assertThat(readiness(again)).isEqualTo(Status.OUT_OF_SERVICE);
-		String left = "Waits for a leader: reachable [" + this.members.get(0) + "], missing [" + this.members.get(1)
+		String left = "Waiting for a leader: reachable [" + this.members.get(0) + "], missing [" + this.members.get(1)
 				+ ", " + this.members.get(2) + "]";
 		Awaitility.await("line about those who have not come back")
 			.atMost(Limits.TIMEOUT)

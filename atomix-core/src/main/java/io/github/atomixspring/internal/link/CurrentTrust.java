@@ -97,7 +97,8 @@ public final class CurrentTrust extends X509ExtendedTrustManager {
 		}
 		CertificateNames names = CertificateNames.of(server);
 		if (this.tls.members().stream().map(NamePattern::parse).noneMatch((member) -> member.matches(names))) {
-			throw new CertificateException(names + " has none of the names of members " + this.tls.members());
+			throw new CertificateException(
+					"the certificate names " + names + " include none of the member names " + this.tls.members());
 		}
 	}
 

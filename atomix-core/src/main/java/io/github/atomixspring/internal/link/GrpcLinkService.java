@@ -104,8 +104,8 @@ public final class GrpcLinkService {
 		int partition = GrpcFrames.partition(headers, this.acceptors.size());
 		if (partition < 0) {
 			call.close(Status.FAILED_PRECONDITION.withDescription("this member has " + this.acceptors.size()
-					+ " partition(s), not that of this link: set the same number (atomix.partitions) on all nodes"),
-					new Metadata());
+					+ " partition(s), and the connection asks for another one: set the same number "
+					+ "(atomix.partitions) on all nodes"), new Metadata());
 			return new ServerCall.Listener<>() {
 			};
 		}
@@ -118,7 +118,7 @@ public final class GrpcLinkService {
 		long now = this.nanoClock.getAsLong();
 		long next = this.nextWarning.get();
 		if (now - next >= 0 && this.nextWarning.compareAndSet(next, now + WARN_INTERVAL)) {
-			logger.warn("Link from {} closed: {}{}", peer, what,
+			logger.warn("Connection from {} closed: {}{}", peer, what,
 					(cause != null) ? " (" + cause.getMessage() + ")" : "");
 		}
 		else {

@@ -94,7 +94,7 @@ public final class PeerProblem {
 			return "it refuses this node (" + text + ")";
 		}
 		if (cause instanceof NotSslRecordException) {
-			return "it does not speak TLS, this node does" + ((tls == TlsMode.AUTOMATIC)
+			return "it does not use TLS, but this node does" + ((tls == TlsMode.AUTOMATIC)
 					? ". Its TLS is automatic: set atomix.security.insecure on all members or on none, and do not mix"
 							+ " loopback with other addresses. To change that, stop all members first"
 					: "");
@@ -110,7 +110,7 @@ public final class PeerProblem {
 		}
 		if (cause instanceof CertPathBuilderException
 				|| (cause instanceof CertPathValidatorException && text.contains("signature check failed"))) {
-			return "its certificate is not from an authority that this node trusts (" + text + ")";
+			return "its certificate is not signed by a CA that this node trusts (" + text + ")";
 		}
 		if (cause instanceof CertificateException) {
 			return "its certificate is not accepted (" + text + ")";
@@ -121,7 +121,7 @@ public final class PeerProblem {
 	private static @Nullable String describePlain(Throwable cause) {
 		// So does a server that waits for a handshake, and one that is killed.
 		return (cause instanceof Http2Exception || String.valueOf(cause.getMessage()).contains(HUNG_UP))
-				? "it hangs up: it was just stopped, or it speaks TLS, this node does not" : null;
+				? "it closed the connection: it was just stopped, or it uses TLS and this node does not" : null;
 	}
 
 	private static @Nullable String describeHandshake(String text, TlsMode tls) {
@@ -129,15 +129,15 @@ public final class PeerProblem {
 			return describeAlert(text.substring(ALERT.length()), tls);
 		}
 		if (text.contains("mpty client certificate chain")) {
-			return "it shows no certificate from an authority that this node trusts";
+			return "it presented no certificate signed by a CA that this node trusts";
 		}
 		boolean left = text.contains(GAVE_UP) || text.toLowerCase(Locale.ROOT).contains("clos");
-		return (left) ? null : "TLS cannot be agreed on (" + text + ")";
+		return (left) ? null : "the TLS handshake failed (" + text + ")";
 	}
 
 	private static String describeAlert(String alert, TlsMode tls) {
 		if (!alert.contains("certificate") && !alert.contains("unknown_ca") && !alert.contains("access_denied")) {
-			return "it broke off the agreement on TLS (" + alert + ")";
+			return "it aborted the TLS handshake (" + alert + ")";
 		}
 		return (tls == TlsMode.AUTOMATIC) ? KEY_REFUSED
 				: "it does not accept the certificate of this node (" + alert + ")";

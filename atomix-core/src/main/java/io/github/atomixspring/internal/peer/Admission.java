@@ -46,8 +46,8 @@ public record Admission(Level level, String reason) {
 	 */
 	public static Admission during(Level level, String shortage) {
 		return new Admission(level,
-				((level == Level.REMOVALS) ? "The cluster takes no writes but removals until there is more memory: "
-						: "The cluster takes no writes until there is more room: ") + shortage);
+				((level == Level.REMOVALS) ? "The cluster rejects all writes except removals until more heap is free: "
+						: "The cluster rejects writes until more disk space is free: ") + shortage);
 	}
 
 	/**

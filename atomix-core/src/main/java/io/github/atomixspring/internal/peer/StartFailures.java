@@ -41,9 +41,9 @@ public final class StartFailures {
 	 * The advice for a damaged directory. A majority of the members may give it at the
 	 * same time, so following it on all of them must not lose data.
 	 */
-	public static final String REPLACE = "Delete the whole directory, but only while a majority of the members is up"
-			+ " without this one: it comes back as a replacement then. Otherwise keep the directories of all members,"
-			+ " and bring a backup back into a new cluster";
+	public static final String REPLACE = "Delete the whole directory, but only while a majority of the members is "
+			+ "running without this one: it then rejoins as a replacement. Otherwise keep the directories of all "
+			+ "members, and restore a backup into a new cluster";
 
 	private StartFailures() {
 	}
@@ -60,9 +60,9 @@ public final class StartFailures {
 				return known;
 			}
 			if (text.contains("assign requested address")) {
-				return new ClusterConfigurationException("The host '" + config.bindHost()
-						+ "' is no address of this machine: correct the host of member '" + config.self().id()
-						+ "' or its bind host", failure);
+				return new ClusterConfigurationException("The host '" + config.bindHost() + "' is not an address "
+						+ "of this machine: correct the host of member '" + config.self().id() + "' or its bind host",
+						failure);
 			}
 			if (cause instanceof BindException || text.contains("Address already in use")) {
 				return new PortInUseException(config.bindHost(), config.bindPort(), failure);
@@ -71,11 +71,11 @@ public final class StartFailures {
 				return new StorageLockedException(directory, "another node", failure);
 			}
 			if (text.contains("NO_SPACE") || text.contains("No space left")) {
-				return new StorageException(directory, "has no room left on its disk", "Make room", failure);
+				return new StorageException(directory, "has no free space left on its disk", "Make room", failure);
 			}
 			if (text.contains("Read-only file system")) {
 				return new StorageException(directory, "is on a disk that is read-only",
-						"Make the disk writable again; it may be read-only since it has an error", failure);
+						"Make the disk writable again; it may have become read-only because of an I/O error", failure);
 			}
 			if (isDamage(cause, text)) {
 				return new StorageException(directory, "has a damaged Raft log or snapshot (" + root(failure) + ")",
@@ -94,7 +94,7 @@ public final class StartFailures {
 	 */
 	public static StorageException unusable(Path path, IOException cause) {
 		return new StorageException(path, "cannot be read or written (" + cause + ")",
-				"Make room on the disk, or repair it or the permissions", cause);
+				"Free up disk space, repair the disk, or correct the permissions", cause);
 	}
 
 	private static boolean isDamage(Throwable cause, String text) {

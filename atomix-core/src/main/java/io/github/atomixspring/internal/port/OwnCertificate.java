@@ -55,14 +55,15 @@ public final class OwnCertificate {
 		String host = CertificateNames.normalize(config.self().host());
 		String subject = "The certificate " + names + " of member '" + config.self().id() + "' ";
 		if (!tls.anyHost() && names.stream().noneMatch((candidate) -> candidate.isFor(host))) {
-			throw new ClusterConfigurationException(subject + "is not for '" + config.self().host()
-					+ "', the host of the member, so that no other node would accept it: issue one that has the host"
-					+ " among its alternative names");
+			throw new ClusterConfigurationException(subject + "is not valid for '" + config.self().host()
+					+ "', the host of the member, so no other node would accept it: issue a certificate that has "
+					+ "the host among its subject alternative names (SAN)");
 		}
 		PeerRoles roles = new PeerRoles(tls, config.members(), List::of);
 		if (names.stream().noneMatch(roles::isMember)) {
-			throw new ClusterConfigurationException(subject + "has none of the names of members " + tls.members()
-					+ ", so that the other members would refuse it: issue one that has, or correct the names");
+			throw new ClusterConfigurationException(subject + "has none of the member names " + tls.members()
+					+ ", so the other members would reject it: issue a certificate with one of these names, or "
+					+ "correct the names");
 		}
 		certificates.forEach((certificate) -> warnIfInvalid(subject, certificate));
 	}
@@ -73,7 +74,7 @@ public final class OwnCertificate {
 		}
 		catch (CertificateExpiredException | CertificateNotYetValidException ex) {
 			// Only a warning, as the certificate may be reloaded while the node runs.
-			logger.warn("{}will be refused by the others: {}", subject, ex.getMessage());
+			logger.warn("{}will be rejected by the other nodes: {}", subject, ex.getMessage());
 		}
 	}
 

@@ -198,8 +198,9 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 			if (message instanceof ByteBuf bytes && !matchesPreface(bytes)) {
 				boolean handshake = this.seen == 0 && bytes.getByte(bytes.readerIndex()) == HANDSHAKE;
 				bytes.release();
-				logRefusal(context.channel(), (handshake) ? "it speaks TLS, this node does not"
-						: "it does not speak the protocol of the nodes", null);
+				logRefusal(context.channel(),
+						(handshake) ? "it uses TLS, but this node does not" : "it does not use the Atomix protocol",
+						null);
 				context.close();
 				return;
 			}

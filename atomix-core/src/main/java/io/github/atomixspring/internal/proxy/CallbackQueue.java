@@ -111,8 +111,8 @@ public final class CallbackQueue {
 	private void drop() {
 		if (this.warnings.isDue()) {
 			logger.warn(
-					"A listener of {} is too slow: {} events with {} bytes waited for it and were dropped. It is told "
-							+ "to resync in their place. Make it return faster, or hand its work to another thread",
+					"A listener of {} is too slow: {} queued events ({} bytes) were dropped, and it receives a "
+							+ "resync notification instead. Make it return faster, or hand its work to another thread",
 					this.source, this.droppable, this.bytes);
 		}
 		this.calls.removeIf(Call::isDroppable);

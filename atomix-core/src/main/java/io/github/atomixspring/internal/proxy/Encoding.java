@@ -255,7 +255,7 @@ public final class Encoding<T> {
 	 */
 	public static UnreadableResultException unreadable(List<byte[]> contents, CodecException reason) {
 		return new UnreadableResultException(
-				"The operation took effect, but what it returns is unreadable: " + reason.getMessage(), contents,
+				"The operation took effect, but its result cannot be decoded: " + reason.getMessage(), contents,
 				reason);
 	}
 

@@ -219,7 +219,9 @@ public final class WaitList<T> {
 			if (ex != null) {
 				wait.outcome()
 					.completeExceptionally(new UnknownOutcomeException(this.session.id() + "/0",
-							"The wait was ended and the cluster did not say whether it was granted before", ex));
+							"The wait was canceled, and the cluster did not confirm whether the request had been "
+									+ "granted before that",
+							ex));
 				return;
 			}
 			Optional<T> grant = this.protocol.answer(result).grant();

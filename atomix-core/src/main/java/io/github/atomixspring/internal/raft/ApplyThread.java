@@ -104,8 +104,8 @@ final class ApplyThread {
 	}
 
 	private static void warn(ReflectiveOperationException failure) {
-		logger.warn("The thread that applies the log cannot be reached: use the version of Apache Ratis"
-				+ " that the starter brings", failure);
+		logger.warn("Atomix cannot access the Ratis thread that applies the log: use the Apache Ratis version that "
+				+ "the starter depends on", failure);
 	}
 
 }

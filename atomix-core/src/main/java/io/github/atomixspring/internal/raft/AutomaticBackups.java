@@ -100,8 +100,8 @@ final class AutomaticBackups {
 				return write(state, this.configured, name);
 			}
 			catch (IOException ex) {
-				logger.warn("No backup can be written to {} (atomix.storage.backup-directory), so it is written"
-						+ " beside {}: {}", this.configured, this.temporary, ex.toString());
+				logger.warn("The backup cannot be written to {} (atomix.storage.backup-directory), so it is "
+						+ "written next to {}: {}", this.configured, this.temporary, ex.toString());
 			}
 		}
 		return write(state, besideTemporaryDirectory(), name);

@@ -45,8 +45,8 @@ public final class FileMonitor {
 
 	private static final Logger logger = LoggerFactory.getLogger(FileMonitor.class);
 
-	private static final String ADVICE = "If a cleaner of temporary files did that, set atomix.storage.directory"
-			+ " to a directory that it leaves alone";
+	private static final String ADVICE = "If a cleanup job for temporary files deleted them, set "
+			+ "atomix.storage.directory to a directory that it does not clean";
 
 	private final Interval checkTimer;
 
@@ -118,14 +118,14 @@ public final class FileMonitor {
 		try {
 			report(files.repair());
 			long lost = files.lostEntry();
-			String problem = (lost < 0) ? null : "The Raft log of node '" + node() + "' in " + files.directory()
-					+ " was deleted from entry " + lost + " on, or a part of it. " + ADVICE;
+			String problem = (lost < 0) ? null : "Part or all of the Raft log of node '" + node() + "' in "
+					+ files.directory() + " was deleted, starting at entry " + lost + ". " + ADVICE;
 			if (problem != null && this.carryover.isEnabled()) {
 				logger.warn(problem);
 				return true;
 			}
 			if (problem != null) {
-				problem += ". The member may not start again: take a backup now, and replace it";
+				problem += ". The member may be unable to restart: take a backup now, and replace the member";
 				if (machine.problem() == null) {
 					logger.error(problem);
 				}
@@ -141,8 +141,8 @@ public final class FileMonitor {
 
 	private void report(List<Path> missing) {
 		if (!missing.isEmpty()) {
-			logger.warn("Files of node '{}' were deleted while it runs, and are written again from memory: {}. {}",
-					node(), missing, ADVICE);
+			logger.warn("Files of node '{}' were deleted while it was running, and are being rewritten from "
+					+ "memory: {}. {}", node(), missing, ADVICE);
 		}
 	}
 

@@ -289,7 +289,7 @@ public final class GroupDirectory {
 			return;
 		}
 		deleteSegmentsBefore(Long.MAX_VALUE);
-		logger.info("The log in {} ended at {}, and starts over behind the snapshot at {}", this.log, end.index(),
+		logger.info("The log in {} ended at {}, and continues after the snapshot at {}", this.log, end.index(),
 				snapshot);
 	}
 
@@ -362,7 +362,7 @@ public final class GroupDirectory {
 			throw new StorageException(this.log,
 					"has a Raft log that begins at " + first + ", and "
 							+ ((snapshot >= 0) ? "the last snapshot is at " + snapshot : "there is no snapshot")
-							+ ": what is between is missing",
+							+ ": the entries in between are missing",
 					StartFailures.REPLACE, null);
 		}
 	}

@@ -291,7 +291,7 @@ final class LogCompaction {
 
 	private synchronized void warn(Exception failure) {
 		if (this.warnings.isDue()) {
-			logger.warn("The log in {} could not be purged, which is tried again", this.directory, failure);
+			logger.warn("The log in {} could not be purged; this will be retried", this.directory, failure);
 		}
 	}
 

@@ -150,10 +150,10 @@ final class PeerChange {
 	}
 
 	private CompletableFuture<Void> stepDown(String why) {
-		this.reason = why + "; the leadership was given up, so that the next leader can go on";
-		logger.warn("{} gives up its leadership: {}", this.division.getMemberId(), why);
+		this.reason = why + "; the leader stepped down so that the next leader can continue";
+		logger.warn("{} steps down as Raft leader: {}", this.division.getMemberId(), why);
 		return this.stepDownAction.get().exceptionally((failure) -> {
-			logger.warn("{} could not give up its leadership", this.division.getMemberId(), failure);
+			logger.warn("{} could not step down as Raft leader", this.division.getMemberId(), failure);
 			return null;
 		});
 	}

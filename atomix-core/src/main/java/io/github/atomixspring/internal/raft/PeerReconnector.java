@@ -167,7 +167,7 @@ public final class PeerReconnector {
 			}
 			if (this.loggedFor == null && division.getInfo().isLeader()) {
 				this.loggedFor = division;
-				logger.warn("Member '{}' leads and hears nothing of member '{}' at {}", PeerReconnector.this.node,
+				logger.warn("The Raft leader '{}' gets no response from member '{}' at {}", PeerReconnector.this.node,
 						name(), this.peer.getAddress());
 			}
 			this.reconnection = PeerReconnector.this.client
@@ -190,7 +190,7 @@ public final class PeerReconnector {
 			RaftServer.Division division = this.loggedFor;
 			if (division != null && division.getInfo().isLeader()
 					&& RatisPeers.contains(division.getRaftConf(), this.peer.getId().toString())) {
-				logger.info("Member '{}' hears member '{}' again, after {} s", PeerReconnector.this.node, name(),
+				logger.info("Member '{}' can reach member '{}' again, after {} s", PeerReconnector.this.node, name(),
 						TimeUnit.NANOSECONDS.toSeconds(now() - this.since));
 			}
 		}

@@ -89,8 +89,8 @@ public final class RaftNodeFactory {
 		int partition = (clusterId != null) ? GroupIds.partitionOf(clusterId, this.engines.size(), group.getUuid())
 				: -1;
 		if (partition < 0) {
-			throw new IllegalStateException("The directory " + this.storage.path()
-					+ " has the log of a Raft group that is none of cluster '" + metadata.cluster() + "': " + group);
+			throw new IllegalStateException("The directory " + this.storage.path() + " contains the log of a Raft "
+					+ "group that does not belong to cluster '" + metadata.cluster() + "': " + group);
 		}
 		String prefix = (this.engines.size() > 1) ? "Partition " + partition + ": " : "";
 		return this.engines.get(partition)

@@ -157,7 +157,7 @@ final class RaftThreads extends ThreadGroup {
 				}
 				long rest = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
 				if (rest <= 0) {
-					logger.warn("Threads of the closed Raft server {} go on: {}", getName(), left);
+					logger.warn("Threads of the closed Raft server {} are still running: {}", getName(), left);
 					return;
 				}
 				left.get(0).join(Math.min(rest, JOIN_TIMEOUT_MILLIS / 10));

@@ -207,7 +207,7 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	}
 
 	private IOException fsyncFailed(IOException failure) {
-		this.failures.failed("The snapshot of the leader cannot be forced to disk: " + failure, failure);
+		this.failures.failed("The snapshot from the leader cannot be synced to disk (fsync): " + failure, failure);
 		return failure;
 	}
 

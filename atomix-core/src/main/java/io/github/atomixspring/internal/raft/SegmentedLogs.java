@@ -79,8 +79,8 @@ final class SegmentedLogs {
 			return method;
 		}
 		catch (NoSuchMethodException ex) {
-			logger.warn("The Raft log cannot be limited in bytes: use the version of Apache Ratis"
-					+ " that the starter brings", ex);
+			logger.warn("Atomix cannot limit the size of the Raft log: use the Apache Ratis version that the "
+					+ "starter depends on", ex);
 			return null;
 		}
 	}

@@ -103,7 +103,8 @@ final class SnapshotLeftovers {
 		if (newest != null) {
 			FileUtils.deleteFully(current.toFile());
 			DurableFiles.move(newest, current);
-			logger.info("The snapshots that were to be replaced are back in {}", current);
+			logger.info("The previous snapshots were restored in {}, because their replacement was not completed",
+					current);
 		}
 	}
 
@@ -187,12 +188,12 @@ final class SnapshotLeftovers {
 		catch (IOException ex) {
 			Path unusable = snapshot.resolveSibling(snapshot.getFileName() + CORRUPT_SUFFIX);
 			DurableFiles.move(snapshot, unusable);
-			logger.warn("A snapshot that was not finished is not used, and is now {}: {}", unusable, ex.getMessage());
+			logger.warn("An incomplete snapshot is ignored, and was renamed to {}: {}", unusable, ex.getMessage());
 			return;
 		}
 		MD5FileUtil.computeAndSaveMd5ForFile(snapshot.toFile());
 		DurableFiles.forceDirectoryOf(snapshot);
-		logger.info("The snapshot {} had lost its digest and has it again", snapshot);
+		logger.info("The missing digest of the snapshot {} was recreated", snapshot);
 	}
 
 }

@@ -118,8 +118,8 @@ public final class StallDetector {
 		boolean abandoned = progress.role() == Role.CANDIDATE && !progress.campaigning();
 		if (this.campaign.observe(0, abandoned, elapsed) >= ELECTION_LIMIT * this.unit) {
 			return new Stall(Remedy.RESTART,
-					"Its election has failed and none follows: the vote could not be written to " + this.directory
-							+ ". Make sure that the disk has room",
+					"Its leader election has failed and is not retried, because the vote could not be written to "
+							+ this.directory + ". Make sure that the disk has free space",
 					null);
 		}
 		long flushing = this.flush.observe(progress.flushed(), progress.flushed() < progress.last(), elapsed);
@@ -152,8 +152,8 @@ public final class StallDetector {
 	}
 
 	private String slowDisk() {
-		return "The disk of " + this.directory + " is slow: the Raft log waits for more than "
-				+ TimeUnit.NANOSECONDS.toMillis(this.unit) + " ms to be forced to it";
+		return "The disk of " + this.directory + " is slow: an fsync of the Raft log has been pending for more "
+				+ "than " + TimeUnit.NANOSECONDS.toMillis(this.unit) + " ms";
 	}
 
 	private @Nullable Stall observeLeader(DivisionProgress progress, boolean slow, long elapsed) {
@@ -184,10 +184,10 @@ public final class StallDetector {
 		// as progress.
 		long moved = progress.committed() + progress.others().stream().mapToLong(Voter::match).sum();
 		long stalledFor = this.commit.observe(moved, majority && progress.committed() < progress.flushed(), elapsed);
-		return (stalledFor >= COMMIT_LIMIT * this.unit)
-				? new Stall(Remedy.RESTART, "It leads and hears of " + replicable.stream().map(Voter::node).toList()
-						+ ", but they acknowledge no entries: look for a network that loses large packets (MTU)", null)
-				: null;
+		return (stalledFor >= COMMIT_LIMIT * this.unit) ? new Stall(Remedy.RESTART,
+				"It is the Raft leader and gets heartbeat replies from " + replicable.stream().map(Voter::node).toList()
+						+ ", but they acknowledge no entries: " + "check whether the network drops large packets (MTU)",
+				null) : null;
 	}
 
 	private @Nullable Stall observeFollower(DivisionProgress progress, Voter voter, List<Voter> answering,
@@ -199,7 +199,8 @@ public final class StallDetector {
 		if (stalledFor < ((voter.isLost()) ? LOST_LIMIT : MATCH_LIMIT) * this.unit) {
 			return null;
 		}
-		String problem = (voter.isLost()) ? "It leads, but no longer sends entries to member '" + voter.node() + "'"
+		String problem = (voter.isLost())
+				? "It is the Raft leader, but no longer sends entries to member '" + voter.node() + "'"
 				: "Member '" + voter.node() + "' answers, but acknowledges no entries";
 		Voter successor = mostAdvanced(answering.stream().filter((other) -> other != voter).toList(),
 				progress.committed());

@@ -80,8 +80,8 @@ final class TermRecovery {
 			term = Math.max(LogEnd.read(log).term(), Math.max(votes.read(), TermWatermark.ofLeaderships(group).read()))
 					+ ELECTIONS;
 			SnapshotFile.replace(file, content(RaftStorageMetadata.valueOf(term, null)));
-			logger.warn("The term and vote in {} were lost, as on a full disk. This member goes on from the term {},"
-					+ " which is greater than any it has voted in", file, term);
+			logger.warn("The Raft term and vote in {} were lost, which can happen on a full disk. This member "
+					+ "continues with the term {}, which is greater than any it has voted in", file, term);
 		}
 		votes.raise(term);
 	}

@@ -192,7 +192,7 @@ final class Appender extends LogAppenderBase {
 	void warn(Throwable failure) {
 		synchronized (this.warnings) {
 			if (isRunning() && this.warnings.isDue()) {
-				logger.warn("Member '{}' cannot send its log to member '{}', and tries again",
+				logger.warn("Member '{}' cannot send its log to member '{}', and will retry",
 						PeerInfo.nodeOf(getServer().getId().toString()), PeerInfo.nodeOf(getFollowerId().toString()),
 						failure);
 			}

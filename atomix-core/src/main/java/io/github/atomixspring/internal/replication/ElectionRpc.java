@@ -96,7 +96,7 @@ final class ElectionRpc implements GrpcServices {
 			return call(header, () -> this.delegate.startLeaderElection(request));
 		}
 		catch (IOException | RuntimeException ex) {
-			logger.warn("Member '{}' cannot reach member '{}' to hand the leadership over: {}",
+			logger.warn("Member '{}' cannot reach member '{}' to transfer the Raft leadership: {}",
 					PeerInfo.nodeOf(header.getRequestorId().toStringUtf8()),
 					PeerInfo.nodeOf(header.getReplyId().toStringUtf8()), ex.toString());
 			return StartLeaderElectionReplyProto.getDefaultInstance();

@@ -70,8 +70,8 @@ final class TransactionContexts {
 				return new Access(manager, remove);
 			}
 			catch (ReflectiveOperationException ex) {
-				logger.warn("A member that catches up may run out of memory: use the version of Apache Ratis"
-						+ " that the starter brings", ex);
+				logger.warn("A member that catches up may run out of memory: use the Apache Ratis version that the "
+						+ "starter depends on", ex);
 				return null;
 			}
 		}

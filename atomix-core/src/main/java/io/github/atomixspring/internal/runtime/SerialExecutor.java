@@ -85,7 +85,7 @@ public final class SerialExecutor implements Executor {
 		catch (Error ex) {
 			// There was no memory for a thread. The next task tries again.
 			this.stranded.set(true);
-			logger.error("Callbacks have to wait: no thread runs them", ex);
+			logger.error("Callbacks are delayed: no thread is available to run them", ex);
 		}
 	}
 

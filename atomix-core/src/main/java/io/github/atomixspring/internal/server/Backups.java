@@ -98,7 +98,8 @@ final class Backups {
 	CompletableFuture<Long> write(Path target) {
 		return this.leaders.confirm(0).thenCompose((index) -> {
 			if (Files.exists(target)) {
-				throw new BackupException("There is a file " + target + " already: a backup replaces none", null);
+				throw new BackupException(
+						"The file " + target + " already exists, and a backup never overwrites a " + "file", null);
 			}
 			List<CompletableFuture<CapturedState>> states = new ArrayList<>();
 			states.add(capture(0, index));
@@ -150,7 +151,7 @@ final class Backups {
 		Restoration restoration = new Restoration(source, forced, read(source));
 		restoration.send();
 		restoration.complete();
-		logger.info("The state of cluster '{}' is now that of the backup {}", this.config.cluster(), source);
+		logger.info("The state of cluster '{}' was restored from the backup {}", this.config.cluster(), source);
 	}
 
 	private List<ReplicatedState> read(Path source) {
@@ -229,8 +230,7 @@ final class Backups {
 			}
 			catch (UnknownOutcomeException ex) {
 				throw new UnavailableException(
-						"The backup " + this.source + " was not brought back" + in(partition) + ": " + ex.getMessage(),
-						ex);
+						"The backup " + this.source + " was not restored" + in(partition) + ": " + ex.getMessage(), ex);
 			}
 		}
 
@@ -246,10 +246,11 @@ final class Backups {
 				catch (RuntimeException ex) {
 					discardPieces(partition);
 					throw (partition == 0) ? ex
-							: new UnknownOutcomeException("operation of the cluster", "The backup " + this.source
-									+ " was brought back into the first " + partition + " of " + this.states.size()
-									+ " partitions, and the others are not known to have it: do it again by force. "
-									+ ex.getMessage(), ex);
+							: new UnknownOutcomeException("operation of the cluster",
+									"The backup " + this.source + " was restored into the first " + partition + " of "
+											+ this.states.size() + " partitions, but the others did not confirm "
+											+ "it: repeat the restore with force. " + ex.getMessage(),
+									ex);
 				}
 			}
 		}
@@ -263,12 +264,12 @@ final class Backups {
 				throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
 			}
 			if (progress.restored() != expected) {
-				throw new BackupException(
-						(progress.primitives() > 0 && !this.forced)
-								? "The cluster has " + progress.primitives() + " primitives" + in(partition)
-										+ ", which the backup would replace: force it if that is meant"
-								: "The backup " + this.source + " was not brought back" + in(partition)
-										+ ": another one came in between, or its content is none of this version",
+				throw new BackupException((progress.primitives() > 0 && !this.forced)
+						? "The cluster has " + progress.primitives() + " primitives" + in(partition)
+								+ ", which the backup would replace: restore with force if that is intended"
+						: "The backup " + this.source + " was not restored" + in(partition)
+								+ ": another restore ran at the same time, or this version cannot read its "
+								+ "content",
 						null);
 			}
 		}
@@ -291,8 +292,8 @@ final class Backups {
 								new LogEntry.Restore(this.id, this.forced, BackupRequest.NO_PIECE, false, List.of()))
 						.whenComplete((done, failure) -> {
 							if (failure != null) {
-								logger.warn("Partition {} still has what was sent of the backup {}: {}", number,
-										this.source, failure.toString());
+								logger.warn("Partition {} could not discard the partly transferred backup {}: {}",
+										number, this.source, failure.toString());
 							}
 						});
 				}

@@ -82,13 +82,13 @@ final class ClusterFinder {
 			String problem = Stream.of(wait.problem(), this.peers.describeRefusals())
 				.filter((part) -> !part.isEmpty())
 				.collect(Collectors.joining("; "));
-			String text = "Waits for members: reachable " + wait.reachable() + ", missing " + wait.missing()
+			String text = "Waiting for members: reachable " + wait.reachable() + ", missing " + wait.missing()
 					+ (problem.isEmpty() ? "" : "; " + problem);
 			this.reporter.waits(NodeState.FORMING, text, !problem.isEmpty());
 		}
 		else if (decision instanceof ClusterFormation.Form form && mayForm()) {
 			String clusterId = this.config.scheduler().randomUuid().toString();
-			logger.info("Cluster '{}' is made with the id {} and the members {}", this.config.cluster(), clusterId,
+			logger.info("Cluster '{}' was created with the id {} and the members {}", this.config.cluster(), clusterId,
 					form.peers());
 			return metadata.with(clusterId, NodeMetadata.Phase.FORMED, form.peers());
 		}
@@ -98,7 +98,7 @@ final class ClusterFinder {
 			return metadata.with(adopt.clusterId(), NodeMetadata.Phase.FORMED, adopt.peers());
 		}
 		else if (decision instanceof ClusterFormation.Join join) {
-			logger.info("Node '{}' has no data and asks to be taken into cluster '{}' with the id {}", metadata.node(),
+			logger.info("Node '{}' has no data and asks to join cluster '{}' with the id {}", metadata.node(),
 					this.config.cluster(), join.clusterId());
 			return metadata.with(join.clusterId(), NodeMetadata.Phase.JOINING, List.of());
 		}
@@ -121,8 +121,8 @@ final class ClusterFinder {
 		}
 		if (this.config.scheduler().nanoTime() - this.created < LONE_MEMBER_DELAY && this.config.isReachable()) {
 			this.reporter.waits(NodeState.FORMING,
-					"Waits for a moment before it makes a cluster of its own: another node may count"
-							+ " it among its members",
+					"Waiting briefly before creating a single-node cluster, in case another node lists this one as "
+							+ "a member",
 					false);
 			return false;
 		}

@@ -114,17 +114,18 @@ final class ClusterFormation {
 	 */
 	static @Nullable String checkIdentity(ServerConfig config, Member member, NodeDescription answer) {
 		if (!ClusterNames.areSame(answer.cluster(), config.cluster())) {
-			return "at " + member.address() + " answers a member of cluster '" + answer.cluster() + "', node '"
-					+ answer.node() + "', not of cluster '" + config.cluster() + "': correct the address or the name";
+			return "the address " + member.address() + " belongs to a member of cluster '" + answer.cluster()
+					+ "', node '" + answer.node() + "', not of cluster '" + config.cluster()
+					+ "': correct the address or the cluster name";
 		}
 		if (!answer.node().equals(member.id())) {
-			return "at " + member.address() + " answers node '" + answer.node() + "', not '" + member.id()
+			return "the address " + member.address() + " belongs to node '" + answer.node() + "', not '" + member.id()
 					+ "': correct the addresses of the members";
 		}
 		if (answer.partitions() != config.partitions()) {
 			return "node '" + answer.node() + "' has " + answer.partitions() + " partition(s), node '"
-					+ config.self().id() + "' has " + config.partitions()
-					+ ": set the same number (atomix.partitions) on all. It cannot be changed once a cluster is made";
+					+ config.self().id() + "' has " + config.partitions() + ": set the same number "
+					+ "(atomix.partitions) on all nodes. It cannot be changed after the cluster was created";
 		}
 		return null;
 	}
@@ -138,7 +139,7 @@ final class ClusterFormation {
 		List<String> members = NodeDescription.describe(config.listed());
 		if (!answer.members().equals(members)) {
 			return "node '" + answer.node() + "' has the members " + answer.members() + ", node '" + config.self().id()
-					+ "' has " + members + ": configure the same on all";
+					+ "' has " + members + ": configure the same list on all nodes";
 		}
 		return null;
 	}

@@ -114,7 +114,7 @@ final class ClusterHealthMonitor {
 			logger.warn("Node '{}': {}", this.config.self().id(), problem);
 		}
 		else if (problem == null && this.absences != null) {
-			logger.info("Node '{}': it is no longer so that {}", this.config.self().id(),
+			logger.info("Node '{}': resolved: {}", this.config.self().id(),
 					this.absences.substring(0, this.absences.indexOf('.')));
 		}
 		this.absences = problem;
@@ -157,7 +157,9 @@ final class ClusterHealthMonitor {
 				problems.append("; ").append(problem);
 			}
 			else if (answer.leads()) {
-				problems.append("; node '").append(member.id()).append("' leads, but is not heard here yet");
+				problems.append("; node '")
+					.append(member.id())
+					.append("' is the leader, but has not contacted this node yet");
 			}
 		}
 		if (missing.isEmpty() && problems.isEmpty()) {
@@ -167,7 +169,7 @@ final class ClusterHealthMonitor {
 		if (!refusals.isEmpty()) {
 			problems.append("; ").append(refusals);
 		}
-		return "Waits for a leader: reachable " + reachable + ", missing " + missing + problems;
+		return "Waiting for a leader: reachable " + reachable + ", missing " + missing + problems;
 	}
 
 }

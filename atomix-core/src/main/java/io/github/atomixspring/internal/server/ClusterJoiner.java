@@ -132,7 +132,7 @@ final class ClusterJoiner {
 			JoinReply reply = pending.exceptionally((ex) -> JoinReply.no(String.valueOf(ex.getMessage()))).join();
 			this.leaderHint = reply.leader();
 			if (!reply.accepted()) {
-				String text = "Waits to be taken into cluster '" + this.config.cluster() + "': " + reply.reason();
+				String text = "Waiting to be admitted to cluster '" + this.config.cluster() + "': " + reply.reason();
 				this.reporter.waits(NodeState.JOINING, text, true);
 			}
 		}

@@ -172,8 +172,8 @@ public final class ClusterProbe {
 		}
 		String own = this.clusterId.get();
 		if (own != null && answer.clusterId() != null && !own.equals(answer.clusterId())) {
-			return new MemberReport(member, null,
-					"It belongs to the cluster with the id " + answer.clusterId() + ", this node to " + own);
+			return new MemberReport(member, null, "It belongs to the cluster with the id " + answer.clusterId()
+					+ ", but this node belongs to " + own);
 		}
 		return new MemberReport(member, answer.toStatus(answer.peers().stream().map(ClusterProbe::member).toList()),
 				null);

@@ -105,7 +105,7 @@ final class ConfigurationChanger {
 					+ "' with the id " + metadata.clusterId()));
 		}
 		if (server == null || status == null || !status.leaderReady()) {
-			return reply(ChangeReply.again("node '" + metadata.node() + "' does not lead"));
+			return reply(ChangeReply.again("node '" + metadata.node() + "' is not the Raft leader"));
 		}
 		if (status.isChanging()) {
 			return reply(ChangeReply.again("another change of members is under way"));
@@ -155,12 +155,12 @@ final class ConfigurationChanger {
 					+ "' has not found the cluster: its configuration must list the members and itself"));
 		}
 		if (!answer.isIn(NodeMetadata.Phase.JOINING) || !Objects.equals(answer.clusterId(), request.clusterId())) {
-			return reply(ChangeReply.refused(
-					"node '" + member.id() + "' has data of another cluster or of an incarnation that was removed: "
-							+ "delete its whole directory and start it again"));
+			return reply(ChangeReply
+				.refused("node '" + member.id() + "' has data of another cluster or of a member that was removed: "
+						+ "delete its whole directory and start it again"));
 		}
 		if (!answer.waitsToJoin()) {
-			return reply(ChangeReply.again("node '" + member.id() + "' still starts"
+			return reply(ChangeReply.again("node '" + member.id() + "' is still starting"
 					+ ((answer.problem() != null) ? ": " + answer.problem() : "")));
 		}
 		String objection = this.levels.objection(answer);
@@ -224,9 +224,10 @@ final class ConfigurationChanger {
 				RaftStatus status = leader.status(request.partition());
 				if (status == null || !answer.peer().equals(peer.id())
 						|| answer.lastIndex(request.partition()) + MAX_PROMOTION_LAG < status.commitIndex()) {
-					return reply(ChangeReply.again("node '" + request.node() + "' is too far behind for a vote"));
+					return reply(ChangeReply
+						.again("node '" + request.node() + "' is too far behind to become a " + "voter"));
 				}
-				logger.info("Node '{}' has node '{}' come back with a vote", this.config.self().id(), request.node());
+				logger.info("Node '{}' asks node '{}' to rejoin as a voter", this.config.self().id(), request.node());
 				return requestRejoin(peer, JoinRequest.VOTER)
 					.thenApply((notified) -> (notified.outcome() == ChangeReply.DONE) ? rejoining(answer) : notified);
 			})
@@ -266,8 +267,8 @@ final class ConfigurationChanger {
 				Objects.requireNonNull(metadata.clusterId()), peer.id(), role);
 		return this.client.rejoin(member, request, DESCRIBE_TIMEOUT)
 			.exceptionally((ex) -> (NodeClient.isUnimplemented(ex))
-					? ChangeReply.refused("node '" + member.id()
-							+ "' runs software that cannot change its vote safely: run the newer software on it")
+					? ChangeReply.refused("node '" + member.id() + "' runs an older version that cannot be "
+							+ "promoted or demoted safely: upgrade it first")
 					: ChangeReply.again(
 							"node '" + member.id() + "' does not answer: " + AtomixException.unwrap(ex).getMessage()));
 	}
@@ -293,7 +294,7 @@ final class ConfigurationChanger {
 	}
 
 	private static String describeRejoin(String node, @Nullable String problem) {
-		return "node '" + node + "' is on its way back into the cluster" + ((problem != null) ? ": " + problem : "");
+		return "node '" + node + "' is rejoining the cluster" + ((problem != null) ? ": " + problem : "");
 	}
 
 	private static @Nullable PeerInfo find(List<PeerInfo> peers, ChangeRequest request) {
@@ -330,7 +331,7 @@ final class ConfigurationChanger {
 			.toList();
 		if (remaining.isEmpty()) {
 			return reply(ChangeReply.refused("node '" + request.node() + "' is the only member"
-					+ ((peers.size() > 1) ? " with a vote: give another one a vote first" : "")));
+					+ ((peers.size() > 1) ? " with a vote: promote another member first" : "")));
 		}
 		CompletableFuture<@Nullable String> objection = (request.forced()) ? CompletableFuture.completedFuture(null)
 				: checkMajority(request, remaining);
@@ -368,8 +369,8 @@ final class ConfigurationChanger {
 			if (up.size() > remaining.size() / 2) {
 				return null;
 			}
-			return "without node '" + request.node() + "' the members with a vote would be " + nodes(remaining)
-					+ ", of which only " + nodes(up) + " run, no majority: ";
+			return "without node '" + request.node() + "' the voters would be " + nodes(remaining) + ", of which only "
+					+ nodes(up) + " are running, which is not a majority: ";
 		});
 	}
 
@@ -392,7 +393,8 @@ final class ConfigurationChanger {
 				if (ex.getCause() instanceof UnavailableException) {
 					return ChangeReply.again(FeatureLevelUpgrader.message(ex));
 				}
-				logger.warn("Node '{}' {}: that is not known to be committed", this.config.self().id(), what, ex);
+				logger.warn("Node '{}' {}, but the change is not known to be committed", this.config.self().id(), what,
+						ex);
 				return ChangeReply.unknown(String.valueOf(ex.getMessage()));
 			});
 	}

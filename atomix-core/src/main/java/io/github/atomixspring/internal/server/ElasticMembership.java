@@ -66,8 +66,8 @@ final class ElasticMembership implements Membership {
 	/**
 	 * The reason for refusing all manual changes of the members.
 	 */
-	private static final String AUTOMATIC = "the members of a cluster with a registry (atomix.cluster.registry) are not changed"
-			+ " by hand: start or stop nodes that use the registry";
+	private static final String AUTOMATIC = "the members of a cluster with a registry (atomix.cluster.registry) "
+			+ "cannot be changed manually: start or stop instances that use the registry";
 
 	private static final Logger logger = LoggerFactory.getLogger(ElasticMembership.class);
 
@@ -130,7 +130,7 @@ final class ElasticMembership implements Membership {
 
 	@Override
 	public @Nullable String reasonToRestart(RaftNode server) {
-		return (this.elasticNode.mustStartAgain()) ? "has to join again, since the cluster has gone on without it,"
+		return (this.elasticNode.mustStartAgain()) ? "has to rejoin, because the cluster has continued without it,"
 				: RestartPolicy.reason(server, this.context.engines());
 	}
 
@@ -169,11 +169,11 @@ final class ElasticMembership implements Membership {
 			if (!left.get()) {
 				String problem = this.elasticNode.status().problem();
 				logger.warn(
-						"Node '{}' could not give its vote back within {} s (atomix.registry.leave-timeout),"
-								+ " and counts as lost: {}",
+						"Node '{}' could not leave the voters within {} s (atomix.registry.leave-timeout), and "
+								+ "counts as lost: {}",
 						this.self, TimeUnit.NANOSECONDS.toSeconds(this.context.scheduler().nanoTime() - start),
 						(problem != null) ? problem : Objects.requireNonNullElse(this.context.view().status().problem(),
-								"no node that stays has taken it"));
+								"no remaining node has taken its place"));
 			}
 		}
 		catch (InterruptedException ex) {

@@ -189,7 +189,7 @@ final class FeatureLevelUpgrader {
 			return CompletableFuture.completedFuture(null);
 		}
 		if (level > engine.knownLevel()) {
-			return failed("this software knows feature levels up to " + engine.knownLevel());
+			return failed("this version supports feature levels up to " + engine.knownLevel());
 		}
 		int next = engine.level() + 1;
 		return exclusively(() -> raise(partition, engine, next)).thenCompose((raised) -> require(partition, level));
@@ -198,7 +198,7 @@ final class FeatureLevelUpgrader {
 	private CompletableFuture<Void> raise(int partition, ReplicaEngine engine, int level) {
 		RaftStatus status = this.view.raftStatus(partition);
 		if (status == null || !status.leaderReady()) {
-			return failed("node '" + this.config.self().id() + "' does not lead");
+			return failed("node '" + this.config.self().id() + "' is not the Raft leader");
 		}
 		if (status.isChanging() || hasNewcomer(status)) {
 			return failed("members are being changed");
@@ -275,8 +275,8 @@ final class FeatureLevelUpgrader {
 				.delay(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS))
 				.thenComposeAsync((elapsed) -> this.client.describe(member, this.view.request(), TIMEOUT)))
 			.handle((answer, failure) -> (failure != null || !answer.peer().equals(peer.id()))
-					? this.<Void>failed("member '" + member.id()
-							+ "' does not answer, and may know less than the feature level " + level)
+					? this.<Void>failed("member '" + member.id() + "' does not answer, and may not support the "
+							+ "feature level " + level)
 					: (answer.level() < level) ? this.<Void>failed(lacks(answer, level))
 							: CompletableFuture.<Void>completedFuture(null))
 			.thenCompose((outcome) -> outcome);
@@ -310,8 +310,8 @@ final class FeatureLevelUpgrader {
 	}
 
 	private static String lacks(NodeDescription answer, int level) {
-		return "node '" + answer.node() + "' runs software that knows the feature level " + answer.level() + ", not "
-				+ level + ": run the newer software on it";
+		return "node '" + answer.node() + "' runs a version that supports the feature level " + answer.level()
+				+ ", not " + level + ": upgrade it";
 	}
 
 	/**

@@ -110,9 +110,9 @@ final class JoinHandler {
 			.orElse(null);
 		Member member = find(request, former);
 		if (member == null) {
-			return done(JoinReply.no("node '" + request.node()
-					+ "' is not a member: add it there with the operation add-member, or start the leader '"
-					+ metadata.node() + "' again with a configuration that lists it"));
+			return done(JoinReply.no("node '" + request.node() + "' is not a member: add it with the operation "
+					+ "add-member, or restart the leader '" + metadata.node() + "' with a configuration that lists "
+					+ "it"));
 		}
 		boolean listener = switch (request.role()) {
 			case JoinRequest.VOTER -> false;
@@ -161,7 +161,7 @@ final class JoinHandler {
 		// Only the incarnation that really runs at the configured address is added.
 		return this.client.describe(member, this.view.request(), VERIFY_TIMEOUT).thenCompose((answer) -> {
 			if (!answer.peer().equals(request.peer()) || !answer.isIn(NodeMetadata.Phase.JOINING)) {
-				return done(JoinReply.no("at " + member.address() + " answers another incarnation"));
+				return done(JoinReply.no("the process at " + member.address() + " is not the one that asked to join"));
 			}
 			String objection = this.levels.objection(answer);
 			if (objection != null) {
@@ -173,7 +173,7 @@ final class JoinHandler {
 							.admit(server, request.partition(), member,
 									new PeerInfo(request.peer(), member.address(), listener))
 							.thenApply((changed) -> JoinReply.yes()),
-						JoinReply.no("the change of members takes its time"), JOIN_TIMEOUT);
+						JoinReply.no("the change of members is still in progress"), JOIN_TIMEOUT);
 		}).exceptionally((ex) -> JoinReply.no(FeatureLevelUpgrader.message(ex)));
 	}
 

@@ -170,8 +170,8 @@ final class LeaderBalancer {
 		if (server.lastIndex(move.partition()) - receiver.lastIndex(move.partition()) > MAX_GAP) {
 			return CompletableFuture.completedFuture(true);
 		}
-		logger.info("Node '{}' hands the leadership of partition {} over to node '{}', which leads fewer", this.self,
-				move.partition(), move.receiver());
+		logger.info("Node '{}' hands the leadership of partition {} over to node '{}', which leads fewer partitions",
+				this.self, move.partition(), move.receiver());
 		return this.scheduler
 			.orTimeout(server.transferLeadership(move.partition(), receiver.peer(), TRANSFER_TIMEOUT_MILLIS)
 				.thenApply((done) -> true), TimeUnit.MILLISECONDS.toNanos(2 * TRANSFER_TIMEOUT_MILLIS));

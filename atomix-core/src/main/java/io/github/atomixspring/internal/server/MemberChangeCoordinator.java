@@ -79,8 +79,8 @@ final class MemberChangeCoordinator {
 	CompletableFuture<Void> submit(MemberChange change, Duration timeout) {
 		String clusterId = this.storage.metadata().clusterId();
 		if (clusterId == null) {
-			return CompletableFuture.failedFuture(
-					new UnavailableException("Node '" + this.config.self().id() + "' is in no cluster yet", null));
+			return CompletableFuture.failedFuture(new UnavailableException(
+					"Node '" + this.config.self().id() + "' has not joined a cluster yet", null));
 		}
 		int count = this.config.partitions();
 		ChangeRequest request = new ChangeRequest(NodeDescription.VERSION, this.config.cluster(), clusterId,
@@ -187,7 +187,7 @@ final class MemberChangeCoordinator {
 			else if (this.begun) {
 				this.outcome.completeExceptionally(new UnknownOutcomeException("change of members",
 						"The members of cluster '" + MemberChangeCoordinator.this.config.cluster()
-								+ "' may have changed, or may still: look at them before you ask again. Last: "
+								+ "' may have changed, or may still change: check them before you retry. Last problem: "
 								+ reason,
 						null));
 			}

@@ -129,7 +129,7 @@ final class PartitionLeaderClient implements PartitionLeaders {
 		return (piece.number() == BackupRequest.NO_PIECE) ? CompletableFuture.completedFuture(new RestoreProgress(0, 0))
 				: this.levels.require(partition, FeatureLevel.RESTORE).exceptionally((failure) -> {
 					throw new BackupException(
-							"The backup cannot be brought back yet: " + FeatureLevelUpgrader.message(failure), failure);
+							"The backup cannot be restored yet: " + FeatureLevelUpgrader.message(failure), failure);
 				}).thenCompose((raised) -> engine.backups().restore(piece));
 	}
 

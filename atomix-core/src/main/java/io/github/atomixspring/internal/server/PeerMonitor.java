@@ -218,11 +218,11 @@ final class PeerMonitor {
 		int voters = (int) peers.stream().filter((peer) -> !peer.listener()).count();
 		int running = voters - missing.size();
 		int spare = running - (voters / 2 + 1);
-		return running + " of " + voters + " members run: "
-				+ ((spare < 0) ? "too few to write anything"
-						: (spare == 0) ? "none may fail" : "only " + spare + " may fail")
-				+ ". No answer from " + missing
-				+ ": start them, or remove them from the cluster (remove-member) if they are gone for good";
+		return running + " of " + voters + " members are running: "
+				+ ((spare < 0) ? "too few to accept writes"
+						: (spare == 0) ? "no further member may fail" : "only " + spare + " may fail")
+				+ ". No answer from " + missing + ": start them, or remove them from the cluster (remove-member) "
+				+ "if they are gone permanently";
 	}
 
 	/**

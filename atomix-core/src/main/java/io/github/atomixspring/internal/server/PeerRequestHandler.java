@@ -155,8 +155,9 @@ final class PeerRequestHandler implements NodeService.Handler {
 	 * @param sender who has sent the request
 	 */
 	static String versionMismatch(ServerConfig config, String sender, int version) {
-		return "node '" + config.self().id() + "' speaks version " + NodeDescription.VERSION
-				+ " of the protocol between members, " + sender + " version " + version + ": upgrade the former first";
+		return "node '" + config.self().id() + "' uses version " + NodeDescription.VERSION
+				+ " of the protocol between members, but " + sender + " uses version " + version
+				+ ": upgrade the node with the lower version first";
 	}
 
 	private void warnOfMismatch(DescribeRequest request) {

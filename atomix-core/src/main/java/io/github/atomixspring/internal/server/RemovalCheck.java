@@ -62,12 +62,11 @@ final class RemovalCheck {
 					return;
 				}
 				throw new ClusterMismatchException(this.storage.path(),
-						(replaced
-								? "The directory " + this.storage.path() + " belongs to an incarnation of node '"
-										+ metadata.node() + "' that was replaced in cluster '" + metadata.cluster()
+						(replaced ? "The directory " + this.storage.path() + " belongs to an earlier installation of "
+								+ "node '" + metadata.node() + "' that was replaced in cluster '" + metadata.cluster()
 								: "Node '" + metadata.node() + "' with the directory " + this.storage.path()
 										+ " was removed from cluster '" + metadata.cluster())
-								+ "': delete the whole directory to come back as a new incarnation");
+								+ "': delete the whole directory to rejoin as a new member");
 			}
 		}
 	}

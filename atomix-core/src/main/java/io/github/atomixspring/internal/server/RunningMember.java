@@ -120,7 +120,9 @@ final class RunningMember {
 	private static void warnOfEvenSize(ServerConfig config) {
 		int size = config.voters().size();
 		if (size > 1 && size % 2 == 0) {
-			logger.warn("Cluster '{}' has {} members and tolerates the failure of {}, as it would with {}",
+			logger.warn(
+					"Cluster '{}' has {} members and tolerates the failure of {}, which is no more than with "
+							+ "{} members. Use an odd number of members",
 					config.cluster(), size, (size - 1) / 2, size - 1);
 		}
 	}

@@ -35,8 +35,8 @@ final class ServerCloser {
 
 	private static final Logger logger = LoggerFactory.getLogger(ServerCloser.class);
 
-	private static final String STUCK = "The Raft server does not finish closing, so the member cannot come back:"
-			+ " check its disk, and restart its process while the others serve";
+	private static final String STUCK = "The Raft server does not finish closing, so the member cannot recover: "
+			+ "check its disk, and restart its process while the other members are running";
 
 	private final String node;
 
@@ -64,7 +64,7 @@ final class ServerCloser {
 				closing.run();
 			}
 			catch (RuntimeException ex) {
-				logger.warn("Raft server of node '{}' was not closed in order", this.node, ex);
+				logger.warn("Raft server of node '{}' was not closed cleanly", this.node, ex);
 			}
 			finally {
 				loop.stop();
@@ -126,10 +126,10 @@ final class ServerCloser {
 			this.last.get(Math.max(0, deadline - this.scheduler.nanoTime()), TimeUnit.NANOSECONDS);
 		}
 		catch (TimeoutException ex) {
-			logger.error("Node '{}' was stopped, but its Raft server goes on closing in the background", this.node);
+			logger.error("Node '{}' was stopped, but its Raft server is still closing in the background", this.node);
 		}
 		catch (ExecutionException ex) {
-			logger.warn("Node '{}' did not close its Raft server in order", this.node, ex);
+			logger.warn("Node '{}' did not close its Raft server cleanly", this.node, ex);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

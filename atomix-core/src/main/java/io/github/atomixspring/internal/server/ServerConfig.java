@@ -113,7 +113,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 				"the name of the cluster must have 1 to 128 printable characters");
 		checkMembers(self, members);
 		check(!single || members.size() == 1,
-				"a member that is meant to be alone (atomix.cluster.single) cannot be one of " + ids(members));
+				"a single-node cluster (atomix.cluster.single) cannot have the members " + ids(members));
 		check(!sessionTimeout.isNegative() && !sessionTimeout.isZero(),
 				"the session timeout must be positive, not " + sessionTimeout);
 		if (electionTimeout != null) {
@@ -123,9 +123,9 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 					"the election timeout of " + electionTimeout + " must be at most half of the session timeout of "
 							+ sessionTimeout + ", or sessions end whenever the leader changes");
 		}
-		check(minFreeSpace >= 0, "the free space of the disk must not be negative, as " + minFreeSpace + " is");
+		check(minFreeSpace >= 0, "the minimum free disk space must not be negative, but is " + minFreeSpace);
 		check(maxHeapUse >= 0 && maxHeapUse <= 100,
-				"the use of the heap must be from 0 to 100 percent, not " + maxHeapUse);
+				"the maximum heap use must be from 0 to 100 percent, not " + maxHeapUse);
 		check(snapshotThreshold > 0, "the snapshot threshold must be positive, not " + snapshotThreshold);
 		// Ratis splits the path at commas and expands variables in it.
 		String path = directory.toString();
@@ -133,7 +133,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 				"the directory '" + path + "' must not be blank nor contain ',' or '${'");
 		checkPartitions(partitions);
 		for (String key : raftProperties.keySet()) {
-			check(key.startsWith("raft."), "'" + key + "' is no setting of Ratis: those begin with 'raft.'");
+			check(key.startsWith("raft."), "'" + key + "' is not a Ratis setting: those begin with 'raft.'");
 		}
 	}
 
@@ -215,9 +215,9 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		}
 		if (!address.isLoopbackAddress() && !this.insecure && this.tls == null) {
 			throw new ClusterConfigurationException("Member '" + this.self.id() + "' would bind to '" + this.bindHost
-					+ "', which other hosts may reach, without TLS: whoever reaches the port could change the state."
-					+ " Configure TLS, bind to a loopback address, or allow it with insecure=true in a network that is"
-					+ " protected otherwise");
+					+ "', which other hosts can reach, without TLS: anyone who can reach the port "
+					+ "could change the data. Configure TLS, bind to a loopback address, or set insecure=true if "
+					+ "the network is protected in another way");
 		}
 	}
 
@@ -268,10 +268,10 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		if (members.size() > 1) {
 			checkHosts(members);
 		}
-		check(find(self.id(), members).address().equals(self.address()),
-				"the address " + self.address() + " of member '" + self.id() + "' is not that of the list of members");
-		check(find(self.id(), members).equals(self),
-				"member '" + self.id() + "' is a listener here and none in the list of members, or the reverse");
+		check(find(self.id(), members).address().equals(self.address()), "the address " + self.address()
+				+ " of member '" + self.id() + "' differs from its address in the " + "list of members");
+		check(find(self.id(), members).equals(self), "member '" + self.id()
+				+ "' is a listener in only one of its own configuration and the list of " + "members");
 	}
 
 	/**
@@ -283,8 +283,8 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		for (Member member : members) {
 			if (!member.hasLegalHost()) {
 				throw new ClusterConfigurationException("No node can connect to member " + member + ": '"
-						+ member.host()
-						+ "' is no legal name of a host. Such names have letters, digits, '-' and '.', but no '_'");
+						+ member.host() + "' is not a valid host name. Host names contain letters, digits, '-' and "
+						+ "'.', but no '_'");
 			}
 		}
 	}
@@ -307,7 +307,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 
 	private static void check(boolean valid, String message) {
 		if (!valid) {
-			throw new ClusterConfigurationException("The configuration of the member is wrong: " + message);
+			throw new ClusterConfigurationException("The configuration of the member is invalid: " + message);
 		}
 	}
 

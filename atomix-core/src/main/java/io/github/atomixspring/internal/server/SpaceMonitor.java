@@ -157,8 +157,8 @@ final class SpaceMonitor {
 			.orElseThrow();
 		logger.warn("{}: it hands the leadership over to '{}'", this.headroom.shortage(), successor.node());
 		server.transferLeadership(partition, successor.peer(), TRANSFER_TIMEOUT_MILLIS).exceptionally((ex) -> {
-			logger.warn("The leadership could not be handed over to '{}', which is tried again: {}", successor.node(),
-					String.valueOf(ex.getMessage()));
+			logger.warn("The leadership could not be handed over to '{}', and this will be retried: {}",
+					successor.node(), String.valueOf(ex.getMessage()));
 			return null;
 		});
 	}

@@ -101,9 +101,9 @@ final class SplitClusterDetector {
 	@Nullable String objection() {
 		String listedBy = describe(false);
 		return (listedBy != null && !this.config.single())
-				? listedBy + ", but this one was configured without the others, and makes no cluster of its own."
-						+ " Configure the same members (atomix.cluster.members) on all, or say that this node is to be"
-						+ " alone (atomix.cluster.single=true)"
+				? listedBy + ", but this node was configured without the others, so it does not create its own "
+						+ "cluster. Configure the same members (atomix.cluster.members) on all nodes, or set "
+						+ "atomix.cluster.single=true if this node is meant to run alone"
 				: null;
 	}
 
@@ -114,9 +114,9 @@ final class SplitClusterDetector {
 	@Nullable String contradiction() {
 		String listedBy = describe(true);
 		return (listedBy != null)
-				? listedBy + ", but this one is a cluster of its own: it leads and gives locks beside them. To bring it"
-						+ " into theirs, stop it, delete its directory " + this.config.directory()
-						+ ", whose data is lost then, and start it with the same members (atomix.cluster.members)"
+				? listedBy + ", but this node is a separate cluster: it elects its own leaders and grants its own "
+						+ "locks. To make it join theirs, stop it, delete its directory " + this.config.directory()
+						+ " (its data is lost), and start it with the same members (atomix.cluster.members)"
 				: null;
 	}
 
@@ -135,9 +135,8 @@ final class SplitClusterDetector {
 				.map(Map.Entry::getKey)
 				.toList();
 			return (nodes.isEmpty()) ? null
-					: "Nodes " + nodes + " of cluster '" + this.config.cluster()
-							+ "' have this node as one of the members "
-							+ Objects.requireNonNull(this.listings.get(nodes.get(0))).members();
+					: "Nodes " + nodes + " of cluster '" + this.config.cluster() + "' list this node as one of the "
+							+ "members " + Objects.requireNonNull(this.listings.get(nodes.get(0))).members();
 		}
 	}
 

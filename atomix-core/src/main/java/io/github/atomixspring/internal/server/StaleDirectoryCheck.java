@@ -82,9 +82,8 @@ final class StaleDirectoryCheck {
 			}
 			long last = new GroupDirectory(this.storage.groupDirectory(group)).lastIndex();
 			if (last < known) {
-				throw new StorageException(this.storage.path(),
-						"is an older copy: its Raft log ends at " + last + ", and this member had entry " + known,
-						StartFailures.REPLACE, null);
+				throw new StorageException(this.storage.path(), "is an outdated copy: its Raft log ends at " + last
+						+ ", but this member already had entry " + known, StartFailures.REPLACE, null);
 			}
 		}
 	}

@@ -155,7 +155,7 @@ final class StallMonitor implements AutoCloseable {
 				logger.warn("Node '{}' hands the leadership over to '{}': {}", this.self, PeerInfo.nodeOf(successor),
 						text);
 				server.transferLeadership(partition, successor, TRANSFER_TIMEOUT_MILLIS).exceptionally((ex) -> {
-					logger.warn("The leadership could not be handed over to '{}', which is tried again: {}",
+					logger.warn("The leadership could not be handed over to '{}', and this will be retried: {}",
 							PeerInfo.nodeOf(successor), String.valueOf(ex.getMessage()));
 					return null;
 				});
@@ -170,7 +170,7 @@ final class StallMonitor implements AutoCloseable {
 			logger.warn("Node '{}': {}", this.self, problem);
 		}
 		else if (problem == null && before != null) {
-			logger.info("Node '{}': this is over: {}", this.self, before);
+			logger.info("Node '{}': resolved: {}", this.self, before);
 		}
 	}
 

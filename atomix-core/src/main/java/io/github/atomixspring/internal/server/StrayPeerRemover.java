@@ -126,8 +126,9 @@ final class StrayPeerRemover {
 			.thenCompose((certain) -> (certain) ? this.changer.perform(request)
 					: CompletableFuture.completedFuture(ChangeReply.again("it is a member")))
 			.handle((reply, failure) -> {
-				logger.info("Node '{}' is no member but takes part in partition {}: {}", stray, partition,
-						(failure != null) ? failure : reply);
+				logger.info(
+						"Node '{}' is not a member, but still takes part in partition {}. Result of its removal: {}",
+						stray, partition, (failure != null) ? failure : reply);
 				return null;
 			});
 	}

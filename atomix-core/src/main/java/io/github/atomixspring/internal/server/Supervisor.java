@@ -216,7 +216,7 @@ public final class Supervisor<S extends ServerHandle> {
 	void awaitHalted(long deadline) {
 		try {
 			if (!this.loop.awaitTermination(deadline - this.config.scheduler().nanoTime())) {
-				logger.error("Node '{}' was stopped, but its supervision goes on closing in the background",
+				logger.error("Node '{}' was stopped, but its supervisor is still closing in the background",
 						this.config.self().id());
 			}
 		}

@@ -75,7 +75,7 @@ final class GuardedObserver implements OperationObserver {
 	private void warn(RuntimeException ex) {
 		if (!this.failed) {
 			this.failed = true;
-			logger.warn("Observer of operations failed; what it throws from now on is dropped", ex);
+			logger.warn("An operation observer failed; its further exceptions are not logged", ex);
 		}
 	}
 

@@ -73,7 +73,7 @@ final class LinkProblem {
 	void log(long now) {
 		if (!this.text.isEmpty() && now - this.loggedAt >= LOG_INTERVAL) {
 			this.loggedAt = now;
-			logger.warn("Node '{}' has had no link to cluster '{}' for {} s: {}", this.config.node(),
+			logger.warn("Node '{}' has had no connection to cluster '{}' for {} s: {}", this.config.node(),
 					this.config.cluster(), TimeUnit.NANOSECONDS.toSeconds(now - this.since), this.text);
 		}
 	}

@@ -231,8 +231,8 @@ final class PendingOperations {
 					"The operation has " + bytes.length + " bytes; the limit is " + this.config.maxCommandBytes());
 		}
 		if (this.commands.bytes() + this.queries.bytes() + bytes.length > this.config.maxBytesInFlight()) {
-			throw new LimitExceededException("The operations of node '" + this.config.node()
-					+ "' that wait for answers have more than " + this.config.maxBytesInFlight() + " bytes");
+			throw new LimitExceededException("The pending operations of node '" + this.config.node()
+					+ "' exceed the limit of " + this.config.maxBytesInFlight() + " bytes");
 		}
 	}
 
@@ -359,7 +359,7 @@ final class PendingOperations {
 		}
 		catch (ProtocolException ex) {
 			// A new link begins with whole events.
-			logger.warn("Session {} of node '{}' is resumed on a new link", this.session, this.config.node(), ex);
+			logger.warn("Session {} of node '{}' is resumed on a new connection", this.session, this.config.node(), ex);
 			this.connection.fail("an event could not be decoded");
 			return true;
 		}
@@ -392,8 +392,8 @@ final class PendingOperations {
 	}
 
 	private void resumeAfter(EventNumbers.Gap gap) {
-		logger.warn("Session {} of node '{}' misses events before {}; resuming it on a new link", this.session,
-				this.config.node(), gap.last() + 1);
+		logger.warn("Session {} of node '{}' has missed events before {}; resuming it on a new connection",
+				this.session, this.config.node(), gap.last() + 1);
 		this.connection.fail("events " + gap.first() + " to " + gap.last() + " are missing");
 	}
 

@@ -343,7 +343,7 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 		if (!future.isDone() && this.section.isInternalThread()) {
 			throw new IllegalStateException(
 					"A blocking call on the internal thread '" + Thread.currentThread().getName()
-							+ "' would deadlock: use the asynchronous face, or continue on another executor");
+							+ "' would deadlock: use async(), or continue on another executor");
 		}
 	}
 

@@ -145,7 +145,7 @@ final class SessionLiveness {
 			this.keepAlives.notStalled();
 		}
 		else if (this.keepAlives.isStalled(sent, this.operations.progress().acknowledged())) {
-			logger.warn("Session {} of node '{}' gets no answers to its commands; sending them on a new link",
+			logger.warn("Session {} of node '{}' gets no answers to its commands; resending them on a new connection",
 					this.session, this.config.node());
 			this.connection.fail("commands were lost on the way");
 		}

@@ -147,7 +147,8 @@ final class SessionProtocol {
 		if (this.handshake.changesHistory(welcome)) {
 			this.operations.forgetIndexes();
 			if (this.liveness.isOpen()) {
-				expire("the cluster has begun again after it lost most or all of its voters");
+				expire("the cluster has recovered from the loss of most or all of its voters, which ends all "
+						+ "sessions");
 				return;
 			}
 		}

@@ -82,7 +82,7 @@ public final class BackupFile {
 				int version = header.readInt();
 				if (version != VERSION) {
 					throw new IOException("it has the format version " + version + " of a cluster with partitions, "
-							+ "but this software knows " + VERSION + "; run the newer software again");
+							+ "but this release supports " + VERSION + "; use the newer release again");
 				}
 				count = header.readInt();
 			}
@@ -94,9 +94,9 @@ public final class BackupFile {
 				if (!partitioned) {
 					SnapshotFile.read(stream, FeatureLevel.LATEST);
 				}
-				throw new IOException("it is of a cluster with " + count + " partition(s), this one has " + partitions
-						+ ": names would be looked for in other partitions. Bring it back into a cluster with "
-						+ "atomix.partitions=" + count);
+				throw new IOException("it was taken from a cluster with " + count + " partition(s), but this one "
+						+ "has " + partitions + ", so primitives would be looked up in the wrong partitions. "
+						+ "Restore it into a cluster with atomix.partitions=" + count);
 			}
 			List<ReplicatedState> states = new ArrayList<>();
 			for (int partition = 0; partition < count; partition++) {
@@ -108,7 +108,7 @@ public final class BackupFile {
 			return states;
 		}
 		catch (EOFException ex) {
-			throw new IOException("it is cut off", ex);
+			throw new IOException("it is truncated", ex);
 		}
 	}
 

@@ -136,19 +136,19 @@ class MemoryGuard {
 		this.status = new MemoryStatus(use.live(), limit(use), shortage);
 		this.admission = (shortage != null) ? Admission.during(Admission.Level.REMOVALS, shortage) : Admission.ALL;
 		if (shortage != null && !before) {
-			logger.warn("{}: it takes no writes but removals until there is more", shortage);
+			logger.warn("{}: it rejects all writes except removals until more heap is free", shortage);
 		}
 		else if (shortage == null && before) {
-			logger.info("Node '{}' has memory again: {} are in use for what lives long", this.node,
+			logger.info("Node '{}' has enough free heap again: long-lived objects use {}", this.node,
 					StorageGuard.megabytes(use.live()));
 		}
 	}
 
 	private String describe(HeapUse use) {
 		return "Node '" + this.node + "' uses " + use.live() + " bytes (" + StorageGuard.megabytes(use.live())
-				+ ") of the " + StorageGuard.megabytes(use.max()) + " that its heap has for what lives long, which is "
-				+ "more than the " + this.percent + " % of atomix.memory.max-heap-use: remove something, or give it a "
-				+ "larger heap (-Xmx)";
+				+ ") of the " + StorageGuard.megabytes(use.max()) + " that its heap has for long-lived objects, "
+				+ "which is more than the " + this.percent + " % of atomix.memory.max-heap-use: remove data, or "
+				+ "give it a larger heap (-Xmx)";
 	}
 
 	Admission admission() {

@@ -172,7 +172,7 @@ public final class SnapshotFile {
 			int version = input.readInt();
 			if (version < 1 || version > known) {
 				throw new UnknownFormatException("it has the format version " + version
-						+ ", but this software knows versions up to " + known + "; run the newer software again");
+						+ ", but this release supports versions up to " + known + "; use the newer release again");
 			}
 			ReplicatedState state = ReplicatedState.restore(new PartReader(input), known);
 			byte[] expected = digesting.getMessageDigest().digest();
@@ -183,7 +183,7 @@ public final class SnapshotFile {
 			return state;
 		}
 		catch (EOFException ex) {
-			throw new IOException("it is cut off", ex);
+			throw new IOException("it is truncated", ex);
 		}
 		catch (RuntimeException ex) {
 			throw new IOException(ex.getMessage(), ex);

@@ -85,7 +85,7 @@ final class StorageAccess {
 		if (!owner.equals(user)) {
 			throw new StorageException(directory,
 					"belongs to user '" + owner.getName() + "', but the node runs as '" + user.getName() + "'",
-					"Let the node make a directory in it, or change its owner", null);
+					"Use a subdirectory that the node can create, or change the owner", null);
 		}
 	}
 
@@ -107,8 +107,9 @@ final class StorageAccess {
 				.toList();
 		}
 		if (!foreign.isEmpty()) {
-			throw new StorageException(directory, "has files that are not those of a node, such as " + foreign,
-					"Use a directory of its own, which the node makes if it is not there", null);
+			throw new StorageException(directory,
+					"contains files that do not belong to an Atomix node, such as " + foreign,
+					"Use a dedicated directory; the node creates it if it does not exist", null);
 		}
 	}
 

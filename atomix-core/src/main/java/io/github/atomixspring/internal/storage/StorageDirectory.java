@@ -286,9 +286,9 @@ public final class StorageDirectory implements AutoCloseable {
 			JsonNode tree = MAPPER.readTree(bytes);
 			int format = tree.path("format").asInt(0);
 			if (format > NodeMetadata.FORMAT) {
-				throw new StorageException(directory,
-						"has the format " + format + " of a newer release; this one knows " + NodeMetadata.FORMAT,
-						"Use the newer release", null);
+				throw new StorageException(directory, "has the format " + format
+						+ " of a newer release; this release supports " + NodeMetadata.FORMAT, "Use the newer release",
+						null);
 			}
 			NodeMetadata metadata = MAPPER.treeToValue(tree, NodeMetadata.class);
 			if (format < 1 || metadata.cluster() == null || metadata.node() == null || metadata.peer() == null
@@ -324,7 +324,7 @@ public final class StorageDirectory implements AutoCloseable {
 			throw new ClusterMismatchException(directory,
 					"The directory " + directory + " belongs to cluster '" + metadata.cluster() + "', node '"
 							+ metadata.node() + "', not to cluster '" + cluster + "', node '" + node
-							+ "': correct the names, or give each node a directory of its own");
+							+ "': correct the names, or give each node its own directory");
 		}
 	}
 
@@ -334,7 +334,7 @@ public final class StorageDirectory implements AutoCloseable {
 					"The directory " + directory + " of node '" + metadata.node() + "' has the data of "
 							+ metadata.partitions() + " partition(s), the configuration says " + partitions
 							+ ": set the number of partitions (atomix.partitions) to " + metadata.partitions()
-							+ ". It cannot be changed once a cluster is made");
+							+ ". It cannot be changed after the cluster was created");
 		}
 	}
 
@@ -371,7 +371,7 @@ public final class StorageDirectory implements AutoCloseable {
 				channel.close();
 			}
 			catch (IOException ex) {
-				logger.warn("Lock of a directory was not closed in order", ex);
+				logger.warn("The lock file of a directory was not closed cleanly", ex);
 			}
 		}
 	}

@@ -97,11 +97,12 @@ class StorageGuard {
 
 	private void report(Admission.Level level, long free) {
 		if (level == Admission.Level.ALL) {
-			logger.info("Node '{}' has room again: {} are free in {}", this.node, megabytes(free), this.directory);
+			logger.info("Node '{}' has enough disk space again: {} are free in {}", this.node, megabytes(free),
+					this.directory);
 		}
 		else {
-			logger.warn("{}: {}", describe(free), (level == Admission.Level.NONE) ? "it takes no commands at all"
-					: "it takes no writes until there is more");
+			logger.warn("{}: {}", describe(free), (level == Admission.Level.NONE) ? "it rejects all commands"
+					: "it rejects writes until more space is free");
 		}
 	}
 

@@ -79,7 +79,7 @@ public final class TemporaryDirectories {
 			}
 		}
 		catch (IOException | StorageException ex) {
-			logger.warn("What killed processes have left beside {} cannot be deleted: {}", own, ex.toString());
+			logger.warn("Directories that killed processes left next to {} cannot be deleted: {}", own, ex.toString());
 		}
 	}
 

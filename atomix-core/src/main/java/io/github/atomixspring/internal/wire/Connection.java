@@ -289,7 +289,7 @@ public final class Connection implements FrameSink, Backlog {
 		}
 		if (System.nanoTime() - this.lastReadAt > IDLE_TIMEOUT) {
 			throw new SocketTimeoutException(
-					"nothing was heard for " + TimeUnit.NANOSECONDS.toSeconds(IDLE_TIMEOUT) + " s");
+					"nothing was received for " + TimeUnit.NANOSECONDS.toSeconds(IDLE_TIMEOUT) + " s");
 		}
 	}
 

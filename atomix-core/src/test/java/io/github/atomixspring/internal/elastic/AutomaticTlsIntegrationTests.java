@@ -174,7 +174,7 @@ class AutomaticTlsIntegrationTests {
 		TlsConfig tls = TlsConfig.of(new TestAuthority("authority").issue("node", "members.shop"))
 			.withMembers(List.of("members.shop"));
 		AtomixReplica bundle = start("bundle", (builder) -> builder.tls(tls));
-		Fleet.eventually(() -> assertThat(plain.status().problem()).contains("it speaks TLS, this node does not"));
+		Fleet.eventually(() -> assertThat(plain.status().problem()).contains("it uses TLS and this node does not"));
 		Fleet.eventually(() -> assertThat(bundle.status().problem()).contains("it uses automatic TLS"));
 		awaitLine("Node 'automatic' refused a connection", "set atomix.security.insecure on all members or on none");
 	}

@@ -92,7 +92,7 @@ class ElasticClusterIntegrationTests {
 		long before = node.idGenerator("ids").nextId();
 		assertThat(node.removeMember("eonly", Duration.ofSeconds(1))).failsWithin(Duration.ZERO)
 			.withThrowableThat()
-			.withMessageContaining("not changed by hand");
+			.withMessageContaining("cannot be changed manually");
 		node.stop();
 		Fleet.eventually(() -> {
 			assertThat(this.directory).isEmptyDirectory();

@@ -65,13 +65,13 @@ class CurrentTrustTests {
 		TlsConfig tls = this.named.withAnyHost().withProtocols(List.of(protocol));
 		assertThat(call(tls, this.authority.issue("pod", NAME))).isEqualTo(ACCEPTED);
 		assertThat(call(tls, this.authority.issue("client", "127.0.0.1")))
-			.contains("'CN=client' [127.0.0.1] has none of the names of members [members.shop]");
+			.contains("'CN=client' [127.0.0.1] include none of the member names [members.shop]");
 	}
 
 	@Test
 	void nameCountsOnlyInAValidCertificate() throws Exception {
 		TlsConfig tls = this.named.withAnyHost();
-		assertThat(call(tls, new TestAuthority("foreign").issue("pod", NAME))).contains("not from an authority");
+		assertThat(call(tls, new TestAuthority("foreign").issue("pod", NAME))).contains("not signed by a CA");
 		assertThat(call(tls, this.authority.issue(Instant.now().minusSeconds(7200), Duration.ofHours(1), "pod", NAME)))
 			.contains("has expired");
 	}
@@ -87,7 +87,7 @@ class CurrentTrustTests {
 	void clientOnTheHostOfAFixedMemberCannotStandInForIt() throws Exception {
 		assertThat(call(this.named, this.authority.issue("n1", "127.0.0.1", NAME))).isEqualTo(ACCEPTED);
 		assertThat(call(this.named, this.authority.issue("client", "127.0.0.1")))
-			.contains("has none of the names of members [members.shop]");
+			.contains("include none of the member names [members.shop]");
 	}
 
 	@Test

@@ -34,7 +34,7 @@ class PeerProblemTests {
 				TlsMode.CONFIGURED))
 			.isNull();
 		assertThat(PeerProblem.describe(new SSLHandshakeException("no cipher suites in common"), TlsMode.CONFIGURED))
-			.isEqualTo("TLS cannot be agreed on (no cipher suites in common)");
+			.isEqualTo("the TLS handshake failed (no cipher suites in common)");
 	}
 
 }

@@ -57,7 +57,7 @@ class DeletedFilesIntegrationTests {
 			Awaitility.await()
 				.atMost(TestCluster.TIMEOUT)
 				.untilAsserted(() -> assertThat(cluster.status(id).problem()).contains(log.getParent().toString(),
-						"was deleted from entry 0", "take a backup"));
+						"was deleted, starting at entry 0", "take a backup"));
 		}
 	}
 

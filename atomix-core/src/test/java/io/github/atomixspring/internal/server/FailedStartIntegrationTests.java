@@ -88,7 +88,7 @@ class FailedStartIntegrationTests {
 		RaftMember member = new RaftMember(config, List.of(new CountingEngine()), null);
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(member::start)
 			.withMessageContaining("192.0.2.1")
-			.withMessageContaining("no address of this machine");
+			.withMessageContaining("not an address of this machine");
 		Leftovers.assertNone(this.cluster, "n1");
 	}
 

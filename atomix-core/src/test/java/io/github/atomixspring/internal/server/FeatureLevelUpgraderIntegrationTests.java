@@ -105,23 +105,23 @@ class FeatureLevelUpgraderIntegrationTests {
 		RaftMember leader = newLeader();
 		leader.backup(backup).join();
 		assertThat(leader.levels().findUnsupported(2).join())
-			.isEqualTo("node 'n3' runs software that knows the feature level 1, not 2: run the newer software on it");
-		assertNotRestored(backup, "cannot be brought back yet",
-				"node 'n3' runs software that knows the feature level 1, not 2: run the newer software");
+			.isEqualTo("node 'n3' runs a version that supports the feature level 1, not 2: upgrade it");
+		assertNotRestored(backup, "cannot be restored yet",
+				"node 'n3' runs a version that supports the feature level 1, not 2: upgrade it");
 		start("n4", NEWER);
 		// It may still be starting.
 		Awaitility.await()
 			.atMost(TIMEOUT)
 			.untilAsserted(() -> assertThat(failure(leader.addMember(this.members.get(3).asListener(), SOON)))
 				.isInstanceOf(UnavailableException.class)
-				.hasMessageContaining("node 'n3' runs software that knows the feature level 1"));
+				.hasMessageContaining("node 'n3' runs a version that supports the feature level 1"));
 		stop("n4");
 		assertThat(this.nodes.values()).allSatisfy((node) -> assertThat(node.engine().level()).isEqualTo(1));
 		assertThat(format("n1")).isEqualTo(1);
 		assertSameDigests();
 		// One that is not there may be old as well.
 		stop("n3");
-		assertNotRestored(backup, "member 'n3' does not answer, and may know less than the feature level 2");
+		assertNotRestored(backup, "member 'n3' does not answer, and may not support the feature level 2");
 		start("n3", NEWER);
 		awaitMember("n3");
 		leader().restore(backup, false).join();
@@ -164,7 +164,7 @@ class FeatureLevelUpgraderIntegrationTests {
 		Awaitility.await()
 			.atMost(TIMEOUT)
 			.until(() -> failure(leader.addMember(added, SOON)).getMessage(),
-					(text) -> text.contains("node 'n4' runs software that knows the feature level 1, not 2"));
+					(text) -> text.contains("node 'n4' runs a version that supports the feature level 1, not 2"));
 		stop("n4");
 		start("n4", NEWER);
 		leader.addMember(added, TIMEOUT).join();
@@ -218,14 +218,14 @@ class FeatureLevelUpgraderIntegrationTests {
 			assertThat(
 					client.join(this.members.get(0), new JoinRequest(2, "aging", clusterId, "n9", "n9@1", 0, 0, null))
 						.join())
-				.isEqualTo(
-						JoinReply.no("node 'n1' speaks version 1 of the protocol between members, node 'n9' version 2: "
-								+ "upgrade the former first"));
+				.isEqualTo(JoinReply.no("node 'n1' uses version 1 of the protocol between members, but node 'n9' uses "
+						+ "version 2: upgrade the node with the lower version first"));
 			ChangeRequest removal = new ChangeRequest(2, "aging", clusterId, "n2", null, true, false, 0,
 					ChangeRequest.BY_ADDRESS);
 			assertThat(client.change(this.members.get(0), removal, TIMEOUT).join()).isEqualTo(
-					ChangeReply.refused("node 'n1' speaks version 1 of the protocol between members, the member that"
-							+ " asks for the change of 'n2' version 2: upgrade the former first"));
+					ChangeReply.refused("node 'n1' uses version 1 of the protocol between members, but the member "
+							+ "that asks for the change of 'n2' uses version 2: upgrade the node with the lower "
+							+ "version first"));
 		}
 	}
 

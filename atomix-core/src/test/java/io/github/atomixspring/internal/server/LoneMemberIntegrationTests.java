@@ -77,13 +77,14 @@ class LoneMemberIntegrationTests {
 				Awaitility.await()
 					.atMost(TestCluster.TIMEOUT)
 					.until(() -> member.status().problem(),
-							(problem) -> problem != null && problem.contains("this one is a cluster of its own")
+							(problem) -> problem != null && problem.contains("this node is a separate cluster")
 									&& problem.contains("stop it, delete its directory " + cluster.directory(lost)));
 				assertThat(member.status().state()).isEqualTo(NodeState.RUNNING);
 				for (String id : cluster.ids()) {
 					if (!id.equals(lost)) {
 						awaitProblem(cluster, id,
-								"2 of 3 members run: none may fail. No answer from [" + lost + "]: start them");
+								"2 of 3 members are running: no further member may fail. No answer from [" + lost
+										+ "]: start them");
 						assertThat(cluster.status(id).state()).isEqualTo(NodeState.RUNNING);
 					}
 				}

@@ -107,12 +107,13 @@ class PeerMonitorTests {
 		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS)).isNull();
 		this.stopped.add("e");
 		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS - 1)).as("a restart").isNull();
-		assertThat(ask(1)).startsWith("4 of 5 members run: only 1 may fail. No answer from [e]");
+		assertThat(ask(1)).startsWith("4 of 5 members are running: only 1 may fail. No answer from [e]");
 		this.stopped.add("d");
 		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS))
-			.startsWith("3 of 5 members run: none may fail. No answer from [d, e]");
+			.startsWith("3 of 5 members are running: no further member may fail. No answer from [d, e]");
 		this.stopped.add("c");
-		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS)).startsWith("2 of 5 members run: too few to write anything");
+		assertThat(ask(PeerMonitor.ABSENT_AFTER_CALLS))
+			.startsWith("2 of 5 members are running: too few to accept writes");
 		this.stopped.clear();
 		assertThat(ask(1)).isNull();
 	}

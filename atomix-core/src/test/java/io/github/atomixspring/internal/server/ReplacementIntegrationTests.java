@@ -189,8 +189,9 @@ class ReplacementIntegrationTests {
 				member.start();
 				Awaitility.await()
 					.atMost(TestCluster.TIMEOUT)
-					.until(() -> member.status().problem(), (problem) -> problem != null
-							&& problem.contains("answers a member of cluster 'test'") && problem.contains("'other'"));
+					.until(() -> member.status().problem(),
+							(problem) -> problem != null && problem.contains("belongs to a member of cluster 'test'")
+									&& problem.contains("'other'"));
 				assertThat(member.status().state()).isEqualTo(NodeState.FORMING);
 				assertThat(member.status().clusterId()).isNull();
 			}

@@ -189,7 +189,7 @@ class StallIntegrationTests {
 			Awaitility.await()
 				.atMost(TestCluster.TIMEOUT)
 				.until(log::lines, (lines) -> lines.stream()
-					.anyMatch((line) -> line.contains("Its election has failed and none follows")));
+					.anyMatch((line) -> line.contains("Its leader election has failed and is not retried")));
 			for (Path obstacle : obstacles) {
 				Files.delete(obstacle);
 			}

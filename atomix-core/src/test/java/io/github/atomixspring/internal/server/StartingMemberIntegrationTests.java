@@ -64,7 +64,7 @@ class StartingMemberIntegrationTests {
 						.withThrowableThat()
 						.havingCause()
 						.isInstanceOf(UnavailableException.class)
-						.withMessageContaining("were not changed: node 'n2' still starts"));
+						.withMessageContaining("were not changed: node 'n2' is still starting"));
 			}
 			finally {
 				mayStart.countDown();

@@ -228,8 +228,8 @@ class TlsIntegrationTests {
 			.isEqualTo(Status.Code.INVALID_ARGUMENT);
 		cluster.awaitLeader();
 		assertThat(refusals()).hasSizeLessThan(2 * (STRANGERS.size() + 1))
-			.anyMatch((line) -> line.contains("it does not speak TLS, this node does"))
-			.anyMatch((line) -> line.contains("it shows no certificate from an authority that this node trusts"))
+			.anyMatch((line) -> line.contains("it does not use TLS, but this node does"))
+			.anyMatch((line) -> line.contains("it presented no certificate signed by a CA that this node trusts"))
 			.anyMatch((line) -> line.contains("its certificate has expired"))
 			.anyMatch((line) -> line.contains("its certificate is not valid yet"))
 			.anyMatch((line) -> line.contains("'CN=app' [app.example] is not that of a member"));
@@ -284,7 +284,7 @@ class TlsIntegrationTests {
 		await().until(() -> error(cluster, "n1", "n3"), String::isEmpty);
 		assertThat(refusals()).anyMatch((line) -> line.contains("its certificate has expired"));
 		assertThat(this.log.list).extracting(ILoggingEvent::getFormattedMessage)
-			.anyMatch((line) -> line.contains("will be refused by the others"));
+			.anyMatch((line) -> line.contains("will be rejected by the other nodes"));
 	}
 
 	@Test
@@ -401,15 +401,18 @@ class TlsIntegrationTests {
 			.start();
 		String third = cluster.members().get(2).address();
 		String first = cluster.members().get(0).address();
-		await().until(() -> cluster.status("n1").problem(), (problem) -> problem != null
-				&& problem.contains("missing [n3]; node 'n3' at " + third + ": it does not speak TLS, this node does"));
-		await().until(() -> cluster.status("n3").problem(), (problem) -> problem != null && problem.contains(
-				"node 'n1' at " + first + ": it hangs up: it was just stopped, or it speaks TLS, this node does not"));
+		await().until(() -> cluster.status("n1").problem(), (problem) -> problem != null && problem
+			.contains("missing [n3]; node 'n3' at " + third + ": it does not use TLS, but this node " + "does"));
+		await()
+			.until(() -> cluster.status("n3").problem(),
+					(problem) -> problem != null && problem.contains("node 'n1' at " + first
+							+ ": it closed the connection: it was just stopped, or it uses TLS and "
+							+ "this node does not"));
 		await().until(this::refusals,
 				(lines) -> lines.stream()
-					.filter((line) -> line.contains("it does not speak TLS, this node does"))
+					.filter((line) -> line.contains("it does not use TLS, but this node does"))
 					.count() >= 2
-						&& lines.stream().anyMatch((line) -> line.contains("it speaks TLS, this node does not")));
+						&& lines.stream().anyMatch((line) -> line.contains("it uses TLS, but this node does not")));
 		assertThat(this.log.list).filteredOn((event) -> event.getLevel().isGreaterOrEqual(Level.WARN))
 			.allMatch((event) -> event.getThrowableProxy() == null);
 	}
@@ -432,11 +435,11 @@ class TlsIntegrationTests {
 		TestCluster elsewhere = cluster((id) -> TlsConfig.of(authority.issue(id, "elsewhere.example")));
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> elsewhere.start("n1"))
 			.withMessageContaining("'CN=n1' [elsewhere.example]")
-			.withMessageContaining("is not for '127.0.0.1', the host of the member");
+			.withMessageContaining("is not valid for '127.0.0.1', the host of the member");
 		TestCluster unnamed = cluster(
 				(id) -> TlsConfig.of(authority.issue(id, "127.0.0.1")).withMembers(List.of("CN=atomix-*")));
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> unnamed.start("n1"))
-			.withMessageContaining("has none of the names of members [CN=atomix-*]");
+			.withMessageContaining("has none of the member names [CN=atomix-*]");
 		TestCluster antique = cluster(
 				(id) -> TlsConfig.of(authority.issue(id, "127.0.0.1")).withCiphers(List.of("TLS_NO_SUCH")));
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> antique.start("n1"))

@@ -81,7 +81,7 @@ class HeadroomTests {
 		Admission shortage = Admission.during(Admission.Level.RELEASES, "Node 'n2' has nothing");
 		this.headroom.others(shortage);
 		assertThat(this.headroom.admission()).isEqualTo(shortage);
-		assertThat(this.headroom.problem()).contains("takes no writes").contains("Node 'n2' has nothing");
+		assertThat(this.headroom.problem()).contains("rejects writes").contains("Node 'n2' has nothing");
 		assertThat(this.headroom.storage().hasRoom()).isTrue();
 		assertThat(this.headroom.shortage()).isNull();
 		assertThat(levelAt(1000, 81)).isEqualTo(Admission.Level.RELEASES);

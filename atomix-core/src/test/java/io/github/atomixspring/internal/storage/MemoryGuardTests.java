@@ -77,10 +77,10 @@ class MemoryGuardTests {
 		assertThat(shortage).contains("Node 'n1'")
 			.contains("801 bytes")
 			.contains("80 % of atomix.memory.max-heap-use")
-			.contains("remove something")
+			.contains("remove data")
 			.contains("-Xmx");
 		assertThat(this.guard.status().hasRoom()).isFalse();
-		assertThat(this.guard.admission().reason()).contains("takes no writes but removals").contains(shortage);
+		assertThat(this.guard.admission().reason()).contains("rejects all writes except removals").contains(shortage);
 	}
 
 	@Test

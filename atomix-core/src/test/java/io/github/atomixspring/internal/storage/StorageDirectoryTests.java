@@ -172,7 +172,7 @@ class StorageDirectoryTests {
 		}
 		assertThatExceptionOfType(StorageException.class).isThrownBy(this::open)
 			.withMessageContaining("holiday.jpg")
-			.satisfies((ex) -> assertThat(ex.remedy()).contains("directory of its own"));
+			.satisfies((ex) -> assertThat(ex.remedy()).contains("dedicated directory"));
 		if (posix) {
 			assertThat(permissions(this.directory)).isEqualTo("rwxr-xr-x");
 		}
@@ -290,7 +290,7 @@ class StorageDirectoryTests {
 		Files.writeString(file, json.replace("\"format\" : 1", "\"unknown\" : true, \"format\" : 7"));
 		assertThatExceptionOfType(StorageException.class).isThrownBy(this::open)
 			.withMessageContaining("format 7")
-			.withMessageContaining("knows " + NodeMetadata.FORMAT);
+			.withMessageContaining("supports " + NodeMetadata.FORMAT);
 	}
 
 	@ParameterizedTest

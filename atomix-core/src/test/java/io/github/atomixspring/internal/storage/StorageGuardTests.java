@@ -79,7 +79,7 @@ class StorageGuardTests {
 			.contains("99 bytes")
 			.contains(DIRECTORY.toString())
 			.contains("atomix.storage.min-free-space");
-		assertThat(this.guard.admission().reason()).contains("takes no writes").contains(shortage);
+		assertThat(this.guard.admission().reason()).contains("rejects writes").contains(shortage);
 		assertThat(this.guard.status().hasRoom()).isFalse();
 	}
 
@@ -132,7 +132,7 @@ class StorageGuardTests {
 	@Test
 	void aNegativeLimitIsRefused() {
 		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> guard(-1))
-			.withMessageContaining("free space");
+			.withMessageContaining("free disk space");
 	}
 
 }

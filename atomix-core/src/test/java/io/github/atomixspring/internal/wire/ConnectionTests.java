@@ -249,7 +249,7 @@ class ConnectionTests {
 		try {
 			assertThat(idle.near.wasAccepted()).isTrue();
 			connectToRawSocket();
-			assertThat(this.near.end()).hasMessage("nothing was heard for 15 s");
+			assertThat(this.near.end()).hasMessage("nothing was received for 15 s");
 			kept.send(new byte[] { 1 });
 			assertThat(idle.far.next()).containsExactly(1);
 		}

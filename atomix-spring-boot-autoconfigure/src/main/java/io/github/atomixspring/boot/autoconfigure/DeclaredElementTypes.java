@@ -44,7 +44,7 @@ record DeclaredElementTypes(List<String> properties, List<ResolvableType> types)
 
 	private static ResolvableType load(String property, @Nullable String name, @Nullable ClassLoader classLoader) {
 		if (name == null) {
-			throw new InvalidConfigurationException(property, null, "the type of what it keeps must be known",
+			throw new InvalidConfigurationException(property, null, "the type of its elements must be known",
 					"Set " + property + " to the name of a class");
 		}
 		try {

@@ -74,7 +74,7 @@ class DeclaredPrimitivesRegistrar implements BeanDefinitionRegistryPostProcessor
 			warnOfSpace(path, properties);
 			if (this.registry.containsBeanDefinition(bean)) {
 				throw new InvalidConfigurationException(path, null,
-						"there is a bean with the name '" + bean + "' already",
+						"a bean with the name '" + bean + "' already exists",
 						"Declare the primitive under another bean name and set " + path + ".name to its name");
 			}
 			DeclaredElementTypes elementTypes = DeclaredElementTypes.load(kind.elementClassNames(path, properties),
@@ -102,9 +102,9 @@ class DeclaredPrimitivesRegistrar implements BeanDefinitionRegistryPostProcessor
 		private static void warnOfSpace(String path, DeclaredPrimitive properties) {
 			String name = properties.getName();
 			if (name != null && !name.strip().equals(name)) {
-				logger.warn("'" + path + ".name' is '" + name + "': the white space around it is left out. Earlier "
-						+ "releases took it for a part of the name; what they stored is still there under '" + name
-						+ "', for the methods of Atomix");
+				logger.warn("'" + path + ".name' is '" + name + "': the surrounding whitespace is ignored. Earlier "
+						+ "releases treated it as part of the name; the data that they stored is still available "
+						+ "under '" + name + "' through the methods of Atomix");
 			}
 		}
 

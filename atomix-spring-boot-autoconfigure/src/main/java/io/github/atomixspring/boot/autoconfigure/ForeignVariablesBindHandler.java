@@ -66,8 +66,8 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 			Exception error) throws Exception {
 		String variable = (GROUPS.contains(name)) ? variable(name, context) : null;
 		if (variable != null) {
-			logger.warn("The variable " + variable
-					+ " of the environment is not used: its name stands for a group of properties, not for a value");
+			logger.warn("The environment variable " + variable + " is ignored: its name refers to a group of "
+					+ "properties, not to a single property");
 			return null;
 		}
 		return super.onFailure(name, target, context, error);

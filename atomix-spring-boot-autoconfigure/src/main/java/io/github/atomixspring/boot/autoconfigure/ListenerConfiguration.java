@@ -98,7 +98,7 @@ class ListenerConfiguration {
 		String topic = properties.getClusterEvents().getTopic();
 		if (!StringUtils.hasText(topic)) {
 			throw new InvalidConfigurationException("atomix.cluster-events.topic", topic,
-					"it must be the name of a topic", "Name a topic, the same on all nodes");
+					"it must be the name of a topic", "Set it to a topic name that is the same on all instances");
 		}
 		return new ClusterEvents(atomix::getObject, topic, context, listeners);
 	}

@@ -57,14 +57,15 @@ final class MemberParser {
 		MemberParser parser = new MemberParser(LISTENERS, cluster.getListeners());
 		List<Member> listeners = parser.parse();
 		if (members.isEmpty() && !listeners.isEmpty()) {
-			throw parser.invalid("there are no members with a vote", "List those in " + MEMBERS
-					+ ". With a registry, leave out " + LISTENERS + ": replicas without a vote are spares");
+			throw parser.invalid("there are no members with a vote",
+					"List the voting members in " + MEMBERS + ". With a registry, remove " + LISTENERS
+							+ ": instances without a vote are spares " + "automatically");
 		}
 		for (Member listener : listeners) {
 			if (members.stream()
 				.anyMatch((member) -> member.id().equals(listener.id()) || member.hasAddressOf(listener))) {
 				throw parser.invalid("'" + listener.id() + "' is, or has the address of, a member of '" + MEMBERS + "'",
-						"List each member once: with a vote, or as a listener");
+						"List each member only once: either as a voting member or as a listener");
 			}
 		}
 		return Stream.concat(members.stream(), listeners.stream().map(Member::asListener)).toList();
@@ -88,8 +89,7 @@ final class MemberParser {
 
 	private Member parse(String entry, int position) {
 		if (entry.isBlank()) {
-			throw invalid("entry " + position + " of " + this.entries.size() + " is empty",
-					"Remove the comma too many");
+			throw invalid("entry " + position + " of " + this.entries.size() + " is empty", "Remove the extra comma");
 		}
 		try {
 			return legal(Member.parse(entry.trim()), position);
@@ -105,9 +105,9 @@ final class MemberParser {
 		if (this.entries.size() > 1 && !member.hasLegalHost()) {
 			throw invalid(
 					"entry " + position + " of " + this.entries.size() + ": '" + member.host()
-							+ "' is no legal name of a host, so that no node can connect to it",
-					"Use a name of letters, digits, '-' and '.' without '_', or an address. Docker takes an alias of the "
-							+ "container for its network, and Compose the name of the service");
+							+ "' is not a valid host name, so no node can connect to it",
+					"Use an IP address, or a name of letters, digits, '-' and '.' without '_'. With Docker, use a "
+							+ "network alias of the container; with Compose, use the service name");
 		}
 		return member;
 	}
@@ -115,7 +115,7 @@ final class MemberParser {
 	private void requireUnique(@Nullable Integer other, int position, String what) {
 		if (other != null) {
 			throw invalid("entries " + other + " and " + position + " have the same " + what,
-					"Give each member an id and an address of its own");
+					"Give each member its own id and its own address");
 		}
 	}
 

@@ -137,8 +137,8 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 			properties(source, PropertyNames.ROOT).filter((property) -> isUnknown(property, known))
 				.forEach((property) -> {
 					if (isSystemProperties(source) && !looksLikeOurs(property.getName(), known)) {
-						warnings.add(
-								"System property '" + property.getName() + "' sets nothing: there is no such property");
+						warnings.add("System property '" + property.getName() + "' has no effect: there is no such "
+								+ "property");
 					}
 					else {
 						unknown.add(property);
@@ -237,11 +237,11 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 	}
 
 	private static String describeVariable(String variable, PropertyNames known) {
-		return "Environment variable '" + variable + "' sets nothing: there is no such property. "
+		return "Environment variable '" + variable + "' has no effect: there is no such property. "
 				+ known.similarTo(variable)
 					.map((meant) -> "Did you mean " + PropertyNames.variable(meant) + " (" + meant + ")?")
-					.orElse("Correct its name, or give a variable for something else a name that does not begin with "
-							+ VARIABLE);
+					.orElse("Correct its name. If the variable is for something else, give it a name that does not "
+							+ "begin with " + VARIABLE);
 	}
 
 }

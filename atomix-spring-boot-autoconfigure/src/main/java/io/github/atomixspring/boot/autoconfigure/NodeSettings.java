@@ -93,7 +93,7 @@ record NodeSettings(String id, List<Member> members) {
 		check(properties);
 		if (members.isEmpty()) {
 			throw new InvalidConfigurationException(MemberParser.MEMBERS, null,
-					"a node with 'atomix.mode' 'client' does not know where the cluster is",
+					"a client ('atomix.mode' is 'client') needs to know where the cluster is",
 					"Set atomix.cluster.members to the members of the cluster, atomix.cluster.registry to its "
 							+ "registry, or atomix.mode to replica");
 		}
@@ -158,14 +158,14 @@ record NodeSettings(String id, List<Member> members) {
 		if (cluster.isSingle() && members.size() > 1) {
 			throw new InvalidConfigurationException(SINGLE, true,
 					"there are " + members.size() + " members in '" + MemberParser.MEMBERS + "'",
-					"Leave out atomix.cluster.single, or the members");
+					"Remove either atomix.cluster.single or the members");
 		}
 		if (members.isEmpty() && cluster.hasEmptyMembers() && !cluster.isSingle()) {
 			throw new InvalidConfigurationException(MemberParser.MEMBERS, String.join(",", cluster.getMembers()),
-					"it is set, but has no member. Without the others this node would make a cluster of its own, lead "
-							+ "beside them, and take the locks that they hold",
-					"Set atomix.cluster.members to the same list on all members; an environment variable may be set to "
-							+ "nothing. If this node is meant to be alone, leave the property out or set "
+					"it is set, but lists no member. Without the others, this instance would form a separate "
+							+ "cluster, elect its own leaders, and grant locks that the others already hold",
+					"Set atomix.cluster.members to the same list on all members, and check for an empty "
+							+ "environment variable. If this instance is meant to run alone, remove the property or set "
 							+ "atomix.cluster.single=true");
 		}
 	}
@@ -186,7 +186,7 @@ record NodeSettings(String id, List<Member> members) {
 		requirePositive("atomix.session.operation-timeout", session.getOperationTimeout());
 		if (session.getTimeout().compareTo(MIN_SESSION_TIMEOUT) < 0) {
 			throw new InvalidConfigurationException("atomix.session.timeout", describe(session.getTimeout()),
-					"a session must last at least " + describe(MIN_SESSION_TIMEOUT) + " without contact",
+					"the session timeout must be at least " + describe(MIN_SESSION_TIMEOUT),
 					"Use a longer time; a number without unit is in milliseconds, so write 5s for five seconds");
 		}
 		Duration election = properties.getRaft().getElectionTimeout();
@@ -205,7 +205,7 @@ record NodeSettings(String id, List<Member> members) {
 		DataSize minFreeSpace = properties.getStorage().getMinFreeSpace();
 		if (minFreeSpace.isNegative()) {
 			throw new InvalidConfigurationException("atomix.storage.min-free-space", minFreeSpace,
-					"a disk cannot have less than nothing free", "Use a size such as 64MB, or 0 for no limit");
+					"it must not be negative", "Use a size such as 64MB, or 0 for no limit");
 		}
 		int maxHeapUse = properties.getMemory().getMaxHeapUse();
 		if (maxHeapUse < 0 || maxHeapUse > 100) {
@@ -215,7 +215,7 @@ record NodeSettings(String id, List<Member> members) {
 		properties.getRaft().getProperties().forEach((key, value) -> {
 			if (!key.startsWith("raft.")) {
 				throw new InvalidConfigurationException("atomix.raft.properties." + key, value,
-						"'" + key + "' is no property of Apache Ratis", "Use a name that begins with 'raft.'");
+						"'" + key + "' is not an Apache Ratis property", "Use a name that begins with 'raft.'");
 			}
 		});
 	}
@@ -236,8 +236,8 @@ record NodeSettings(String id, List<Member> members) {
 
 	private static InvalidConfigurationException changed(String property, Object value, Object before) {
 		return new InvalidConfigurationException(property, value,
-				"the application was processed ahead of time with '" + before + "'",
-				"Process it with " + property + "=" + value + ", or start it without spring.aot.enabled");
+				"the application was AOT-processed with '" + before + "'", "Run the AOT processing with " + property
+						+ "=" + value + ", or start the application without " + "spring.aot.enabled");
 	}
 
 	private static void checkExposure(AtomixProperties properties, Member self, boolean tls) {
@@ -251,14 +251,13 @@ record NodeSettings(String id, List<Member> members) {
 		String host = (bindHost != null) ? bindHost : ownHost;
 		boolean loopback = host != null && isLoopback(node, property, host.trim());
 		if (!loopback && !tls && !properties.getSecurity().isInsecure()) {
-			throw new InvalidConfigurationException("atomix.security.insecure", false,
-					node + " would listen on "
-							+ ((host != null) ? "'" + host.trim() + "'" : "the address of its machine")
-							+ ", which other hosts reach, without encryption and authentication: whoever reaches the "
-							+ "port could change the state",
+			throw new InvalidConfigurationException("atomix.security.insecure", false, node + " would listen on "
+					+ ((host != null) ? "'" + host.trim() + "'" : "the address of its machine")
+					+ ", which other hosts can reach, without encryption and authentication: anyone who can reach "
+					+ "the port could change the data",
 					"Protect it with atomix.ssl.bundle, use a loopback address"
 							+ ((host != null) ? "" : " (" + property + "=127.0.0.1)")
-							+ ", or set atomix.security.insecure=true if the network is protected otherwise"
+							+ ", or set atomix.security.insecure=true if the network is protected in another way"
 							+ ((hostProperty.equals(RegistrySettings.HOST))
 									? ". For automatic TLS, leave out atomix.ssl.enabled, "
 											+ "atomix.security.members and atomix.security.clients"
@@ -326,8 +325,8 @@ record NodeSettings(String id, List<Member> members) {
 		if (StringUtils.hasText(node.getAddress()) && !node.getAddress().trim().equalsIgnoreCase(self.address())) {
 			throw new InvalidConfigurationException(NODE_ADDRESS, node.getAddress(),
 					"'atomix.cluster.members' has the address '" + self.address() + "' for node '" + id + "'",
-					"Use the same address in both, or leave out atomix.node.address; the address to listen on, if it "
-							+ "is another one, is atomix.node.bind-host");
+					"Use the same address in both, or remove atomix.node.address. To listen on a different "
+							+ "address, set atomix.node.bind-host");
 		}
 		return self;
 	}
@@ -339,14 +338,14 @@ record NodeSettings(String id, List<Member> members) {
 				.findFirst()
 				.orElseThrow(() -> new InvalidConfigurationException(NODE_ADDRESS, address,
 						"none of the members " + names + " of 'atomix.cluster.members' has this address",
-						"Correct atomix.node.address, or say by atomix.node.id which member this is"));
+						"Correct atomix.node.address, or set atomix.node.id to the id of this member"));
 		}
 		if (members.size() == 1) {
 			return members.get(0);
 		}
 		throw new InvalidConfigurationException(NODE_ID, null,
 				"it is not clear which of the members " + names + " of 'atomix.cluster.members' this node is",
-				"Set atomix.node.id to one of them, on each node to another one");
+				"Set atomix.node.id to one of them, and to a different one on each node");
 	}
 
 	static void requireText(String property, String value) {

@@ -85,7 +85,7 @@ final class PrimitiveKinds {
 				.of(DistributedCountDownLatch.class, "count-down-latches", PrimitivesProperties::getCountDownLatches,
 						CountDownLatch::new)
 				.from((spec) -> spec.required("count", spec.properties().getCount(), 0,
-						"from where it is counted down"), Atomix::countDownLatch),
+						"the count from which it counts down"), Atomix::countDownLatch),
 			PrimitiveKind
 				.of(DistributedCyclicBarrier.class, "cyclic-barriers", PrimitivesProperties::getCyclicBarriers,
 						CyclicBarrier::new)

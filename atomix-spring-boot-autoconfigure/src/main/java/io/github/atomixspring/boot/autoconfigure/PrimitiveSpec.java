@@ -119,8 +119,8 @@ record PrimitiveSpec<P extends DeclaredPrimitive>(String path, String name, P pr
 	RuntimeException unusable(IllegalArgumentException cause) {
 		InvalidConfigurationException failure = new InvalidConfigurationException(key("name"), this.name,
 				String.valueOf(cause.getMessage()),
-				"Use a name of at most 256 characters, and with one name the same types of elements and the same "
-						+ "options in the whole application");
+				"Use a name of at most 256 characters, and use the same element types and options wherever the "
+						+ "application uses that name");
 		failure.initCause(cause);
 		return failure;
 	}

@@ -104,9 +104,9 @@ final class SharedClusterDetector implements SmartLifecycle {
 			return;
 		}
 		this.problem.report("The application '" + this.application + "' shares its cluster with " + others
-				+ ", and so all caches, locks, jobs and data of the same name. Give each application its own "
-				+ "atomix.cluster.name. If they share the cluster on purpose, set atomix.cluster.shared-with="
-				+ String.join(",", others));
+				+ ", and therefore all caches, locks, jobs and data that have the same name. Give each application "
+				+ "its own atomix.cluster.name. If they share the cluster on purpose, set "
+				+ "atomix.cluster.shared-with=" + String.join(",", others));
 	}
 
 	@Override

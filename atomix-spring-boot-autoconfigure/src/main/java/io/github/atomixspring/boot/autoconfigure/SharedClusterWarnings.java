@@ -140,13 +140,13 @@ final class SharedClusterWarnings implements SmartInitializingSingleton {
 		 * With Spring Boot's developer tools.
 		 */
 		DEVTOOLS("under DevTools",
-				"For a cluster of its own, set atomix.cluster.registry=none (or leave out "
+				"To give it its own cluster, set atomix.cluster.registry=none (or leave out "
 						+ "atomix.cluster.members) and an atomix.cluster.name that nobody else uses"),
 
 		/**
 		 * In a test.
 		 */
-		TEST("in a test", "For a cluster of its own, annotate the test with @AutoConfigureAtomix of "
+		TEST("in a test", "To give it its own cluster, annotate the test with @AutoConfigureAtomix of "
 				+ "atomix-spring-boot-starter-test");
 
 		private final String description;

@@ -87,9 +87,9 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 		if (this.platform == null || !isAlone()) {
 			return null;
 		}
-		return "This node is a cluster of its own: " + reason() + ". On " + name(this.platform)
-				+ " an application usually has several instances. Each of them would lead, and none would see "
-				+ "the locks of the others. " + remedy();
+		return "This instance is a single-node cluster: " + reason() + ". On " + name(this.platform)
+				+ " an application usually has several instances. Each of them would be the leader, and none would "
+				+ "see the locks of the others. " + remedy();
 	}
 
 	private String reason() {
@@ -98,12 +98,13 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 
 	private String remedy() {
 		if (hasRegistry()) {
-			return "Set spring.datasource.url to a database that all instances share. If there is one instance only, "
-					+ "say so with atomix.cluster.single=true instead of atomix.cluster.registry";
+			return "Set spring.datasource.url to a database that all instances share. If there is only one "
+					+ "instance, set atomix.cluster.single=true instead of atomix.cluster.registry";
 		}
-		return "Set atomix.cluster.registry to jdbc or kubernetes, so that the instances find each other, or "
-				+ "atomix.cluster.members to the same list on all members, and atomix.mode=client on those that "
-				+ "only use them. If there is one instance only, say so with atomix.cluster.single=true";
+		return "Set atomix.cluster.registry to jdbc or kubernetes, so that the instances find each other. "
+				+ "Alternatively, set atomix.cluster.members to the same list everywhere, and atomix.mode=client "
+				+ "on instances that are not in the list. If there is only one instance, set "
+				+ "atomix.cluster.single=true";
 	}
 
 	private boolean hasRegistry() {
@@ -129,7 +130,7 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 			this.observation.set(this.replica.session().addObserver(new LockObserver()));
 		}
 		else if (isAlone()) {
-			logger.info("Node '" + node + "' is alone, a cluster of its own: " + reason());
+			logger.info("Node '" + node + "' runs as a single-node cluster: " + reason());
 		}
 	}
 

@@ -66,8 +66,8 @@ final class StartupWait {
 					|| replica.registryStatus().filter(RegistryStatus::reachable).isEmpty()
 					|| Thread.currentThread().isInterrupted()) {
 				NodeStatus status = replica.status();
-				logger.warn("The application starts before node '" + status.node() + "' has a cluster: "
-						+ Objects.toString(status.problem(), "it is " + status.state()));
+				logger.warn("The application is starting although node '" + status.node() + "' is not connected to "
+						+ "a cluster yet: " + Objects.toString(status.problem(), "it is " + status.state()));
 				return;
 			}
 			LockSupport.parkNanos(INTERVAL.toNanos());

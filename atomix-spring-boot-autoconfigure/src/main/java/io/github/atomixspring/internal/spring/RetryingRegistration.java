@@ -197,7 +197,7 @@ public final class RetryingRegistration<T> {
 			return;
 		}
 		this.lastFailure = failure;
-		String message = this.description + " is not registered yet and goes on trying: " + failure;
+		String message = this.description + " is not registered yet and keeps retrying: " + failure;
 		if (this.quiet) {
 			logger.debug(message);
 		}

@@ -150,7 +150,7 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 			throw new InvalidAnnotationException(
 					this.methods.findAll(type).iterator().next().get(0).describe()
 							+ " would have no effect: the class is final, and a proxy cannot extend it",
-					"Make it a class that is not final, and no record");
+					"Use a class that is neither final nor a record");
 		}
 	}
 
@@ -240,8 +240,8 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 		Class<?> type = method.method().getReturnType();
 		if (!ResultKind.isKnown(type)) {
 			throw new InvalidAnnotationException(
-					method.describe() + " cannot know when its work has ended: it returns the type '"
-							+ type.getTypeName() + "'",
+					method.describe() + " cannot detect when the work has ended, because the method returns the "
+							+ "type '" + type.getTypeName() + "'",
 					"Return a CompletableFuture or CompletionStage, a reactive type of Reactor, or the result itself");
 		}
 	}
@@ -260,7 +260,7 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 			duration = DurationFormatterUtils.detectAndParse(text.trim());
 		}
 		catch (IllegalArgumentException ex) {
-			throw invalid(method, attribute, text, "it is no duration");
+			throw invalid(method, attribute, text, "it is not a duration");
 		}
 		if (duration.isNegative()) {
 			throw invalid(method, attribute, text, "it must not be negative");

@@ -118,7 +118,7 @@ public final class BeanCodecs {
 			return (OrderedCodec<T>) OrderedCodecs.forType(plain);
 		}
 		throw new IllegalArgumentException(
-				"there is no ordered codec of a type with parameters: declare a bean of the type OrderedCodec for it");
+				"there is no ordered codec for a generic type: declare an OrderedCodec bean for it");
 	}
 
 	/**

@@ -94,8 +94,8 @@ public class ClusterConcurrencyLimitBeanPostProcessor
 		String name = name(method);
 		if (name.isBlank() || name.length() > MAX_NAME_LENGTH || name.contains("#{")) {
 			throw new InvalidAnnotationException("The name of " + method.describe() + " is '" + name + "'",
-					"Choose a name of 1 to " + MAX_NAME_LENGTH
-							+ " characters without #{...}: each name stays in the cluster");
+					"Choose a name of 1 to " + MAX_NAME_LENGTH + " characters without #{...}: the cluster keeps "
+							+ "each name permanently");
 		}
 		warnOfParameters(method, name);
 		requireKnownEnd(method);
@@ -173,7 +173,7 @@ public class ClusterConcurrencyLimitBeanPostProcessor
 			logger.warn("A permit of the limit '" + name
 					+ ((reason instanceof PermitsLostException)
 							? "' was lost during its call, so the limit may have been exceeded: "
-							: "' is given back in the background: ")
+							: "' is being released in the background: ")
 					+ reason);
 			return null;
 		});

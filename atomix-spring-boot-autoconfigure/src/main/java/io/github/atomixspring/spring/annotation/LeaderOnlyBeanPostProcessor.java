@@ -73,7 +73,7 @@ public class LeaderOnlyBeanPostProcessor extends AbstractGuardBeanPostProcessor<
 	LeaderGuard prepare(GuardedMethod<LeaderOnly> method) {
 		if (method.hasParameter(io.github.atomixspring.election.Leadership.class)) {
 			throw new InvalidAnnotationException(
-					method.describe() + " does not fill in its parameter of the type '"
+					method.describe() + " cannot supply its parameter of the type '"
 							+ io.github.atomixspring.election.Leadership.class.getName() + "'",
 					"Declare it as '" + Leadership.class.getName() + "'");
 		}

@@ -76,8 +76,9 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 	LockedMethod prepare(GuardedMethod<Locked> method) {
 		requireKnownEnd(method);
 		if (method.hasParameter(LockHandle.class)) {
-			throw new InvalidAnnotationException(method.describe() + " does not fill in its parameter of the type '"
-					+ LockHandle.class.getName() + "'", "Declare it as '" + HeldLock.class.getName() + "'");
+			throw new InvalidAnnotationException(
+					method.describe() + " cannot supply its parameter of the type '" + LockHandle.class.getName() + "'",
+					"Declare it as '" + HeldLock.class.getName() + "'");
 		}
 
 		NameTemplate name = NameTemplate.parse(method, "lock", resolve(method, "lock", method.annotation().lock()),

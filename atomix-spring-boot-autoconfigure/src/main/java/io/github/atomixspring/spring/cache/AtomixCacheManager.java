@@ -272,7 +272,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		 */
 		public Builder transactionAware(boolean transactionAware) {
 			Assert.state(!transactionAware || ClassUtils.isPresent(TRANSACTIONS, null),
-					"Caches can wait for transactions only with 'spring-tx' on the class path");
+					"Transaction-aware caches need 'spring-tx' on the class path");
 			this.transactionAware = transactionAware;
 			return this;
 		}

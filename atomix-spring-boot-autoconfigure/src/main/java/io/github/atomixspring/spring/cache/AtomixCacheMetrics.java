@@ -78,11 +78,11 @@ public class AtomixCacheMetrics extends CacheMeterBinder<AtomixCache> {
 			.register(registry);
 		FunctionCounter.builder("cache.rejections", this.usage, CacheUsage::rejections)
 			.tags(getTagsWithCacheName())
-			.description("Writes of this node for which the cache had no room for a new key")
+			.description("Writes of this node that were not cached because the cache was full")
 			.register(registry);
 		FunctionCounter.builder("cache.loads", this.counters, CacheCounters::loads)
 			.tags(getTagsWithCacheName())
-			.description("Calls of loaders by synchronized look-ups of this node")
+			.description("Loader calls by synchronized lookups of this node")
 			.register(registry);
 	}
 

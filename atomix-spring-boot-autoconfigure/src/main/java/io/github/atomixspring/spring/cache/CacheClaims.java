@@ -184,8 +184,8 @@ final class CacheClaims {
 				if (!(cause instanceof UnavailableException || cause instanceof UnknownOutcomeException)) {
 					throw new CompletionException(cause);
 				}
-				logger.warn("Cache '" + CacheClaims.this.cache + "': a value was loaded and perhaps not stored: "
-						+ cause.getMessage());
+				logger.warn("Cache '" + CacheClaims.this.cache + "': a value was loaded, but may not have been "
+						+ "stored: " + cause.getMessage());
 				return false;
 			});
 		}

@@ -62,7 +62,7 @@ final class CacheKeys {
 			return this.codec.encode(key);
 		}
 		catch (RuntimeException ex) {
-			throw new CodecException("Cache '" + this.cache + "' cannot have the key of the type "
+			throw new CodecException("Cache '" + this.cache + "' cannot store a key of the type "
 					+ key.getClass().getName() + ": " + reason(ex), ex);
 		}
 	}

@@ -162,8 +162,8 @@ final class CacheUsage {
 	}
 
 	String describeShortage() {
-		return "Cache '" + this.name + "' is full: it takes about " + this.bytes + " bytes of the "
-				+ this.budget.maxBytes() + " that 'atomix.cache.max-size' allows all caches on each member";
+		return "Cache '" + this.name + "' is full: it uses about " + this.bytes + " bytes of the "
+				+ this.budget.maxBytes() + " that 'atomix.cache.max-size' allows for all caches on each member";
 	}
 
 	private boolean decide(BooleanSupplier decision) {

@@ -87,7 +87,7 @@ final class CacheValues {
 			return ByteBuffer.allocate(content.length + 1).put(VALUE).put(content).array();
 		}
 		catch (RuntimeException ex) {
-			throw new CodecException("Cache '" + this.cache + "' cannot keep a value of the type "
+			throw new CodecException("Cache '" + this.cache + "' cannot store a value of the type "
 					+ value.getClass().getName() + ": " + reason(value, ex), ex);
 		}
 	}
@@ -115,8 +115,8 @@ final class CacheValues {
 	 */
 	void refused(byte[] value, LimitExceededException reason) {
 		this.uncached.report(
-				"Cache '" + this.cache + "' cannot keep a value of " + value.length + " bytes: " + reason.getMessage()
-						+ ". Such values are not cached. Keep large ones in a local cache, or cache less");
+				"Cache '" + this.cache + "' cannot store a value of " + value.length + " bytes: " + reason.getMessage()
+						+ ". Such values are not cached. Keep large ones in a local cache, or cache " + "less");
 	}
 
 	private String reason(Object value, RuntimeException failure) {
@@ -160,10 +160,11 @@ final class CacheValues {
 			return this.codec.decode(Arrays.copyOfRange(bytes, 1, bytes.length));
 		}
 		catch (RuntimeException ex) {
-			String text = "Cache '" + this.cache + "' has a value that is not one of " + this.codec
-					+ ", as those of other releases of the application may be. It counts as missing, and is replaced";
+			String text = "Cache '" + this.cache + "' contains a value that cannot be read as " + this.codec
+					+ ", perhaps from another release of the application. It is treated as a cache miss, and is "
+					+ "replaced";
 			if (this.unreadable.compareAndSet(false, true)) {
-				logger.warn(text + "; further ones are told at the level DEBUG: " + ex.getMessage());
+				logger.warn(text + "; further occurrences are logged at DEBUG level: " + ex.getMessage());
 			}
 			else {
 				logger.debug(text, ex);

@@ -140,10 +140,9 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 			}
 			String remedy = "declare a bean of the type Codec<" + method.type().getTypeName() + ">";
 			if (Modifier.isAbstract(raw.getModifiers()) && !raw.isArray() && !method.result().hasGenerics()) {
-				logger.warn(subject + "are stored by their class, since " + raw.getName()
-						+ " is abstract. They are not cached "
-						+ "if JSON cannot create that class, as with a projection of Spring Data. To have it checked at "
-						+ "the start, return a class or a sealed type, or " + remedy);
+				logger.warn(subject + "are stored by their class, since " + raw.getName() + " is abstract. They "
+						+ "are not cached if JSON cannot create that class, as with a projection of Spring Data. "
+						+ "To have this checked at startup, return a class or a sealed type, or " + remedy);
 			}
 			else {
 				logger.warn(subject + "may not be storable, and are then not cached: " + problem + ". Or " + remedy);

@@ -87,7 +87,7 @@ final class Evictions {
 		CompletableFuture<Void> subscribed = standing.registered()
 			.thenAccept((leased) -> this.subscription = (LeasedSubscription) leased);
 		this.scheduler.orTimeout(subscribed.copy(), START_TIMEOUT.toNanos()).exceptionally((late) -> {
-			logger.info("Local caches are bypassed until this node has reached its cluster");
+			logger.info("Local caches are bypassed until this node is connected to its cluster");
 			return null;
 		}).join();
 	}
@@ -130,8 +130,8 @@ final class Evictions {
 		}
 		finally {
 			if (!done && owe(cache)) {
-				logger.warn("An eviction from cache '" + cache
-						+ "' has failed: the other nodes may answer the old value until this one reaches them and clears the cache");
+				logger.warn("An eviction from cache '" + cache + "' has failed: the other instances may return the "
+						+ "old value until this one reaches them and clears the cache");
 			}
 		}
 	}

@@ -133,7 +133,8 @@ final class OptionalCache implements Cache {
 			this.cache.fill(key, value);
 		}
 		catch (UnavailableException | UnknownOutcomeException ex) {
-			logger.warn("Cache '" + getName() + "': a value was loaded and perhaps not stored: " + ex.getMessage());
+			logger.warn(
+					"Cache '" + getName() + "': a value was loaded, but may not have been stored: " + ex.getMessage());
 		}
 	}
 

@@ -105,7 +105,7 @@ final class OutageDetector {
 		if (this.asked.get() != 0) {
 			this.asked.set(0);
 			if (this.told.compareAndSet(true, false)) {
-				logger.info("The cluster answers caches again");
+				logger.info("The cluster is reachable again, and caching has resumed");
 			}
 		}
 	}
@@ -117,7 +117,7 @@ final class OutageDetector {
 		long since = this.asked.get();
 		boolean silent = since != 0 && this.scheduler.nanoTime() - since > SILENCE_TIMEOUT.toNanos();
 		if (silent && this.told.compareAndSet(false, true)) {
-			logger.warn("The cluster has not answered a cache for " + SILENCE_TIMEOUT.toSeconds()
+			logger.warn("The cluster has not answered a cache operation for " + SILENCE_TIMEOUT.toSeconds()
 					+ " s. Until it does, methods with @Cacheable run without their caches, and evictions fail");
 		}
 		return silent;

@@ -31,8 +31,8 @@ final class SimpleTypeCodec implements Codec<Object> {
 	public byte[] encode(Object value) {
 		SimpleType type = SimpleType.of(value);
 		if (type == null) {
-			throw new CodecException("the type of its values must be declared: only strings, numbers, booleans, "
-					+ "UUIDs, dates and times can do without", null);
+			throw new CodecException("the type of its values must be declared, unless they are strings, numbers, "
+					+ "booleans, UUIDs, dates or times", null);
 		}
 		byte[] text = type.encode(value);
 		byte[] bytes = new byte[text.length + 1];

@@ -147,9 +147,9 @@ final class StableKeyCodec implements Codec<Object> {
 	private static List<Object> pagingParts(Object key) {
 		List<Object> parts = CacheCodecs.SPRING_DATA ? SpringDataTypes.keyParts(key) : null;
 		if (parts == null) {
-			throw new CodecException(key.getClass().getName()
-					+ " has no stable form that is the same on all nodes, as strings, numbers, booleans, UUIDs, "
-					+ "dates, times, locales and enumeration constants have, and records and lists of them", null);
+			throw new CodecException(key.getClass().getName() + " has no stable form that is the same on all "
+					+ "nodes. Supported key types are strings, numbers, booleans, UUIDs, dates, times, locales, "
+					+ "enum constants, and records and lists of them", null);
 		}
 		return parts;
 	}

@@ -140,7 +140,8 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 			departure.get(DEPARTURE.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (TimeoutException | ExecutionException ex) {
-			logger.warn("Instance of a service is not taken back yet and stays at most as long as the session: " + ex);
+			logger.warn("A service instance could not be deregistered yet, and stays registered at most until the "
+					+ "session ends: " + ex);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -254,7 +254,7 @@ class Candidacy {
 	void enterAgain(ThreadFactory threadFactory) {
 		resign().whenComplete((left, ex) -> {
 			if (ex != null) {
-				logger.warn("Leadership of '" + election() + "' was perhaps not given up: " + ex.getMessage());
+				logger.warn("The leadership of '" + election() + "' may not have been released: " + ex.getMessage());
 			}
 			DelayedTasks.schedule(this.scheduler, REENTRY_DELAY, () -> start(threadFactory));
 		});
@@ -375,7 +375,7 @@ class Candidacy {
 				this.action.run();
 			}
 			catch (RuntimeException | Error ex) {
-				logger.error("Listener of the end of a leadership failed: " + this.action, ex);
+				logger.error("A listener for the end of a leadership failed: " + this.action, ex);
 			}
 		}
 

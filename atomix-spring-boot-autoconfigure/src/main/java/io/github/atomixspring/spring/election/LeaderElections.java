@@ -281,8 +281,8 @@ public class LeaderElections implements SmartLifecycle {
 		return DelayedTasks.completeOnTimeout(scheduler(), work.thenApply((ended) -> true), false, timeout)
 			.thenAccept((inTime) -> {
 				if (!inTime) {
-					logger.warn("Work of the leader has not ended after " + timeout.toSeconds()
-							+ " seconds and goes on, while another can be elected");
+					logger.warn("The work of the leader is still running after " + timeout.toSeconds()
+							+ " seconds. It continues, although another leader can now be elected");
 				}
 			});
 	}
@@ -335,7 +335,8 @@ public class LeaderElections implements SmartLifecycle {
 			scheduler().orTimeout(resigned, RESIGN_TIMEOUT.toNanos()).join();
 		}
 		catch (CompletionException ex) {
-			logger.info("Candidacies end with the session, resigning failed: " + ex.getCause());
+			logger.info("Resigning from the elections failed, so this instance leaves them when its session ends: "
+					+ ex.getCause());
 		}
 	}
 

@@ -95,8 +95,8 @@ public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<Cont
 			.toList();
 		for (Lifecycle lifecycle : lifecycles) {
 			Assert.isTrue(!(lifecycle instanceof SmartLifecycle smart && smart.isAutoStartup()),
-					() -> "'" + lifecycle + "' is to run only on the leader of '" + election
-							+ "', but starts by itself: set its auto-startup to false");
+					() -> "'" + lifecycle + "' must run only on the leader of '" + election
+							+ "', but starts automatically: set its auto-startup to false");
 		}
 	}
 
@@ -208,8 +208,8 @@ public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<Cont
 					stop(lifecycle);
 				}
 				catch (RuntimeException ex) {
-					logger.error("'" + lifecycle + "' could not be stopped, and '" + this.election
-							+ "' is not led here any more", ex);
+					logger.error("'" + lifecycle + "' could not be stopped, although this instance is no longer "
+							+ "the leader of '" + this.election + "'", ex);
 				}
 			}
 		}
@@ -224,8 +224,8 @@ public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<Cont
 		smart.stop(stopped::countDown);
 		try {
 			if (!stopped.await(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-				logger.warn("'" + lifecycle + "' has not stopped after " + STOP_TIMEOUT.toSeconds() + " seconds, and '"
-						+ this.election + "' is not led here any more");
+				logger.warn("'" + lifecycle + "' has not stopped after " + STOP_TIMEOUT.toSeconds()
+						+ " seconds, although this instance is no longer the leader of '" + this.election + "'");
 			}
 		}
 		catch (InterruptedException ex) {

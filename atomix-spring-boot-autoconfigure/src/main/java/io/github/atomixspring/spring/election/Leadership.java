@@ -120,8 +120,8 @@ public final class Leadership {
 	}
 
 	private LeadershipLostException lost() {
-		return new LeadershipLostException(
-				"Leadership of '" + election() + "' in term " + this.term + " has ended: stop what it allowed");
+		return new LeadershipLostException("Leadership of '" + election() + "' in term " + this.term
+				+ " has ended: stop the work that " + "depends on it");
 	}
 
 	/**

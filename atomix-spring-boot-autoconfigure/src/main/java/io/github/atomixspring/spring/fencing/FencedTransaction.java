@@ -182,13 +182,13 @@ final class FencedTransaction {
 		connect();
 		if (this.failure != null) {
 			throw (this.failure instanceof StaleTokenException) ? this.failure : new AtomixException(
-					"The transaction is rolled back: its fencing token could not be compared", this.failure);
+					"The transaction is rolled back: its fencing token could not be checked", this.failure);
 		}
 		this.borrowed.forEach((fence, lender) -> {
 			// The lender speaks last, so that an idle timeout ends this one first.
 			this.database.flush();
 			if (!lender.stillLocks(fence)) {
-				throw fence.stale("the suspended transaction that kept successors waiting has failed");
+				throw fence.stale("the suspended transaction that blocked later holders has failed");
 			}
 		});
 		this.enclosing.forEach(Fence::ensureHeld);

@@ -126,7 +126,7 @@ record FencingListener(PlatformTransactionManager manager, FenceTable table, @Nu
 		@Override
 		public String explain(Fence fence, long token) {
 			String foreign = (this.foreignTokens != null) ? this.foreignTokens.explain(this.table, fence, token) : null;
-			return (foreign != null) ? foreign : "the database has seen the token " + token + " of a successor";
+			return (foreign != null) ? foreign : "the database has seen the token " + token + " of a later holder";
 		}
 
 		@Override

@@ -68,7 +68,7 @@ public final class ForeignTokens {
 		if (all.isEmpty()) {
 			return null;
 		}
-		return "Fenced transactions are rejected, as under the " + all.get(0).fence() + ". "
+		return "Fenced transactions are rejected, for example under the " + all.get(0).fence() + ". "
 				+ remedy(all.get(0).table(), all.stream().mapToLong(Sighting::token));
 	}
 

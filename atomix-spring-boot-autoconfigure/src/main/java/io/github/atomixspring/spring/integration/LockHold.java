@@ -180,8 +180,8 @@ final class LockHold {
 	}
 
 	synchronized LockLostException lost() {
-		return new LockLostException(this.handle
-				+ ((this.expired) ? ": its time to live has run out" : ": this node cannot vouch for it any more"));
+		return new LockLostException(this.handle + ((this.expired) ? ": its time to live has expired"
+				: ": this node can no longer be sure that it holds it"));
 	}
 
 	private void count(Duration chosen) {

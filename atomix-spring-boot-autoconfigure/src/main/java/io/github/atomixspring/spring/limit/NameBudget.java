@@ -183,11 +183,11 @@ public final class NameBudget {
 	}
 
 	private String describeShortage() {
-		return "The budget for the names of limits is used up ('" + this.property + "' is " + this.maxNames
+		return "The cluster tracks the maximum number of limit names ('" + this.property + "' is " + this.maxNames
 				+ "): calls with a new name are "
 				+ ((this.whenFull == WhenFull.REJECT) ? "rejected" : "permitted without being counted")
-				+ " until other names expire. If the callers are legitimate, raise the property. A name takes up to "
-				+ this.bytesPerName + " bytes of heap on each member";
+				+ " until other names expire. If the callers are legitimate, raise the property. A name takes up "
+				+ "to " + this.bytesPerName + " bytes of heap on each member";
 	}
 
 	boolean hasRoom(long entries, int keyLength) {

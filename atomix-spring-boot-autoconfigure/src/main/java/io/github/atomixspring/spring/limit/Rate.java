@@ -40,7 +40,7 @@ public record Rate(int limit, Duration period, int blockSize) {
 				"'period' must be from 1ms to 366d, not " + period);
 		int greatest = SlidingWindow.capacity(limit, 0);
 		Assert.isTrue(blockSize > 0 && blockSize <= greatest,
-				"'blockSize' must be from 1 to " + greatest + ", a twentieth of the limit, not " + blockSize);
+				"'blockSize' must be from 1 to " + greatest + " (5% of the limit), not " + blockSize);
 	}
 
 	/**

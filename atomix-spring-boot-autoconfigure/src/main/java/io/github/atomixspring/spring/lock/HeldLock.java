@@ -120,7 +120,7 @@ public final class HeldLock {
 	public void ensureHeld() {
 		if (!isHeld()) {
 			throw new LockLostException("Lock '" + this.name + "', fencing token " + this.fencingToken
-					+ ": is not held any more, stop what it allowed");
+					+ ": is no longer held; stop the work that depends on it");
 		}
 	}
 

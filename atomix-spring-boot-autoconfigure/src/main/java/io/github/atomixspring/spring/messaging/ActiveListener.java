@@ -85,7 +85,7 @@ final class ActiveListener {
 		CompletableFuture<Boolean> idle = this.calls.close().thenApply((ended) -> true);
 		return DelayedTasks.completeOnTimeout(this.scheduler, idle, false, timeout).thenAccept((inTime) -> {
 			if (!inTime) {
-				logger.warn(this.registration + " still runs; stopping without waiting for it any longer");
+				logger.warn(this.registration + " is still running; shutdown continues without waiting for it");
 			}
 			this.registration.close();
 		});

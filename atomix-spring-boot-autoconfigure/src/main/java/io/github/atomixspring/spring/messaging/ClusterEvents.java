@@ -191,9 +191,9 @@ public class ClusterEvents implements ApplicationListener<ApplicationEvent>, Ord
 	}
 
 	private static UnavailableException notRunning(String type, @Nullable Throwable cause) {
-		return new UnavailableException("Event of the type " + type
-				+ " cannot go to the other nodes, because this node does not run: publish it after the "
-				+ "application has started and before it stops", cause);
+		return new UnavailableException("An event of the type " + type + " cannot be sent to the other instances, "
+				+ "because this node is not running: publish it after the application has started and before it "
+				+ "stops", cause);
 	}
 
 	private void sendAfterCommit(ClusterMessage message) {
@@ -214,10 +214,8 @@ public class ClusterEvents implements ApplicationListener<ApplicationEvent>, Ord
 	}
 
 	private static void reportLost(ClusterMessage message, Throwable failure) {
-		logger.error(
-				"Event of the type " + message.type()
-						+ " was published in a transaction that is committed, and may not have gone to the other nodes",
-				failure);
+		logger.error("An event of the type " + message.type() + " was published in a transaction that has committed, "
+				+ "but may not have been sent to the other instances", failure);
 	}
 
 	/**

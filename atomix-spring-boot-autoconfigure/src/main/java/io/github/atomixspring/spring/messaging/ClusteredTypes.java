@@ -76,8 +76,8 @@ final class ClusteredTypes {
 	static void check(Class<?> type) {
 		if (ApplicationEvent.class.isAssignableFrom(type)) {
 			throw new InvalidAnnotationException(
-					"@Clustered on " + type.getName()
-							+ " cannot work: it extends ApplicationEvent, whose source cannot go to another node",
+					"@Clustered on " + type.getName() + " cannot work: it extends ApplicationEvent, whose source "
+							+ "cannot be sent to another instance",
 					"Make the event an ordinary class or a record; Spring publishes any object");
 		}
 		if (type.getTypeParameters().length > 0) {
@@ -116,7 +116,7 @@ final class ClusteredTypes {
 			String text = "An event of the type " + type
 					+ " came from another node and is ignored, as it cannot be read here: ";
 			if (this.unreadable.add(type)) {
-				logger.warn(text + ex.getMessage() + ". Further ones are told at the level DEBUG");
+				logger.warn(text + ex.getMessage() + ". Further occurrences are logged at DEBUG level");
 			}
 			else {
 				logger.debug(text + ex.getMessage());
@@ -140,18 +140,18 @@ final class ClusteredTypes {
 			// The initializer does not run before the class is known to be one of events.
 			Optional<TextCodec> codec = codec(Class.forName(type, false, this.classLoader));
 			if (codec.isEmpty()) {
-				logger.warn("Events of the type " + type
-						+ " come from other nodes and are ignored: here it has no @Clustered");
+				logger.warn("Events of the type " + type + " from other instances are ignored: the class has no "
+						+ "@Clustered on this instance");
 			}
 			return codec;
 		}
 		catch (ClassNotFoundException | LinkageError ex) {
-			logger
-				.info("Events of the type " + type + " come from other nodes and are ignored: there is no such class");
+			logger.info("Events of the type " + type + " from other instances are ignored: this instance has no such "
+					+ "class");
 			return Optional.empty();
 		}
 		catch (InvalidAnnotationException ex) {
-			logger.warn("Events of the type " + type + " come from other nodes and are ignored: " + ex.getMessage());
+			logger.warn("Events of the type " + type + " from other instances are ignored: " + ex.getMessage());
 			return Optional.empty();
 		}
 	}

@@ -59,10 +59,10 @@ record ListenerFactory(Atomix atomix, ListenerPrimitives primitives, Configurabl
 		}
 		catch (IllegalArgumentException ex) {
 			throw method.invalid(
-					"cannot have '" + name + "' as dead letters, which are of its own type '" + type.type() + "': "
-							+ ex.getMessage(),
-					"Dead letters have the type of their queue: let the listener of '" + name
-							+ "', and whatever else uses it, take this type, too");
+					"cannot use '" + name + "' as its dead-letter queue, which must have its own task type '"
+							+ type.type() + "': " + ex.getMessage(),
+					"A dead-letter queue has the same task type as its source queue: use this type in the listener "
+							+ "of '" + name + "', and wherever else that queue is used");
 		}
 	}
 
@@ -73,8 +73,8 @@ record ListenerFactory(Atomix atomix, ListenerPrimitives primitives, Configurabl
 		}
 		catch (IllegalArgumentException ex) {
 			throw method.invalid("cannot listen to '" + name + "': " + ex.getMessage(),
-					"Correct the name, or declare the same type wherever this application uses it. Dead letters have "
-							+ "the type of the tasks that the listener gives up which names them");
+					"Correct the name, or declare the same type wherever this application uses it. A dead-letter "
+							+ "queue has the task type of the listener that sends tasks to it");
 		}
 	}
 
@@ -86,8 +86,8 @@ record ListenerFactory(Atomix atomix, ListenerPrimitives primitives, Configurabl
 	void add(ListenerMethod method, String id, Adder adder) {
 		String resolved = (id.isEmpty()) ? method.defaultId() : text(method, "id", id);
 		if (this.listeners.container(resolved).isPresent()) {
-			throw method.invalid("has the id '" + resolved + "', which another listener has already",
-					"Give it an id of its own by the attribute 'id'");
+			throw method.invalid("has the id '" + resolved + "', which another listener already uses",
+					"Give it a unique id with the attribute 'id'");
 		}
 		adder.add(resolved);
 	}
@@ -100,7 +100,7 @@ record ListenerFactory(Atomix atomix, ListenerPrimitives primitives, Configurabl
 	String text(ListenerMethod method, String attribute, String value) {
 		String resolved = resolve(value);
 		if (!StringUtils.hasText(resolved)) {
-			throw method.invalid("has a blank '" + attribute + "', made of '" + value + "'",
+			throw method.invalid("has a blank '" + attribute + "', resolved from '" + value + "'",
 					"Correct the placeholder or the expression");
 		}
 		return resolved;

@@ -71,9 +71,11 @@ final class ListenerMethod {
 			return selected;
 		}
 		catch (IllegalStateException ex) {
-			throw invalid("cannot work, because the proxy of the bean '" + this.beanName + "' does not have it",
-					"Make the method one of the interfaces of the bean, or not private and the bean proxied by its "
-							+ "class (spring.aop.proxy-target-class=true)");
+			throw invalid(
+					"cannot work, because the proxy of the bean '" + this.beanName + "' does not expose the "
+							+ "method",
+					"Declare the method in an interface of the bean, or make it non-private and use class-based "
+							+ "proxies (spring.aop.proxy-target-class=true)");
 		}
 	}
 
@@ -109,7 +111,7 @@ final class ListenerMethod {
 	ListenerMethod sibling(String attribute, String name) {
 		Method found = ReflectionUtils.findMethod(this.type, name);
 		if (found == null) {
-			throw invalid("names the method '" + name + "' by '" + attribute + "', and " + this.type.getName()
+			throw invalid("names the method '" + name + "' in '" + attribute + "', but " + this.type.getName()
 					+ " has no such method without parameters", "Correct the name, or add the method");
 		}
 		return new ListenerMethod(this.place + ", by '" + attribute + "',", this.bean, this.beanName, this.type, found);

@@ -194,8 +194,8 @@ public class MessageListenerBeanPostProcessor
 		ConfigurableBeanFactory factory = this.beanFactory;
 		if (factory != null && factory.containsBean(beanName) && !factory.isSingleton(beanName)) {
 			throw new InvalidAnnotationException(
-					"The bean '" + beanName + "' of the type " + type.getName()
-							+ " has listener methods and is no singleton: each of its instances would listen for ever",
+					"The bean '" + beanName + "' of the type " + type.getName() + " has listener methods but is "
+							+ "not a singleton: each of its instances would listen forever",
 					"Make it a singleton, or move the methods to one");
 		}
 	}

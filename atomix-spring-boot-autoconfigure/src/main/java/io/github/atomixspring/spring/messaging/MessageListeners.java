@@ -146,7 +146,7 @@ public class MessageListeners implements SmartLifecycle {
 		try {
 			Map<String, AbstractListenerContainer> changed = new LinkedHashMap<>(this.containers);
 			Assert.state(changed.put(container.id(), container) == null,
-					() -> "There is a listener with the id '" + container.id() + "' already");
+					() -> "A listener with the id '" + container.id() + "' already exists");
 			this.containers = changed;
 			this.needed |= needed;
 			if (this.running) {

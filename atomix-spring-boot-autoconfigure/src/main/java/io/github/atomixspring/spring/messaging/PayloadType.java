@@ -33,7 +33,7 @@ record PayloadType(ResolvableType type, String place) implements ElementTypes {
 	PayloadType {
 		if (type.resolve() == null || type.hasUnresolvableGenerics()) {
 			throw new InvalidAnnotationException(
-					place + " does not say what it takes: '" + type + "' has an open type parameter",
+					place + " does not declare its payload type: '" + type + "' has an unresolved type parameter",
 					"Declare the parameter with a type that is known, such as Price or List<Price>");
 		}
 	}

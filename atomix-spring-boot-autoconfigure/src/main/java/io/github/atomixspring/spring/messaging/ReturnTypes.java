@@ -68,7 +68,9 @@ final class ReturnTypes {
 	}
 
 	private static void refuse(ListenerMethod method, String action) {
-		throw method.invalid("returns a '" + method.returnType().getName() + "', which nobody would wait for", action);
+		throw method.invalid(
+				"returns a '" + method.returnType().getName() + "', whose completion would not be " + "awaited",
+				action);
 	}
 
 }

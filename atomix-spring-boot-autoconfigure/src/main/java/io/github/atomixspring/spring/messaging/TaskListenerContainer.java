@@ -90,7 +90,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 
 	private void handle(SettledTask<T> task) {
 		if (this.options.isExhausted(task.deliveryCount())) {
-			giveUp(task, "was handed out " + (task.deliveryCount() - 1) + " times before");
+			giveUp(task, "was already delivered " + (task.deliveryCount() - 1) + " times");
 			return;
 		}
 		try {
@@ -122,7 +122,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 
 	private void failed(SettledTask<T> task, Throwable failure) {
 		if (task.isSettled()) {
-			logger.warn(this + " failed after it had settled task " + task.id(), failure);
+			logger.warn(this + " failed after it had acknowledged or rejected task " + task.id(), failure);
 			return;
 		}
 		Decision decision = decide(task, failure);
@@ -130,14 +130,14 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 			task.complete();
 		}
 		else if (this.options.isLast(task.deliveryCount())) {
-			giveUp(task, reason(task, failure) + " when it was handed out for the " + task.deliveryCount() + ". time");
+			giveUp(task, reason(task, failure) + " on delivery attempt " + task.deliveryCount());
 		}
 		else if (decision == Decision.DEAD_LETTER && this.options.deadLetters() != null) {
 			giveUp(task, reason(task, failure));
 		}
 		else {
 			if (decision == Decision.DEAD_LETTER) {
-				logger.error(this + " has no dead letters: task " + task.id() + " is delivered again");
+				logger.error(this + " has no dead-letter queue: task " + task.id() + " will be redelivered");
 			}
 			task.fail();
 		}
@@ -156,7 +156,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 			catch (RuntimeException ex) {
 				if (ex != failure) {
 					ex.addSuppressed(failure);
-					logger.error("Error handler of " + this + " failed at task " + task.id(), ex);
+					logger.error("The error handler of " + this + " failed on task " + task.id(), ex);
 					return Decision.RETRY;
 				}
 				// It has asked for a value that cannot be read, or could not decide.
@@ -165,24 +165,23 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		if (!task.isReadable()) {
 			if (Integer.bitCount(task.deliveryCount()) == 1) {
 				// It may go round for hours: told ever more seldom.
-				logger.warn(this + " cannot read task " + task.id() + ", which was handed out for the "
-						+ task.deliveryCount() + ". time: " + failure.getMessage());
+				logger.warn(this + " cannot read task " + task.id() + " on delivery attempt " + task.deliveryCount()
+						+ ": " + failure.getMessage());
 			}
 			return Decision.RETRY;
 		}
-		logger.warn(this + " failed at task " + task.id() + ", which was handed out for the " + task.deliveryCount()
-				+ ". time", failure);
+		logger.warn(this + " failed on task " + task.id() + ", delivery attempt " + task.deliveryCount(), failure);
 		return Decision.RETRY;
 	}
 
 	private void giveUp(SettledTask<T> task, String reason) {
 		DistributedTaskQueue<T> deadLetters = this.options.deadLetters();
 		if (deadLetters == null) {
-			logger.error(this + " drops task " + task.id() + ", which " + reason + "; there are no dead letters");
+			logger.error(this + " drops task " + task.id() + ", which " + reason + "; there is no dead-letter queue");
 			task.complete();
 			return;
 		}
-		String text = this + " gives up task " + task.id() + ", which " + reason + ", to the dead letters '"
+		String text = this + " moves task " + task.id() + ", which " + reason + ", to the dead-letter queue '"
 				+ deadLetters.name() + "'";
 		submit(deadLetters, task).whenComplete((submitted, failure) -> {
 			if (failure == null) {
@@ -191,7 +190,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 			}
 			else {
 				// It stays in its queue, and the next one who gets it tries that again.
-				logger.error(text + ": that failed, it is delivered again", failure);
+				logger.error(text + ": the move failed, so the task will be redelivered", failure);
 				task.fail();
 			}
 		});

@@ -59,14 +59,14 @@ final class TaskListenerMethod implements AnnotatedListener {
 		this.type = findType();
 		boolean explicit = annotation.acknowledgement() == Acknowledgement.EXPLICIT;
 		if (explicit && !takesTask()) {
-			throw method.invalid("acknowledges explicitly and has no parameter by which it could",
+			throw method.invalid("uses explicit acknowledgment, but has no Task parameter to acknowledge with",
 					"Add a parameter of the type Task<" + this.type.type().toClass().getSimpleName()
 							+ ">, or leave the acknowledgement automatic");
 		}
 		if (!annotation.deadLetters().isEmpty() && annotation.maxDeliveries().isEmpty()
 				&& annotation.errorHandler().isEmpty()) {
-			throw method.invalid("has dead letters to which no task would ever go",
-					"Set 'maxDeliveries', or an 'errorHandler' that decides for dead letters");
+			throw method.invalid("has a dead-letter queue to which no task would ever be sent",
+					"Set 'maxDeliveries', or an 'errorHandler' that sends tasks to the dead-letter queue");
 		}
 		ReturnTypes.requireStageOrUnused(method);
 	}
@@ -99,9 +99,9 @@ final class TaskListenerMethod implements AnnotatedListener {
 	}
 
 	private InvalidAnnotationException wrongParameters() {
-		return this.method.invalid("has other parameters than a task",
-				"Declare a parameter for the task, and perhaps one of the type Task, as in "
-						+ "(Mail mail, Task<Mail> task)");
+		return this.method.invalid("has unsupported parameters",
+				"Declare a parameter for the task, and optionally one of the type Task, as in (Mail mail, "
+						+ "Task<Mail> task)");
 	}
 
 	private boolean takesTask() {
@@ -139,7 +139,7 @@ final class TaskListenerMethod implements AnnotatedListener {
 		}
 		String name = factory.text(this.method, "deadLetters", this.annotation.deadLetters());
 		if (name.equals(queue)) {
-			throw this.method.invalid("has the task queue '" + name + "' as its own dead letters",
+			throw this.method.invalid("uses the task queue '" + name + "' as its own dead-letter queue",
 					"Name another task queue");
 		}
 		return factory.deadLetters(this.method, name, this.type);

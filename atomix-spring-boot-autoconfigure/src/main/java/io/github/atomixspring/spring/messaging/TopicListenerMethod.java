@@ -92,7 +92,7 @@ final class TopicListenerMethod implements AnnotatedListener {
 					this.errorHandler.handle(message, ex);
 				}
 				else {
-					logger.error(this.description + " failed at a message", ex);
+					logger.error(this.description + " failed to process a message", ex);
 				}
 			}
 		}
@@ -108,7 +108,7 @@ final class TopicListenerMethod implements AnnotatedListener {
 				told.invoke();
 			}
 			catch (Throwable ex) {
-				logger.error(this.description + " failed when it was told that messages may be missing", ex);
+				logger.error(this.description + " failed while it was notified of missed messages", ex);
 			}
 		}
 

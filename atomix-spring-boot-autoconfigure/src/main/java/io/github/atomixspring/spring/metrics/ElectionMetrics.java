@@ -55,7 +55,7 @@ public class ElectionMetrics implements MeterBinder, ApplicationListener<Abstrac
 			.description("Elections in which this application is a candidate")
 			.register(registry);
 		Gauge.builder("atomix.elections.led", this.elections, ElectionMetrics::led)
-			.description("Elections in which this application leads")
+			.description("Elections in which this application is the leader")
 			.register(registry);
 		changes(registry, "granted", this.granted);
 		changes(registry, "revoked", this.revoked);

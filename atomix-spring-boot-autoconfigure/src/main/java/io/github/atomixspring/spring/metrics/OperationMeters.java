@@ -67,11 +67,11 @@ class OperationMeters implements OperationObserver {
 		this.registry = registry;
 		Arrays.setAll(this.waiting, (index) -> new LongAdder());
 		Gauge.builder("atomix.operations.active", this.active, LongAdder::sum)
-			.description("Commands and queries that wait for their answers")
+			.description("Commands and queries that are waiting for a response")
 			.strongReference(true)
 			.register(registry);
 		FunctionCounter.builder("atomix.reads.local", this, (meters) -> meters.localReads.sum())
-			.description("Queries that the member in this process answered at once")
+			.description("Queries that the member in this process answered locally")
 			.register(registry);
 	}
 
@@ -117,7 +117,7 @@ class OperationMeters implements OperationObserver {
 
 	private void registerWaiting(@Nullable PrimitiveType type, LongAdder count) {
 		Gauge.builder("atomix.waits.active", count, LongAdder::sum)
-			.description("Threads and futures that wait for what others have to give")
+			.description("Threads and futures that are waiting for a lock, permit, element or reply")
 			.tag("type", tag(type))
 			.strongReference(true)
 			.register(this.registry);
@@ -126,13 +126,13 @@ class OperationMeters implements OperationObserver {
 	private Timer timer(OperationKind kind, @Nullable PrimitiveType type, OperationOutcome outcome) {
 		if (kind == OperationKind.WAIT) {
 			return Timer.builder("atomix.waits")
-				.description("Waits for what others have to give: locks, permits, elements, answers")
+				.description("Waits for locks, permits, elements and replies")
 				.tag("type", tag(type))
 				.tag("outcome", tag(outcome))
 				.register(this.registry);
 		}
 		return Timer.builder("atomix.operations")
-			.description("Commands and queries of this node, from their submission to their answers")
+			.description("Commands and queries of this node, from submission to response")
 			.tag("kind", tag(kind))
 			.tag("type", tag(type))
 			.tag("outcome", tag(outcome))

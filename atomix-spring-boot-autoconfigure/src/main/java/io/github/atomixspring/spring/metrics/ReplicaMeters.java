@@ -71,11 +71,11 @@ class ReplicaMeters implements MeterBinder {
 
 	private void bindConsensus(MeterRegistry registry, int partition, Tags tags) {
 		PartitionGauges gauges = new PartitionGauges(registry, partition, tags);
-		gauges.add("atomix.raft.leader", "Whether this member leads the consensus",
+		gauges.add("atomix.raft.leader", "Whether this member is the Raft leader",
 				(status) -> flag(status.role() == Role.LEADER));
-		gauges.add("atomix.raft.leader.known", "Whether this member knows a leader of the consensus",
+		gauges.add("atomix.raft.leader.known", "Whether this member knows a Raft leader",
 				(status) -> flag(status.leader() != null));
-		gauges.add("atomix.raft.term", "Term of the consensus", PartitionStatus::term);
+		gauges.add("atomix.raft.term", "Current Raft term", PartitionStatus::term);
 		gauges.add("atomix.raft.log.last.index", "Index of the last log entry", PartitionStatus::lastIndex);
 		gauges.add("atomix.raft.log.commit.index", "Index of the last committed log entry",
 				PartitionStatus::commitIndex);
@@ -88,24 +88,25 @@ class ReplicaMeters implements MeterBinder {
 		storage("atomix.storage.free", "Free space of the disk of this member", StorageStatus::free)
 			.baseUnit(BaseUnits.BYTES)
 			.register(registry);
-		storage("atomix.storage.required", "Free space below which this member takes no writes",
+		storage("atomix.storage.required", "Free disk space below which this member rejects writes",
 				StorageStatus::required)
 			.baseUnit(BaseUnits.BYTES)
 			.register(registry);
-		storage("atomix.storage.short", "Whether this member takes no writes for lack of space",
+		storage("atomix.storage.short", "Whether this member rejects writes for lack of disk space",
 				(storage) -> flag(!storage.hasRoom()))
 			.register(registry);
 	}
 
 	private void bindMemory(MeterRegistry registry) {
-		memory("atomix.memory.used", "Heap of this member in use for what lives long, after the last collection",
+		memory("atomix.memory.used",
+				"Heap that long-lived objects use on this member, after the last garbage collection",
 				MemoryStatus::used)
 			.baseUnit(BaseUnits.BYTES)
 			.register(registry);
-		memory("atomix.memory.limit", "Use of the heap above which this member takes no writes", MemoryStatus::limit)
+		memory("atomix.memory.limit", "Heap use above which this member rejects writes", MemoryStatus::limit)
 			.baseUnit(BaseUnits.BYTES)
 			.register(registry);
-		memory("atomix.memory.short", "Whether this member takes no writes for lack of memory",
+		memory("atomix.memory.short", "Whether this member rejects writes for lack of heap",
 				(memory) -> flag(!memory.hasRoom()))
 			.register(registry);
 	}
@@ -148,7 +149,7 @@ class ReplicaMeters implements MeterBinder {
 		Gauge.builder("atomix.sessions.open", this, (meters) -> meters.statistics.get().sessions())
 			.description("Open sessions of the cluster")
 			.register(registry);
-		gateway("atomix.gateway.serving", "Of how many partitions this member leads and serves the sessions",
+		gateway("atomix.gateway.serving", "Partitions for which this member is the Raft leader and serves the sessions",
 				(gateway) -> gateway.serving())
 			.register(registry);
 		gateway("atomix.gateway.queue.size", "Submissions that wait for the next log entry",
@@ -161,7 +162,7 @@ class ReplicaMeters implements MeterBinder {
 		gateway("atomix.gateway.entries.uncommitted", "Log entries that are not committed yet",
 				(gateway) -> gateway.entriesInFlight())
 			.register(registry);
-		count(registry, "atomix.gateway.reigns", "How often this member began to serve the sessions",
+		count(registry, "atomix.gateway.reigns", "How often this member became the Raft leader",
 				(gateway) -> gateway.reigns());
 		count(registry, "atomix.gateway.entries", "Log entries that this member appended for the sessions",
 				(gateway) -> gateway.entries());
@@ -169,10 +170,10 @@ class ReplicaMeters implements MeterBinder {
 				(gateway) -> gateway.submissions());
 		count(registry, "atomix.gateway.entry.bytes", "Size of the log entries that this member appended",
 				(gateway) -> gateway.bytes());
-		count(registry, "atomix.gateway.refusals", "Submissions that were not taken because too much was queued",
+		count(registry, "atomix.gateway.refusals", "Submissions that were rejected because too much was queued",
 				(gateway) -> gateway.refusals());
-		count(registry, "atomix.gateway.commands.refused",
-				"Commands that were not taken for lack of space on the disks", (gateway) -> gateway.refusedCommands());
+		count(registry, "atomix.gateway.commands.refused", "Commands that were rejected for lack of disk space",
+				(gateway) -> gateway.refusedCommands());
 		count(registry, "atomix.sessions.expired", "Sessions that ended for lack of a keep-alive",
 				(gateway) -> gateway.expiredSessions());
 	}

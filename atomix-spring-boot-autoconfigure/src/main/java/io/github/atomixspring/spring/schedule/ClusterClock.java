@@ -91,7 +91,7 @@ final class ClusterClock extends AbstractLoop {
 	private volatile @Nullable Question question;
 
 	ClusterClock(Atomix atomix, String application, Clock own, Runnable changed) {
-		super("This node cannot compare its clock with the others, which its jobs need");
+		super("This node cannot compare its clock with those of the other nodes, which scheduled jobs require");
 		this.scheduler = Schedulers.of(atomix);
 		this.process = JobDeclarationCheck.newProcess(this.scheduler.randomUuid(), application);
 		this.session = atomix.session();

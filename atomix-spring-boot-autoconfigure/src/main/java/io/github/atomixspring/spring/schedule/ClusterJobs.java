@@ -171,7 +171,7 @@ public class ClusterJobs
 			Assert.state(state.mode() != JobState.Mode.PAUSED, () -> "Job '" + name + "' is paused: resume it first");
 			state.request();
 		});
-		logger.info("Job '" + name + "' was asked to run now");
+		logger.info("Job '" + name + "' was triggered manually");
 	}
 
 	/**
@@ -181,7 +181,7 @@ public class ClusterJobs
 	 */
 	public void forget(String name) {
 		this.store.delete(name);
-		logger.info("Job '" + name + "' is forgotten");
+		logger.info("Job '" + name + "' was removed from the cluster");
 	}
 
 	boolean add(JobDefinition job) {
@@ -220,8 +220,8 @@ public class ClusterJobs
 
 	private void recorded(String job, JobExecution entry) {
 		if (entry.outcome() == JobOutcome.MISSED) {
-			logger.warn("Job '" + job + "' missed " + entry.ticks() + " tick(s) from " + entry.planned() + " on. "
-					+ entry.message());
+			logger.warn("Job '" + job + "' missed " + entry.ticks() + " scheduled run(s), starting at "
+					+ entry.planned() + ". " + entry.message());
 		}
 		else if (entry.outcome() == JobOutcome.ABANDONED || entry.outcome() == JobOutcome.TIMED_OUT) {
 			logger.warn("Run " + entry.number() + " of job '" + job + "' for " + entry.planned() + " on node '"

@@ -155,7 +155,7 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 			this.refreshScoped.add(beanName);
 		}
 		else if (this.beanFactory.containsBean(beanName) && !this.beanFactory.isSingleton(beanName)) {
-			throw method.invalid("belongs to the bean '" + beanName + "', which is no singleton",
+			throw method.invalid("belongs to the bean '" + beanName + "', which is not a singleton",
 					"Make it a singleton, or move the method to one");
 		}
 		synchronized (this.waiting) {
@@ -191,8 +191,8 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 				this.jobs.get().replace(job);
 			}
 			else if (!this.jobs.get().add(job)) {
-				throw method.invalid("has the name '" + job.name() + "' of another job",
-						"Give each job a name of its own");
+				throw method.invalid("has the name '" + job.name() + "', which another job already uses",
+						"Give each job a unique name");
 			}
 		}
 		Set<String> names = definitions.stream().map(JobDefinition::name).collect(Collectors.toSet());

@@ -148,7 +148,7 @@ final class JobAnnotations {
 		List<Trigger> triggers = this.method.scheduled().stream().map(this::trigger).toList();
 		boolean hasOwn = own.kinds() > 0 || !own.zone().isEmpty() || !own.initialDelay().isEmpty();
 		if (hasOwn && !triggers.isEmpty()) {
-			throw this.method.invalid("has a schedule, and so has @Scheduled beside it",
+			throw this.method.invalid("has a schedule, and so does @Scheduled on the same method",
 					"Keep the whole schedule in one of them");
 		}
 		if (hasOwn || (triggers.isEmpty() && !this.method.overridesScheduled())) {
@@ -156,7 +156,8 @@ final class JobAnnotations {
 		}
 		if (!triggers.stream().allMatch(this::isComplete)) {
 			throw this.method.invalid("needs exactly one of cron, fixedRate and fixedDelay",
-					"Set one of them, there or in @Scheduled, or only an initialDelay for a single run");
+					"Set one of them, in @ClusterScheduled or in @Scheduled, or set only an initialDelay for a "
+							+ "single run");
 		}
 		return triggers;
 	}

@@ -89,8 +89,8 @@ final class JobDeclarationCheck {
 
 	private String describeSharing(String job, String other) {
 		return "Job '" + job + "' is declared by the applications '" + this.application + "' and '" + other
-				+ "'. They share one schedule, and each tick runs in only one of them. Unless that is intended,"
-				+ " give each application its own 'atomix.cluster.name', or give the jobs different names";
+				+ "'. They share one schedule, and each scheduled run happens in only one of them. Unless that is "
+				+ "intended, give each application its own 'atomix.cluster.name', or give the jobs different names";
 	}
 
 }

@@ -90,7 +90,7 @@ final class JobMethod {
 		}
 		catch (IllegalStateException ex) {
 			throw new InvalidAnnotationException(this + " cannot be called through the proxy of its bean",
-					"Make the method public, and part of an interface if the proxy is one of interfaces", ex);
+					"Make the method public and, if the bean has a JDK proxy, declare it in an interface", ex);
 		}
 		checkSignature(instance);
 		checkOtherAnnotations();
@@ -102,23 +102,23 @@ final class JobMethod {
 		}
 		for (Class<?> parameter : this.method.getParameterTypes()) {
 			if (parameter != JobRun.class && (parameter != HeldLock.class || find(Locked.class) == null)) {
-				throw invalid("cannot fill in a parameter of the type '" + parameter.getName() + "'",
-						"Declare no parameter or a JobRun. In Kotlin, use runBlocking in the place of suspend");
+				throw invalid("cannot supply a parameter of the type '" + parameter.getName() + "'",
+						"Declare no parameter or a JobRun. In Kotlin, use runBlocking instead of suspend");
 			}
 		}
 	}
 
 	private void checkOtherAnnotations() {
 		if (find(LeaderOnly.class) != null) {
-			throw invalid("also has @LeaderOnly, which would drop the runs that other nodes claim",
-					"Remove @LeaderOnly: each tick is claimed by one node anyway");
+			throw invalid("also has @LeaderOnly, which would skip the runs that other instances claim",
+					"Remove @LeaderOnly: each scheduled run already happens on only one instance");
 		}
 		checkNotSkipping(Locked.class, Locked::otherwise);
 		checkNotSkipping(RateLimited.class, RateLimited::otherwise);
 		checkNotSkipping(ClusterConcurrencyLimit.class, ClusterConcurrencyLimit::otherwise);
 		if (find(Async.class) != null) {
-			throw invalid("also has @Async, which would separate the work from its claim",
-					"Remove @Async: each run has a thread of its own");
+			throw invalid("also has @Async, so the run would count as finished before its work is done",
+					"Remove @Async: each run already has its own thread");
 		}
 	}
 
@@ -128,9 +128,9 @@ final class JobMethod {
 				: onMethod;
 		if (guards.stream().map(MergedAnnotation::synthesize).map(otherwise).anyMatch(Otherwise.SKIP::equals)) {
 			throw invalid(
-					"also has @" + guard.getSimpleName()
-							+ "(otherwise = SKIP), by which a skipped run would count as done",
-					"Remove that, as runs of a job exclude each other anyway, or use otherwise = THROW");
+					"also has @" + guard.getSimpleName() + "(otherwise = SKIP), so a skipped run would count as "
+							+ "successful",
+					"Remove that annotation, because runs of a job never overlap anyway, or use otherwise = THROW");
 		}
 	}
 

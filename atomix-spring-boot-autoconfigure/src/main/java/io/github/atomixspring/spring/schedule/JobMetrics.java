@@ -71,7 +71,7 @@ public class JobMetrics implements MeterBinder {
 				.builder("atomix.jobs.overdue",
 						() -> runner(job).map((runner) -> (double) runner.overdue().toMillis()).orElse(Double.NaN),
 						TimeUnit.MILLISECONDS)
-				.description("How long the oldest tick that is not claimed has been due")
+				.description("How long the oldest scheduled run that has not started is overdue")
 				.tag("name", job)
 				.register(this.registry);
 			TimeGauge
@@ -105,7 +105,7 @@ public class JobMetrics implements MeterBinder {
 
 		private Counter missed(String job) {
 			return Counter.builder("atomix.jobs.missed")
-				.description("Ticks that this node has recorded as missed")
+				.description("Scheduled runs that this node has recorded as missed")
 				.tag("name", job)
 				.register(this.registry);
 		}

@@ -73,8 +73,8 @@ public interface JobRun {
 	 */
 	default void ensureHeld() {
 		if (!isHeld()) {
-			throw new LockLostException(
-					"Run " + number() + " of job '" + job() + "' has lost its claim: stop its work");
+			throw new LockLostException("Run " + number() + " of job '" + job()
+					+ "' has lost the lock of the job, so another instance " + "may run it: stop its work");
 		}
 	}
 

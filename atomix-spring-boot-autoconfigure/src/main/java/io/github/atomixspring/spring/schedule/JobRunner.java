@@ -119,10 +119,10 @@ final class JobRunner extends AbstractLoop {
 		if (this.store.states().putIfAbsent(this.job.name(), JobState.create(this.job, this.clock.now())) == null) {
 			this.declared = null;
 			if (this.store.hasLostData()) {
-				logger.warn("Job '" + this.job.name() + "' is new to a cluster that has lost its data, and starts with "
-						+ this.job.schedule() + ". If it existed before, its history and a pause are gone, ticks"
-						+ " that were missed are not made up for, and a fixed rate or delay begins again."
-						+ " With a registry, keep one instance running at all times, or use fixed members");
+				logger.warn("Job '" + this.job.name() + "' is new to a cluster that has lost its data, and starts "
+						+ "with " + this.job.schedule() + ". If the job existed before, its history and paused "
+						+ "state are gone, missed runs are not caught up, and a fixed rate or delay starts over. "
+						+ "With a registry, keep one instance running at all times, or use fixed members");
 			}
 			else {
 				logger.info("Job '" + this.job.name() + "' is new to the cluster, with " + this.job.schedule());
@@ -156,7 +156,8 @@ final class JobRunner extends AbstractLoop {
 					+ " on all nodes");
 		}
 		else if (schedule.runsOnce() && before.describe(this.job.name()).last() != null) {
-			logger.info("Job '" + this.job.name() + "' has had its one run in this cluster, and does not run again");
+			logger.info("Job '" + this.job.name() + "' is a one-time job that has already run in this cluster, and "
+					+ "does not run again");
 		}
 	}
 
@@ -217,7 +218,7 @@ final class JobRunner extends AbstractLoop {
 				return;
 			}
 			catch (NoSuchJobException ex) {
-				logger.info("Job '" + this.job.name() + "' was forgotten during a run");
+				logger.info("Job '" + this.job.name() + "' was removed from the cluster during a run");
 				return;
 			}
 			catch (UnavailableException | UnknownOutcomeException | TransactionNotCommittedException ex) {
@@ -298,7 +299,7 @@ final class JobRunner extends AbstractLoop {
 			return shared;
 		}
 		if (overdue().compareTo(this.job.missedAfter()) > 0) {
-			return "The tick of " + info.next() + " is not claimed yet";
+			return "The run scheduled for " + info.next() + " has not started yet";
 		}
 		JobExecution last = info.last();
 		return (last != null && last.outcome() != JobOutcome.SUCCEEDED)
@@ -306,8 +307,9 @@ final class JobRunner extends AbstractLoop {
 	}
 
 	private String describeAhead() {
-		return "Job '" + this.job.name()
-				+ "' was planned by a clock that was ahead of those of the cluster, and waits until they catch up. Correct the clocks or, if they are right, start over with the operation 'forget'";
+		return "Job '" + this.job.name() + "' was scheduled by an instance whose clock was ahead, and waits until "
+				+ "the clocks of the cluster reach that time. Correct the clocks or, if they are right, reset the "
+				+ "job with the operation 'forget'";
 	}
 
 }

@@ -94,7 +94,7 @@ public class JobsEndpoint {
 		/**
 		 * See {@link ClusterJobs#runNow(String)}.
 		 */
-		RUN(ClusterJobs::runNow, "was asked to run now"),
+		RUN(ClusterJobs::runNow, "was triggered"),
 
 		/**
 		 * See {@link ClusterJobs#forget(String)}.

@@ -72,8 +72,8 @@ final class LocalRun implements JobRun {
 			thread.interrupt();
 			thread.join(GRACE.toMillis());
 			if (thread.isAlive()) {
-				logger.warn(this
-						+ " ignores its interruption, and may overlap with the next: let it call JobRun.ensureHeld() between its steps");
+				logger.warn(this + " ignores its interruption, and may overlap with the next run: call "
+						+ "JobRun.ensureHeld() between its steps");
 			}
 		}
 		return result;

@@ -107,9 +107,9 @@ final class LocalTasks {
 			.mapToInt(Map.Entry::getValue)
 			.sum();
 		if (found < this.collected.getOrDefault(method, 0) || found > atMost) {
-			throw method.invalid(
-					"cannot take the method away from the local scheduler: its task cannot be told from the others",
-					"Remove @Scheduled, and move its schedule into @ClusterScheduled");
+			throw method
+				.invalid("cannot remove the method from the local scheduler: its task cannot be distinguished from the "
+						+ "others", "Remove @Scheduled, and move its schedule into @ClusterScheduled");
 		}
 	}
 

@@ -158,7 +158,7 @@ record Schedule(Kind kind, List<Cron> crons, Duration interval) {
 
 		Instant after(Instant time) {
 			Instant next = parse().after(time);
-			Assert.notNull(next, () -> "'" + this.expression + "' has no tick after " + time);
+			Assert.notNull(next, () -> "'" + this.expression + "' has no execution time after " + time);
 			return next;
 		}
 

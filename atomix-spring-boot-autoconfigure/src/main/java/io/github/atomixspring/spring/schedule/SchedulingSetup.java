@@ -77,8 +77,8 @@ final class SchedulingSetup {
 				return new QualifiedSchedulers(this.beanFactory).get(qualifier);
 			}
 			catch (NoSuchBeanDefinitionException ex) {
-				logger.warn("@Scheduled on a job names the scheduler '" + qualifier + "', which is no unique bean."
-						+ " The job uses the settings of the default scheduler. Correct or remove the name");
+				logger.warn("@Scheduled on a job names the scheduler '" + qualifier + "', which is not a unique "
+						+ "bean. The job uses the settings of the default scheduler. Correct or remove the name");
 			}
 		}
 		scheduler = defaultBean(TaskScheduler.class);

@@ -178,7 +178,7 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 	private void unreleased(String name, Throwable failure, Supplier<CompletableFuture<?>> release) {
 		boolean repeated = failure instanceof UnavailableException || failure instanceof UnknownOutcomeException;
 		logger.warn("Release of lock '" + name + "' of ShedLock is not confirmed and "
-				+ (repeated ? "goes on in the background: " : "the lock may stay until lockAtMostFor has passed: ")
+				+ (repeated ? "continues in the background: " : "the lock may stay until lockAtMostFor has passed: ")
 				+ failure);
 		if (repeated) {
 			DelayedTasks.schedule(this.scheduler, RETRY_DELAY, () -> release(name, release));

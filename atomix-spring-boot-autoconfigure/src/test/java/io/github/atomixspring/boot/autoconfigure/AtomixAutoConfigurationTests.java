@@ -183,7 +183,7 @@ class AtomixAutoConfigurationTests {
 			.run((context) -> {
 				assertThat(context).hasNotFailed();
 				AtomixReplica replica = context.getBean(AtomixReplica.class);
-				String text = "Waits for members: reachable [n1], missing [n2]";
+				String text = "Waiting for members: reachable [n1], missing [n2]";
 				await().atMost(TIMEOUT)
 					.untilAsserted(() -> assertThat(replica.status().problem()).isNotNull().startsWith(text));
 				await().atMost(TIMEOUT)

@@ -152,7 +152,7 @@ class AtomixTlsTests {
 			client().withPropertyValues("atomix.ssl.bundle=client").run(counts()::accept);
 			client().withPropertyValues("atomix.ssl.bundle=client", "atomix.ssl.enabled=false", IMPATIENT)
 				.run((plain) -> assertUnavailable(plain,
-						"it hangs up: it was just stopped, or it speaks TLS, this node does not"));
+						"it closed the connection: it was just stopped, or it uses TLS and this node does not"));
 		});
 	}
 
@@ -175,7 +175,7 @@ class AtomixTlsTests {
 		replica().withPropertyValues("atomix.ssl.bundle=member").run((context) -> {
 			counts().accept(context);
 			client().withPropertyValues("atomix.ssl.bundle=client", IMPATIENT).run((other) -> {
-				assertUnavailable(other, "its certificate is not from an authority that this node trusts");
+				assertUnavailable(other, "its certificate is not signed by a CA that this node trusts");
 				this.bundles.updateBundle("client", TestKeyStores.bundle(null, trust));
 				assertThat(output).contains("SSL bundle 'client' was replaced by one that cannot be used")
 					.contains("the node keeps TlsCredentials of [CN=app]");
@@ -232,7 +232,7 @@ class AtomixTlsTests {
 		replica().withPropertyValues("atomix.ssl.bundle=client")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
-				.hasMessageContaining("'CN=app' [app.example]] of member 'n1' is not for '127.0.0.1'"));
+				.hasMessageContaining("'CN=app' [app.example]] of member 'n1' is not valid for '127.0.0.1'"));
 		replica().withPropertyValues("atomix.ssl.enabled=true")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()

@@ -133,7 +133,7 @@ class DeclaredPrimitivesTests {
 		this.node.contextRunner()
 			.withPropertyValues("atomix.locks.atomix=")
 			.run((context) -> assertThat(context).getFailure()
-				.hasMessageContaining("there is a bean with the name 'atomix' already"));
+				.hasMessageContaining("a bean with the name 'atomix' already exists"));
 	}
 
 	record Generic(DistributedMap<String, List<Integer>> anyName, DistributedValue<Map<String, List<Long>>> table) {

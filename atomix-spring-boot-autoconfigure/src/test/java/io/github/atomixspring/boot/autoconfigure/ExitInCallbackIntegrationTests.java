@@ -61,7 +61,7 @@ class ExitInCallbackIntegrationTests {
 			String output = Files.readString(output(where));
 			assertThat(output).as(where)
 				.contains("Ending in the callback of " + where)
-				.doesNotContain("Work of the leader has not ended");
+				.doesNotContain("The work of the leader is still running");
 			assertThat(entry.getValue().exitValue()).as(where).isEqualTo(ExitingApplication.CODE);
 		}
 	}

@@ -54,7 +54,7 @@ class ForeignVariablesBindHandlerTests {
 			.withPropertyValues("atomix.leader.election=shop")
 			.run((context) -> assertThat(context.getBean(AtomixProperties.class).getLeader().getElection())
 				.isEqualTo("shop"));
-		assertThat(output).contains("ATOMIX_" + group + " of the environment is not used");
+		assertThat(output).contains("ATOMIX_" + group + " is ignored");
 	}
 
 	@Test

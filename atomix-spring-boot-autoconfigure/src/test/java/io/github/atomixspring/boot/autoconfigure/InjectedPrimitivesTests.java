@@ -108,7 +108,7 @@ class InjectedPrimitivesTests {
 		assertFails(Object.class, "atomix.navigable-maps.jobs.key-type", "java.net.URI",
 				"atomix.navigable-maps.jobs.key-type=java.net.URI",
 				"atomix.navigable-maps.jobs.value-type=java.lang.String")
-			.hasMessageContaining("There is no ordered codec of java.net.URI");
+			.hasMessageContaining("There is no ordered codec for java.net.URI");
 		this.node.contextRunner()
 			.withUserConfiguration(WithoutOrder.class)
 			.run((context) -> assertThat(context).getFailure()

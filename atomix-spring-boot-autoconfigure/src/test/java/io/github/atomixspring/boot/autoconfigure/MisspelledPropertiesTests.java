@@ -49,7 +49,7 @@ class MisspelledPropertiesTests {
 	void variableOfNoPropertyIsToldWithTheOneThatWasMeant(String variable, String meant) {
 		assertThat(find(variable, "x")).singleElement()
 			.asString()
-			.contains("'" + variable.toUpperCase() + "' sets nothing", "Did you mean " + meant + "?");
+			.contains("'" + variable.toUpperCase() + "' has no effect", "Did you mean " + meant + "?");
 	}
 
 	@Test

@@ -63,7 +63,7 @@ class NodeSettingsTests {
 	void failsWhenListOfMembersIsSetToNothing() {
 		for (List<String> empty : List.of(List.<String>of(), List.of(" "))) {
 			this.properties.getCluster().setMembers(empty);
-			assertInvalid("atomix.cluster.members", "it is set, but has no member");
+			assertInvalid("atomix.cluster.members", "it is set, but lists no member");
 		}
 		this.properties.getCluster().setSingle(true);
 		assertThat(replica().id()).isEqualTo("n1");
@@ -142,17 +142,16 @@ class NodeSettingsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|',
-			value = { "n2=127.0.0.1 | has no port", "n2=127.0.0.1:x | no number", "n2=127.0.0.1:0 | from 1 to 65535",
-					"n2=127.0.0.1:70000 | from 1 to 65535", "n2=::1:5000 | in brackets", "n2=:5000 | has no port",
-					"n!=127.0.0.1:5000 | letters, digits", "n2=a b:5000 | no host name", "'' | is empty",
-					"http://host:1 | is a URL; expected [id=]host:port", "n2:localhost:1 | a colon too many",
-					"n2=h:1;n4=h:2 | separated by commas", "n2=h:1 n4=h:2 | separated by commas",
-					"n2=shop_b_1:5000 | is no legal name of a host", "\u00A0n2=h:1 | \\u00A0n2=h:1' is no member",
-					"n2=h\u00A0:1 | the host 'h\\u00A0' is no host name",
-					"n2=localhost:5001 | entries 1 and 2 have the same address 'localhost:5001'",
-					"n1=127.0.0.1:5009 | entries 1 and 2 have the same id 'n1'",
-					"n2=127.0.0.1:5001 | entries 1 and 2 have the same address '127.0.0.1:5001'" })
+	@CsvSource(delimiter = '|', value = { "n2=127.0.0.1 | has no port", "n2=127.0.0.1:x | not a number",
+			"n2=127.0.0.1:0 | from 1 to 65535", "n2=127.0.0.1:70000 | from 1 to 65535", "n2=::1:5000 | in brackets",
+			"n2=:5000 | has no port", "n!=127.0.0.1:5000 | letters, digits", "n2=a b:5000 | not a valid host name",
+			"'' | is empty", "http://host:1 | is a URL; expected [id=]host:port", "n2:localhost:1 | too many colons",
+			"n2=h:1;n4=h:2 | separate members with commas", "n2=h:1 n4=h:2 | separate members with commas",
+			"n2=shop_b_1:5000 | is not a valid host name", "\u00A0n2=h:1 | \\u00A0n2=h:1' is not a valid member",
+			"n2=h\u00A0:1 | the host 'h\\u00A0' is not a valid host name",
+			"n2=localhost:5001 | entries 1 and 2 have the same address 'localhost:5001'",
+			"n1=127.0.0.1:5009 | entries 1 and 2 have the same id 'n1'",
+			"n2=127.0.0.1:5001 | entries 1 and 2 have the same address '127.0.0.1:5001'" })
 	void failsWhenMemberIsMalformedAndNamesItsPosition(String entry, String expected) {
 		this.properties.getCluster().setMembers(List.of("n1=127.0.0.1:5001", entry, "n3=127.0.0.1:5003"));
 		assertInvalid("atomix.cluster.members", expected);
@@ -258,7 +257,7 @@ class NodeSettingsTests {
 	@Test
 	void failsWhenFreeSpaceIsNegative() {
 		this.properties.getStorage().setMinFreeSpace(DataSize.ofMegabytes(-1));
-		assertInvalid("atomix.storage.min-free-space", "less than nothing");
+		assertInvalid("atomix.storage.min-free-space", "must not be negative");
 	}
 
 	@Test
@@ -272,7 +271,7 @@ class NodeSettingsTests {
 	@Test
 	void failsWhenRaftPropertyIsNone() {
 		this.properties.getRaft().getProperties().put("server.rpc", "1");
-		assertInvalid("atomix.raft.properties.server.rpc", "no property of Apache Ratis");
+		assertInvalid("atomix.raft.properties.server.rpc", "not an Apache Ratis property");
 	}
 
 	@Test
@@ -320,15 +319,15 @@ class NodeSettingsTests {
 		List<Member> members = MemberParser.parse(this.properties.getCluster());
 		assertThatExceptionOfType(InvalidConfigurationException.class)
 			.isThrownBy(() -> NodeSettings.forClient(this.properties, members, "shop"))
-			.withMessage("'atomix.mode' is 'replica': the application was processed ahead of time with 'client'");
+			.withMessage("'atomix.mode' is 'replica': the application was AOT-processed with 'client'");
 		this.properties.setMode(Mode.CLIENT);
-		assertInvalid("atomix.mode", "is 'client': the application was processed ahead of time with 'replica'");
+		assertInvalid("atomix.mode", "is 'client': the application was AOT-processed with 'replica'");
 	}
 
 	@Test
 	void failsWhenNodeWasOnlyEnabledDuringTheProcessingAheadOfTime() {
 		this.properties.setEnabled(false);
-		assertInvalid("atomix.enabled", "is 'false': the application was processed ahead of time with 'true'");
+		assertInvalid("atomix.enabled", "is 'false': the application was AOT-processed with 'true'");
 	}
 
 	private NodeSettings replica() {

@@ -63,20 +63,21 @@ class PrimitiveMisuseTests {
 	@Test
 	void rawType() {
 		assertFails(RawMap.class, "@Primitive on parameter 'map' of the constructor of " + PLACE
-				+ "RawMap does not say what the elements are: 'io.github.atomixspring.map.DistributedMap<?, ?>' has an "
-				+ "open type parameter.", "Declare the types of the elements, as in DistributedMap<String, Price>.");
+				+ "RawMap does not declare the type of its elements: 'io.github.atomixspring.map.DistributedMap<?, "
+				+ "?>' has an unresolved type parameter.",
+				"Declare the types of the elements, as in DistributedMap<String, Price>.");
 	}
 
 	@Test
 	void openTypeParameters() {
 		assertFails(WildcardField.class,
-				"@Primitive on field " + PLACE + "WildcardField.map does not say what the elements are",
+				"@Primitive on field " + PLACE + "WildcardField.map does not declare the type of its elements",
 				"Declare the types of the elements");
-		assertFails(NestedWildcard.class,
-				"@Primitive on parameter 'map' of method " + PLACE
-						+ "NestedWildcard.setMap does not say what the elements are",
+		assertFails(
+				NestedWildcard.class, "@Primitive on parameter 'map' of method " + PLACE
+						+ "NestedWildcard.setMap does not declare the " + "type of its elements",
 				"Declare the types of the elements");
-		assertFails(TypeVariable.class, "has an open type parameter", "Declare the types of the elements");
+		assertFails(TypeVariable.class, "has an unresolved type parameter", "Declare the types of the elements");
 	}
 
 	@Test
@@ -85,25 +86,26 @@ class PrimitiveMisuseTests {
 			.withUserConfiguration(RawProvider.class)
 			.run((context) -> assertThatExceptionOfType(InvalidAnnotationException.class)
 				.isThrownBy(context.getBean(RawProvider.class).map()::getObject)
-				.withMessageContaining("does not say what the elements are"));
+				.withMessageContaining("does not declare the type of its elements"));
 	}
 
 	@Test
 	void typeIsNoPrimitive() {
-		assertFails(NoPrimitive.class, "asks for the type 'java.util.List', which is no primitive.",
+		assertFails(NoPrimitive.class, "asks for the type 'java.util.List', which is not an Atomix primitive.",
 				"Declare it as DistributedLock, ");
 	}
 
 	@Test
 	void lazyTypeIsNoPrimitive() {
-		assertFails(LazyNoPrimitive.class, "asks for the type 'java.util.List', which is no primitive.",
+		assertFails(LazyNoPrimitive.class, "asks for the type 'java.util.List', which is not an Atomix primitive.",
 				"Declare it as DistributedLock, ");
 	}
 
 	@Test
 	void asyncFace() {
 		assertFails(AsyncFace.class,
-				"asks for the type 'io.github.atomixspring.map.AsyncDistributedMap', which is no primitive.",
+				"asks for the type 'io.github.atomixspring.map.AsyncDistributedMap', which is not an Atomix "
+						+ "primitive.",
 				"Declare it as DistributedMap<K, V> and call its method async().");
 	}
 
@@ -123,7 +125,7 @@ class PrimitiveMisuseTests {
 	void nameBecomesBlank() {
 		assertFails(this.node.contextRunner().withPropertyValues("demo.lock= "), FromProperty.class,
 				"The name '${demo.lock}' of @Primitive on parameter 'lock' of the constructor of " + PLACE
-						+ "FromProperty has become blank.",
+						+ "FromProperty resolves to a blank name.",
 				"Correct the placeholder or the expression.");
 	}
 
@@ -141,7 +143,7 @@ class PrimitiveMisuseTests {
 	@Test
 	void sameNameWithOtherElements() {
 		assertFails(SharedNode.contextRunner(), OtherElements.class, "'misused' is in use on this node with ",
-				"with one name the same types of elements");
+				"use the same element types and options");
 		SharedNode.atomix().value("misused", ValueOptions.of(Codecs.ints())).close();
 	}
 
@@ -151,7 +153,7 @@ class PrimitiveMisuseTests {
 			.withPropertyValues("atomix.values.number.name=misused-too", "atomix.values.number.type=java.lang.Integer",
 					"atomix.values.text.name=misused-too", "atomix.values.text.type=java.lang.String");
 		assertFails(declared, Object.class, "'misused-too' is in use on this node with ",
-				"with one name the same types of elements");
+				"use the same element types and options");
 		SharedNode.atomix().value("misused-too", ValueOptions.of(Codecs.ints())).close();
 	}
 

@@ -96,7 +96,7 @@ class RegistrySettingsTests {
 				assertThat(replica.getBean(Atomix.class).session().node()).isEqualTo("a");
 			});
 		assertThat(this.directory).isEmptyDirectory();
-		assertThat(output).doesNotContain("is a cluster of its own", "is alone", "have no effect")
+		assertThat(output).doesNotContain("is a single-node cluster", "runs as a single-node cluster", "have no effect")
 			.containsOnlyOnce("'atomix.cluster.name' is not set")
 			.contains("set atomix.cluster.name=shop");
 	}
@@ -142,7 +142,7 @@ class RegistrySettingsTests {
 	void startGoesOnWithoutTheRegistry(CapturedOutput output) {
 		this.registry.setAway(true);
 		this.withBean.withPropertyValues("atomix.registry.startup-timeout=1h").run((context) -> {
-			assertThat(output).contains("The application starts before node");
+			assertThat(output).contains("The application is starting although node");
 			this.registry.setAway(false);
 			await().until(() -> context.getBean(Atomix.class).session().state() == SessionState.CONNECTED);
 		});

@@ -47,8 +47,8 @@ class SingleNodeTests {
 
 	private static final String KUBERNETES = "spring.main.cloud-platform=kubernetes";
 
-	private static final String PROBLEM = "This node is a cluster of its own: atomix.cluster.members is not set. "
-			+ "On Kubernetes an application usually has several instances.";
+	private static final String PROBLEM = "This instance is a single-node cluster: atomix.cluster.members is not "
+			+ "set. On Kubernetes an application usually has several instances.";
 
 	@TempDir
 	private Path directory;
@@ -105,14 +105,14 @@ class SingleNodeTests {
 			.withPropertyValues(KUBERNETES, "atomix.node.address=",
 					"atomix.cluster.members=n1=127.0.0.1:" + FreePort.find())
 			.run(SingleNodeTests::assertUpWithoutProblem);
-		assertThat(output).doesNotContain("a cluster of its own");
+		assertThat(output).doesNotContain("a single-node cluster");
 	}
 
 	@Test
 	void isALineOfInformationElsewhere(CapturedOutput output) {
 		this.contextRunner.run(SingleNodeTests::assertUpWithoutProblem);
 		assertThat(output)
-			.containsOnlyOnce("Node 'n1' is alone, a cluster of its own: atomix.cluster.members is not set")
+			.containsOnlyOnce("Node 'n1' runs as a single-node cluster: atomix.cluster.members is not set")
 			.doesNotContain(PROBLEM);
 	}
 

@@ -103,7 +103,7 @@ class StartFailureTests {
 	@ValueSource(strings = { "", " ", "${NOT_SET:}" })
 	void emptyListOfMembers(String value) {
 		assertFails("--atomix.cluster.members=" + value).contains("'atomix.cluster.members' is '")
-			.contains("it is set, but has no member")
+			.contains("it is set, but lists no member")
 			.contains("It was set by")
 			.contains("atomix.cluster.single=true");
 		assertThat(this.directory).isEmptyDirectory();
@@ -262,20 +262,21 @@ class StartFailureTests {
 	@Test
 	void parameterOfALeadershipListenerThatCannotBeFilledIn() {
 		assertFails(WrongListener.class).contains("@OnLeadershipGranted on method")
-			.contains("WrongListener.granted has parameters that cannot be filled in.")
-			.contains("Declare none, or one of the type 'io.github.atomixspring.spring.election.Leadership'.");
+			.contains("WrongListener.granted has unsupported parameters.")
+			.contains("Declare no parameter, or one of the type "
+					+ "'io.github.atomixspring.spring.election.Leadership'.");
 	}
 
 	@Test
 	void listenerThatCannotWork() {
 		assertFails(WrongTaskListener.class).contains("@TaskListener on method")
-			.contains("has dead letters to which no task would ever go")
+			.contains("has a dead-letter queue to which no task would ever be sent")
 			.contains("Set 'maxDeliveries'");
 	}
 
 	@Test
 	void wrongTypeOfPrimitive() {
-		assertFails(WrongPrimitive.class).contains("java.lang.String', which is no primitive")
+		assertFails(WrongPrimitive.class).contains("java.lang.String', which is not an Atomix primitive")
 			.contains("Declare it as DistributedLock");
 	}
 

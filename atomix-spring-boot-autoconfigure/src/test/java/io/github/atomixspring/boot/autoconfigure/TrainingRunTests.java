@@ -48,7 +48,7 @@ class TrainingRunTests {
 	@Tag("slow")
 	void clusterRunsAndLeavesNothing(@TempDir Path directory, CapturedOutput output) {
 		TrainingRun.run(directory);
-		assertThat(output).contains("Cluster 'training' is made").doesNotContain("could not record");
+		assertThat(output).contains("Cluster 'training' was created").doesNotContain("could not record");
 		assertThat(directory).isEmptyDirectory();
 	}
 

@@ -86,7 +86,7 @@ class UnknownPropertiesTests {
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("atomix.fencing.enabled"));
 		this.contextRunner.withSystemProperties("atomix.version=1")
 			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("System property 'atomix.version' sets nothing");
+		assertThat(output).contains("System property 'atomix.version' has no effect");
 	}
 
 	@Test
@@ -120,7 +120,7 @@ class UnknownPropertiesTests {
 			.withPropertyValues("atomix.mode=" + mode)
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
-				.hasMessageContaining("does not know where the cluster is"));
+				.hasMessageContaining("needs to know where the cluster is"));
 	}
 
 	@Test

@@ -193,7 +193,7 @@ class AtomixOperationsTests {
 		AtomixOperationDescriptor refused = this.operations.perform(AtomixOperation.RESTORE,
 				OperationArguments.ofLock("b-1.bin", null));
 		assertThat(refused.outcome()).isEqualTo(Outcome.REFUSED);
-		assertThat(refused.message()).contains("force it");
+		assertThat(refused.message()).contains("restore with force");
 		assertThat(this.operations
 			.perform(AtomixOperation.RESTORE, new OperationArguments("b-1.bin", null, null, true, null))
 			.outcome()).isEqualTo(Outcome.DONE);

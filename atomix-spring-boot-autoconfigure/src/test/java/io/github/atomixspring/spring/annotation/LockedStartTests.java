@@ -83,7 +83,7 @@ class LockedStartTests {
 
 	@Test
 	void failsForResultWhoseEndCannotBeKnown() {
-		assertThatStart(PlainFuture.class).hasMessageContaining("cannot know when its work has ended")
+		assertThatStart(PlainFuture.class).hasMessageContaining("cannot detect when the work has ended")
 			.hasMessageContaining("java.util.concurrent.Future");
 		assertThatStart(OwnFuture.class).hasMessageContaining("OwnFuture");
 	}

@@ -302,7 +302,7 @@ class AtomixCacheTests {
 		}
 		assertThat(output.getOut()
 			.lines()
-			.filter((line) -> line.contains("Cache '" + this.name + "' has a value that is not one of "))
+			.filter((line) -> line.contains("Cache '" + this.name + "' contains a value that cannot be read as "))
 			.filter((line) -> line.contains("WARN"))).hasSize(2);
 	}
 

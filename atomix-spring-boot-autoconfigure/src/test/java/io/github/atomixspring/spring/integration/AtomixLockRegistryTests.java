@@ -360,7 +360,7 @@ class AtomixLockRegistryTests {
 		assertThat(mortal.isHeldByCurrentThread()).isTrue();
 		assertThat(this.otherLock.tryLock(1, TimeUnit.MINUTES)).isTrue();
 		assertThat(mortal.isHeldByCurrentThread()).isFalse();
-		assertThatLost(mortal::fencingToken).withMessageContaining("time to live has run out");
+		assertThatLost(mortal::fencingToken).withMessageContaining("time to live has expired");
 		assertThatLost(mortal::tryLock);
 		assertThatLost(mortal::unlock).withMessageContaining("integrity of data protected by this lock")
 			.withCauseInstanceOf(LockLostException.class);

@@ -310,7 +310,7 @@ class ClusterEventsTests {
 		cluster.contextRunner().withUserConfiguration(Recorder.class).run((context) -> {
 			context.getBean(Atomix.class).stop();
 			assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> publish(context, "a"))
-				.withMessageContaining("this node does not run");
+				.withMessageContaining("this node is not running");
 			assertThat(log(context)).isEmpty();
 		});
 	}

@@ -71,7 +71,7 @@ class ListenerFailureTests {
 	void placeholderThatIsBlank() {
 		assertFails(this.contextRunner.withPropertyValues("nowhere= ").withUserConfiguration(Placeholder.class))
 			.isInstanceOf(InvalidAnnotationException.class)
-			.hasMessageContaining("has a blank 'topic', made of '${nowhere}'");
+			.hasMessageContaining("has a blank 'topic', resolved from '${nowhere}'");
 	}
 
 	@Test
@@ -81,14 +81,14 @@ class ListenerFailureTests {
 
 	@Test
 	void openTypeParameter() {
-		assertFails(OpenType.class).hasMessageContaining("does not say what it takes: 'java.util.List<?>'")
-			.hasMessageContaining("open type parameter");
+		assertFails(OpenType.class).hasMessageContaining("does not declare its payload type: 'java.util.List<?>'")
+			.hasMessageContaining("unresolved type parameter");
 	}
 
 	@Test
 	void methodForGapsThatDoesNotExist() {
 		assertFails(NoResync.class)
-			.hasMessageContaining("names the method 'reload' by 'onResync', and " + NoResync.class.getName());
+			.hasMessageContaining("names the method 'reload' in 'onResync', but " + NoResync.class.getName());
 	}
 
 	@Test
@@ -105,7 +105,7 @@ class ListenerFailureTests {
 
 	@Test
 	void resultThatNobodyWaitsFor() {
-		assertFails(TopicFuture.class).hasMessageContaining("which nobody would wait for");
+		assertFails(TopicFuture.class).hasMessageContaining("whose completion would not be awaited");
 		assertFails(TaskFuture.class).hasMessageContaining("returns a 'java.util.concurrent.Future'");
 		assertFails(TaskMono.class).hasMessageContaining("returns a 'reactor.core.publisher.Mono'");
 	}
@@ -121,7 +121,7 @@ class ListenerFailureTests {
 
 	@Test
 	void explicitAcknowledgementWithoutTask() {
-		assertFails(ExplicitWithoutTask.class).hasMessageContaining("has no parameter by which it could")
+		assertFails(ExplicitWithoutTask.class).hasMessageContaining("has no Task parameter")
 			.extracting((failure) -> ((InvalidAnnotationException) failure).getAction())
 			.asString()
 			.contains("Task<String>");
@@ -129,12 +129,13 @@ class ListenerFailureTests {
 
 	@Test
 	void deadLettersWithoutLimit() {
-		assertFails(DeadLettersWithoutLimit.class).hasMessageContaining("dead letters to which no task would ever go");
+		assertFails(DeadLettersWithoutLimit.class)
+			.hasMessageContaining("a dead-letter queue to which no task would ever be sent");
 	}
 
 	@Test
 	void deadLettersThatAreTheQueue() {
-		assertFails(OwnDeadLetters.class).hasMessageContaining("'mails' as its own dead letters");
+		assertFails(OwnDeadLetters.class).hasMessageContaining("'mails' as its own dead-letter queue");
 	}
 
 	@Test
@@ -144,18 +145,18 @@ class ListenerFailureTests {
 
 	@Test
 	void parametersThatAreNoTask() {
-		assertFails(NoParameter.class).hasMessageContaining("has other parameters than a task");
-		assertFails(TwoValues.class).hasMessageContaining("has other parameters than a task");
+		assertFails(NoParameter.class).hasMessageContaining("has unsupported parameters");
+		assertFails(TwoValues.class).hasMessageContaining("has unsupported parameters");
 	}
 
 	@Test
 	void taskWithoutType() {
-		assertFails(RawTask.class).hasMessageContaining("open type parameter");
+		assertFails(RawTask.class).hasMessageContaining("unresolved type parameter");
 	}
 
 	@Test
 	void idThatIsTaken() {
-		assertFails(SameId.class).hasMessageContaining("has the id 'mine', which another listener has already");
+		assertFails(SameId.class).hasMessageContaining("has the id 'mine', which another listener already uses");
 	}
 
 	@Test
@@ -164,7 +165,7 @@ class ListenerFailureTests {
 			Throwable failure = catchThrowable(() -> context.getBean(Listener.class));
 			assertThat(NestedExceptionUtils.getMostSpecificCause(failure))
 				.isInstanceOf(InvalidAnnotationException.class)
-				.hasMessageContaining("is no singleton");
+				.hasMessageContaining("is not a singleton");
 		});
 	}
 

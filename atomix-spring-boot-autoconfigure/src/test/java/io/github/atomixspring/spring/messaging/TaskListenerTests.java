@@ -209,7 +209,7 @@ class TaskListenerTests {
 				.hasMessageContaining("'dead-parcels'")
 				.extracting((failure) -> ((InvalidAnnotationException) failure).getAction())
 				.asString()
-				.containsIgnoringCase("dead letters have the type"));
+				.containsIgnoringCase("a dead-letter queue has the"));
 	}
 
 	@Test

@@ -133,11 +133,12 @@ class ClusterScheduledTests {
 	void nameIsUsedOnce() {
 		this.runner.withBean("one", Later.class)
 			.withBean("two", Later.class)
-			.run((context) -> assertThat(context).getFailure().hasMessageContaining("'later' of another job"));
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContaining("'later', which another job already uses"));
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "none, exactly one of", "twice, so has @Scheduled", "zone, Mars", "zero, fixedRate = '0'",
+	@CsvSource({ "none, exactly one of", "twice, so does @Scheduled", "zone, Mars", "zero, fixedRate = '0'",
 			"name, 'a/b'", "parameter, java.lang.String", "leader, @LeaderOnly", "skipped, @Locked",
 			"secondSkipped, @RateLimited", "async, @Async" })
 	void whatCannotWorkIsRefused(String name, String message) {

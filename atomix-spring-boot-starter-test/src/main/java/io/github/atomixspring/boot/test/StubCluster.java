@@ -111,7 +111,7 @@ final class StubCluster {
 
 	private static IllegalStateException unavailable(String operation) {
 		return new IllegalStateException(operation + " was called, and this test has no cluster: add "
-				+ "@AutoConfigureAtomix to the test for a real one, or replace what calls it");
+				+ "@AutoConfigureAtomix to the test for a real one, or mock the bean that calls it");
 	}
 
 	private static <T> T proxy(Class<T> type, Handler handler) {

@@ -58,7 +58,7 @@ record TemporaryDirectory(Path path) implements AutoCloseable {
 		}
 		catch (IOException ex) {
 			// A test that has passed must not fail for it.
-			logger.warn("Directory " + this.path + " of a test is left behind: " + ex);
+			logger.warn("The test directory " + this.path + " could not be deleted: " + ex);
 		}
 	}
 

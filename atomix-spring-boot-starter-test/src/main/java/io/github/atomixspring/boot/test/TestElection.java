@@ -110,8 +110,8 @@ final class TestElection implements DistributedLeaderElection {
 		long rest = nanos;
 		while (this.candidates.isEmpty()) {
 			if (rest <= 0) {
-				throw new IllegalStateException("The application does not become a candidate of '" + this.name
-						+ "': it was stopped, or its threads do not get on");
+				throw new IllegalStateException("The application did not become a candidate of '" + this.name
+						+ "': it was stopped, or its threads are blocked");
 			}
 			rest = this.changed.awaitNanos(rest);
 		}

@@ -91,8 +91,8 @@ public final class TestLeadership implements AutoCloseable {
 	public void grant() {
 		Collection<String> known = this.elections.elections();
 		Assert.state(!known.isEmpty(),
-				"There is nothing to lead: the application is a candidate of no election. Name the election, or add a "
-						+ "bean with a @LeaderOnly method to the test");
+				"There is no leadership to grant: the application is not a candidate in any election. Name the "
+						+ "election, or add a bean with a @LeaderOnly method to the test");
 		known.forEach(this::grant);
 	}
 

@@ -46,8 +46,8 @@ class WithLeadershipTestExecutionListener extends AbstractTestExecutionListener 
 		TestLeadership leadership = context.getBeanProvider(TestLeadership.class).getIfAvailable();
 		if (leadership == null) {
 			throw new IllegalStateException("@WithLeadership on " + testContext.getTestClass().getName()
-					+ " or its method " + testContext.getTestMethod().getName()
-					+ " has nothing to grant leadership with: add @AutoConfigureTestLeadership to the class");
+					+ " or its method " + testContext.getTestMethod().getName() + " cannot grant a leadership: add "
+					+ "@AutoConfigureTestLeadership to the class");
 		}
 		if (annotation.value().length == 0) {
 			leadership.grant();

@@ -88,7 +88,7 @@ class TestLeadershipTests {
 	@Test
 	void grantWithoutElectionSaysWhatToDo() {
 		assertThatIllegalStateException().isThrownBy(this.leadership::grant)
-			.withMessageContaining("candidate of no election")
+			.withMessageContaining("not a candidate in any election")
 			.withMessageContaining("Name the election");
 		assertThatIllegalArgumentException().isThrownBy(() -> this.leadership.grant(" "))
 			.withMessage("'election' must not be blank");

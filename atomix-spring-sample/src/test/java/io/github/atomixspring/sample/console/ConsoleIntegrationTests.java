@@ -122,7 +122,7 @@ class ConsoleIntegrationTests {
 		assertThat(this.atomix.lock(MARKUP).isLocked()).isTrue();
 		this.browser.focused().sendKeys(Keys.ENTER);
 		this.browser.focused().sendKeys(Keys.TAB, Keys.ENTER);
-		this.browser.awaitText("#events", MARKUP + "' was taken from its holder");
+		this.browser.awaitText("#events", MARKUP + "' was released by force");
 		assertThat(this.atomix.lock(MARKUP).isLocked()).isFalse();
 	}
 

@@ -501,7 +501,7 @@ enum Fault {
 			Clock.pass(AGE.toMillis());
 			strike.kill(List.of(victim));
 			strike.disks().bringBack(victim, copy);
-			strike.promises().refuses(victim, "older copy");
+			strike.promises().refuses(victim, "outdated copy");
 			if (victim.isAlive()) {
 				strike.kill(List.of(victim));
 			}

@@ -66,7 +66,7 @@ public final class AtomixBucket4jAutoConfiguration {
 		Integer maxBuckets = properties.getMaxBuckets();
 		if (maxBuckets != null && maxBuckets <= 0) {
 			throw new InvalidConfigurationException("atomix.bucket4j.max-buckets", maxBuckets, "it must be positive",
-					"Set it to the most buckets that the cluster may keep, or leave it out");
+					"Set it to the maximum number of buckets that the cluster may keep, or leave it out");
 		}
 		return new AtomixProxyManager(atomix, properties.getMap(), ClientSideConfig.getDefault()
 			.withExpirationAfterWriteStrategy(ExpirationAfterWriteStrategy.basedOnTimeForRefillingBucketUpToMax(keep)),

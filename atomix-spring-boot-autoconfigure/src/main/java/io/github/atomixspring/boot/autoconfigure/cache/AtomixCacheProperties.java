@@ -282,7 +282,7 @@ public class AtomixCacheProperties {
 		 * @return the properties
 		 */
 		public static Cache valueOf(String text) {
-			Assert.isTrue(text.isEmpty(), () -> "'" + text + "' is no group of properties");
+			Assert.isTrue(text.isEmpty(), () -> "'" + text + "' is not a group of properties");
 			return new Cache();
 		}
 

@@ -87,8 +87,9 @@ public final class AtomixLocalCacheAutoConfiguration {
 					|| (beanFactory.containsBeanDefinition(target.getKey())
 							&& beanFactory.getBeanDefinition(target.getKey()).isPrimary())) {
 				throw new InvalidConfigurationPropertyValueException(ENABLED, true,
-						"It wraps the only cache manager, which must be local and not @Primary, and there are "
-								+ managers.keySet() + ". Declare a CoherentCacheManager for the local one instead.");
+						"It needs exactly one cache manager to wrap, which must be local and not @Primary, but the "
+								+ "application has " + managers.keySet()
+								+ ". Declare a CoherentCacheManager for the local " + "one instead.");
 			}
 			AtomixCacheProperties.Local local = properties.getLocal();
 			if (local.getTimeout().toMillis() <= 0) {

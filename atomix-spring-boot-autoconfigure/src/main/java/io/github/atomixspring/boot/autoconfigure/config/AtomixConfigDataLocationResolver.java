@@ -184,9 +184,11 @@ class AtomixConfigDataLocationResolver implements ConfigDataLocationResolver<Ato
 		}
 		if (registry == null && type != RegistryProperties.Type.KUBERNETES && !hasMembers(atomix)) {
 			throw new InvalidConfigurationException("atomix.cluster.members", null,
-					"'spring.config.import' does not know where the cluster is; an application cannot import from itself",
-					"Set atomix.cluster.members where it is read before the import, or write 'optional:atomix:'. "
-							+ "A ClusterRegistry bean comes too late: register it with a BootstrapRegistryInitializer");
+					"'spring.config.import' needs to know where the cluster is; an application cannot import from "
+							+ "itself",
+					"Set atomix.cluster.members in a property source that is read before the import, or write "
+							+ "'optional:atomix:'. A ClusterRegistry bean is created too late: register it with a "
+							+ "BootstrapRegistryInitializer");
 		}
 		AtomixClient.Builder builder = ClientSettings.forStart(atomix, PURPOSE, application, timeout, bundles,
 				registry);

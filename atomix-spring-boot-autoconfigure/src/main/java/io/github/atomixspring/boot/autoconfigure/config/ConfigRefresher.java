@@ -149,8 +149,7 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 		}
 		catch (RuntimeException ex) {
 			if (!this.closed) {
-				logger.error("Configuration in the cluster has changed, and the application could not take it over",
-						ex);
+				logger.error("Configuration in the cluster has changed, but the application could not apply it", ex);
 			}
 		}
 		finally {

@@ -163,7 +163,7 @@ class ImportedMaps {
 		catch (AtomixException ex) {
 			if (known != null) {
 				// What was imported once must not be lost by a refresh.
-				logger.warn("Configuration in the map '" + map + "' stays as it is: " + ex.getMessage());
+				logger.warn("Configuration from the map '" + map + "' keeps its previous values: " + ex.getMessage());
 				return known;
 			}
 			ConfigImportException failed = new ConfigImportException(map, this.cluster, this.timeout, ex);

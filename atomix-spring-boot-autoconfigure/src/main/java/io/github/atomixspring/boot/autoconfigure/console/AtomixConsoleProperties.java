@@ -70,8 +70,8 @@ public class AtomixConsoleProperties {
 	String validatedPath() {
 		if (!this.path.matches("(/[\\w-][\\w.-]*)+")) {
 			throw new InvalidConfigurationException("atomix.console.path", this.path,
-					"it must be segments of letters, digits and '._-', each after a slash",
-					"Use a path such as /admin/atomix, without a slash at its end");
+					"it must consist of segments of letters, digits and '._-', each starting with a slash",
+					"Use a path such as /admin/atomix, without a trailing slash");
 		}
 		return this.path;
 	}

@@ -67,7 +67,7 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 		// The first question of a client also has to open its connections.
 		Verdict outage = (witness == null && session == SessionState.CONNECTED)
 				? new Verdict(Severity.WARNING, "Waiting for members",
-						"This node is connected, but no member has told its status in time.")
+						"This node is connected, but no member has reported its status in time.")
 				: outage(witness, report, reserve, registry);
 		return new Consensus((witness != null) ? witness.cluster() : null, (witness != null) ? witness.leader() : null,
 				(witness != null) ? witness.term() : 0, voters.size(), answering,
@@ -86,10 +86,12 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 			@Nullable RegistryStatus registry) {
 		if (registry != null && registry.paused()) {
 			return new Verdict(Severity.CRITICAL, "Paused",
-					"The lease has ended. Bring the registry back, and do not restart the instances: they have the data.");
+					"The lease of the cluster has expired. Make the registry reachable again, and do not restart "
+							+ "the instances: they hold the data.");
 		}
 		if (witness != null && witness.state() == NodeState.FORMING && registry == null) {
-			return new Verdict(Severity.WARNING, "Forming", "The first time, all members must meet.");
+			return new Verdict(Severity.WARNING, "Forming",
+					"On the first start, all members must be running and able to reach each other.");
 		}
 		if (witness == null || reserve < 0) {
 			return new Verdict(Severity.CRITICAL, "No majority",
@@ -99,13 +101,13 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 		}
 		if (witness.partitions().stream().anyMatch((partition) -> partition.leader() == null)) {
 			return new Verdict(Severity.CRITICAL, "No leader",
-					"A majority answers and can elect one. Operations wait until then.");
+					"A majority is reachable and can elect a leader. Operations wait until then.");
 		}
 		if (report.members()
 			.stream()
 			.anyMatch((member) -> member.member().id().equals(witness.leader()) && !runs(member))) {
 			return new Verdict(Severity.CRITICAL, "The leader does not answer",
-					"If the others do not hear from it either, they elect a new one.");
+					"If the other members cannot reach it either, they elect a new leader.");
 		}
 		return null;
 	}
@@ -125,13 +127,13 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 			.stream()
 			.flatMap((member) -> Stream.ofNullable(member.status()))
 			.anyMatch(Consensus::isFull)) {
-			return "A member is short of disk or heap: writes may be refused.";
+			return "A member is low on disk space or heap: writes may be rejected.";
 		}
 		if (reserve > 0) {
 			return "The majority holds if " + reserve + ((reserve == 1) ? " voter fails." : " voters fail.");
 		}
-		return (report.members().size() == 1) ? "A cluster of one. With three members, one may fail."
-				: "Writes go on, but the majority has no voter to spare.";
+		return (report.members().size() == 1) ? "This is a single-node cluster. With three members, one may fail."
+				: "Writes succeed, but the cluster loses its majority if another voter fails.";
 	}
 
 	private static boolean isFull(NodeStatus status) {

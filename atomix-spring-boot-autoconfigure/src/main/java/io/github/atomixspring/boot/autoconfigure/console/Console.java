@@ -130,8 +130,8 @@ final class Console {
 	}
 
 	private static ConsoleResponse foreign() {
-		return ConsoleResponse.text(HttpStatus.FORBIDDEN, "Operations are only taken from the page of the console. "
-				+ "A proxy must pass on the headers Host, Origin, Sec-Fetch-Site and X-Requested-With");
+		return ConsoleResponse.text(HttpStatus.FORBIDDEN, "Operations are only accepted from the console page. A "
+				+ "proxy must forward the headers Host, Origin, Sec-Fetch-Site and X-Requested-With");
 	}
 
 }

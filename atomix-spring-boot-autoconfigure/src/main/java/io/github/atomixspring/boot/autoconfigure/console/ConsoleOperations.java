@@ -88,7 +88,7 @@ final class ConsoleOperations {
 			case "verify-digests" -> "The members compute their digests at index " + await(replica().verifyDigests());
 			case "pause-job" -> job(arguments, ClusterJobs::pause, "was paused");
 			case "resume-job" -> job(arguments, ClusterJobs::resume, "was resumed");
-			case "run-job" -> job(arguments, ClusterJobs::runNow, "was asked to run now");
+			case "run-job" -> job(arguments, ClusterJobs::runNow, "was triggered");
 			default -> throw new IllegalArgumentException("The console has no such operation");
 		};
 	}
@@ -98,7 +98,7 @@ final class ConsoleOperations {
 		boolean released = await(this.atomix.lock(name).async().forceUnlock(Long.parseLong(token)));
 		Assert.state(released,
 				() -> "Lock '" + name + "' is no longer held with the token " + token + ": nothing was done");
-		return "Lock '" + name + "' was taken from its holder";
+		return "Lock '" + name + "' was released by force";
 	}
 
 	private String transfer(String member) {
@@ -155,7 +155,7 @@ final class ConsoleOperations {
 		}
 		if (failure instanceof TimeoutException || failure instanceof UnknownOutcomeException) {
 			return ConsoleResponse.text(HttpStatus.GATEWAY_TIMEOUT,
-					"It was not confirmed in time, but may still be done: look before you repeat it");
+					"The operation was not confirmed in time, but may still take effect: check before you repeat it");
 		}
 		logger.warn("An operation of the console failed", failure);
 		return ConsoleResponse.text(HttpStatus.INTERNAL_SERVER_ERROR, message);

@@ -35,14 +35,13 @@ class ClusterMismatchFailureAnalyzer extends AbstractFailureAnalyzer<ClusterMism
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, ClusterMismatchException cause) {
-		return new FailureAnalysis(
-				"The storage of the Atomix replica belongs to another: " + cause.getMessage() + ". The directory is "
-						+ cause.directory() + ", from " + this.properties.describe("atomix.storage.directory")
-						+ "; this node has " + this.properties.describe("atomix.cluster.name") + ", "
-						+ this.properties.describe("atomix.node.id") + " and "
-						+ this.properties.describe("atomix.partitions") + ".",
-				"Correct atomix.storage.directory, atomix.cluster.name, atomix.node.id or atomix.partitions. Nothing in "
-						+ "the directory was changed; delete it only if the data it has may be lost.",
+		return new FailureAnalysis("The storage directory belongs to another Atomix node or cluster: "
+				+ cause.getMessage() + ". The directory is " + cause.directory() + ", from "
+				+ this.properties.describe("atomix.storage.directory") + "; this node has "
+				+ this.properties.describe("atomix.cluster.name") + ", " + this.properties.describe("atomix.node.id")
+				+ " and " + this.properties.describe("atomix.partitions") + ".",
+				"Correct atomix.storage.directory, atomix.cluster.name, atomix.node.id or atomix.partitions. "
+						+ "Nothing in the directory was changed; delete it only if you can afford to lose its data.",
 				cause);
 	}
 

@@ -34,10 +34,9 @@ class ConfigImportFailureAnalyzer extends AbstractFailureAnalyzer<ConfigImportEx
 	protected FailureAnalysis analyze(Throwable rootFailure, ConfigImportException cause) {
 		return new FailureAnalysis(cause.getMessage() + ".",
 				"Start a majority of the members, or correct atomix.cluster.members and atomix.cluster.name. With "
-						+ "a registry, the first replica finds no cluster. An "
-						+ "application cannot import from a replica that it is going to be itself. To start without "
-						+ "the configuration write 'optional:atomix:" + cause.getMap()
-						+ "'; to wait longer set atomix.config.timeout.",
+						+ "a registry, the first instance finds no cluster, because an application cannot import from a "
+						+ "member that it has yet to start itself. To start without the configuration, write "
+						+ "'optional:atomix:" + cause.getMap() + "'; to wait longer, set atomix.config.timeout.",
 				cause);
 	}
 

@@ -39,16 +39,16 @@ class PortInUseFailureAnalyzer extends AbstractFailureAnalyzer<PortInUseExceptio
 				+ ": the port is already in use. It comes from ";
 		if (this.properties.isSet("atomix.registry.port")) {
 			return new FailureAnalysis(problem + this.properties.describe("atomix.registry.port") + ".",
-					"Stop the process that listens on port " + cause.port()
-							+ ", or leave out atomix.registry.port for a free one.",
+					"Stop the process that listens on port " + cause.port() + ", or leave out atomix.registry.port "
+							+ "to use a free port.",
 					cause);
 		}
 		return new FailureAnalysis(
 				problem + this.properties.describe("atomix.node.address") + " or "
 						+ this.properties.describe("atomix.cluster.members") + "; the default is 127.0.0.1:5679.",
-				"Stop the process that listens on port " + cause.port()
-						+ ", or give this node another port: by atomix.node.address if it is a cluster of its own, "
-						+ "else by atomix.cluster.members on all nodes.",
+				"Stop the process that listens on port " + cause.port() + ", or give this node another port: with "
+						+ "atomix.node.address for a single-node cluster, otherwise with atomix.cluster.members on all "
+						+ "nodes.",
 				cause);
 	}
 

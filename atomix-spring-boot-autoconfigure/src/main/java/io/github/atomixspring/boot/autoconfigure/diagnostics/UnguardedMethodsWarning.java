@@ -50,8 +50,9 @@ class UnguardedMethodsWarning implements ApplicationListener<ApplicationStartedE
 			.filter((name) -> isGuarded(context.getType(name, false)))
 			.toList();
 		if (!beans.isEmpty()) {
-			logger.warn("'atomix.enabled' is false, so each call of the @LeaderOnly and @Locked methods of " + beans
-					+ " runs, without leadership or lock. For an instance that must never lead, set 'atomix.leader.campaign=false' instead");
+			logger.warn("'atomix.enabled' is false, so the @LeaderOnly and @Locked methods of " + beans
+					+ " run on every call, without a leadership or lock. For an instance that must never be the "
+					+ "leader, set 'atomix.leader.campaign=false' instead");
 		}
 	}
 

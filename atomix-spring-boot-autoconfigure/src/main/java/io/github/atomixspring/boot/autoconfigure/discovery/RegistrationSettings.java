@@ -87,7 +87,7 @@ final class RegistrationSettings {
 			String host = this.properties.getHost().trim();
 			if (!isLegal(host)) {
 				throw new InvalidConfigurationException("atomix.discovery.host", host,
-						"it is no legal name of a host, and the URI of the instance would have none",
+						"it is not a valid host name, so the URI of the instance would have no host",
 						"Use a name of letters, digits, '-' and '.' without '_', or an address");
 			}
 			return host;
@@ -118,7 +118,7 @@ final class RegistrationSettings {
 			return 0;
 		}
 		if (port < 1 || port > MAX_PORT) {
-			throw new InvalidConfigurationException("atomix.discovery.port", port, "there is no such port",
+			throw new InvalidConfigurationException("atomix.discovery.port", port, "it is not a valid port",
 					"Use a number from 1 to 65535, or leave it out for the port of the web server");
 		}
 		return port;

@@ -135,7 +135,7 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 		Duration retention = this.properties.get().getRetention();
 		if (!retention.isZero() && retention.compareTo(INTERVAL) < 0) {
 			throw new InvalidConfigurationException(PREFIX + "retention", retention, "it is less than an hour",
-					"Use a time that no pause of a process reaches, such as 7d, or 0 to keep all rows");
+					"Use a duration that is longer than any pause of a process, such as 7d, or 0 to keep all rows");
 		}
 		checkManagers();
 		this.tables.forEach(FencedManagers::prepare);
@@ -158,7 +158,8 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 		for (String name : named) {
 			if (!this.tables.containsKey(name)) {
 				throw new InvalidConfigurationException(PREFIX + "transaction-managers", String.join(",", named),
-						"'" + name + "' is no transaction manager with a DataSource and synchronization",
+						"'" + name + "' is not a transaction manager with a DataSource and transaction "
+								+ "synchronization",
 						"Name beans that manage JDBC or JPA transactions");
 			}
 		}
@@ -193,7 +194,8 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 				table.deleteUnused(retention);
 			}
 			catch (RuntimeException ex) {
-				logger.warn("Rows of unused locks stay in the database of '" + manager + "' for another hour: " + ex);
+				logger.warn("Rows of unused locks could not be deleted from the database of '" + manager
+						+ "'; this will be retried in an hour: " + ex);
 			}
 		});
 	}

@@ -43,7 +43,7 @@ public final class AtomixLimitsAutoConfiguration {
 		Integer maxNames = properties.getMaxNames();
 		if (maxNames != null && maxNames <= 0) {
 			throw new InvalidConfigurationException("atomix.limits.max-names", maxNames, "it must be positive",
-					"Set it to the most names that the cluster may keep, or leave it out");
+					"Set it to the maximum number of names that the cluster may keep, or leave it out");
 		}
 		return NameBudget.forRateLimits(atomix, maxNames, properties.getWhenFull());
 	}

@@ -63,11 +63,12 @@ public final class ElectionNames {
 		}
 		String resolved = (name.isEmpty()) ? this.defaultElection.get() : evaluate(name, place);
 		if (!StringUtils.hasText(resolved)) {
-			throw new InvalidAnnotationException("The election '" + name + "' of " + place + " has become a blank name",
+			throw new InvalidAnnotationException(
+					"The election '" + name + "' of " + place + " resolves to a blank name",
 					"Correct the placeholder or the expression");
 		}
 		if (resolved.length() > MAX_LENGTH) {
-			throw new InvalidAnnotationException("The election '" + name + "' of " + place + " has become a name of "
+			throw new InvalidAnnotationException("The election '" + name + "' of " + place + " resolves to a name of "
 					+ resolved.length() + " characters", "Choose a name of at most " + MAX_LENGTH + " characters");
 		}
 		this.names.put(name, resolved);

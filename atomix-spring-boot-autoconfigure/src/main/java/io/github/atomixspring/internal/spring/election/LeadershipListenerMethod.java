@@ -86,12 +86,12 @@ public abstract class LeadershipListenerMethod implements LeadershipListener, Or
 		}
 		Class<?>[] parameters = this.method.getParameterTypes();
 		if (parameters.length > 1 || (parameters.length == 1 && parameters[0] != Leadership.class)) {
-			throw new InvalidAnnotationException(this.place + " has parameters that cannot be filled in",
-					"Declare none, or one of the type '" + Leadership.class.getName() + "'");
+			throw new InvalidAnnotationException(this.place + " has unsupported parameters",
+					"Declare no parameter, or one of the type '" + Leadership.class.getName() + "'");
 		}
 		if (this.method.getReturnType() != void.class) {
 			throw new InvalidAnnotationException(this.place + " returns the type '"
-					+ this.method.getReturnType().getTypeName() + "', with which nothing would be done", "Return void");
+					+ this.method.getReturnType().getTypeName() + "', but the result would be ignored", "Return void");
 		}
 	}
 

@@ -70,7 +70,7 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 
 	private NotLeaderException notLeader() {
 		return new NotLeaderException("Method " + this.guarded.name() + " runs only on the leader of '" + this.election
-				+ "', and this node does not lead");
+				+ "', and this instance is not the leader");
 	}
 
 	private record LeaderPermit(LeaderGuard guard, Leadership argument) implements Permit {

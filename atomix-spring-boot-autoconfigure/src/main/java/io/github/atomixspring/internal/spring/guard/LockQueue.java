@@ -73,10 +73,10 @@ public final class LockQueue {
 
 	private void warnOfExhaustion(String lock, TransactionPool pool) {
 		if (this.warned.compareAndSet(false, true)) {
-			logger.warn("Calls that wait for the lock '" + lock + "' within their transactions hold nearly all "
-					+ pool.size() + " connections of the pool '" + pool.name()
-					+ "', so requests that need no lock may wait too. "
-					+ "Begin the transaction inside of @Locked, or shorten its maxWait. This is logged once");
+			logger.warn("Calls that wait for the lock '" + lock + "' inside their transactions hold nearly all "
+					+ pool.size() + " connections of the pool '" + pool.name() + "', so requests that need no lock "
+					+ "may have to wait too. Begin the transaction inside the @Locked method, or shorten its "
+					+ "maxWait. This is logged once");
 		}
 	}
 

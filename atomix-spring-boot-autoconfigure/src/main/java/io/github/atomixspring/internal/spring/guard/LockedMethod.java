@@ -244,7 +244,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 		if (ex instanceof PrimitiveClosedException) {
 			throw new LockLostException("Lock '" + lock + "': was lost because this instance or the node was closed");
 		}
-		logger.warn("Release of lock '" + lock + "' is not confirmed and goes on in the background: " + ex);
+		logger.warn("The release of lock '" + lock + "' is not confirmed yet and continues in the background: " + ex);
 	}
 
 	LockNotAcquiredException notAcquired(String lock, Waiter waiter) {
@@ -252,9 +252,9 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 			return notAcquired(lock);
 		}
 		return new LockNotAcquiredException("Method " + this.guarded.name() + " has stopped waiting for the lock '"
-				+ lock
-				+ "', since its holder gets no database connection: callers that wait within their transactions have "
-				+ "all of the pool. Begin the transaction inside of @Locked, or enlarge the pool");
+				+ lock + "', because the holder of the lock cannot get a database connection: callers that wait "
+				+ "inside their transactions use the whole pool. Begin the transaction inside the @Locked method, "
+				+ "or enlarge the pool");
 	}
 
 	LockNotAcquiredException notAcquired(String lock) {

@@ -257,15 +257,15 @@ public final class LockedTransaction implements TransactionSynchronization {
 	private static void takeAway(DistributedLock lock, long fencingToken) {
 		lock.async().forceUnlock(fencingToken).whenComplete((released, ex) -> {
 			if (ex != null) {
-				logger.warn("Lock '" + lock.name() + "' of a transaction that another thread has ended may be held "
-						+ "until the session of this node ends: " + ex.getMessage());
+				logger.warn("Lock '" + lock.name() + "' belongs to a transaction that another thread has ended, "
+						+ "and may stay held until the session of this node ends: " + ex.getMessage());
 			}
 		});
 	}
 
 	private static LockLostException lost(HeldLock held) {
 		return new LockLostException("Lock '" + held.name() + "', fencing token " + held.fencingToken()
-				+ ": was lost before the transaction that needs it has ended");
+				+ ": was lost before the end of the transaction that needs it");
 	}
 
 	/**

@@ -187,7 +187,7 @@ public final class NameTemplate {
 			// An empty text for null would be the same lock for all that have none.
 			if (!StringUtils.hasText(text) && !(part instanceof LiteralExpression)) {
 				throw new IllegalArgumentException("The expression '" + part.getExpressionString()
-						+ "' in the name of the " + this.noun + " of " + this.method.describe() + " has become "
+						+ "' in the name of the " + this.noun + " of " + this.method.describe() + " evaluated to "
 						+ ((text != null) ? "blank" : "null") + " in this call");
 			}
 			name.append(text);

@@ -120,7 +120,8 @@ public final class RateLimitedMethod {
 
 		LimitAnswer rejection(RateDecision decision) {
 			String reason = (decision.outcome() == RateDecision.Outcome.TOO_MANY_NAMES)
-					? " cannot count a new name, because the cluster has as many as 'atomix.limits.max-names' allows"
+					? " cannot track a new name, because the cluster already has as many as "
+							+ "'atomix.limits.max-names' allows"
 					: " is reached";
 			return new LimitAnswer.Rejection(() -> report(false), this.guarded, describe() + reason,
 					decision.retryAfter());

@@ -144,7 +144,7 @@ final class TransactionScopedLock {
 	 * Tells of a loss of which the caller learns nothing, as the transaction has ended.
 	 */
 	static void warnOfLoss(Throwable loss) {
-		logger.warn("A lock was lost while the transaction that needed it was committed; what that has written may "
+		logger.warn("A lock was lost while the transaction that needed it was committing, so its writes may "
 				+ "overlap with the work of another holder: " + loss.getMessage());
 	}
 
@@ -158,7 +158,7 @@ final class TransactionScopedLock {
 
 	private LockLostException lost(LockHandle handle) {
 		return new LockLostException("Lock '" + this.name + "', fencing token " + handle.fencingToken()
-				+ ": was lost before the transaction that needs it has ended");
+				+ ": was lost before the end of the transaction that needs it");
 	}
 
 	/**

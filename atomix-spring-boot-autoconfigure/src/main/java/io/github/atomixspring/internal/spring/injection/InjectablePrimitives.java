@@ -49,7 +49,7 @@ final class InjectablePrimitives {
 		InjectablePrimitive primitive = this.byType.get(point.type());
 		if (primitive == null) {
 			throw new InvalidAnnotationException("@Primitive on " + point.describe() + " asks for the type '"
-					+ point.type().getName() + "', which is no primitive", describeRemedy(point.type()));
+					+ point.type().getName() + "', which is not an Atomix primitive", describeRemedy(point.type()));
 		}
 		return primitive;
 	}

@@ -90,9 +90,9 @@ public final class PrimitiveInjection implements ObjectFactory<Object> {
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidAnnotationException(
-					"@Primitive on " + point.describe() + " cannot be had: " + ex.getMessage(),
-					"Use a name of at most 256 characters, and with one name the same types of elements and the same "
-							+ "options in the whole application",
+					"@Primitive on " + point.describe() + " cannot be injected: " + ex.getMessage(),
+					"Use a name of at most 256 characters, and use the same element types and options wherever the "
+							+ "application uses that name",
 					ex);
 		}
 	}
@@ -113,7 +113,7 @@ public final class PrimitiveInjection implements ObjectFactory<Object> {
 		}
 		if (!StringUtils.hasText(resolved)) {
 			throw new InvalidAnnotationException(
-					"The name '" + name + "' of @Primitive on " + point.describe() + " has become blank",
+					"The name '" + name + "' of @Primitive on " + point.describe() + " resolves to a blank name",
 					"Correct the placeholder or the expression");
 		}
 		return resolved;

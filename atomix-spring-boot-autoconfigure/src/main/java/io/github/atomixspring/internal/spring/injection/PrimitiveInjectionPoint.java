@@ -91,8 +91,8 @@ final class PrimitiveInjectionPoint implements ElementTypes {
 		ResolvableType type = this.descriptor.getResolvableType().getGeneric(index);
 		if (type.resolve() == null || type.hasUnresolvableGenerics()) {
 			throw new InvalidAnnotationException(
-					"@Primitive on " + describe() + " does not say what the elements are: '"
-							+ this.descriptor.getResolvableType() + "' has an open type parameter",
+					"@Primitive on " + describe() + " does not declare the type of its elements: '"
+							+ this.descriptor.getResolvableType() + "' has an unresolved type parameter",
 					"Declare the types of the elements, as in DistributedMap<String, Price>");
 		}
 		return ElementTypes.resolve(type);

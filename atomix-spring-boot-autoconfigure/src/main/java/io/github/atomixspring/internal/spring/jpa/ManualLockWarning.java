@@ -88,9 +88,10 @@ public final class ManualLockWarning implements SmartInitializingSingleton, Disp
 					&& name != null && !name.startsWith("atomix:")
 					&& BoundEntityManager.all().stream().anyMatch(BoundEntityManager::mayHaveEntities)
 					&& stopObserving()) {
-				logger.warn("The lock '" + name + "' is acquired by hand after JPA entities were loaded, as with "
-						+ "spring.jpa.open-in-view or in a transaction. They stay stale under the lock, also if they "
-						+ "are found again. Use @Locked, or call EntityManager.refresh(entity) under the lock");
+				logger.warn("The lock '" + name + "' was acquired programmatically after JPA entities had been "
+						+ "loaded, for example with spring.jpa.open-in-view or in a transaction. These entities "
+						+ "stay stale under the lock, even if you query them again. Use @Locked, or call "
+						+ "EntityManager.refresh(entity) under the lock");
 			}
 			return null;
 		}

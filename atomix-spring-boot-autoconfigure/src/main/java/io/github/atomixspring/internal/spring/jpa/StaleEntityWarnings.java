@@ -67,8 +67,8 @@ final class StaleEntityWarnings {
 	}
 
 	void manyEntities(int count) {
-		warn(Kind.MANY, "reads " + count + " JPA entities again to keep them current under its lock, which is slow. "
-				+ "Load IDs or projections before the lock, or call EntityManager.clear()");
+		warn(Kind.MANY, "reloads " + count + " JPA entities to keep them current under its lock, which is slow. "
+				+ "Load only IDs or projections before the lock, or call EntityManager.clear()");
 	}
 
 	private void warn(Kind kind, String message) {

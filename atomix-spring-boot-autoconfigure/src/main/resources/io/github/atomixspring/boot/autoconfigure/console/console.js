@@ -48,7 +48,7 @@ async function request(path, timeout, options = {}) {
 	if (response.headers.get('Content-Type')?.startsWith('text/plain')) {
 		throw new Refusal(await response.text());
 	}
-	throw new Refusal(response.status === 403 ? 'You are not allowed to do this' : `The answer has the status ${response.status}`);
+	throw new Refusal(response.status === 403 ? 'You are not allowed to do this' : `The request failed with the status ${response.status}`);
 }
 
 async function poll() {
@@ -133,7 +133,7 @@ async function perform(action) {
 		tell('GOOD', await response.text());
 	}
 	catch (error) {
-		tell('CRITICAL', error instanceof Refusal ? error.message : 'No answer. It may have been done: look before you repeat it');
+		tell('CRITICAL', error instanceof Refusal ? error.message : 'No answer. The operation may have taken effect: check before you repeat it');
 	}
 }
 

@@ -54,7 +54,7 @@ function button(page, label, operation, parameters, question, consequence) {
 }
 
 export function verdict({ state, failure, frozen }) {
-	const age = state ? `This is how it was at ${clock(state.time)}.` : '';
+	const age = state ? `Showing the state as of ${clock(state.time)}.` : '';
 	if (failure) {
 		return { severity: 'CRITICAL', title: 'No connection', detail: `${failure}. ${age}` };
 	}
@@ -144,9 +144,9 @@ function role(status) {
 /** Says what the two usual failures of gRPC mean. */
 function plain(problem) {
 	if (problem.includes('DEADLINE_EXCEEDED')) {
-		return 'Too slow: it is overloaded, frozen or cut off.';
+		return 'Timeout: it is overloaded, frozen or unreachable.';
 	}
-	return problem.endsWith('UNAVAILABLE: io exception') ? 'No connection: it is down or cut off.' : problem;
+	return problem.endsWith('UNAVAILABLE: io exception') ? 'No connection: it is down or unreachable.' : problem;
 }
 
 function memberCard(page, { member, status, error }) {
@@ -187,7 +187,7 @@ function memberActions(page, { id }, status) {
 			`Hand the leadership to ${id}?`, 'Operations wait for a moment. Sessions, locks and elections are not affected.');
 	}
 	return [
-		button(page, 'Take snapshot', 'take-snapshot', {}, `Take a snapshot on ${id}?`, 'It writes its whole state to disk, and goes on working.'),
+		button(page, 'Take snapshot', 'take-snapshot', {}, `Take a snapshot on ${id}?`, 'It writes its whole state to disk, and keeps serving requests.'),
 		leads && button(page, 'Verify digests', 'verify-digests', {}, 'Compare the states of all members?',
 			'Each member reads its whole state and shows the digest. This also happens every minute.'),
 	];
@@ -221,15 +221,15 @@ function table(title, columns, items) {
 }
 
 function lastKnown(problem, known) {
-	return h('p.notice', `${problem}. `, known ? `This is how it was at ${clock(known.time)}.` : 'Nothing is known yet.');
+	return h('p.notice', `${problem}. `, known ? `Showing the state as of ${clock(known.time)}.` : 'Nothing is known yet.');
 }
 
 function inventoryNotice({ state, inventory, filter }) {
 	if (state.inventory.problem) {
 		return [lastKnown(state.inventory.problem, inventory),
-			inventory && inventory.filter !== filter && h('p.notice', 'The filter applies with the next answer.')];
+			inventory && inventory.filter !== filter && h('p.notice', 'The filter applies from the next refresh.')];
 	}
-	return !state.consensus.connected && h('p.notice', 'This is what this node last applied. Holders may have lost what they held.');
+	return !state.consensus.connected && h('p.notice', 'This is the last state that this node knows. Holders may have lost their locks and leaderships since.');
 }
 
 /** Without a text for that, a panel that has nothing to show is left out. */
@@ -267,7 +267,7 @@ function locks(page) {
 		Waiting: (lock) => waiters(lock, 'WARNING'),
 		Actions: page.state.operations && ((lock) => lock.holder && button(page, 'Release', 'release-lock',
 			{ name: lock.name, token: lock.token }, `Take “${lock.name}” from ${lock.holder}?`,
-			`The next in line gets the lock. The holder is told, but not stopped: only a check of its token, ${lock.token}, keeps its writes off.`)),
+			`The next in line gets the lock. The holder is notified, but not stopped: only a check of its fencing token, ${lock.token}, rejects its writes.`)),
 	});
 }
 
@@ -324,7 +324,7 @@ function run({ outcome, planned, started, ended, node, message }, state) {
 function jobActions(page, job) {
 	const action = (label, operation, question, consequence) => button(page, label, operation, { name: job.name }, question, consequence);
 	return job.paused ? action('Resume', 'resume-job', `Resume “${job.name}”?`, 'It runs on its schedule again.') : [
-		action('Pause', 'pause-job', `Pause “${job.name}”?`, 'No node starts it until it is resumed. A run in progress goes on.'),
+		action('Pause', 'pause-job', `Pause “${job.name}”?`, 'No node starts it until it is resumed. A run in progress continues.'),
 		action('Run now', 'run-job', `Run “${job.name}” now?`, 'One node runs it once, in addition to its schedule.'),
 	];
 }

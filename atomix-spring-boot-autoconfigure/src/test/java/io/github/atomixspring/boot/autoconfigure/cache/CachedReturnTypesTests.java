@@ -163,7 +163,7 @@ class CachedReturnTypesTests {
 			assertThat(output).contains("Labels.labels in cache 'labels' may not be storable",
 					"declare a bean of the type Codec<" + Page.class.getName() + "<" + Label.class.getName() + ">>");
 			assertThat(context.getBean(Labels.class).labels(2, page)).isSameAs(page);
-			assertThat(output).contains("Cache 'labels' cannot keep");
+			assertThat(output).contains("Cache 'labels' cannot store");
 		});
 	}
 

@@ -113,7 +113,7 @@ class UncacheableResultsTests {
 			account.notes.get(0).account = account;
 			bank.account(2, account);
 			assertThat(bank.account(2, account)).containsSame(account);
-			assertReported(context, output, "Cache 'accounts' cannot keep", "'blocked', 'notes[0].account'");
+			assertReported(context, output, "Cache 'accounts' cannot store", "'blocked', 'notes[0].account'");
 			bank.save(1, account);
 			assertThat(bank.account(1, null)).isEmpty();
 		});
@@ -128,7 +128,7 @@ class UncacheableResultsTests {
 			assertThat(bank.linesOnce(1, large)).isSameAs(large);
 			assertThat(bank.linesLater(1, large).join()).isSameAs(large);
 			assertThat(bank.lines(1, List.of("short"))).containsExactly("short");
-			assertReported(context, output, "Cache 'lines' cannot keep", "local cache");
+			assertReported(context, output, "Cache 'lines' cannot store", "local cache");
 		});
 	}
 
@@ -137,7 +137,7 @@ class UncacheableResultsTests {
 		this.contextRunner.withBean(Controller.class).run((context) -> {
 			Map<String, Object> counts = Map.of("count", 5L);
 			assertThat(context.getBean(Bank.class).counts(1, counts)).isSameAs(counts);
-			assertReported(context, output, "Cache 'counts' cannot keep",
+			assertReported(context, output, "Cache 'counts' cannot store",
 					"'[count]' would come back as java.lang.Integer");
 			assertThat(output).contains("Use a record, or declare the type of the values");
 			assertThat(output).doesNotContain("StoredSlice").contains("Controller.get", "Cache its body instead");
@@ -152,7 +152,7 @@ class UncacheableResultsTests {
 			assertThat(bank.names(Set.of(1L), Set.of("ann"))).containsExactly("ann");
 			assertThat(bank.linesOnce(Set.of(1L), List.of("a"))).containsExactly("a");
 			assertThat(bank.linesLater(Set.of(1L), List.of("a")).join()).containsExactly("a");
-			assertReported(context, output, "Cache 'names' cannot have the key", "'key' attribute");
+			assertReported(context, output, "Cache 'names' cannot store a key", "'key' attribute");
 		});
 	}
 
@@ -165,7 +165,7 @@ class UncacheableResultsTests {
 			assertThat(totals.put(Set.of(1L), 7)).isEqualTo(7);
 			totals.evict(Set.of(1L));
 			assertThat(totals.get(Set.of(1L))).isEqualTo(1);
-			assertReported(context, output, "Cache 'totals' cannot have the key", "'key' attribute");
+			assertReported(context, output, "Cache 'totals' cannot store a key", "'key' attribute");
 		});
 	}
 
@@ -189,8 +189,8 @@ class UncacheableResultsTests {
 		for (int name = 0; name < 10; name++) {
 			limiter.tryAcquire("caller-" + name, Duration.ZERO).join();
 		}
-		this.contextRunner
-			.run((context) -> assertReported(context, output, "names of limits is used up", "atomix.limits.max-names"));
+		this.contextRunner.run((context) -> assertReported(context, output, "maximum number of limit names",
+				"atomix.limits.max-names"));
 	}
 
 	private static void assertReported(ApplicationContext context, CapturedOutput output, String problem,

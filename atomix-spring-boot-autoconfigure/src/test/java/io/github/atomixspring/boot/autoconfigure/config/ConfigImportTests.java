@@ -274,7 +274,7 @@ class ConfigImportTests {
 		assertFails("--spring.config.import=atomix:", "--atomix.cluster.members=");
 		assertThat(this.output.getAll()).contains("APPLICATION FAILED TO START")
 			.contains("'atomix.cluster.members' is not set")
-			.contains("Set atomix.cluster.members where it is read before the import");
+			.contains("Set atomix.cluster.members in a property source that is read before the import");
 		try (ConfigurableApplicationContext context = start("--spring.config.import=optional:atomix:",
 				"--atomix.cluster.members=", "--atomix.cluster.single=true", "--atomix.mode=replica",
 				"--atomix.storage.directory=" + directory, "--atomix.node.address=127.0.0.1:" + FreePort.find())) {

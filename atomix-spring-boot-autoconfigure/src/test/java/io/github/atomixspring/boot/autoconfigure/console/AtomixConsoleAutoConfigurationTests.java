@@ -181,7 +181,7 @@ class AtomixConsoleAutoConfigurationTests {
 			assertThat(post(RELEASE, form + csrf("vera"), SCRIPT, as("vera"))).isEqualTo(403);
 			assertThat(this.lock.isLocked()).isTrue();
 			assertThat(post(RELEASE, form + csrf("otto"), SCRIPT, as("otto"))).isEqualTo(200);
-			assertThat(output).contains(this.lock.name() + "' was taken from its holder (asked by otto)");
+			assertThat(output).contains(this.lock.name() + "' was released by force (asked by otto)");
 		}, OPERATIONS);
 	}
 

@@ -150,7 +150,7 @@ class AtomixDiscoveryAutoConfigurationTests {
 		web(cluster.node(), "hosts").withPropertyValues("atomix.discovery.host=my_host")
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
-				.hasMessageContaining("'atomix.discovery.host' is 'my_host': it is no legal name of a host"));
+				.hasMessageContaining("'atomix.discovery.host' is 'my_host': it is not a valid host name"));
 	}
 
 	@Test

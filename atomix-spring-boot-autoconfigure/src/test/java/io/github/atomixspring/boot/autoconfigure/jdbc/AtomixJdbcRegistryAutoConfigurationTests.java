@@ -105,7 +105,7 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 	void inMemoryDatabaseOnACloudPlatformIsAClusterOfOne(CapturedOutput output) {
 		this.withNode.withPropertyValues("spring.main.cloud-platform=kubernetes")
 			.run((context) -> assertThat(output)
-				.contains("a cluster of its own: its registry is an in-memory database. On Kubernetes"));
+				.contains("a single-node cluster: its registry is an in-memory database. On Kubernetes"));
 	}
 
 	@ParameterizedTest

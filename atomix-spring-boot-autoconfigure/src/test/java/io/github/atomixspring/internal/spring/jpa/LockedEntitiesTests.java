@@ -418,7 +418,7 @@ class LockedEntitiesTests {
 		long before = statements();
 		this.work.locked("a", () -> assertThat(this.entities.find(Contract.class, 900L).amount).isEqualTo(5));
 		assertThat(statements() - before).isLessThan(10);
-		assertThat(output).containsOnlyOnce("reads 1001 JPA entities again");
+		assertThat(output).containsOnlyOnce("reloads 1001 JPA entities");
 	}
 
 	@Test
@@ -464,9 +464,9 @@ class LockedEntitiesTests {
 			.toList();
 		assertThat(failures).hasSizeBetween(1, 2)
 			.allSatisfy((failure) -> assertThat(failure).hasCauseInstanceOf(LockNotAcquiredException.class)
-				.hasMessageContaining("its holder gets no database connection"));
+				.hasMessageContaining("the holder of the lock cannot get a database connection"));
 		assertThat(stored("balance")).isEqualTo(Integer.toString(100 + CONNECTIONS - failures.size()));
-		assertThat(output).containsOnlyOnce("Calls that wait for the lock 'jpa-a' within their transactions");
+		assertThat(output).containsOnlyOnce("Calls that wait for the lock 'jpa-a' inside their transactions");
 	}
 
 	@Test
@@ -507,14 +507,14 @@ class LockedEntitiesTests {
 		DistributedLock lock = SingleMember.atomix().lock("jpa-by-hand");
 		lock.lock();
 		lock.unlock();
-		assertThat(output).doesNotContain("acquired by hand");
+		assertThat(output).doesNotContain("acquired programmatically");
 		account(1);
 		assertThat(lock.tryLock()).isTrue();
 		lock.unlock();
-		assertThat(output).contains("The lock 'jpa-by-hand' is acquired by hand");
+		assertThat(output).contains("The lock 'jpa-by-hand' was acquired programmatically");
 		lock.lock();
 		lock.unlock();
-		assertThat(output).containsOnlyOnce("acquired by hand");
+		assertThat(output).containsOnlyOnce("acquired programmatically");
 	}
 
 	@Test
