@@ -49,13 +49,11 @@ class CollectionsSnippetsTests {
 	void set() {
 		Atomix atomix = this.atomix;
 		List<String> greeted = new ArrayList<>();
-		// tag::set[]
 		DistributedSet<String> online = atomix.set("online", String.class);
 		if (online.add("alice")) {
 			greeted.add("alice");
 		}
 		boolean known = online.contains("alice");
-		// end::set[]
 		assertThat(greeted).containsExactly("alice");
 		assertThat(known).isTrue();
 	}
@@ -63,12 +61,10 @@ class CollectionsSnippetsTests {
 	@Test
 	void setOptions() {
 		Atomix atomix = this.atomix;
-		// tag::set-options[]
 		DistributedSet<String> recent = atomix.set("recent",
 				SetOptions.of(Codecs.strings()).withTimeToLive(Duration.ofMinutes(5)));
 		recent.add("order 17");
 		recent.add("order 18", Duration.ofSeconds(10));
-		// end::set-options[]
 		assertThat(recent).containsExactly("order 17", "order 18");
 	}
 
@@ -122,7 +118,6 @@ class CollectionsSnippetsTests {
 	void listener() {
 		DistributedSet<String> online = this.atomix.set("watched", String.class);
 		List<String> seen = new CopyOnWriteArrayList<>();
-		// tag::listener[]
 		Registration registration = online.addListener((event) -> {
 			switch (event.type()) {
 				case ADDED -> seen.add(event.element() + " came");
@@ -130,7 +125,6 @@ class CollectionsSnippetsTests {
 				case RESYNC -> seen.add("there are " + online.size());
 			}
 		});
-		// end::listener[]
 		online.add("alice");
 		online.remove("alice");
 		await().untilAsserted(() -> assertThat(seen).containsExactly("alice came", "alice went"));

@@ -53,7 +53,6 @@ class GroupsSnippetsTests {
 	void basic() {
 		Atomix atomix = this.atomix;
 		List<String> seen = new CopyOnWriteArrayList<>();
-		// tag::basic[]
 		DistributedGroup workers = atomix.group("workers");
 		Registration registration = workers.addListener((event) -> {
 			switch (event.type()) {
@@ -63,7 +62,6 @@ class GroupsSnippetsTests {
 		});
 		LocalGroupMember me = workers.join(Map.of("zone", "a"));
 		List<GroupMember> all = workers.members();
-		// end::basic[]
 		assertThat(all).extracting(GroupMember::id).containsExactly(me.id());
 		await().untilAsserted(() -> assertThat(seen).containsExactly("0 members", "JOINED " + me.id()));
 		registration.close();
@@ -88,13 +86,11 @@ class GroupsSnippetsTests {
 		DistributedGroup workers = this.atomix.group("leader");
 		List<Long> terms = new CopyOnWriteArrayList<>();
 		GuaranteesSnippetsTests.Ledger ledger = new GuaranteesSnippetsTests.Ledger();
-		// tag::leader[]
 		workers.addLeaderListener((leadership) -> terms.add(leadership.term()));
 		LocalGroupMember me = workers.join();
 		if (me.isLeader()) {
 			ledger.write("report", me.leaderTerm().orElseThrow());
 		}
-		// end::leader[]
 		await().until(() -> terms.contains(workers.leadership().term()));
 		assertThat(me.isLeader()).isTrue();
 		workers.close();
@@ -105,13 +101,11 @@ class GroupsSnippetsTests {
 		DistributedGroup workers = this.atomix.group("partitions");
 		LocalGroupMember me = workers.join();
 		List<Integer> moved = new CopyOnWriteArrayList<>();
-		// tag::partitions[]
 		GroupPartitions partitions = workers.partitions(271, 2);
 		partitions.addListener((event) -> moved.add(event.partition().number()));
 		Partition partition = partitions.table().partitionOf("customer-17");
 		boolean mine = partition.primary().filter(me.id()::equals).isPresent();
 		Optional<String> owner = workers.view().ring().owner("customer-17");
-		// end::partitions[]
 		assertThat(mine).isTrue();
 		assertThat(owner).contains(me.id());
 		workers.join();
@@ -123,14 +117,12 @@ class GroupsSnippetsTests {
 	void messages() {
 		DistributedGroup workers = this.atomix.group("messages");
 		LocalGroupMember me = workers.join();
-		// tag::messages[]
 		GroupChannel<String, Integer> lengths = GroupChannel.of("lengths", String.class, Integer.class);
 		me.consume(lengths, (message) -> message.reply(message.content().length()));
 
 		GroupProducer<String, Integer> producer = workers.producer(lengths,
 				ProducerOptions.random().withExecution(Execution.REQUEST_REPLY));
 		int length = producer.send("four").reply();
-		// end::messages[]
 		assertThat(length).isEqualTo(4);
 		workers.close();
 	}

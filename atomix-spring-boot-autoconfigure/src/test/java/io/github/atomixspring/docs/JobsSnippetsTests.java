@@ -54,7 +54,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/guides/jobs.md}, and those of jobs in {@code docs/start/migrating.md}.
+ * The examples of {@code docs/guides/jobs.md}, and those of jobs in
+ * {@code docs/start/migrating.md}.
  */
 @ExtendWith(SingleMember.class)
 class JobsSnippetsTests {
@@ -67,11 +68,9 @@ class JobsSnippetsTests {
 		this.runner.withBean(After.class).run((context) -> {
 			ClusterJobs jobs = context.getBean(ClusterJobs.class);
 			await().ignoreException(NoSuchJobException.class).until(() -> jobs.job("report").next() != null);
-			// tag::operate[]
 			jobs.pause("report");
 			jobs.resume("report");
 			jobs.runNow("report");
-			// end::operate[]
 			await().untilTrue(context.getBean(After.class).written);
 		});
 	}
@@ -79,12 +78,10 @@ class JobsSnippetsTests {
 	@Test
 	void jobIsCalledInAUnitTest() {
 		After reports = new After();
-		// tag::unit[]
 		JobRun run = JobRun.of("report", Instant.parse("2027-01-15T01:00:00Z"));
 		try (Registration bound = run.bind()) {
 			reports.report();
 		}
-		// end::unit[]
 		assertThat(reports.written).isTrue();
 	}
 

@@ -215,14 +215,12 @@ class LeaderOnlySnippetsTests {
 			this.ledger = ledger;
 		}
 
-		// tag::scheduled[]
 		@Scheduled(fixedRate = 100)
 		@LeaderOnly
 		void settle() {
 			Leadership leadership = Leadership.current().orElseThrow();
 			this.ledger.write("settled in " + leadership.term(), leadership.term());
 		}
-		// end::scheduled[]
 
 	}
 
@@ -257,12 +255,10 @@ class LeaderOnlySnippetsTests {
 
 	static class Guard {
 
-		// tag::throw[]
 		@LeaderOnly(election = "cleanup", otherwise = Otherwise.THROW)
 		boolean delete(String file) {
 			return !file.isEmpty();
 		}
-		// end::throw[]
 
 	}
 
@@ -277,7 +273,6 @@ class LeaderOnlySnippetsTests {
 			this.executor = executor;
 		}
 
-		// tag::long-job[]
 		@LeaderOnly("import")
 		void run(List<String> files, @Nullable Leadership leadership) {
 			for (String file : files) {
@@ -285,9 +280,7 @@ class LeaderOnlySnippetsTests {
 				this.ledger.write(file, leadership.term());
 			}
 		}
-		// end::long-job[]
 
-		// tag::hand-on[]
 		@LeaderOnly("import")
 		CompletableFuture<Void> handOn() {
 			Leadership leadership = Leadership.current().orElseThrow();
@@ -303,7 +296,6 @@ class LeaderOnlySnippetsTests {
 			leadership.ensureLeader();
 			this.ledger.write("handed on", leadership.term());
 		}
-		// end::hand-on[]
 
 	}
 
@@ -315,7 +307,6 @@ class LeaderOnlySnippetsTests {
 			this.ledger = ledger;
 		}
 
-		// tag::events[]
 		@EventListener
 		void granted(LeadershipGrantedEvent event) {
 			this.ledger.write("granted " + event.getElection(), event.getTerm());
@@ -325,7 +316,6 @@ class LeaderOnlySnippetsTests {
 		void revoked(LeadershipRevokedEvent event) {
 			this.ledger.write("revoked " + event.getElection(), event.getTerm());
 		}
-		// end::events[]
 
 	}
 
@@ -355,12 +345,12 @@ class LeaderOnlySnippetsTests {
 		}
 
 		// tag::hand-over[]
-		void handOver(String node) {
+		void handOver(String instanceId) {
 			DistributedLeaderElection election = this.atomix.election("shop");
 			election.leadership()
 				.candidates()
 				.stream()
-				.filter((candidate) -> candidate.matches(node + "-\\w{8}"))
+				.filter((candidate) -> candidate.matches(instanceId + "-\\w{8}"))
 				.findFirst()
 				.ifPresent(election::promote);
 			this.elections.stepDown("shop");
@@ -392,7 +382,6 @@ class LeaderOnlySnippetsTests {
 			this.ledger = ledger;
 		}
 
-		// tag::listeners[]
 		@OnLeadershipGranted("import")
 		void open(Leadership leadership) {
 			this.ledger.write("opened", leadership.term());
@@ -402,7 +391,6 @@ class LeaderOnlySnippetsTests {
 		void close(Leadership leadership) {
 			this.ledger.write("closed", leadership.term());
 		}
-		// end::listeners[]
 
 	}
 
@@ -416,7 +404,6 @@ class LeaderOnlySnippetsTests {
 			this.ledger = ledger;
 		}
 
-		// tag::interruption[]
 		@LeaderOnly(election = "watch", interruptOnRevocation = true)
 		void watch(@Nullable Leadership leadership) throws InterruptedException {
 			while (true) {
@@ -424,7 +411,6 @@ class LeaderOnlySnippetsTests {
 				this.ledger.write(change, leadership.term());
 			}
 		}
-		// end::interruption[]
 
 		void change(String change) {
 			this.changes.add(change);

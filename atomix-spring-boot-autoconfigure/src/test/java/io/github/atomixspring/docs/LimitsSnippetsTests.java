@@ -127,27 +127,21 @@ class LimitsSnippetsTests {
 
 	static class Services {
 
-		// tag::rate[]
 		@RateLimited(name = "codes-#{#user}", limit = 3, period = "1h")
 		String sendCode(String user) {
 			return "Sent to " + user;
 		}
-		// end::rate[]
 
-		// tag::several[]
 		@RateLimited(name = "sms-#{#user}", limit = 3, period = "1h")
 		@RateLimited(name = "sms", limitString = "${sms.limit:1000}", period = "1d")
 		String sendSms(String user) {
 			return "Sent to " + user;
 		}
-		// end::several[]
 
-		// tag::concurrency[]
 		@ClusterConcurrencyLimit(name = "reports", limit = 4, maxWait = "30s")
 		String render(String report) {
 			return report + ".pdf";
 		}
-		// end::concurrency[]
 
 		@RateLimited(name = "twice", limitString = "${bad.limit:2}", period = "${bad.period:1h}",
 				otherwise = Otherwise.SKIP)

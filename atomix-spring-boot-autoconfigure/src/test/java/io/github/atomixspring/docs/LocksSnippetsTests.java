@@ -46,7 +46,6 @@ class LocksSnippetsTests {
 	void basic() {
 		InvoiceStore store = this.store;
 		Atomix atomix = this.atomix;
-		// tag::basic[]
 		DistributedLock lock = atomix.lock("invoices");
 		lock.lock();
 		try {
@@ -55,7 +54,6 @@ class LocksSnippetsTests {
 		finally {
 			lock.unlock();
 		}
-		// end::basic[]
 		assertThat(store.written).containsExactly("invoice 7");
 		assertThat(lock.isLocked()).isFalse();
 	}
@@ -64,10 +62,8 @@ class LocksSnippetsTests {
 	void lease() throws InterruptedException {
 		DistributedLock lock = this.atomix.lock("lease");
 		List<String> lost = new CopyOnWriteArrayList<>();
-		// tag::lease[]
 		Registration registration = lock.addLostListener((name, token) -> lost.add(name + " " + token));
 		boolean held = lock.tryLock(Duration.ofSeconds(5), Duration.ofMillis(500));
-		// end::lease[]
 		assertThat(held).isTrue();
 		await().untilAsserted(() -> assertThat(lost).hasSize(1));
 		assertThat(lock.isHeldByCurrentThread()).isFalse();
@@ -78,12 +74,10 @@ class LocksSnippetsTests {
 	void async() {
 		InvoiceStore store = this.store;
 		DistributedLock lock = this.atomix.lock("async");
-		// tag::async[]
 		AsyncDistributedLock async = lock.async();
 		CompletableFuture<Void> written = async.lock()
 			.thenCompose((handle) -> store.writeAsync("invoice 9", handle.fencingToken())
 				.whenComplete((done, ex) -> handle.unlock()));
-		// end::async[]
 		written.join();
 		assertThat(store.written).containsExactly("invoice 9");
 		await().until(() -> !lock.isLocked());
@@ -93,11 +87,9 @@ class LocksSnippetsTests {
 	void handle() {
 		InvoiceStore store = this.store;
 		DistributedLock lock = this.atomix.lock("handle");
-		// tag::handle[]
 		try (LockHandle handle = lock.async().lock().join()) {
 			store.write("invoice 10", handle.fencingToken());
 		}
-		// end::handle[]
 		assertThat(store.written).containsExactly("invoice 10");
 		assertThat(lock.isLocked()).isFalse();
 	}

@@ -107,7 +107,6 @@ class MapFamilySnippetsTests {
 	void treeListener() {
 		DistributedTree<String> settings = this.atomix.tree("listener", String.class);
 		List<String> seen = new CopyOnWriteArrayList<>();
-		// tag::tree-listener[]
 		Registration registration = settings.addListener("/servers", (event) -> {
 			switch (event.type()) {
 				case ADDED, UPDATED -> seen.add(event.path() + " = " + event.newValue());
@@ -115,7 +114,6 @@ class MapFamilySnippetsTests {
 				case RESYNC -> seen.add("read again: " + settings.getChildren("/servers").keySet());
 			}
 		});
-		// end::tree-listener[]
 		settings.createRecursive("/servers/a", "x");
 		settings.remove("/servers/a");
 		await().untilAsserted(

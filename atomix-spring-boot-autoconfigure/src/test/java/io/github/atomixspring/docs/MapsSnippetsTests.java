@@ -78,7 +78,6 @@ class MapsSnippetsTests {
 	void listener() {
 		DistributedMap<String, Price> prices = this.atomix.map("listener", String.class, Price.class);
 		Cache cache = new Cache();
-		// tag::listener[]
 		Registration registration = prices.addListener((event) -> {
 			switch (event.type()) {
 				case ADDED, UPDATED -> cache.put(event.key(), event.newValue());
@@ -86,7 +85,6 @@ class MapsSnippetsTests {
 				case RESYNC -> cache.replaceAll(prices);
 			}
 		});
-		// end::listener[]
 		prices.put("tea", TEN);
 		prices.put("coffee", TEN);
 		prices.remove("coffee");
@@ -110,12 +108,12 @@ class MapsSnippetsTests {
 	@Test
 	void nearCache() {
 		Atomix atomix = this.atomix;
-		atomix.map("near", MapOptions.of(Codecs.strings(), Codecs.json(Price.class)).withNearCache(5_000))
+		atomix.map("exchange-quotes", MapOptions.of(Codecs.strings(), Codecs.json(Price.class)).withNearCache(5_000))
 			.put("tea", TEN);
 		// tag::near-cache[]
 		MapOptions<String, Price> options = MapOptions.of(Codecs.strings(), Codecs.json(Price.class))
 			.withNearCache(5_000);
-		DistributedMap<String, Price> quotes = atomix.map("near", options);
+		DistributedMap<String, Price> quotes = atomix.map("exchange-quotes", options);
 		Price quote = quotes.get("tea");
 		Price latest = quotes.get("tea", ReadConsistency.LINEARIZABLE);
 		// end::near-cache[]

@@ -55,11 +55,9 @@ class MessagingSnippetsTests {
 	void topic() {
 		Atomix atomix = this.atomix;
 		List<String> seen = new CopyOnWriteArrayList<>();
-		// tag::topic[]
 		DistributedTopic<String> news = atomix.topic("news", String.class);
 		Registration subscription = news.subscribe(seen::add);
 		news.publish("doors open");
-		// end::topic[]
 		await().untilAsserted(() -> assertThat(seen).containsExactly("doors open"));
 		subscription.close();
 	}
@@ -68,11 +66,9 @@ class MessagingSnippetsTests {
 	void tasks() {
 		Atomix atomix = this.atomix;
 		List<String> sent = new CopyOnWriteArrayList<>();
-		// tag::tasks[]
 		DistributedTaskQueue<String> mails = atomix.taskQueue("mails", String.class);
 		Registration consumer = mails.consume((task) -> sent.add(task.value()));
 		mails.submit("to anna");
-		// end::tasks[]
 		await().untilAsserted(() -> assertThat(sent).containsExactly("to anna"));
 		consumer.close();
 	}
@@ -93,7 +89,6 @@ class MessagingSnippetsTests {
 	void resync() {
 		DistributedTopic<Integer> prices = this.atomix.topic("prices", Integer.class);
 		List<Integer> seen = new CopyOnWriteArrayList<>();
-		// tag::resync[]
 		Registration subscription = prices.subscribe(new TopicListener<>() {
 
 			@Override
@@ -108,7 +103,6 @@ class MessagingSnippetsTests {
 			}
 
 		});
-		// end::resync[]
 		prices.publish(1);
 		await().untilAsserted(() -> assertThat(seen).containsExactly(1));
 		prices.destroy();
@@ -121,7 +115,6 @@ class MessagingSnippetsTests {
 		DistributedTaskQueue<String> mails = this.atomix.taskQueue("failing", String.class);
 		MailServer server = this.server;
 		List<String> rejected = new CopyOnWriteArrayList<>();
-		// tag::failure[]
 		Registration consumer = mails.consume(ConsumerOptions.parallel(4), (task) -> {
 			if (task.deliveryCount() > 5) {
 				rejected.add(task.value());
@@ -129,7 +122,6 @@ class MessagingSnippetsTests {
 			}
 			server.send(task.value());
 		});
-		// end::failure[]
 		mails.submit("to nobody");
 		mails.submit("to anna");
 		await().untilAsserted(() -> assertThat(rejected).containsExactly("to nobody"));
@@ -141,11 +133,9 @@ class MessagingSnippetsTests {
 	void explicit() throws Exception {
 		DistributedTaskQueue<String> mails = this.atomix.taskQueue("explicit", String.class);
 		MailServer server = this.server;
-		// tag::explicit[]
 		ConsumerOptions explicit = ConsumerOptions.parallel(8).withAcknowledgement(Acknowledgement.EXPLICIT);
 		Registration consumer = mails.consume(explicit,
 				(task) -> server.sendAsync(task.value()).thenCompose((receipt) -> task.complete()));
-		// end::explicit[]
 		mails.submitAndAwait("to anna");
 		assertThat(server.sent).containsExactly("to anna");
 		consumer.close();
@@ -154,10 +144,8 @@ class MessagingSnippetsTests {
 	@Test
 	void capacity() {
 		Atomix atomix = this.atomix;
-		// tag::capacity[]
 		DistributedTaskQueue<String> small = atomix.taskQueue("small",
 				TaskQueueOptions.of(Codecs.strings()).withCapacity(2));
-		// end::capacity[]
 		small.submit("a");
 		small.submit("b");
 		assertThatExceptionOfType(LimitExceededException.class).isThrownBy(() -> small.submit("c"));
@@ -167,7 +155,6 @@ class MessagingSnippetsTests {
 	void errors() throws Exception {
 		DistributedMessageBus bus = this.atomix.messageBus("errors");
 		List<String> outcomes = new CopyOnWriteArrayList<>();
-		// tag::errors[]
 		try {
 			bus.send("discount", 100, Integer.class);
 		}
@@ -183,7 +170,6 @@ class MessagingSnippetsTests {
 			// The consumer ended without a reply: the message was handled, or was not.
 			outcomes.add("unknown");
 		}
-		// end::errors[]
 		assertThat(outcomes).containsExactly("nobody");
 	}
 

@@ -59,25 +59,21 @@ class ShedLockSnippetsTests {
 		assertThat(lockProvider).hasToString("AtomixLockProvider over map 'shop-jobs'");
 	}
 
-	// tag::configuration[]
 	@EnableScheduling
 	@EnableSchedulerLock(defaultLockAtMostFor = "10m")
 	static class Scheduling {
 
 	}
-	// end::configuration[]
 
 	public static class Reports {
 
 		private final AtomicInteger written = new AtomicInteger();
 
-		// tag::job[]
 		@Scheduled(fixedRateString = "1m")
 		@SchedulerLock(name = "report", lockAtMostFor = "5m", lockAtLeastFor = "30s")
 		public void report() {
 			write();
 		}
-		// end::job[]
 
 		public int written() {
 			return this.written.get();

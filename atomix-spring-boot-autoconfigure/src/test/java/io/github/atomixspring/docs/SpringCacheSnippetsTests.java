@@ -113,7 +113,6 @@ class SpringCacheSnippetsTests {
 
 	}
 
-	// tag::error-handler[]
 	@Configuration
 	@EnableCaching
 	static class Forgiving implements CachingConfigurer {
@@ -124,13 +123,11 @@ class SpringCacheSnippetsTests {
 		}
 
 	}
-	// end::error-handler[]
 
 	public static class Prices {
 
 		private final List<String> loaded = new CopyOnWriteArrayList<>();
 
-		// tag::annotations[]
 		@Cacheable(cacheNames = "prices", sync = true)
 		public Price price(String article) {
 			return load(article);
@@ -139,7 +136,6 @@ class SpringCacheSnippetsTests {
 		@CacheEvict("prices")
 		public void changed(String article) {
 		}
-		// end::annotations[]
 
 		public List<String> loaded() {
 			return this.loaded;

@@ -36,11 +36,7 @@ import org.springframework.boot.context.properties.source.MapConfigurationProper
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
-import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -60,7 +56,7 @@ class SpringCloudSnippetsTests {
 
 	@Test
 	void discovery() {
-		this.contextRunner.withUserConfiguration(Balancing.class).run((context) -> {
+		this.contextRunner.run((context) -> {
 			DiscoveryClient discoveryClient = context.getBean(DiscoveryClient.class);
 			await().until(() -> discoveryClient.getServices().contains("orders"));
 			// tag::discovery[]
@@ -120,23 +116,5 @@ class SpringCloudSnippetsTests {
 
 	}
 	// end::properties[]
-
-	@Configuration(proxyBeanMethods = false)
-	static class Balancing {
-
-		// tag::balanced[]
-		@Bean
-		@LoadBalanced
-		RestClient.Builder balanced() {
-			return RestClient.builder();
-		}
-
-		@Bean
-		RestClient orders(RestClient.Builder balanced) {
-			return balanced.baseUrl("http://orders").build();
-		}
-		// end::balanced[]
-
-	}
 
 }

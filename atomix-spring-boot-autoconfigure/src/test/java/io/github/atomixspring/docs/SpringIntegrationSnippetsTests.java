@@ -19,6 +19,7 @@ package io.github.atomixspring.docs;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -70,6 +71,7 @@ class SpringIntegrationSnippetsTests {
 	@Test
 	void flows() throws IOException {
 		File inbox = java.nio.file.Files.createDirectory(this.directory.resolve("inbox")).toFile();
+		java.nio.file.Files.writeString(inbox.toPath().resolve("invoice"), "text");
 		Billing billing = new Billing();
 		Archive archive = new Archive();
 		new ApplicationContextRunner()
@@ -80,7 +82,6 @@ class SpringIntegrationSnippetsTests {
 					"atomix.node.address=127.0.0.1:" + SingleMember.freePort(), "atomix.leader.elections=billing")
 			.withBean(Work.class, () -> new Work(inbox, billing, archive))
 			.run((context) -> {
-				java.nio.file.Files.writeString(inbox.toPath().resolve("invoice"), "text");
 				await().until(() -> billing.done.contains("billed invoice"));
 				await().until(() -> billing.done.contains("reminded of order 1"));
 				MessageChannel orders = context.getBean("orders", MessageChannel.class);
@@ -97,7 +98,6 @@ class SpringIntegrationSnippetsTests {
 	void lock() {
 		AtomixLockRegistry registry = new AtomixLockRegistry(SingleMember.atomix());
 		Ledger ledger = new Ledger();
-		// tag::lock[]
 		AtomixLock lock = registry.obtain("invoice 7");
 		lock.lock();
 		try {
@@ -106,7 +106,6 @@ class SpringIntegrationSnippetsTests {
 		finally {
 			lock.unlock();
 		}
-		// end::lock[]
 		assertThat(ledger.written).containsExactly("billed");
 	}
 
@@ -131,7 +130,9 @@ class SpringIntegrationSnippetsTests {
 			return IntegrationFlow
 				.from(Files.inboundAdapter(this.inbox)
 					.filter(new FileSystemPersistentAcceptOnceFileListFilter(store, "invoices:")),
-						(endpoint) -> endpoint.poller(Pollers.fixedDelay(100)).autoStartup(false).role("billing"))
+						(endpoint) -> endpoint.poller(Pollers.fixedDelay(Duration.ofSeconds(30)))
+							.autoStartup(false)
+							.role("billing"))
 				.handle(File.class, (file, headers) -> this.billing.bill(file),
 						(endpoint) -> endpoint.advice(new LockRequestHandlerAdvice(locks, "billing")))
 				.get();
@@ -150,7 +151,6 @@ class SpringIntegrationSnippetsTests {
 		}
 		// end::idempotent[]
 
-		// tag::role[]
 		@Bean
 		IntegrationFlow reminders() {
 			return IntegrationFlow
@@ -159,9 +159,7 @@ class SpringIntegrationSnippetsTests {
 				.handle(Order.class, (order, headers) -> this.billing.remind(order))
 				.get();
 		}
-		// end::role[]
 
-		// tag::initiator[]
 		@Bean
 		AtomixLeaderInitiator archive(Atomix atomix) {
 			return new AtomixLeaderInitiator(atomix, new AbstractCandidate("archive-1", "archive") {
@@ -178,7 +176,6 @@ class SpringIntegrationSnippetsTests {
 
 			});
 		}
-		// end::initiator[]
 
 	}
 

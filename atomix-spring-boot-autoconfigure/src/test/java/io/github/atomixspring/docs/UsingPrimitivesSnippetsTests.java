@@ -69,7 +69,6 @@ class UsingPrimitivesSnippetsTests {
 	void events() {
 		DistributedMap<String, Integer> stock = this.atomix.map("watched-stock", String.class, Integer.class);
 		List<String> seen = new CopyOnWriteArrayList<>();
-		// tag::events[]
 		Registration registration = stock.addListener((event) -> {
 			switch (event.type()) {
 				case ADDED, UPDATED -> seen.add(event.key() + ": " + event.newValue());
@@ -77,7 +76,6 @@ class UsingPrimitivesSnippetsTests {
 				case RESYNC -> seen.add("read again: " + stock.size() + " entries");
 			}
 		});
-		// end::events[]
 		stock.put("tea", 5);
 		await().until(() -> seen.contains("tea: 5"));
 		registration.close();
@@ -106,7 +104,6 @@ class UsingPrimitivesSnippetsTests {
 	void outcomes() {
 		DistributedMap<String, Integer> stock = this.atomix.map("written-stock", String.class, Integer.class);
 		AtomicBoolean failed = new AtomicBoolean();
-		// tag::outcomes[]
 		try {
 			stock.put("tea", 5);
 		}
@@ -119,16 +116,13 @@ class UsingPrimitivesSnippetsTests {
 			// value, but not an increment.
 			stock.put("tea", 5);
 		}
-		// end::outcomes[]
 		assertThat(stock.get("tea")).isEqualTo(5);
 		assertThat(failed).isFalse();
 	}
 
-	// tag::inject[]
 	record Shop(@Primitive("stock") DistributedMap<String, Integer> stock,
 			@Primitive("checkout") DistributedLock checkout) {
 
 	}
-	// end::inject[]
 
 }

@@ -69,11 +69,9 @@ class ValuesSnippetsTests {
 	void versions() {
 		DistributedValue<String> phase = this.atomix.value("versioned", String.class);
 		phase.set("loading");
-		// tag::versions[]
 		boolean changed = phase.getVersioned()
 			.map((read) -> phase.setIfVersion(read.version(), read.value() + ", once more"))
 			.orElse(false);
-		// end::versions[]
 		assertThat(changed).isTrue();
 		assertThat(phase.get()).isEqualTo("loading, once more");
 	}
@@ -82,7 +80,6 @@ class ValuesSnippetsTests {
 	void listener() {
 		DistributedValue<String> phase = this.atomix.value("listened", String.class);
 		List<String> seen = new CopyOnWriteArrayList<>();
-		// tag::listener[]
 		Registration registration = phase.addListener((event) -> {
 			switch (event.type()) {
 				case UPDATED -> seen.add(event.newValue());
@@ -90,7 +87,6 @@ class ValuesSnippetsTests {
 				case RESYNC -> seen.add(phase.get());
 			}
 		});
-		// end::listener[]
 		phase.set("loading");
 		phase.set(null);
 		await().untilAsserted(() -> assertThat(seen).containsExactly("loading", "nothing"));
@@ -111,10 +107,8 @@ class ValuesSnippetsTests {
 	@Test
 	void idOptions() {
 		Atomix atomix = this.atomix;
-		// tag::id-options[]
 		DistributedIdGenerator ids = atomix.idGenerator("events", IdGeneratorOptions.defaults().withRangeSize(50_000));
 		CompletableFuture<Long> id = ids.async().nextId();
-		// end::id-options[]
 		assertThat(id.join()).isPositive();
 	}
 

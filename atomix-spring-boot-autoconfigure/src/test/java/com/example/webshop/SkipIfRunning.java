@@ -14,10 +14,23 @@
  * limitations under the License.
  */
 
-/**
- * The examples of the guide to testing, compiled and run.
- */
-@NullMarked
-package io.github.atomixspring.docs;
+package com.example.webshop;
 
-import org.jspecify.annotations.NullMarked;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+
+import io.github.atomixspring.spring.annotation.Locked;
+import io.github.atomixspring.spring.annotation.Otherwise;
+
+import org.springframework.core.annotation.AliasFor;
+
+// tag::meta[]
+@Locked(maxWait = "0", otherwise = Otherwise.SKIP)
+@Retention(RetentionPolicy.RUNTIME)
+@interface SkipIfRunning {
+
+	@AliasFor(annotation = Locked.class, attribute = "lock")
+	String value();
+
+}
+// end::meta[]

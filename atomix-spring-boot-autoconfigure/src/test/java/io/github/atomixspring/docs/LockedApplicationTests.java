@@ -48,9 +48,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/guides/locks.md}.
+ * Tests {@code @Locked} as an application sees it.
  */
-class LockedSnippetsTests {
+class LockedApplicationTests {
 
 	@TempDir
 	private Path directory;
@@ -124,19 +124,15 @@ class LockedSnippetsTests {
 			this.ledger = ledger;
 		}
 
-		// tag::basic[]
 		@Locked("order-#{#id}")
 		void ship(int id, @Nullable HeldLock lock) {
 			this.ledger.write("shipped " + id, lock.fencingToken());
 		}
-		// end::basic[]
 
-		// tag::names[]
 		@Locked("stock-${region}-#{#item.warehouse()}-#{#p0.name()}")
 		void take(Item item) {
 			this.ledger.write("taken", HeldLock.current().orElseThrow().fencingToken());
 		}
-		// end::names[]
 
 	}
 
@@ -148,14 +144,12 @@ class LockedSnippetsTests {
 			this.ledger = ledger;
 		}
 
-		// tag::scheduled[]
 		@Scheduled(fixedRate = 100)
 		@Locked(lock = "cleanup", maxWait = "0", otherwise = Otherwise.SKIP)
 		void cleanUp() {
 			HeldLock lock = HeldLock.current().orElseThrow();
 			this.ledger.write("cleaned", lock.fencingToken());
 		}
-		// end::scheduled[]
 
 	}
 
@@ -167,7 +161,6 @@ class LockedSnippetsTests {
 			this.ledger = ledger;
 		}
 
-		// tag::long-job[]
 		@Locked(lock = "import", maxWait = "1m")
 		void run(List<String> files, @Nullable HeldLock lock) {
 			for (String file : files) {
@@ -175,7 +168,6 @@ class LockedSnippetsTests {
 				this.ledger.write(file, lock.fencingToken());
 			}
 		}
-		// end::long-job[]
 
 	}
 
@@ -187,7 +179,6 @@ class LockedSnippetsTests {
 			this.executor = executor;
 		}
 
-		// tag::future[]
 		@Locked("report")
 		CompletableFuture<String> report() {
 			return CompletableFuture.supplyAsync(() -> "report", this.executor);
@@ -197,7 +188,6 @@ class LockedSnippetsTests {
 		Mono<Integer> price(String item) {
 			return Mono.fromCallable(() -> lookUp(item));
 		}
-		// end::future[]
 
 		private int lookUp(String item) {
 			return item.length();
@@ -205,7 +195,6 @@ class LockedSnippetsTests {
 
 	}
 
-	// tag::meta[]
 	@Locked(maxWait = "0", otherwise = Otherwise.SKIP)
 	@Retention(RetentionPolicy.RUNTIME)
 	@interface OneAtATime {
@@ -214,7 +203,6 @@ class LockedSnippetsTests {
 		String value();
 
 	}
-	// end::meta[]
 
 	static class Backup {
 

@@ -14,14 +14,13 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.docs;
+package com.example.webshop;
 
 import java.time.Duration;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.test.AtomixTestCluster;
 import io.github.atomixspring.boot.test.WithAtomixCluster;
-import io.github.atomixspring.docs.Shop.Prices;
 import io.github.atomixspring.session.SessionState;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -43,8 +42,6 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class ClusterSnippetsIntegrationTests {
 
-	private static final Duration TIMEOUT = Duration.ofMinutes(1);
-
 	@Nested
 	// tag::cluster[]
 	class FailoverTests {
@@ -61,20 +58,18 @@ class ClusterSnippetsIntegrationTests {
 			assertThat(cluster.client().atomicLong("orders").incrementAndGet()).isEqualTo(6);
 		}
 
-		// end::cluster[]
-		// tag::partition[]
 		@Test
 		void memberThatIsCutOffLosesItsLock() throws InterruptedException {
 			AtomixReplica member = cluster.member("n1");
 			member.lock("orders").lock();
 			cluster.isolate("n1");
-			await().atMost(TIMEOUT).until(() -> member.session().state() == SessionState.SUSPENDED);
+			await().atMost(Duration.ofMinutes(1)).until(() -> member.session().state() == SessionState.SUSPENDED);
 			assertThat(member.lock("orders").isHeldByCurrentThread()).isFalse();
-			assertThat(cluster.client().lock("orders").tryLock(TIMEOUT)).isTrue();
+			assertThat(cluster.client().lock("orders").tryLock(Duration.ofMinutes(1))).isTrue();
 		}
-		// end::partition[]
 
 	}
+	// end::cluster[]
 
 	@Nested
 	// tag::parameter[]

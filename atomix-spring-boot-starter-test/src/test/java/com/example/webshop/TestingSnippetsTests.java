@@ -14,14 +14,12 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.docs;
+package com.example.webshop;
 
 import io.github.atomixspring.boot.test.AutoConfigureAtomix;
 import io.github.atomixspring.boot.test.AutoConfigureTestLeadership;
 import io.github.atomixspring.boot.test.TestLeadership;
 import io.github.atomixspring.boot.test.WithLeadership;
-import io.github.atomixspring.docs.Shop.Prices;
-import io.github.atomixspring.docs.Shop.Settlement;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.spring.election.Leadership;
 import io.github.atomixspring.spring.election.LeadershipLostException;
@@ -57,21 +55,6 @@ class TestingSnippetsTests {
 	// end::unit[]
 
 	@Nested
-	// tag::node[]
-	@SpringBootTest
-	@AutoConfigureAtomix
-	class PricesTests {
-
-		@Test
-		void pricesAreShared(@Autowired Prices prices) {
-			prices.set("tea", 3);
-			assertThat(prices.of("tea")).isEqualTo(3);
-		}
-
-	}
-	// end::node[]
-
-	@Nested
 	// tag::mock[]
 	@SpringBootTest
 	@AutoConfigureTestLeadership
@@ -96,8 +79,6 @@ class TestingSnippetsTests {
 	@Import(Prices.class)
 	class PricesSliceTests {
 
-		// end::slice[]
-
 		@Test
 		void pricesAreShared(@Autowired Prices prices) {
 			prices.set("tea", 3);
@@ -105,6 +86,7 @@ class TestingSnippetsTests {
 		}
 
 	}
+	// end::slice[]
 
 	@Nested
 	// tag::leadership[]

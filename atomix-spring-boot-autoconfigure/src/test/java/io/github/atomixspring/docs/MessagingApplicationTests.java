@@ -55,9 +55,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * The examples of {@code docs/guides/messaging.md}.
+ * Tests listener methods and clustered events as an application sees them.
  */
-class SpringMessagingSnippetsTests {
+class MessagingApplicationTests {
 
 	@TempDir
 	private Path directory;
@@ -138,7 +138,6 @@ class SpringMessagingSnippetsTests {
 
 		private final Map<String, Integer> table = new ConcurrentHashMap<>();
 
-		// tag::topic[]
 		@TopicListener(id = "price-table", topic = "prices", onResync = "reload")
 		void changed(Price price) {
 			this.table.put(price.product(), price.amount());
@@ -148,7 +147,6 @@ class SpringMessagingSnippetsTests {
 			// Prices may be missing: rebuild what depends on them.
 			this.table.clear();
 		}
-		// end::topic[]
 
 	}
 
@@ -179,7 +177,6 @@ class SpringMessagingSnippetsTests {
 			this.mails.submit("to anna");
 		}
 
-		// tag::task[]
 		@TaskListener(queue = "mails", concurrency = "4", maxDeliveries = "5", deadLetters = "dead-mails")
 		void send(String mail) {
 			this.server.send(mail);
@@ -189,7 +186,6 @@ class SpringMessagingSnippetsTests {
 		void bury(Task<String> mail) {
 			this.server.note("dead: " + mail.value());
 		}
-		// end::task[]
 
 	}
 
@@ -204,27 +200,22 @@ class SpringMessagingSnippetsTests {
 			this.server = server;
 		}
 
-		// tag::explicit[]
 		@TaskListener(queue = "letters", acknowledgement = Acknowledgement.EXPLICIT)
 		void send(Task<String> letter) {
 			this.server.sendAsync(letter.value())
 				.handle((receipt, failure) -> (failure != null) ? letter.fail() : letter.complete());
 		}
-		// end::explicit[]
 
-		// tag::stage[]
 		@TaskListener("cards")
 		CompletableFuture<String> sendCard(String card) {
 			return this.server.sendAsync(card);
 		}
-		// end::stage[]
 
 	}
 
 	@Configuration(proxyBeanMethods = false)
 	static class Handlers {
 
-		// tag::handler[]
 		@Bean
 		TaskErrorHandler parcelErrors() {
 			return (task, failure) -> (failure instanceof IllegalArgumentException) ? Decision.DEAD_LETTER
@@ -235,16 +226,13 @@ class SpringMessagingSnippetsTests {
 		void send(String parcel) {
 			// ...
 		}
-		// end::handler[]
 
 	}
 
-	// tag::clustered[]
 	@Clustered
 	record OrderShipped(String order) {
 
 	}
-	// end::clustered[]
 
 	static class Orders {
 
@@ -254,11 +242,9 @@ class SpringMessagingSnippetsTests {
 			this.publisher = publisher;
 		}
 
-		// tag::publish[]
 		void ship(String order) {
 			this.publisher.publishEvent(new OrderShipped(order));
 		}
-		// end::publish[]
 
 	}
 
@@ -266,7 +252,6 @@ class SpringMessagingSnippetsTests {
 
 		private final List<String> log = new CopyOnWriteArrayList<>();
 
-		// tag::listen[]
 		@EventListener
 		void shipped(OrderShipped event) {
 			this.log.add("shipped " + event.order());
@@ -282,14 +267,11 @@ class SpringMessagingSnippetsTests {
 			// Events of other nodes may be missing.
 			this.log.clear();
 		}
-		// end::listen[]
 
-		// tag::transactional[]
 		@TransactionalEventListener(fallbackExecution = true)
 		void committed(OrderShipped event) {
 			this.log.add("committed " + event.order());
 		}
-		// end::transactional[]
 
 	}
 
@@ -308,18 +290,14 @@ class SpringMessagingSnippetsTests {
 			this.server = server;
 		}
 
-		// tag::container[]
 		void pause() {
 			this.listeners.container("price-table").orElseThrow().stop();
 		}
-		// end::container[]
 
-		// tag::code[]
 		void add() {
 			TaskListenerOptions<String> options = TaskListenerOptions.of(ConsumerOptions.parallel(2));
 			this.listeners.addTaskListener("parcels", this.parcels, options, (task) -> this.server.send(task.value()));
 		}
-		// end::code[]
 
 	}
 

@@ -57,7 +57,7 @@ import static org.awaitility.Awaitility.await;
  * Tests fencing as an application with two databases sees it.
  */
 @ExtendWith(SingleMember.class)
-class FencingSnippetsTests {
+class FencingApplicationTests {
 
 	private final JdbcTemplate first = database();
 
@@ -181,14 +181,12 @@ class FencingSnippetsTests {
 			this.jdbc = jdbc;
 		}
 
-		// tag::deposit[]
 		@Locked("account-#{#id}")
 		@Transactional
 		void deposit(long id, long amount) {
 			long balance = this.jdbc.queryForObject("select balance from account where id = ?", Long.class, id);
 			this.jdbc.update("update account set balance = ? where id = ?", balance + amount, id);
 		}
-		// end::deposit[]
 
 		@Locked("separate")
 		@Transactional(propagation = Propagation.REQUIRES_NEW)
