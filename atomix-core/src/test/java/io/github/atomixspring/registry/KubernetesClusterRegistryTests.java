@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -30,7 +31,11 @@ import javax.net.ssl.SSLHandshakeException;
 
 import com.sun.net.httpserver.HttpHandler;
 import io.github.atomixspring.cluster.TlsCredentials;
+import io.github.atomixspring.internal.elastic.AutomaticTls;
+import io.github.atomixspring.internal.link.KeyRole;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.testing.TestAuthority;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -90,6 +95,33 @@ class KubernetesClusterRegistryTests extends ClusterRegistryContract {
 		this.registry.compareAndSet("shop.eu-1", null, "text");
 		this.registry.compareAndSet("My Shop", null, "text");
 		assertThat(this.server.leases).containsOnlyKeys("atomix-shop.eu-1", "atomix-my-shop-b14e767036cc8d6b");
+	}
+
+	@Test
+	void keysOfAutomaticTlsHaveTheLeasesThatTheManifestNames() {
+		assertThat(leasesOfKeys("shop")).containsExactlyInAnyOrder("atomix-shop.member-keys",
+				"atomix-shop.client-keys");
+	}
+
+	@Test
+	void keysOfAutomaticTlsHaveLeasesWhateverTheClusterIsCalled() {
+		for (String cluster : List.of("My Shop-", "a".repeat(116), "a".repeat(39) + "." + "b".repeat(88),
+				"\ud83d\ude00".repeat(64))) {
+			assertThat(leasesOfKeys(cluster)).hasSize(2);
+		}
+	}
+
+	private List<String> leasesOfKeys(String cluster) {
+		this.server.leases.clear();
+		AutomaticTls tls = new AutomaticTls(this.registry, cluster, "node", KeyRole.MEMBER, Scheduler.system("node"));
+		try {
+			tls.start().join();
+			Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> this.server.leases.size() >= 2);
+		}
+		finally {
+			tls.stop();
+		}
+		return List.copyOf(this.server.leases.keySet());
 	}
 
 	@Test

@@ -268,7 +268,7 @@ final class KeyEntry {
 	private String task() {
 		return "Automatic TLS cannot "
 				+ ((this.owner.role() == this.role) ? "publish the key of this " + this.role.label()
-						: "read the keys of " + this.role.label() + "s")
+						: "use the keys of " + this.role.label() + "s")
 				+ " in the entry '" + this.name + "' of the registry: ";
 	}
 

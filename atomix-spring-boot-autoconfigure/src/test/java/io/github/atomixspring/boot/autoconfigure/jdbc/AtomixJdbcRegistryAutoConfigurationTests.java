@@ -31,6 +31,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.AtomixPropertiesCheckAutoConfiguration;
 import io.github.atomixspring.registry.ClusterArchive;
@@ -99,6 +100,18 @@ class AtomixJdbcRegistryAutoConfigurationTests {
 			});
 		assertThat(table.read("atomix")).extracting(RegistryEntry::content).asString().doesNotContain("leaver");
 		assertThat(pool.get().isClosed()).isTrue();
+	}
+
+	@Test
+	void replicaOffLoopbackAndItsClientNeedNoSecuritySettings() {
+		ClusterRegistry table = new JdbcClusterRegistry(new DriverManagerDataSource(this.url, "sa", ""));
+		this.withNode.withPropertyValues("atomix.node.bind-host=0.0.0.0").run((replica) -> {
+			replica.getBean(Atomix.class).atomicLong("stock").set(7);
+			this.withNode.withPropertyValues("atomix.mode=client")
+				.run((client) -> assertThat(client.getBean(Atomix.class).atomicLong("stock").get()).isEqualTo(7));
+		});
+		assertThat(table.read("atomix.member-keys").content()).contains(":");
+		assertThat(table.read("atomix.client-keys").content()).contains(":");
 	}
 
 	@Test
