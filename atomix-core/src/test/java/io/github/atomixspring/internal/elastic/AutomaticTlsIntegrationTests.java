@@ -111,6 +111,7 @@ class AutomaticTlsIntegrationTests {
 		old.atomicLong("stock").set(7);
 		this.entries.remove(MEMBER_KEYS);
 		assertThat(start("new").atomicLong("stock").get()).isEqualTo(7);
+		assertThat(this.log.lines()).noneMatch((line) -> line.contains("refused a connection"));
 	}
 
 	@Test
@@ -164,6 +165,7 @@ class AutomaticTlsIntegrationTests {
 		assertThat(original.atomicLong("stock").get()).isEqualTo(7);
 		assertThat(Fleet.status(original).voters()).extracting(Member::id).containsExactly("original");
 		awaitLine("Node 'original' refused a connection", "its key is not among the member keys");
+		assertThat(this.log.lines()).noneMatch((line) -> line.contains("has yet to read its key"));
 	}
 
 	@Test
