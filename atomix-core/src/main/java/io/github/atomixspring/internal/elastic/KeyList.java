@@ -46,11 +46,6 @@ record KeyList(List<Key> keys) {
 	 */
 	static final int CAPACITY = 64;
 
-	/**
-	 * A key that has this many successors is published again before it is pushed out.
-	 */
-	private static final int RENEWAL_SUCCESSORS = 48;
-
 	private static final long RENEWAL_SECONDS = TimeUnit.HOURS.toSeconds(1);
 
 	private static final long EXPIRY_SECONDS = TimeUnit.DAYS.toSeconds(1);
@@ -107,13 +102,12 @@ record KeyList(List<Key> keys) {
 	}
 
 	/**
-	 * Returns whether a key is missing, or could be removed soon.
+	 * Returns whether a key is missing, or is due for its renewal.
 	 * @param now the time in seconds since the epoch
 	 */
 	boolean needsPublishing(String fingerprint, long now) {
 		int index = fingerprints().indexOf(fingerprint);
-		return index < 0 || this.keys.size() - 1 - index >= RENEWAL_SUCCESSORS
-				|| this.keys.get(index).age(now) >= RENEWAL_SECONDS;
+		return index < 0 || this.keys.get(index).age(now) >= RENEWAL_SECONDS;
 	}
 
 	/**

@@ -103,7 +103,7 @@ class PublishedKeysTests {
 	}
 
 	@Test
-	void nodeThatMeetsEachNewcomerIsNeverPushedOut() {
+	void eachOfManyNewcomersInTurnTrustsAnOldNodeAtOnce() {
 		Node old = member();
 		for (int i = 0; i < 200; i++) {
 			Node newcomer = member();
