@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RegistryModel {
 
+	long writes;
+
 	private final World world;
 
 	private final String name;
@@ -50,8 +52,6 @@ final class RegistryModel {
 	private @Nullable String content;
 
 	private @Nullable String version;
-
-	private long writes;
 
 	private long writtenAt;
 

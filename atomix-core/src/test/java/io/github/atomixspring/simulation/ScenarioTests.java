@@ -18,11 +18,9 @@ package io.github.atomixspring.simulation;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.registry.RegistryOptions;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,18 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Scripted scenarios in the simulator. All checks of the random runs apply to them, so a
  * scenario that begins no new history has also kept each answered write.
  */
-class ScenarioTests {
-
-	private static final Duration TIMEOUT = Duration.ofSeconds(120);
-
-	private final World world = new World(Long.getLong("simulation.seed", 1));
-
-	private Cluster cluster;
-
-	@AfterEach
-	void close() {
-		this.world.close();
-	}
+class ScenarioTests extends AbstractScenarioTests {
 
 	@Test
 	void aNodeThatStopsGivesUpItsClaimsBeforeOthersGetThem() {
@@ -221,36 +208,6 @@ class ScenarioTests {
 		survivor.stop();
 		await(() -> !survivor.isAlive());
 		assertThat(this.cluster.backups).hasSize(1);
-	}
-
-	private List<ServerInstance> form(int size) {
-		return form(size, Settings.DEFAULTS);
-	}
-
-	/**
-	 * Starts instances, of which the first one leads.
-	 */
-	private List<ServerInstance> form(int size, Settings settings) {
-		this.cluster = new Cluster(this.world, "app", settings);
-		for (int i = 0; i < size; i++) {
-			await(this.cluster.startServer()::isReady);
-		}
-		this.cluster.awaitRecovery(TIMEOUT);
-		return this.cluster.servers();
-	}
-
-	private void await(BooleanSupplier condition) {
-		assertThat(this.world.time.runUntil(condition, TIMEOUT)).as(() -> String.join("\n", this.world.trace.lines()))
-			.isTrue();
-	}
-
-	private void awaitProblem(ServerInstance node, String problem) {
-		await(() -> node.status != null && String.valueOf(node.status.problem()).contains(problem));
-	}
-
-	private void assertRecoversWithoutLoss() {
-		this.cluster.awaitRecovery(TIMEOUT);
-		assertThat(this.cluster.losses.newHistories()).isZero();
 	}
 
 }

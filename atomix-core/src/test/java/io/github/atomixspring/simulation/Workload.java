@@ -53,21 +53,36 @@ final class Workload {
 
 	@Nullable LockHandle grant;
 
+	final AsyncDistributedLong counter;
+
+	/**
+	 * Whether the counter is used.
+	 */
+	boolean counts = true;
+
+	/**
+	 * Whether the lock is taken again.
+	 */
+	boolean locks = true;
+
+	/**
+	 * Whether the instance resigns now and then.
+	 */
+	boolean resigns = true;
+
+	long lockedAt = -1;
+
 	private final Instance instance;
 
 	private final World world;
 
 	private final AsyncDistributedLock lock;
 
-	private final AsyncDistributedLong counter;
-
 	private final DistributedLeaderElection election;
 
 	private int openCalls;
 
 	private long lastTerm;
-
-	private long lockedAt = -1;
 
 	private long wroteAt = -1;
 
@@ -98,6 +113,9 @@ final class Workload {
 	}
 
 	private void acquire() {
+		if (!this.locks) {
+			return;
+		}
 		Dice dice = this.world.dice;
 		Duration wait = dice.millis(1, 12_000);
 		CompletableFuture<Optional<LockHandle>> attempt = (dice.chance(0.4))
@@ -124,7 +142,7 @@ final class Workload {
 
 	private void count() {
 		later(1200, this::count);
-		if (this.openCalls == MAX_OPEN_CALLS) {
+		if (this.openCalls == MAX_OPEN_CALLS || !this.counts) {
 			return;
 		}
 		boolean write = this.world.dice.chance(0.5);
@@ -168,6 +186,9 @@ final class Workload {
 	}
 
 	private void resign() {
+		if (!this.resigns) {
+			return;
+		}
 		this.election.async().resign(this.instance.name).whenComplete((resigned, failure) -> {
 			expectOutage(failure);
 			later(500, this::campaign);

@@ -203,8 +203,8 @@ final class ArchiveWriter {
 	private CompletableFuture<?> beginRun() {
 		long now = this.scheduler.nanoTime();
 		long applied = this.progress.applied();
-		Upload upload = Upload.ofRun(this.progress.history(), this.progress.log(), this.progress.stored() + 1, applied,
-				attempt());
+		Upload upload = Upload.ofRun(this.progress.history(), this.progress.log()::read, this.progress.stored() + 1,
+				applied, attempt());
 		if (upload == null) {
 			this.logHasRun = false;
 			return CompletableFuture.completedFuture(null);

@@ -21,9 +21,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 
-import io.github.atomixspring.internal.gateway.RaftLogAccess;
 import io.github.atomixspring.internal.peer.CapturedState;
 import io.github.atomixspring.internal.storage.SnapshotFile;
 import io.github.atomixspring.registry.ClusterArchive;
@@ -69,14 +69,16 @@ final class Upload {
 
 	/**
 	 * Reads a run from the log.
+	 * @param log returns an entry, or null if it is purged
 	 * @param last the last index that it may have
 	 * @return the upload, or null if the log no longer has the entries
 	 */
-	static @Nullable Upload ofRun(long history, RaftLogAccess log, long first, long last, String attempt) {
+	static @Nullable Upload ofRun(long history, LongFunction<byte @Nullable []> log, long first, long last,
+			String attempt) {
 		ByteArrayOutputStream buffer = new ByteArrayOutputStream();
 		long next = first;
 		while (next <= last && buffer.size() < RUN_BYTES) {
-			byte[] entry = log.read(next++);
+			byte[] entry = log.apply(next++);
 			if (entry == null) {
 				return null;
 			}

@@ -219,7 +219,7 @@ final class ElasticStatusReporter {
 		String problem = "Its registry (" + claim.registry()
 				+ ") is a copy, such as a restored dump: the cluster with the id " + claim.clusterId()
 				+ " and the voters " + record.members() + " runs, and writes to another one. This node"
-				+ " stays out of that cluster, and forms an empty one of its own "
+				+ " stays out of that cluster, and forms one of its own "
 				+ ((record.endsWithLease()) ? "when the lease in the copy has ended"
 						: "after the operation force-takeover (atomix.registry.on-outage), which only changes the copy");
 		if (this.warnings.isDue(problem)) {

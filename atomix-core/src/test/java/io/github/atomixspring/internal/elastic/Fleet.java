@@ -31,6 +31,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.TlsConfig;
+import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.RegistryOptions;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.testing.Firewall;
@@ -64,6 +65,8 @@ final class Fleet implements AutoCloseable {
 
 	int announcedPort;
 
+	ClusterArchive archive;
+
 	private final Path directory;
 
 	private final List<AtomixReplica> replicas = new ArrayList<>();
@@ -75,8 +78,11 @@ final class Fleet implements AutoCloseable {
 	}
 
 	AtomixReplica start(String id) {
-		AtomixReplica replica = AtomixReplica.builder()
-			.nodeId(id)
+		AtomixReplica.Builder builder = AtomixReplica.builder();
+		if (this.archive != null) {
+			builder.archive(this.archive);
+		}
+		AtomixReplica replica = builder.nodeId(id)
 			.registry(this.registry.seenBy(id), this.options)
 			.announcedPort(this.announcedPort)
 			.leaveTimeout(this.leaveTimeout)
