@@ -24,14 +24,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.faults.host.DirectoryDisk;
 import io.github.atomixspring.faults.host.Host;
 import io.github.atomixspring.faults.host.LoopbackNetwork;
 import io.github.atomixspring.faults.host.Network;
+import io.github.atomixspring.faults.host.Postgres;
+import io.github.atomixspring.faults.node.ArchiveUse;
 import io.github.atomixspring.faults.node.LogSize;
 import io.github.atomixspring.faults.node.NodeConfig;
+import io.github.atomixspring.faults.node.RegistryConfig;
 import io.github.atomixspring.faults.node.RunOrder;
 import io.github.atomixspring.faults.workload.Workload;
+import io.github.atomixspring.registry.RegistryOptions;
 
 /**
  * An archive of the classes of a node, with which its Java starts faster. The nodes share
@@ -67,12 +72,20 @@ final class ClassArchive {
 		return Stream.concat(options.stream(), Stream.of(last)).toList();
 	}
 
+	private static NodeConfig config(Member node, Postgres database, Path directory) {
+		RegistryConfig registry = new RegistryConfig(database.url(), RegistryOptions.defaults().withHost(node.host()),
+				null, ArchiveUse.SYNCHRONOUS, true);
+		return new NodeConfig(node.id(), 0, null, List.of(), directory.toString(), Round.USUAL_SESSION.toMillis(),
+				LogSize.USUAL, null, registry);
+	}
+
 	private static void train(Path directory, Path archive, List<String> others) throws IOException {
 		String name = Cluster.memberNames(1).get(0);
-		try (Network network = new LoopbackNetwork(Cluster.names(1));
+		try (Network network = new LoopbackNetwork(List.of(name, Postgres.NODE));
+				Postgres database = new Postgres(network, directory);
 				Cluster cluster = new Cluster(network, directory, with(others, "-XX:ArchiveClassesAtExit=" + archive),
-						(node) -> new NodeConfig(node, 0, null, List.of(network.member(name)), directory.toString(),
-								Round.USUAL_SESSION.toMillis(), LogSize.USUAL, null, null))) {
+						(node) -> config(network.member(node), database, directory))) {
+			database.create();
 			Host host = cluster.host(name, new DirectoryDisk(directory));
 			cluster.add(host);
 			cluster.restart(host);

@@ -506,7 +506,7 @@ enum Fault {
 				strike.kill(List.of(victim));
 			}
 			victim.disk().wipe();
-			strike.startEmpty(victim);
+			strike.start(victim);
 			strike.awaitRunning(victim);
 		}
 
@@ -524,7 +524,7 @@ enum Fault {
 			strike.change(other, "remove", victim.id());
 			strike.kill(List.of(victim));
 			victim.disk().wipe();
-			strike.startEmpty(victim);
+			strike.start(victim);
 			strike.change(other, "add", strike.cluster().network().member(victim.id()));
 			strike.awaitRunning(victim);
 		}

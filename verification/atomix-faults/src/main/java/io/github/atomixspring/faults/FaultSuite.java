@@ -35,6 +35,7 @@ import io.github.atomixspring.faults.host.MountedDisk;
 import io.github.atomixspring.faults.host.NamespaceNetwork;
 import io.github.atomixspring.faults.host.Network;
 import io.github.atomixspring.faults.host.Shell;
+import io.github.atomixspring.faults.node.ArchiveUse;
 import io.github.atomixspring.faults.node.SharedCertificate;
 import io.github.atomixspring.faults.workload.Workload;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
@@ -55,7 +56,7 @@ public final class FaultSuite implements Callable<Integer> {
 
 	private static final List<String> SHORT = List.of("kill-leader+isolate-leader+pause-leader",
 			"kill-all+bridge+deaf-leader", "lagging-follower+replace-member", "rolling-restart+pause-followers",
-			"registry-short");
+			"persistent-short");
 
 	/**
 	 * The faults that share a row, since each row takes its time.
@@ -91,11 +92,11 @@ public final class FaultSuite implements Callable<Integer> {
 
 	@Option(names = "--faults", split = ",", paramLabel = "NAME",
 			description = "What happens to them, one after the other, each to a new cluster; several joined by '+' "
-					+ "happen to the same; 'fixed' and 'registry' stand for all rows of their kind; default: all.")
-	private List<String> faults = List.of("fixed", "registry");
+					+ "happen to the same; 'fixed', 'registry' and 'persistent' stand for all rows of their kind; default: all.")
+	private List<String> faults = List.of("fixed", "registry", "persistent");
 
 	@Option(names = "--repeats", defaultValue = "100", paramLabel = "N",
-			description = "How often a row with a registry repeats its rolling update or split at most; default: ${DEFAULT-VALUE}.")
+			description = "How often a row with a registry repeats its fault at most; default: ${DEFAULT-VALUE}.")
 	private int repeats;
 
 	@Option(names = "--seconds", defaultValue = "60", paramLabel = "N",
@@ -317,7 +318,8 @@ public final class FaultSuite implements Callable<Integer> {
 	private static Stream<String> expand(String name) {
 		return switch (name) {
 			case "fixed" -> fixedRows().stream();
-			case "registry" -> Arrays.stream(Scenario.values()).map(Scenario::id);
+			case "registry", "persistent" ->
+				Arrays.stream(Scenario.values()).map(Scenario::id).filter((id) -> id.startsWith(name));
 			default -> Stream.of(name);
 		};
 	}
@@ -325,17 +327,26 @@ public final class FaultSuite implements Callable<Integer> {
 	private Row row(String name) {
 		List<Workload> chosen = this.workloads.stream().map(Workload::of).toList();
 		int slack = (this.shortCut) ? SHORT_SLACK : 1;
-		if (name.startsWith(Scenario.PREFIX)) {
-			if (this.bug != null) {
-				throw new CommandLine.ParameterException(this.spec.commandLine(),
-						"--seed-bug needs fixed members, which %s has not: use --faults fixed".formatted(name));
-			}
-			return new RegistryRound(Scenario.of(name), chosen, this.repeats, this.seed, slack);
+		if (Scenario.isNamedLikeOne(name)) {
+			Scenario scenario = Scenario.of(name);
+			return new RegistryRound(scenario, archiveUse(scenario), chosen, this.repeats, this.seed, slack);
 		}
 		List<Fault> joined = Arrays.stream(name.split("\\+")).map(Fault::of).toList();
 		int least = joined.stream().mapToInt(Fault::minMembers).max().orElse(0);
 		return new Round(name, chosen, joined, Math.max(this.members, least),
 				Duration.ofSeconds((this.shortCut) ? SHORT_SECONDS : this.seconds), this.seed, this.bug, slack);
+	}
+
+	private ArchiveUse archiveUse(Scenario scenario) {
+		if (scenario.isPersistent()) {
+			return (this.bug != null) ? ArchiveUse.ofBug(this.bug) : ArchiveUse.SYNCHRONOUS;
+		}
+		if (this.bug != null) {
+			throw new CommandLine.ParameterException(this.spec.commandLine(),
+					"--seed-bug needs fixed members or an archive, and %s has neither: use --faults fixed or --faults persistent"
+						.formatted(scenario.id()));
+		}
+		return ArchiveUse.NO_ARCHIVE;
 	}
 
 	private Network network(Row round) throws IOException {

@@ -66,6 +66,22 @@ final class Figures {
 		this.samples.computeIfAbsent(kind, (absent) -> new ArrayList<>()).add(value);
 	}
 
+	/**
+	 * Returns the median of what was measured under a name, in its unit.
+	 */
+	long median(String name) {
+		return this.samples.entrySet()
+			.stream()
+			.filter((entry) -> entry.getKey().name().equals(name))
+			.map((entry) -> median(entry.getValue()))
+			.findFirst()
+			.orElseThrow();
+	}
+
+	private static long median(List<Long> values) {
+		return values.stream().sorted().toList().get(values.size() / 2);
+	}
+
 	List<String> lines() {
 		return this.samples.entrySet().stream().map((entry) -> entry.getKey().describe(entry.getValue())).toList();
 	}
@@ -88,8 +104,7 @@ final class Figures {
 			List<Long> sorted = values.stream().sorted().toList();
 			String text = Collections.max(values) + this.unit;
 			if (sorted.size() > 1) {
-				text = "%d to %s, median %d of %d".formatted(sorted.get(0), text, sorted.get(sorted.size() / 2),
-						sorted.size());
+				text = "%d to %s, median %d of %d".formatted(sorted.get(0), text, median(values), sorted.size());
 			}
 			return this.name + ": " + text + ((this.limit != null) ? " (limit " + this.limit + this.unit + ")" : "");
 		}

@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Follows the epochs of a cluster with a registry. A new history, and the mark
  * {@code lossy} with it, is only allowed while a fault lasts that is documented to lose
- * data. Any other fails the row and excuses no lost write.
+ * data, or to restore it from the archive. Any other fails the row. Only a documented
+ * loss excuses a lost write.
  */
 final class Histories {
 
@@ -51,6 +52,8 @@ final class Histories {
 	 */
 	private @Nullable Long expected;
 
+	private boolean restoreExpected;
+
 	/**
 	 * Takes note of what the members know.
 	 * @param statuses what each of them says
@@ -66,6 +69,15 @@ final class Histories {
 
 	private void note(RegistryStatus status) {
 		boolean changed = this.histories.add(status.history()) && this.histories.size() > 1;
+		if (changed && this.restoreExpected) {
+			this.epochs.add(status.epoch());
+			this.restoreExpected = false;
+			if (status.lossy()) {
+				this.mistakes
+					.add("epoch %d is marked lossy although the cluster is persistent".formatted(status.epoch()));
+			}
+			return;
+		}
 		if (this.epochs.add(status.epoch()) && status.lossy() != changed) {
 			this.mistakes.add(((changed) ? "epoch %d began a new history without being marked lossy"
 					: "epoch %d is marked lossy without beginning a new history")
@@ -88,7 +100,20 @@ final class Histories {
 		this.expected = safeUntil;
 	}
 
+	/**
+	 * Requires exactly one new history before the present fault is over, and excuses
+	 * nothing. A log that is taken over keeps its history, so this proves that the data
+	 * came from the archive.
+	 */
+	synchronized void expectRestore() {
+		this.restoreExpected = true;
+	}
+
 	synchronized void faultIsOver() {
+		if (this.restoreExpected) {
+			this.mistakes.add("no new history began, so the archive was not read");
+			this.restoreExpected = false;
+		}
 		if (this.expected != null) {
 			this.mistakes.add("no new history began although writes may have been lost");
 			this.expected = null;

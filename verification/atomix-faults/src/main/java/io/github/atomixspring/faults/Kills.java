@@ -132,7 +132,7 @@ final class Kills {
 		String fault = "kill all but " + role;
 		stage.strike(fault, (strike) -> {
 			long begin = killAllBut(stage, strike, stage.pods().awaitOne("a node is " + role, survivor));
-			stage.figures().time(fault + ", time to go on", stage.awaitWrites(begin), Stage.LOSSY_TAKEOVER);
+			stage.figures().time(fault + ", time to go on", stage.awaitWrites(begin), stage.lossyTakeover());
 		});
 		stage.pods().awaitHolder();
 		stage.pods().start(2);
@@ -140,21 +140,14 @@ final class Kills {
 
 	static void all(Stage stage) throws IOException {
 		stage.strike("kill all", (strike) -> {
-			long before = token(stage);
+			long before = stage.pods().awaitToken();
 			stage.expectLossOfAll(strike);
 			long begin = System.nanoTime();
-			stage.pods().kill(strike, strike.shuffled());
-			stage.pods().start(3);
-			stage.figures().time("time to go on", stage.awaitWrites(begin));
-			long after = token(stage);
-			stage.figures().count("token before", before);
-			stage.figures().count("token after", after);
-			strike.promises().check(after > before, "the token did not grow");
+			stage.pods().start(stage.pods().killAll(strike));
+			stage.figures().time("kill all, time to go on", stage.awaitWrites(begin));
+			long after = stage.pods().awaitToken();
+			strike.promises().check(after > before, "the token went from %d to %d".formatted(before, after));
 		});
-	}
-
-	private static long token(Stage stage) throws IOException {
-		return stage.pods().awaitHolder().view().orElseThrow().token();
 	}
 
 	static void forced(Stage stage) throws IOException {
@@ -163,14 +156,14 @@ final class Kills {
 			long epoch = Cluster.epoch(survivor);
 			killAllBut(stage, strike, survivor);
 			long dead = System.nanoTime();
-			Clock.pass(Stage.LOSSY_TAKEOVER.toMillis());
+			Clock.pass(stage.lossyTakeover().toMillis());
 			strike.promises()
 				.check(stage.cluster().answered() < dead && Cluster.epoch(survivor) == epoch,
 						survivor + " did not wait for a person");
 			long begin = System.nanoTime();
 			survivor.ask("force", null, Pods.TIMEOUT);
 			stage.figures()
-				.time("time to go on after the confirmation", stage.awaitWrites(begin), Stage.LOSSY_TAKEOVER);
+				.time("time to go on after the confirmation", stage.awaitWrites(begin), stage.lossyTakeover());
 		});
 		stage.pods().start(1);
 	}

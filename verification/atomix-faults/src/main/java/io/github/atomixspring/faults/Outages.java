@@ -79,7 +79,7 @@ final class Outages {
 			outage.perform(strike);
 			awaitWell(stage, System.nanoTime());
 			// A lease that was not renewed in time shows only when it ends.
-			Clock.pass(Stage.LEASE.minus(Clock.since(begin)).toMillis());
+			Clock.pass(stage.lease().minus(Clock.since(begin)).toMillis());
 		});
 		stage.measurePause(begin);
 	}
@@ -91,7 +91,7 @@ final class Outages {
 			stop(stage, strike, LONG);
 			stage.figures()
 				.time("time to the last answered write", Duration.ofNanos(stage.cluster().answered() - begin),
-						Stage.LEASE);
+						stage.lease());
 			strike.promises()
 				.check(all(stage.cluster().voters(), RegistryStatus::paused), "not all voters said that they paused");
 			strike.promises()
@@ -134,7 +134,7 @@ final class Outages {
 			strike.prove(version.equals(stage.database().version()),
 					"the entry could be read and did not change for %d s".formatted(NO_WRITES.toSeconds()));
 			for (RegistryAlarm alarm : alarms) {
-				alarm.judge(strike.promises(), stage.figures(), begin);
+				alarm.judge(strike.promises(), stage, begin);
 			}
 			accept.perform(strike);
 			awaitWell(stage, System.nanoTime());
@@ -147,7 +147,7 @@ final class Outages {
 		strike.prove(!stage.database().answers(), "PostgreSQL was stopped for %d s".formatted(duration.toSeconds()));
 	}
 
-	private static void awaitWell(Stage stage, long back) throws IOException {
+	static void awaitWell(Stage stage, long back) throws IOException {
 		List<Host> members = stage.cluster().members();
 		stage.pods()
 			.await("all are well", () -> Pods.all(members, NodeView::isWell)

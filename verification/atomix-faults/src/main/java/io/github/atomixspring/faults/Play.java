@@ -98,6 +98,13 @@ final class Play implements AutoCloseable {
 	}
 
 	/**
+	 * Notes that one new history has to begin during this fault, with all data.
+	 */
+	void expectRestore() {
+		this.watch.histories().expectRestore();
+	}
+
+	/**
 	 * Ends the workloads and the processes, and judges.
 	 * @return what was seen
 	 * @throws IOException if the last calls cannot be made

@@ -77,6 +77,16 @@ final class Pods {
 		return time;
 	}
 
+	/**
+	 * Kills all members at once.
+	 * @return how many they were
+	 */
+	int killAll(Strike strike) throws IOException {
+		List<Host> hosts = strike.shuffled();
+		kill(strike, hosts);
+		return hosts.size();
+	}
+
 	List<Host> launch(int count) throws IOException {
 		List<Host> hosts = Stream.generate(this.free::remove).limit(count).toList();
 		for (Host host : hosts) {
@@ -141,8 +151,12 @@ final class Pods {
 		forget(hosts);
 	}
 
-	void forget(List<Host> hosts) {
+	void forget(List<Host> hosts) throws IOException {
 		this.cluster.remove(hosts);
+		for (Host host : hosts) {
+			// A new node would take over the log of the only voter if it found it.
+			host.disk().wipe();
+		}
 		this.free.addAll(hosts);
 	}
 
@@ -176,6 +190,20 @@ final class Pods {
 	 */
 	Host awaitHolder() throws IOException {
 		return awaitOne("a node holds the lock", (view) -> view.token() != 0);
+	}
+
+	long awaitToken() throws IOException {
+		Long token = Clock.awaitValue(TIMEOUT,
+				() -> this.cluster.present()
+					.stream()
+					.map(NodeView::token)
+					.filter((held) -> held != 0)
+					.findFirst()
+					.orElse(null));
+		if (token == null) {
+			throw inVain("a node holds the lock");
+		}
+		return token;
 	}
 
 	Host awaitOne(String what, Predicate<NodeView> wanted) throws IOException {

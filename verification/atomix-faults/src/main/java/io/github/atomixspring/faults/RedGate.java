@@ -19,6 +19,7 @@ package io.github.atomixspring.faults;
 import java.time.Duration;
 import java.util.List;
 
+import io.github.atomixspring.faults.node.ArchiveUse;
 import io.github.atomixspring.faults.node.Bug;
 import io.github.atomixspring.faults.workload.Workload;
 import io.github.atomixspring.linearizability.Verdict;
@@ -43,7 +44,7 @@ final class RedGate {
 	 * @param members how many members clusters have
 	 * @param seed decides what chance would
 	 */
-	static List<Round> rounds(int members, long seed) {
+	static List<Row> rounds(int members, long seed) {
 		return List.of(
 				round(Bug.LOST_ELEMENT, List.of(Workload.QUEUE, Workload.SET), Fault.KILL_FOLLOWER, 1, members, seed),
 				round(Bug.LOST_EVENT, List.of(Workload.EVENTS), Fault.KILL_FOLLOWER, 1, members, seed),
@@ -52,7 +53,12 @@ final class RedGate {
 				round(Bug.DEAD_SESSION, List.of(Workload.LOCK, Workload.SEMAPHORE), Fault.KILL_LEADER, 1, members,
 						seed),
 				round(Bug.STALE_READS, List.of(Workload.REGISTER), Fault.ISOLATE_LEADER, 20, Math.max(MANY, members),
-						seed));
+						seed),
+				killAll(ArchiveUse.NO_ARCHIVE, 1, seed), killAll(ArchiveUse.EARLY_ANSWERS, 3, seed));
+	}
+
+	private static Row killAll(ArchiveUse bug, int kills, long seed) {
+		return new RegistryRound(Scenario.PERSISTENT_KILL_ALL, bug, List.of(Workload.COUNTER), kills, seed, 1);
 	}
 
 	private static Round round(Bug bug, List<Workload> workloads, Fault fault, int seconds, int members, long seed) {

@@ -61,14 +61,15 @@ final class RegistryAlarm {
 	/**
 	 * Judges, while the outage still lasts.
 	 * @param promises gets the failures
-	 * @param figures gets the time of the first report
+	 * @param stage gets the time of the first report
 	 * @param begin when the outage began
 	 * @throws IOException if the log cannot be read
 	 */
-	void judge(Promises promises, Figures figures, long begin) throws IOException {
+	void judge(Promises promises, Stage stage, long begin) throws IOException {
 		promises.check(this.raisedAt != null, this.host + " reported no problem of the registry");
 		if (this.raisedAt != null) {
-			figures.time("time until a voter reports it", Duration.ofNanos(this.raisedAt - begin), Stage.LEASE);
+			stage.figures()
+				.time("time until a voter reports it", Duration.ofNanos(this.raisedAt - begin), stage.lease());
 		}
 		promises.check(this.withdrawals == 0,
 				"%s withdrew the problem %d times".formatted(this.host, this.withdrawals));

@@ -28,8 +28,10 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.faults.host.NamespaceNetwork;
 import io.github.atomixspring.faults.host.Network;
 import io.github.atomixspring.faults.host.Postgres;
+import io.github.atomixspring.faults.node.ArchiveUse;
 import io.github.atomixspring.faults.node.LogSize;
 import io.github.atomixspring.faults.node.NodeConfig;
+import io.github.atomixspring.faults.node.NodeView;
 import io.github.atomixspring.faults.node.RegistryConfig;
 import io.github.atomixspring.faults.workload.Outcome;
 import io.github.atomixspring.faults.workload.Workload;
@@ -40,12 +42,14 @@ import io.github.atomixspring.registry.RegistryOptions;
  * A new cluster whose nodes come and go, with a new PostgreSQL as its registry.
  *
  * @param scenario what happens to it
+ * @param archive how its nodes use the archive
  * @param workloads what it does, all at the same time
  * @param repeats how often the scenario repeats something at most
  * @param seed decides what chance would
  * @param slack how many times as long as promised things may take
  */
-record RegistryRound(Scenario scenario, List<Workload> workloads, int repeats, long seed, int slack) implements Row {
+record RegistryRound(Scenario scenario, ArchiveUse archive, List<Workload> workloads, int repeats, long seed,
+		int slack) implements Row {
 
 	/**
 	 * Slower than with fixed members: on two processors, new nodes need a share to start.
@@ -58,7 +62,11 @@ record RegistryRound(Scenario scenario, List<Workload> workloads, int repeats, l
 
 	@Override
 	public String name() {
-		return this.scenario.id();
+		return (hasBug()) ? this.archive.id() + " and " + this.scenario.id() : this.scenario.id();
+	}
+
+	private boolean hasBug() {
+		return this.scenario.isPersistent() && this.archive != ArchiveUse.SYNCHRONOUS;
 	}
 
 	@Override
@@ -68,15 +76,15 @@ record RegistryRound(Scenario scenario, List<Workload> workloads, int repeats, l
 
 	@Override
 	public List<String> nodes() {
-		return Stream.concat(Cluster.names(Pods.PLACES).stream(), Stream.of(Postgres.NODE)).toList();
+		return Stream.concat(Cluster.names(Pods.PLACES).stream(), Stream.of(Postgres.NODE, Postgres.OTHER_NODE))
+			.toList();
 	}
 
 	@Override
 	public String obstacle(boolean loopback) {
 		String obstacle = Postgres.obstacle();
 		if (obstacle.isEmpty() && this.scenario.has(Scenario.Trait.NAMESPACES)) {
-			return (loopback) ? "the database cannot be cut off on the loopback interface"
-					: NamespaceNetwork.obstacle();
+			return (loopback) ? "it needs a network namespace for each node" : NamespaceNetwork.obstacle();
 		}
 		if (obstacle.isEmpty() && this.scenario.has(Scenario.Trait.SLOW_LINK)) {
 			return (loopback) ? "no link can be slowed down on the loopback interface"
@@ -90,17 +98,22 @@ record RegistryRound(Scenario scenario, List<Workload> workloads, int repeats, l
 		Figures figures = new Figures(this.slack);
 		try (Postgres database = new Postgres(network, directory);
 				Cluster cluster = new Cluster(network, directory, javaOptions(directory, options),
-						(node) -> config(network.member(node), database, directory));
+						(node) -> config(network, network.member(node), database, directory));
 				Play play = new Play(this, cluster, this.slack)) {
 			database.create();
 			Pods pods = new Pods(cluster, options().voters());
 			cluster.launch(cluster.client());
 			figures.time("start to readiness, the first %d nodes at once".formatted(members()), pods.start(members()));
 			cluster.client().awaitReady();
+			if (this.archive != ArchiveUse.NO_ARCHIVE) {
+				pods.await("all say that they are persistent",
+						() -> Pods.all(cluster.members(), NodeView::isPersistent));
+			}
 			play.begin(this.seed, this.workloads.size()
 					* (this.scenario.has(Scenario.Trait.LIGHT_LOAD) ? LIGHT_PACE_MILLIS : PACE_MILLIS));
 			pods.awaitHolder();
-			this.scenario.play(new Stage(play, cluster, pods, database, figures, new Random(this.seed), this.repeats));
+			this.scenario.play(new Stage(this.scenario, play, cluster, pods, database, figures, new Random(this.seed),
+					this.repeats));
 			pods.awaitHolder();
 			RoundResult result = play.end();
 			if (this.scenario.has(Scenario.Trait.UNNOTICED)) {
@@ -127,14 +140,18 @@ record RegistryRound(Scenario scenario, List<Workload> workloads, int repeats, l
 
 	private RegistryOptions options() {
 		return RegistryOptions.defaults()
+			.withLease(this.scenario.lease())
 			.withVoters(this.scenario.has(Scenario.Trait.FIVE_VOTERS) ? 5 : 3)
 			.withOnOutage(this.scenario.has(Scenario.Trait.CONTINUE) ? OutagePolicy.CONTINUE : OutagePolicy.PAUSE);
 	}
 
-	private NodeConfig config(Member node, Postgres database, Path directory) {
+	private NodeConfig config(Network network, Member node, Postgres database, Path directory) {
+		boolean automatic = this.scenario.has(Scenario.Trait.AUTOMATIC) && network instanceof NamespaceNetwork;
 		int port = this.scenario.has(Scenario.Trait.FIXED_PORTS) ? node.port() : 0;
-		RegistryConfig registry = new RegistryConfig(database.url(), options().withHost(node.host()).withPort(port),
-				this.scenario.has(Scenario.Trait.QUICK_ELECTIONS) ? QUICK_ELECTION : null);
+		String url = this.scenario.has(Scenario.Trait.STANDBY) ? database.urlOfBothServers() : database.url();
+		RegistryConfig registry = new RegistryConfig(url,
+				options().withHost((automatic) ? null : node.host()).withPort(port),
+				this.scenario.has(Scenario.Trait.QUICK_ELECTIONS) ? QUICK_ELECTION : null, this.archive, !automatic);
 		return new NodeConfig(node.id(), 0, null, List.of(), directory.toString(), Round.USUAL_SESSION.toMillis(),
 				LogSize.USUAL, null, registry);
 	}

@@ -54,7 +54,6 @@ final class ReusedAddress {
 			// long the other process takes to start.
 			strike.pause(stage.pods().except(leader));
 			stage.pods().kill(strike, List.of(leader));
-			leader.disk().wipe();
 			try (Host stranger = leader) {
 				stranger.start(stage.cluster().config(leader).inOtherCluster(STRANGER, url));
 				stage.pods().await("the other cluster has a leader", () -> Pods.says(stranger, NodeView::leads));

@@ -89,7 +89,7 @@ final class Rollouts {
 			for (int i = 0; i < 2; i++) {
 				stage.figures().time("start to readiness, " + role, stage.pods().start(1));
 			}
-			stage.strike("rest", (strike) -> stage.measureStatements(strike, Stage.LEASE));
+			stage.strike("rest", (strike) -> stage.measureStatements(strike, stage.lease()));
 		}
 		for (Host host : stage.cluster().members()) {
 			measureMemory(stage, host, Pods.says(host, NodeView::isSpare) ? "spare" : "voter");

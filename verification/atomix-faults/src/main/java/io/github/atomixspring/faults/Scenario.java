@@ -17,23 +17,18 @@
 package io.github.atomixspring.faults;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
+import io.github.atomixspring.registry.RegistryOptions;
+
 /**
  * What can happen to a cluster with a registry.
  */
 enum Scenario {
-
-	/**
-	 * One of two nodes is replaced, and then the leader is killed.
-	 */
-	SHORT(2, (stage) -> {
-		Rollouts.replace(stage, 1);
-		Kills.kill(stage, true);
-	}, Trait.PLAIN_START),
 
 	/**
 	 * All nodes are replaced again and again, a new one first.
@@ -171,9 +166,77 @@ enum Scenario {
 	/**
 	 * Nothing goes wrong; statements, starts and memory are measured.
 	 */
-	COSTS(1, Rollouts::costs, Trait.LIGHT_LOAD, Trait.PLAIN_START);
+	COSTS(1, Rollouts::costs, Trait.LIGHT_LOAD, Trait.PLAIN_START),
 
-	static final String PREFIX = "registry-";
+	/**
+	 * The only node is killed, and the next one finds its directory.
+	 */
+	FAST_RETURN(1, FastReturn::play),
+
+	/**
+	 * One of two nodes is replaced, then the leader is killed, and then the last node.
+	 */
+	PERSISTENT_SHORT(2, (stage) -> {
+		Rollouts.replace(stage, 1);
+		Kills.kill(stage, true);
+		Kills.all(stage);
+	}, Trait.PLAIN_START, Trait.SHORT_LEASE, Trait.AUTOMATIC),
+
+	/**
+	 * All are killed at once, again and again.
+	 */
+	PERSISTENT_KILL_ALL(3, Restores::killAll, Trait.SHORT_LEASE),
+
+	/**
+	 * Two of three are killed at once.
+	 */
+	PERSISTENT_KILL_MOST(3, Restores::killMost, Trait.SHORT_LEASE),
+
+	/**
+	 * The only node wakes up after its successor has begun.
+	 */
+	PERSISTENT_FROZEN(1, Restores::frozenOnlyVoter, Trait.SHORT_LEASE),
+
+	/**
+	 * All shut down at once, and then new ones start.
+	 */
+	PERSISTENT_RECREATE(3, Restores::recreate, Trait.AUTOMATIC),
+
+	/**
+	 * No node runs for longer than an entry lives.
+	 */
+	PERSISTENT_SCALE_TO_ZERO(3, Restores::scaleToZero),
+
+	/**
+	 * The database crashes and is started again.
+	 */
+	PERSISTENT_OUTAGE_STOPPED(2, ArchiveOutages::stopped, Trait.SHORT_LEASE),
+
+	/**
+	 * The database refuses writes.
+	 */
+	PERSISTENT_OUTAGE_READ_ONLY(2, ArchiveOutages::readOnly, Trait.SHORT_LEASE),
+
+	/**
+	 * The database crashes, and its synchronous standby is promoted.
+	 */
+	PERSISTENT_SWITCHOVER(2, ArchiveOutages::switchover, Trait.SHORT_LEASE, Trait.STANDBY),
+
+	/**
+	 * The only node is killed, and the next one finds its directory.
+	 */
+	PERSISTENT_FAST_RETURN(1, FastReturn::play),
+
+	/**
+	 * Nodes with unpublished keys call, and then many come and go beside one voter.
+	 */
+	PERSISTENT_TLS(3, AutomaticKeys::play, Trait.NAMESPACES, Trait.AUTOMATIC, Trait.LIGHT_LOAD);
+
+	private static final String REGISTRY = "registry-";
+
+	private static final String PERSISTENT = "persistent-";
+
+	private static final Duration SHORT_LEASE = Duration.ofSeconds(6);
 
 	private final int nodes;
 
@@ -196,7 +259,23 @@ enum Scenario {
 	}
 
 	String id() {
-		return PREFIX + name().toLowerCase(Locale.ROOT).replace('_', '-');
+		String id = name().toLowerCase(Locale.ROOT).replace('_', '-');
+		return (id.startsWith(PERSISTENT)) ? id : REGISTRY + id;
+	}
+
+	static boolean isNamedLikeOne(String row) {
+		return row.startsWith(REGISTRY) || row.startsWith(PERSISTENT);
+	}
+
+	/**
+	 * Returns whether the nodes have an archive, so that no loss of data is excused.
+	 */
+	boolean isPersistent() {
+		return id().startsWith(PERSISTENT);
+	}
+
+	Duration lease() {
+		return (has(Trait.SHORT_LEASE)) ? SHORT_LEASE : RegistryOptions.defaults().lease();
 	}
 
 	int nodes() {
@@ -227,6 +306,22 @@ enum Scenario {
 		CONTINUE,
 
 		/**
+		 * The lease is short, since the row waits for its end.
+		 */
+		SHORT_LEASE,
+
+		/**
+		 * Where they have namespaces, the nodes find their addresses themselves and use
+		 * automatic TLS.
+		 */
+		AUTOMATIC,
+
+		/**
+		 * The nodes know a second server of the database.
+		 */
+		STANDBY,
+
+		/**
 		 * The election timeout is short.
 		 */
 		QUICK_ELECTIONS,
@@ -242,7 +337,7 @@ enum Scenario {
 		PLAIN_START,
 
 		/**
-		 * The network must be able to cut off the database.
+		 * Each node and the database need a network namespace.
 		 */
 		NAMESPACES,
 

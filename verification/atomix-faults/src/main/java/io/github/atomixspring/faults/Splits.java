@@ -107,14 +107,14 @@ final class Splits {
 			long begin = System.nanoTime();
 			strike.block(majority, directions);
 			long cut = System.nanoTime();
-			Clock.pass(Stage.LEASE.dividedBy(2).toMillis());
+			Clock.pass(stage.lease().dividedBy(2).toMillis());
 			strike.prove(Pods.says(holder, (view) -> view.token() != 0 && view.answered() > cut),
 					holder + " went on, and held the lock after half of the lease");
 			stage.pods().await(holder + " has lost the lock", () -> Pods.says(holder, (view) -> view.token() == 0));
 			stage.figures().time("time until the old holder gives up", Clock.since(begin));
 			stage.pods().await(minority + " writes", () -> Pods.says(minority, (view) -> view.answered() > cut));
 			long taken = System.nanoTime();
-			stage.figures().time("time to go on", Clock.since(begin), Stage.LOSSY_TAKEOVER);
+			stage.figures().time("time to go on", Clock.since(begin), stage.lossyTakeover());
 			stage.pods().await(minority + " holds the lock", () -> Pods.says(minority, (view) -> view.token() != 0));
 			stage.figures().time("time until the minority holds the lock", Clock.since(begin));
 			Clock.pass(WATCH_MILLIS);

@@ -28,11 +28,11 @@ import io.github.atomixspring.faults.node.NodeView;
 import io.github.atomixspring.faults.workload.Journals;
 import io.github.atomixspring.faults.workload.Loss;
 import io.github.atomixspring.faults.workload.Writes;
-import io.github.atomixspring.registry.RegistryOptions;
 
 /**
  * What a scenario acts on and measures with.
  *
+ * @param scenario what happens
  * @param play the course of the row
  * @param cluster the nodes
  * @param pods starts and ends them
@@ -41,23 +41,28 @@ import io.github.atomixspring.registry.RegistryOptions;
  * @param random decides what chance would
  * @param repeats how often something is repeated at most
  */
-record Stage(Play play, Cluster cluster, Pods pods, Postgres database, Figures figures, Random random, int repeats) {
-
-	static final Duration LEASE = RegistryOptions.defaults().lease();
+record Stage(Scenario scenario, Play play, Cluster cluster, Pods pods, Postgres database, Figures figures,
+		Random random, int repeats) {
 
 	/**
 	 * The limit for going on when at least half of the voters are left.
 	 */
 	static final Duration TAKEOVER = Duration.ofSeconds(8);
 
-	/**
-	 * The limit for going on when fewer are left.
-	 */
-	static final Duration LOSSY_TAKEOVER = LEASE.plusSeconds(5);
-
 	private static final int SLOW_MEGABITS = 15;
 
 	private static final Duration PAUSE = Duration.ofSeconds(2);
+
+	Duration lease() {
+		return this.scenario.lease();
+	}
+
+	/**
+	 * Returns the limit for going on when fewer than half of the voters are left.
+	 */
+	Duration lossyTakeover() {
+		return lease().plusSeconds(5);
+	}
 
 	/**
 	 * Lets a fault happen, and waits until the voters are right and all nodes write.
@@ -72,13 +77,14 @@ record Stage(Play play, Cluster cluster, Pods pods, Postgres database, Figures f
 
 	/**
 	 * Announces that most voters are about to be lost, and with them at most what has not
-	 * reached the survivor. Waits until the survivor has all that was answered so far.
+	 * reached the survivor. Waits until the survivor has all that was answered so far. A
+	 * persistent cluster may lose nothing, whatever the survivor has.
 	 * @param strike the fault
 	 * @param survivor the node that will be left
 	 * @throws IOException if a voter does not catch up
 	 */
 	void expectLoss(Strike strike, Host survivor) throws IOException {
-		if (Pods.says(survivor, NodeView::isSpare)) {
+		if (this.scenario.isPersistent() || Pods.says(survivor, NodeView::isSpare)) {
 			expectLossOfAll(strike);
 			return;
 		}
@@ -90,9 +96,18 @@ record Stage(Play play, Cluster cluster, Pods pods, Postgres database, Figures f
 		this.play.expectLoss(now);
 	}
 
+	/**
+	 * Announces that all voters are about to be lost, and with them the data unless the
+	 * cluster is persistent.
+	 */
 	void expectLossOfAll(Strike strike) {
 		strike.noMajority();
-		this.play.expectLoss(Loss.NO_SURVIVOR);
+		if (this.scenario.isPersistent()) {
+			this.play.expectRestore();
+		}
+		else {
+			this.play.expectLoss(Loss.NO_SURVIVOR);
+		}
 	}
 
 	SlowLink throttle(Host host) throws IOException {

@@ -192,6 +192,7 @@ final class Strike {
 	}
 
 	void kill(Collection<Host> hosts) throws IOException {
+		hosts.forEach(Host::sendKill);
 		for (Host host : hosts) {
 			long pid = host.pid();
 			int code = host.kill();
@@ -367,10 +368,10 @@ final class Strike {
 	}
 
 	/**
-	 * Starts a new process on an empty disk: it waits to be added.
+	 * Starts a new process, and does not wait until it takes part.
 	 * @throws IOException if it does not start
 	 */
-	void startEmpty(Host host) throws IOException {
+	void start(Host host) throws IOException {
 		this.cluster.restart(host);
 		this.dead.remove(host);
 	}

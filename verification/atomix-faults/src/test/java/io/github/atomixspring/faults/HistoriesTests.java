@@ -77,6 +77,36 @@ class HistoriesTests {
 	}
 
 	@Test
+	void aRestoreAllowsOneHistoryAndExcusesNothing() {
+		see(10, status(1, 7, false));
+		this.histories.expectRestore();
+		see(20, status(2, 8, false), status(1, 7, false));
+		this.histories.faultIsOver();
+		assertThat(this.histories.mistakes()).isEmpty();
+		see(30, status(3, 9, true));
+		assertThat(this.histories.mistakes()).containsExactly("epoch 3 began a new history where nothing may be lost");
+		assertThat(this.histories.losses()).isEmpty();
+	}
+
+	@Test
+	void aRestoreMustNotBeMarkedLossy() {
+		see(10, status(1, 7, false));
+		this.histories.expectRestore();
+		see(20, status(2, 8, true));
+		assertThat(this.histories.mistakes())
+			.containsExactly("epoch 2 is marked lossy although the cluster is persistent");
+	}
+
+	@Test
+	void aLogThatIsTakenOverIsNoRestore() {
+		see(10, status(1, 7, false));
+		this.histories.expectRestore();
+		see(20, status(2, 7, false));
+		this.histories.faultIsOver();
+		assertThat(this.histories.mistakes()).containsExactly("no new history began, so the archive was not read");
+	}
+
+	@Test
 	void anExpectedLossMustBeMarkedLossy() {
 		see(10, status(1, 7, false));
 		this.histories.expectLoss(5);

@@ -229,6 +229,13 @@ public final class Host implements AutoCloseable {
 	}
 
 	/**
+	 * Sends SIGKILL to the process. Does not wait for its death.
+	 */
+	public void sendKill() {
+		current().process.toHandle().destroyForcibly();
+	}
+
+	/**
 	 * Kills the process, which is not told, and waits for its death.
 	 * @return its exit code
 	 * @throws IOException if it does not die

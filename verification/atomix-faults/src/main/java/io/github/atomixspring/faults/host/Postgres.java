@@ -21,6 +21,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,15 +29,17 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import io.github.atomixspring.registry.ClusterRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A PostgreSQL server with its own data and its own place on the network, which has the
- * table of the registry.
+ * tables of the registry and the archive.
  */
 public final class Postgres implements AutoCloseable {
 
@@ -44,6 +47,11 @@ public final class Postgres implements AutoCloseable {
 	 * Its name on the network.
 	 */
 	public static final String NODE = "db";
+
+	/**
+	 * The name of the {@linkplain #otherServer() other server} on the network.
+	 */
+	public static final String OTHER_NODE = "db2";
 
 	private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
 
@@ -53,7 +61,7 @@ public final class Postgres implements AutoCloseable {
 
 	private static final long SECONDS = 60;
 
-	private final String password = UUID.randomUUID().toString();
+	private final String password;
 
 	private final Network network;
 
@@ -71,10 +79,22 @@ public final class Postgres implements AutoCloseable {
 	 * @param directory the directory below which it writes
 	 */
 	public Postgres(Network network, Path directory) {
+		this(network, directory, NODE, UUID.randomUUID().toString());
+	}
+
+	private Postgres(Network network, Path directory, String node, String password) {
 		this.network = network;
-		this.address = network.member(NODE);
-		this.data = directory.resolve(NODE);
-		this.log = directory.resolve(NODE + ".log");
+		this.address = network.member(node);
+		this.data = directory.resolve(node);
+		this.log = directory.resolve(node + ".log");
+		this.password = password;
+	}
+
+	/**
+	 * Returns a second server without data, which can {@link #follow} this one.
+	 */
+	public Postgres otherServer() {
+		return new Postgres(this.network, Objects.requireNonNull(this.data.getParent()), OTHER_NODE, this.password);
 	}
 
 	/**
@@ -96,16 +116,47 @@ public final class Postgres implements AutoCloseable {
 	 * @throws IOException if that fails
 	 */
 	public void create() throws IOException {
-		Files.createDirectories(this.data);
-		if (Shell.isRoot()) {
-			Shell.run("chown", USER, this.data.toString());
-		}
+		createEmptyDirectory();
 		run("initdb", "--no-sync", "--no-locale", "-E", "UTF8", "-U", USER, "-D", this.data.toString());
 		Files.writeString(this.data.resolve("pg_hba.conf"),
-				"local all all trust\nhost all all samenet scram-sha-256\n");
+				"local all all trust\nlocal replication all trust\nhost all all samenet scram-sha-256\n");
 		start();
 		execute(DATABASE, "set log_statement = none", "alter user %s password '%s'".formatted(USER, this.password),
 				schema());
+	}
+
+	private void createEmptyDirectory() throws IOException {
+		TemporaryDirectories.delete(this.data);
+		Files.createDirectories(this.data,
+				PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+		if (Shell.isRoot()) {
+			Shell.run("chown", USER, this.data.toString());
+		}
+	}
+
+	/**
+	 * Replaces the data of this server, which must not run, and starts it as a standby.
+	 * When this returns, the primary confirms no commit that the standby lacks.
+	 * @throws IOException if that fails
+	 */
+	public void follow(Postgres primary) throws IOException {
+		createEmptyDirectory();
+		run("pg_basebackup", "-h", primary.data.toString(), "-p", primary.port(), "-U", USER, "-D",
+				this.data.toString(), "--write-recovery-conf", "--checkpoint=fast", "--no-sync");
+		start();
+		primary.execute(DATABASE, "alter system set synchronous_standby_names = '*'", "select pg_reload_conf()");
+		await("its standby does not become synchronous",
+				() -> primary.execute(DATABASE, "select sync_state from pg_stat_replication").strip().equals("sync"));
+		// Commits only wait once the checkpointer has read the setting.
+		primary.execute(DATABASE, "checkpoint");
+	}
+
+	/**
+	 * Makes this standby the primary.
+	 * @throws IOException if it is no standby
+	 */
+	public void promote() throws IOException {
+		run("pg_ctl", "promote", "-w", "-D", this.data.toString());
 	}
 
 	/**
@@ -116,11 +167,15 @@ public final class Postgres implements AutoCloseable {
 	public String createDatabase(String name) throws IOException {
 		execute(DATABASE, "create database " + name);
 		execute(name, schema());
-		return url(name);
+		return url(name, this.address);
 	}
 
 	private static String schema() throws IOException {
-		try (InputStream schema = ClusterRegistry.class.getResourceAsStream("schema-postgresql.sql")) {
+		return script("schema-postgresql.sql") + ";\n" + script("schema-archive-postgresql.sql");
+	}
+
+	private static String script(String name) throws IOException {
+		try (InputStream schema = ClusterRegistry.class.getResourceAsStream(name)) {
 			return new String(Objects.requireNonNull(schema).readAllBytes(), StandardCharsets.UTF_8);
 		}
 	}
@@ -172,20 +227,36 @@ public final class Postgres implements AutoCloseable {
 	 * @throws IOException if it does not
 	 */
 	public void start() throws IOException {
-		List<String> command = new ArrayList<>(this.network.launcher(NODE));
+		List<String> command = new ArrayList<>(this.network.launcher(this.address.id()));
 		command.addAll(command("postgres", "-D", this.data.toString(), "-k", this.data.toString(), "-h",
-				this.address.host(), "-p", port(), "-c", "log_statement=all", "-c", "max_prepared_transactions=1"));
-		Process started = new ProcessBuilder(command).redirectErrorStream(true)
+				this.address.host(), "-p", port(), "-c", "log_statement=all", "-c", "log_parameter_max_length=0", "-c",
+				"log_line_prefix=%m %d ", "-c", "max_prepared_transactions=1"));
+		this.process = new ProcessBuilder(command).redirectErrorStream(true)
 			.redirectOutput(ProcessBuilder.Redirect.appendTo(this.log.toFile()))
 			.start();
-		this.process = started;
+		await("it does not start", this::answers);
+	}
+
+	private void await(String failure, Condition condition) throws IOException {
 		long begin = System.nanoTime();
-		while (!answers()) {
-			if (!started.isAlive() || System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(SECONDS)) {
-				throw new IOException("PostgreSQL does not start, see " + this.log);
+		while (!condition.holds()) {
+			if (!runs() || System.nanoTime() - begin > TimeUnit.SECONDS.toNanos(SECONDS)) {
+				throw new IOException("PostgreSQL fails: %s, see %s".formatted(failure, this.log));
 			}
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
 		}
+	}
+
+	private boolean runs() {
+		return this.process != null && this.process.isAlive();
+	}
+
+	/**
+	 * Tries whether the server runs, is no standby, and is not read-only.
+	 * @throws IOException if that cannot be tried
+	 */
+	public boolean takesWrites() throws IOException {
+		return answers() && execute(DATABASE, "show transaction_read_only").strip().equals("off");
 	}
 
 	/**
@@ -201,8 +272,20 @@ public final class Postgres implements AutoCloseable {
 	 * @throws IOException if it does not end
 	 */
 	public void stop() throws IOException {
-		if (this.process != null && this.process.isAlive()) {
-			run("pg_ctl", "stop", "-m", "fast", "-D", this.data.toString());
+		stop("fast");
+	}
+
+	/**
+	 * Ends the server without a checkpoint, so that its next start has to recover.
+	 * @throws IOException if it does not end
+	 */
+	public void crash() throws IOException {
+		stop("immediate");
+	}
+
+	private void stop(String mode) throws IOException {
+		if (runs()) {
+			run("pg_ctl", "stop", "-m", mode, "-D", this.data.toString());
 		}
 		this.process = null;
 	}
@@ -212,12 +295,22 @@ public final class Postgres implements AutoCloseable {
 	 * @return the URL for JDBC
 	 */
 	public String url() {
-		return url(DATABASE);
+		return url(DATABASE, this.address);
 	}
 
-	private String url(String database) {
-		return "jdbc:postgresql://%s:%s/%s?user=%s&password=%s".formatted(this.address.host(), port(), database, USER,
-				this.password);
+	/**
+	 * Returns how nodes connect to whichever is the primary, of this server and the
+	 * {@linkplain #otherServer() other one}.
+	 */
+	public String urlOfBothServers() {
+		return url(DATABASE, this.address, this.network.member(OTHER_NODE)) + "&targetServerType=primary";
+	}
+
+	private String url(String database, Member... servers) {
+		String hosts = Stream.of(servers)
+			.map((server) -> server.host() + ":" + server.port())
+			.collect(Collectors.joining(","));
+		return "jdbc:postgresql://%s/%s?user=%s&password=%s".formatted(hosts, database, USER, this.password);
 	}
 
 	/**
@@ -226,8 +319,18 @@ public final class Postgres implements AutoCloseable {
 	 * @throws IOException if the log cannot be read
 	 */
 	public long statements() throws IOException {
+		return statements(DATABASE);
+	}
+
+	/**
+	 * Counts the statements that the server has run so far in one database.
+	 * @throws IOException if the log cannot be read
+	 */
+	public long statements(String database) throws IOException {
+		String prefix = " " + database + " LOG:  ";
 		try (Stream<String> lines = Files.lines(this.log)) {
-			return lines.filter((line) -> line.contains("LOG:  statement:") || line.contains("LOG:  execute ")).count();
+			return lines.filter((line) -> line.contains(prefix + "statement:") || line.contains(prefix + "execute "))
+				.count();
 		}
 	}
 
@@ -259,6 +362,13 @@ public final class Postgres implements AutoCloseable {
 	@Override
 	public void close() throws IOException {
 		stop();
+	}
+
+	@FunctionalInterface
+	private interface Condition {
+
+		boolean holds() throws IOException;
+
 	}
 
 }

@@ -24,6 +24,8 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
+import javax.sql.DataSource;
+
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
@@ -36,6 +38,7 @@ import io.github.atomixspring.internal.server.RaftMember;
 import io.github.atomixspring.internal.server.ServerConfig;
 import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.registry.ClusterRegistry;
+import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.SessionState;
 import org.apache.ratis.server.RaftServer;
@@ -46,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Node implements AutoCloseable {
 
-	private static final String CLUSTER = "faults";
+	static final String CLUSTER = "faults";
 
 	private static final Duration OPERATION = Duration.ofSeconds(5);
 
@@ -60,7 +63,11 @@ final class Node implements AutoCloseable {
 
 	private final NodeConfig config;
 
+	private final @Nullable DataSource database;
+
 	private final @Nullable ClusterRegistry registry;
+
+	private final @Nullable Visitors visitors;
 
 	private final Atomix atomix;
 
@@ -70,7 +77,9 @@ final class Node implements AutoCloseable {
 
 	private Node(NodeConfig config) {
 		this.config = config;
-		this.registry = (config.registry() != null) ? config.registry().open() : null;
+		this.database = (config.registry() != null) ? config.registry().openPool() : null;
+		this.registry = (this.database != null) ? new JdbcClusterRegistry(this.database) : null;
+		this.visitors = (this.database != null) ? new Visitors(config, this.database) : null;
 		this.atomix = (config.data() != null) ? replica(config, config.data()) : client(config.id(), session(config));
 		this.reader = client(config.id() + "-reader", sessionTimeout(config));
 	}
@@ -122,14 +131,16 @@ final class Node implements AutoCloseable {
 			.storageDirectory(Path.of(data))
 			.sessionTimeout(session(config))
 			.operationTimeout(OPERATION);
-		SharedCertificate.tls().ifPresentOrElse(builder::tls, () -> builder.insecure(true));
 		RegistryConfig found = config.registry();
+		SharedCertificate.tls()
+			.ifPresentOrElse(builder::tls, () -> builder.insecure(found == null || found.insecure()));
 		if (found == null) {
 			return fixedMember(builder.members(config.members()), config);
 		}
 		if (found.electionTimeout() != null) {
 			builder.electionTimeout(found.electionTimeout());
 		}
+		found.archive().applyTo(builder, Objects.requireNonNull(this.database));
 		return builder.registry(Objects.requireNonNull(this.registry), found.options())
 			.networkFilter(this.filter)
 			.build();
@@ -164,6 +175,10 @@ final class Node implements AutoCloseable {
 	 */
 	Atomix reader() {
 		return this.reader;
+	}
+
+	Visitors visitors() {
+		return Objects.requireNonNull(this.visitors, "Visitors need a registry");
 	}
 
 	MessageFilter filter() {
@@ -210,7 +225,7 @@ final class Node implements AutoCloseable {
 		RegistryStatus known = this.atomix.registryStatus().orElse(null);
 		if (!(this.atomix instanceof AtomixReplica replica)) {
 			return new NodeView(now, "", null, "NONE", null, 0, -1, -1, -1, -1, -1, null, 0, loads.refused(),
-					this.suspensions.get(), loads.answered(), loads.successes(), loads.token(), known);
+					this.suspensions.get(), loads.answered(), loads.successes(), loads.token(), known, null);
 		}
 		RaftMember own = this.member;
 		NodeStatus status = replica.status();
@@ -220,7 +235,7 @@ final class Node implements AutoCloseable {
 				status.term(), status.lastIndex(), status.appliedIndex(), status.snapshotIndex(),
 				(division != null) ? division.getRaftLog().getStartIndex() : -1, (digest != null) ? digest.index() : -1,
 				(digest != null) ? digest.value() : null, this.filter.lost(), loads.refused(), this.suspensions.get(),
-				loads.answered(), loads.successes(), loads.token(), known);
+				loads.answered(), loads.successes(), loads.token(), known, replica.persistenceStatus().orElse(null));
 	}
 
 	@Override

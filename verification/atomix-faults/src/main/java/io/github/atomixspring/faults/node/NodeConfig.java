@@ -57,7 +57,8 @@ public record NodeConfig(String id, int incarnation, @Nullable String data, List
 	public NodeConfig inOtherCluster(String newId, String url) {
 		RegistryConfig own = Objects.requireNonNull(this.registry);
 		return new NodeConfig(newId, this.incarnation, this.data, this.members, this.journals, this.sessionMillis,
-				this.logSize, this.bug, new RegistryConfig(url, own.options(), own.electionTimeout()));
+				this.logSize, this.bug,
+				new RegistryConfig(url, own.options(), own.electionTimeout(), own.archive(), own.insecure()));
 	}
 
 }

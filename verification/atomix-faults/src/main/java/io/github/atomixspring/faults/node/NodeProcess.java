@@ -22,6 +22,7 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -33,6 +34,7 @@ import io.github.atomixspring.SessionInfo;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.faults.host.Direction;
 import io.github.atomixspring.faults.workload.Loads;
+import io.github.atomixspring.map.DistributedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -166,6 +168,12 @@ public final class NodeProcess {
 			case "write" -> this.lines.value(request.argument(), Ballast.class).write(this.node.atomix());
 			case "count-missing" ->
 				done(this.lines.value(request.argument(), Ballast.class).missing(this.node.atomix()));
+			case "put-expiring" -> done(expiring().put(this.lines.value(request.argument(), String.class), "v",
+					Duration.parse(this.lines.value(request.argument(), String.class))));
+			case "has-expiring" -> done(expiring().containsKey(this.lines.value(request.argument(), String.class)));
+			case "visit" -> done(this.node.visitors().visit());
+			case "visit-unpublished" ->
+				done(this.node.visitors().visitUnpublished(this.lines.value(request.argument(), Boolean.class)));
 			case "start-readers" -> done(Readers.start(this.node, this.lines.value(request.argument(), Integer.class)));
 			case "publish" -> {
 				Readers.publish(this.node.atomix(), this.lines.value(request.argument(), Integer.class));
@@ -173,6 +181,13 @@ public final class NodeProcess {
 			}
 			default -> throw new IllegalArgumentException("Unknown command '" + request.command() + "'");
 		};
+	}
+
+	/**
+	 * Returns the map in which each key is the time to live of its entry.
+	 */
+	private DistributedMap<String, String> expiring() {
+		return this.node.atomix().map("expiring", String.class, String.class);
 	}
 
 	private static long liveHeap() {

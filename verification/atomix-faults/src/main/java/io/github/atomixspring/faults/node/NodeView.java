@@ -18,6 +18,7 @@ package io.github.atomixspring.faults.node;
 
 import java.util.Map;
 
+import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -44,11 +45,12 @@ import org.jspecify.annotations.Nullable;
  * @param successes how many calls of each workload have succeeded in this process
  * @param token the token of the lock that nodes keep, if this one holds it, or 0
  * @param registry what it knows of its registry, or null if the members are fixed
+ * @param persistence what it knows of its archive, or null for a client or a fixed member
  */
 public record NodeView(long time, String state, @Nullable String problem, String role, @Nullable String leader,
 		long term, long lastIndex, long appliedIndex, long snapshotIndex, long logStart, long digestIndex,
 		@Nullable String digest, long lost, long refused, long suspensions, long answered, Map<String, Long> successes,
-		long token, @Nullable RegistryStatus registry) {
+		long token, @Nullable RegistryStatus registry, @Nullable PersistenceStatus persistence) {
 
 	/**
 	 * Returns the epoch of the cluster.
@@ -94,6 +96,13 @@ public record NodeView(long time, String state, @Nullable String problem, String
 	 */
 	public boolean runs() {
 		return this.state.equals("RUNNING");
+	}
+
+	/**
+	 * Returns whether it says that each answered write survives the loss of all nodes.
+	 */
+	public boolean isPersistent() {
+		return this.persistence != null && this.persistence.state() == PersistenceStatus.State.ON;
 	}
 
 }

@@ -18,9 +18,9 @@ package io.github.atomixspring.faults.node;
 
 import java.time.Duration;
 
+import javax.sql.DataSource;
+
 import com.zaxxer.hikari.HikariDataSource;
-import io.github.atomixspring.registry.ClusterRegistry;
-import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.registry.RegistryOptions;
 import org.jspecify.annotations.Nullable;
 
@@ -30,18 +30,22 @@ import org.jspecify.annotations.Nullable;
  * @param url the database, for JDBC
  * @param options how a replica takes part
  * @param electionTimeout the election timeout, or null for the default
+ * @param archive how a replica uses the archive in the same database
+ * @param insecure whether a node without a certificate speaks plain text
  */
-public record RegistryConfig(String url, RegistryOptions options, @Nullable Duration electionTimeout) {
+public record RegistryConfig(String url, RegistryOptions options, @Nullable Duration electionTimeout,
+		ArchiveUse archive, boolean insecure) {
 
 	/**
-	 * Opens the registry over the pool that Spring Boot uses, with its default timeouts.
-	 * The pool ends with the process.
+	 * Opens the pool that Spring Boot uses, with its default timeouts. The pool ends with
+	 * the process.
 	 */
-	ClusterRegistry open() {
+	DataSource openPool() {
 		HikariDataSource pool = new HikariDataSource();
 		pool.setJdbcUrl(this.url);
-		pool.setMaximumPoolSize(3);
-		return new JdbcClusterRegistry(pool);
+		pool.setMaximumPoolSize(4);
+		pool.setMinimumIdle(1);
+		return pool;
 	}
 
 }

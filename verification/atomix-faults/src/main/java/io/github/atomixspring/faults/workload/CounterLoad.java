@@ -19,6 +19,7 @@ package io.github.atomixspring.faults.workload;
 import io.github.atomixspring.linearizability.CounterModel.Input;
 import io.github.atomixspring.linearizability.HistoryFormat;
 import io.github.atomixspring.value.AsyncDistributedLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adds and reads.
@@ -38,14 +39,29 @@ final class CounterLoad extends RecordedLoad<Input, Long> {
 	@Override
 	public void call(Caller caller) throws Exception {
 		String key = surroundings().key(KIND, MILLIS);
-		AsyncDistributedLong counter = surroundings().atomix().atomicLong(key).async();
 		if (caller.random().nextInt(3) == 0) {
-			perform(caller, Input.get(key), counter::get);
+			get(caller, key);
 		}
 		else {
 			long delta = 1 + caller.random().nextInt(3);
-			perform(caller, Input.addAndGet(key, delta), () -> counter.addAndGet(delta));
+			perform(caller, Input.addAndGet(key, delta), () -> counter(key).addAndGet(delta));
 		}
+	}
+
+	private void get(Caller caller, String key) throws Exception {
+		perform(caller, Input.get(key), () -> counter(key).get());
+	}
+
+	private AsyncDistributedLong counter(String key) {
+		return surroundings().atomix().atomicLong(key).async();
+	}
+
+	@Override
+	public @Nullable String finish(Caller caller) throws Exception {
+		for (String key : surroundings().keysSoFar(KIND, MILLIS)) {
+			get(caller, key);
+		}
+		return null;
 	}
 
 }

@@ -20,6 +20,7 @@ import io.github.atomixspring.linearizability.HistoryFormat;
 import io.github.atomixspring.linearizability.MapModel.Input;
 import io.github.atomixspring.linearizability.ValueResult;
 import io.github.atomixspring.map.AsyncDistributedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gets, puts, replaces and removes.
@@ -55,7 +56,7 @@ final class MapLoad extends RecordedLoad<Input, ValueResult> {
 		String key = surroundings().key("k", MILLIS) + "-" + caller.random().nextInt(KEYS);
 		String value = value(caller);
 		switch (caller.random().nextInt(6)) {
-			case 0, 1 -> perform(caller, Input.get(key), () -> this.map.get(key).thenApply(ValueResult::of));
+			case 0, 1 -> get(caller, key);
 			case 2 -> perform(caller, Input.put(key, value), () -> this.map.put(key, value).thenApply(ValueResult::of));
 			case 3 -> perform(caller, Input.putIfAbsent(key, value),
 					() -> this.map.putIfAbsent(key, value).thenApply(ValueResult::of));
@@ -70,6 +71,20 @@ final class MapLoad extends RecordedLoad<Input, ValueResult> {
 
 	private static String value(Caller caller) {
 		return "v" + caller.random().nextInt(VALUES);
+	}
+
+	private void get(Caller caller, String key) throws Exception {
+		perform(caller, Input.get(key), () -> this.map.get(key).thenApply(ValueResult::of));
+	}
+
+	@Override
+	public @Nullable String finish(Caller caller) throws Exception {
+		for (String prefix : surroundings().keysSoFar("k", MILLIS)) {
+			for (int number = 0; number < KEYS; number++) {
+				get(caller, prefix + "-" + number);
+			}
+		}
+		return null;
 	}
 
 	@Override

@@ -21,6 +21,7 @@ import io.github.atomixspring.linearizability.HistoryFormat;
 import io.github.atomixspring.linearizability.RegisterModel.Input;
 import io.github.atomixspring.linearizability.ValueResult;
 import io.github.atomixspring.value.AsyncDistributedValue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads, writes, compares and sets. One caller of each process only reads, in a session
@@ -62,6 +63,15 @@ final class RegisterLoad extends RecordedLoad<Input, ValueResult> {
 
 	private static String value(Caller caller) {
 		return "v" + caller.random().nextInt(VALUES);
+	}
+
+	@Override
+	public @Nullable String finish(Caller caller) throws Exception {
+		for (String key : surroundings().keysSoFar(KIND, MILLIS)) {
+			AsyncDistributedValue<String> register = surroundings().atomix().value(key, String.class).async();
+			perform(caller, Input.read(key), () -> register.get().thenApply(ValueResult::of));
+		}
+		return null;
 	}
 
 }

@@ -16,7 +16,9 @@
 
 package io.github.atomixspring.faults.workload;
 
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 import io.github.atomixspring.Atomix;
 
@@ -49,6 +51,14 @@ record Surroundings(Atomix atomix, Atomix reader, String process, long epoch, Jo
 	 */
 	long window(long millis) {
 		return (System.nanoTime() - this.epoch) / TimeUnit.MILLISECONDS.toNanos(millis);
+	}
+
+	/**
+	 * Returns each {@link #key} until now. Workloads read them all in the end, because
+	 * nobody would otherwise miss the last writes before a crash.
+	 */
+	List<String> keysSoFar(String prefix, long millis) {
+		return LongStream.rangeClosed(0, window(millis)).mapToObj((window) -> prefix + window).toList();
 	}
 
 }
