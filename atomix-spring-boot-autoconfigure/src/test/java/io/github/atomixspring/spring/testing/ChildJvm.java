@@ -49,9 +49,18 @@ public final class ChildJvm implements AutoCloseable {
 	}
 
 	public ChildJvm(String maxHeap, Class<?> main, String... arguments) throws IOException {
-		List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xmx" + maxHeap,
-				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
-				"-Dspring.devtools.restart.enabled=false", main.getName()));
+		this(List.of("-Xmx" + maxHeap, "-cp", System.getProperty("java.class.path")), main, arguments);
+	}
+
+	/**
+	 * Starts a process.
+	 * @param javaOptions the size of its heap, its class path, and any other options
+	 */
+	public ChildJvm(List<String> javaOptions, Class<?> main, String... arguments) throws IOException {
+		List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java",
+				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dspring.devtools.restart.enabled=false"));
+		command.addAll(javaOptions);
+		command.add(main.getName());
 		command.addAll(List.of(arguments));
 		this.process = new ProcessBuilder(command).redirectErrorStream(true).start();
 		new Thread(() -> this.process.inputReader().lines().forEach((line) -> {
@@ -86,10 +95,21 @@ public final class ChildJvm implements AutoCloseable {
 			.isZero();
 	}
 
+	/**
+	 * Sends SIGKILL, and does not wait.
+	 */
+	public void kill() {
+		this.process.toHandle().destroyForcibly();
+	}
+
+	public int awaitExit() {
+		return this.process.onExit().join().exitValue();
+	}
+
 	@Override
 	public void close() {
-		this.process.toHandle().destroyForcibly();
-		this.process.onExit().join();
+		kill();
+		awaitExit();
 	}
 
 }
