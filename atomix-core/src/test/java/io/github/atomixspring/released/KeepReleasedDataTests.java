@@ -30,6 +30,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
@@ -61,6 +62,14 @@ class KeepReleasedDataTests {
 	void theReleaseWritesRecordsToARegistry() throws Exception {
 		Path release = Files.createDirectories(ReleasedData.ROOT.resolve(System.getProperty("keep.as")));
 		run(ReleasedRecords.class, this.directory.toString(), release.resolve(ReleasedRecords.FILE).toString());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "runs", "snapshot" })
+	void theReleaseWritesAnArchiveAndAnswers(String form) throws Exception {
+		String kept = ReleasedData.ROOT.resolve(System.getProperty("keep.as")).resolve("archive-" + form).toString();
+		run(ReleasedArchive.class, form, kept, this.directory.resolve("writer").toString());
+		run(ReleasedArchive.class, "read", kept, this.directory.resolve("reader").toString());
 	}
 
 	private void run(Class<?> program, String... arguments) throws IOException, InterruptedException {

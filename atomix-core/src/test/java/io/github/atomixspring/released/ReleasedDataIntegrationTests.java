@@ -17,7 +17,9 @@
 package io.github.atomixspring.released;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -52,6 +54,12 @@ class ReleasedDataIntegrationTests {
 		data.unpack(this.directory);
 		Path backup = this.directory.resolve(ReleasedNode.BACKUP);
 		assertAnswers(ReleasedNode.read(backup, data.digests().size()), data.answers(true));
+	}
+
+	@ParameterizedTest
+	@MethodSource("io.github.atomixspring.released.ReleasedArchive#all")
+	void aClusterStartsFromItsArchive(ReleasedArchive archive) throws IOException, SQLException {
+		assertAnswers(archive.read(this.directory), Files.readAllLines(archive.answersFile()));
 	}
 
 	/**

@@ -119,15 +119,21 @@ public final class ReleasedNode implements AutoCloseable {
 			if (restored) {
 				node.replica.restore(source).join();
 			}
-			return node.read();
+			return answers(node.replica);
 		}
 	}
 
-	private List<String> read() {
+	static List<String> answers(AtomixReplica node) {
 		Answers answers = new Answers();
-		answers.take("primitives", () -> this.replica.primitives().stream().map(Object::toString).sorted().toList());
-		CONTENT.forEach((stored) -> stored.read(this.replica, answers));
+		answers.take("primitives", () -> node.primitives().stream().map(Object::toString).sorted().toList());
+		CONTENT.forEach((stored) -> stored.read(node, answers));
 		return answers.lines();
+	}
+
+	static void writeContent(Atomix member, Atomix other) throws Exception {
+		for (Stored stored : CONTENT) {
+			stored.write(member, other);
+		}
 	}
 
 	private void write(Path target, boolean snapshot) throws Exception {
@@ -140,9 +146,7 @@ public final class ReleasedNode implements AutoCloseable {
 			.operationTimeout(TIMEOUT)
 			.build();
 		other.start();
-		for (Stored stored : CONTENT) {
-			stored.write(this.replica, other);
-		}
+		writeContent(this.replica, other);
 		Path backup = target.resolve(BACKUP);
 		this.replica.backup(backup).join();
 		if (snapshot) {
