@@ -93,6 +93,11 @@
 			<artifactId>h2</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>org.postgresql</groupId>
+			<artifactId>postgresql</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<!-- The contracts of ConcurrentMap, Set and Queue as test suites. -->
 		<dependency>
 			<groupId>com.google.guava</groupId>

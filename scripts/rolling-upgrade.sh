@@ -2,7 +2,8 @@
 # Upgrades clusters of processes from the software of a commit, or of the jar of
 # atomix-core of a release, to that of the working tree, one by one under load and with
 # an old client all along: fixed members, which are also taken back, and instances with a
-# registry if the release has one. See docs/internals/architecture.md.
+# registry if the release has one, which then turn persistence on and are all killed. The
+# database is a temporary PostgreSQL where Debian's pg_virtualenv is installed, or else H2.
 # Usage: scripts/rolling-upgrade.sh COMMIT|JAR [option of Maven ...]
 set -euo pipefail
 : "${1:?the commit or the jar to upgrade from is missing}"
@@ -10,5 +11,11 @@ root=$(cd "$(dirname "$0")/.." && pwd)
 source "$root/scripts/old-library.sh" "$@"
 shift
 cd "$root"
-mvn -q -B -Pquick "$@" -pl atomix-core -Dtest=RollingUpgradeTests -Dupgrade.from="$library" -DtrimStackTrace=false \
-	-Dmaven.test.redirectTestOutputToFile=false test
+tests=(mvn -q -B -Pquick "$@" -pl atomix-core -Dtest=RollingUpgradeTests -Dupgrade.from="$library" -DtrimStackTrace=false
+	-Dmaven.test.redirectTestOutputToFile=false test)
+if command -v pg_virtualenv > /dev/null; then
+	pg_virtualenv -t bash -c '"$@" "-Dupgrade.postgresql=jdbc:postgresql://localhost:$PGPORT/postgres?user=$PGUSER&password=$PGPASSWORD"' \
+		bash "${tests[@]}"
+else
+	"${tests[@]}"
+fi

@@ -157,7 +157,8 @@ final class MemberProcess {
 	}
 
 	void kill() {
-		this.process.destroyForcibly();
+		// The handle leaves the streams open, so that its last reports are still read.
+		this.process.toHandle().destroyForcibly();
 	}
 
 	String id() {

@@ -160,6 +160,7 @@ public final class OperatedNode {
 			case "token" -> token();
 			case "history" -> RegistryNodes.history(asReplica());
 			case "voters" -> RegistryNodes.voters(asReplica());
+			case "persistence" -> ArchiveNodes.state(asReplica());
 			case "verify" -> verify();
 			case "threads" -> Long.toString(Thread.getAllStackTraces()
 				.keySet()

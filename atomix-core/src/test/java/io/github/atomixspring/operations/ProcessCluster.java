@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,10 +78,11 @@ final class ProcessCluster implements AutoCloseable {
 	 * Starts a member, and puts it under load once it takes part.
 	 * @param node the id of the node
 	 * @param classpath the class path of its release
+	 * @param options options for its JVM
 	 * @throws IOException if it does not answer
 	 */
-	void join(String node, String classpath) throws IOException {
-		start(node, classpath);
+	void join(String node, String classpath, String... options) throws IOException {
+		start(node, classpath, options);
 		load(node);
 	}
 
@@ -98,6 +100,17 @@ final class ProcessCluster implements AutoCloseable {
 	void stop(String node) throws IOException {
 		process(node).stop();
 		this.processes.remove(node);
+	}
+
+	/**
+	 * Kills some processes at once. Each may have had one call under way.
+	 */
+	void kill(Collection<String> nodes) throws IOException {
+		nodes.forEach((node) -> process(node).kill());
+		for (String node : nodes) {
+			this.processes.remove(node).awaitExit();
+			this.ledger.note(node, "unknown", "killed");
+		}
 	}
 
 	MemberProcess process(String node) {

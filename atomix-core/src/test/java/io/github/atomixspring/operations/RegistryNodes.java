@@ -16,14 +16,14 @@
 
 package io.github.atomixspring.operations;
 
+import javax.sql.DataSource;
+
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.registry.ClusterRegistry;
 import io.github.atomixspring.registry.JdbcClusterRegistry;
 import io.github.atomixspring.registry.RegistryOptions;
 import io.github.atomixspring.registry.RegistryStatus;
-import org.h2.jdbcx.JdbcDataSource;
 
 /**
  * What an {@link OperatedNode} does with a registry. It is a class of its own because the
@@ -31,21 +31,43 @@ import org.h2.jdbcx.JdbcDataSource;
  */
 final class RegistryNodes {
 
+	/**
+	 * The system property that gives a replica the archive, and says whether to turn
+	 * persistence on.
+	 */
+	static final String PERSISTENCE = "operated.persistence";
+
 	private RegistryNodes() {
 	}
 
 	static AtomixReplica.Builder replica(String url) {
-		return AtomixReplica.builder().registry(registry(url), RegistryOptions.defaults().withHost("127.0.0.1"));
+		AtomixReplica.Builder builder = AtomixReplica.builder()
+			.registry(new JdbcClusterRegistry(database(url)), RegistryOptions.defaults().withHost("127.0.0.1"));
+		if (System.getProperty(PERSISTENCE) != null) {
+			ArchiveNodes.addArchive(builder, database(url), Boolean.getBoolean(PERSISTENCE));
+		}
+		return builder;
 	}
 
 	static AtomixClient.Builder client(String url) {
-		return AtomixClient.builder().registry(registry(url));
+		return AtomixClient.builder().registry(new JdbcClusterRegistry(database(url)));
 	}
 
-	private static ClusterRegistry registry(String url) {
-		JdbcDataSource database = new JdbcDataSource();
-		database.setURL(url);
-		return new JdbcClusterRegistry(database);
+	private static DataSource database(String url) {
+		try {
+			// The driver of PostgreSQL is only needed at run time.
+			DataSource database = Class
+				.forName((url.startsWith("jdbc:h2:")) ? "org.h2.jdbcx.JdbcDataSource"
+						: "org.postgresql.ds.PGSimpleDataSource")
+				.asSubclass(DataSource.class)
+				.getConstructor()
+				.newInstance();
+			database.getClass().getMethod("setURL", String.class).invoke(database, url);
+			return database;
+		}
+		catch (ReflectiveOperationException ex) {
+			throw new IllegalStateException("There is no driver for " + url, ex);
+		}
 	}
 
 	static String history(AtomixReplica node) {

@@ -18,23 +18,24 @@ package io.github.atomixspring.operations;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-
-import org.h2.tools.Server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Updates a cluster with a registry from one release to another under load, as a
  * Deployment does: a new instance starts, and once it is ready an old one stops. A client
- * of the old release works and holds a lock all along.
+ * of the old release works and holds a lock all along. A second update turns persistence
+ * on, and then all instances are killed.
  */
 final class RegistryRollout {
+
+	private static final String WITH_ARCHIVE = "-D" + RegistryNodes.PERSISTENCE + "=false";
+
+	private static final String PERSISTENCE_ENABLED = "-D" + RegistryNodes.PERSISTENCE + "=true";
 
 	private final ProcessCluster cluster;
 
@@ -61,21 +62,18 @@ final class RegistryRollout {
 	 */
 	static void run(String oldClasspath, String newClasspath, int replicas, Path directory)
 			throws IOException, SQLException {
-		System.setProperty("h2.bindAddress", "127.0.0.1");
-		Server server = Server.createTcpServer("-tcpPort", "0").start();
-		try (Connection database = DriverManager.getConnection("jdbc:h2:mem:rollout");
-				Statement statement = database.createStatement();
-				ProcessCluster cluster = new ProcessCluster(directory,
-						"jdbc:h2:tcp://127.0.0.1:" + server.getPort() + "/mem:rollout")) {
-			statement.execute("RUNSCRIPT FROM 'classpath:/io/github/atomixspring/registry/schema-h2.sql'");
-			new RegistryRollout(cluster, oldClasspath, newClasspath).run(replicas);
-		}
-		finally {
-			server.stop();
+		try (RolloutDatabase database = new RolloutDatabase();
+				ProcessCluster cluster = new ProcessCluster(directory, database.url())) {
+			database.runScript("schema-");
+			database.runScript("schema-archive-");
+			RegistryRollout rollout = new RegistryRollout(cluster, oldClasspath, newClasspath);
+			rollout.upgrade(replicas);
+			rollout.turnPersistenceOn();
+			rollout.killAll();
 		}
 	}
 
-	private void run(int replicas) throws IOException {
+	private void upgrade(int replicas) throws IOException {
 		for (int i = 1; i <= replicas; i++) {
 			this.instances.add("old" + i);
 			this.cluster.join("old" + i, this.oldClasspath);
@@ -84,7 +82,7 @@ final class RegistryRollout {
 		this.cluster.awaitProgress();
 		String history = this.cluster.leader().ask("history");
 		ProcessCluster.say("The old release runs with a registry: " + this.instances);
-		replace("old1", "new1", this.newClasspath);
+		replace("old1", "new1", this.newClasspath, WITH_ARCHIVE);
 		this.cluster.makeLeader("new1");
 		// An old instance must also get in under a new leader: after a crash or a
 		// rollback.
@@ -94,7 +92,7 @@ final class RegistryRollout {
 		int next = 2;
 		for (String old : this.instances.stream().filter((node) -> node.startsWith("old")).toList()) {
 			this.cluster.makeLeader(old);
-			replace(old, "new" + next++, this.newClasspath);
+			replace(old, "new" + next++, this.newClasspath, WITH_ARCHIVE);
 			client.checkStillHoldsItsLock();
 		}
 		this.cluster.underLoad("A client of the old release that starts afterward works",
@@ -105,9 +103,53 @@ final class RegistryRollout {
 		ProcessCluster.say("The old client has held its lock all along");
 	}
 
-	private void replace(String outgoing, String incoming, String classpath) throws IOException {
+	private void turnPersistenceOn() throws IOException {
+		assertThat(persistenceStates()).as("persistence after the upgrade alone").containsOnly("OFF");
+		// Clients of a release without archives refuse the record of a persistent
+		// cluster.
+		this.cluster.stop(OldClient.NAME);
+		this.cluster.stop("late-client");
+		this.cluster.startClient("new-client", this.newClasspath).ask("load on");
+		for (String node : this.instances) {
+			this.cluster.load(node);
+		}
+		String history = this.cluster.leader().ask("history");
+		for (String node : List.copyOf(this.instances)) {
+			replace(node, "persistent-" + node, this.newClasspath, PERSISTENCE_ENABLED);
+		}
+		this.cluster.await("persistence is on", () -> persistenceStates().equals(Set.of("ON")));
+		assertThat(this.cluster.leader().ask("history")).as("the history, which a loss would end").isEqualTo(history);
+	}
+
+	private Set<String> persistenceStates() throws IOException {
+		Set<String> states = new TreeSet<>();
+		for (String node : this.instances) {
+			states.add(this.cluster.process(node).ask("persistence"));
+		}
+		return states;
+	}
+
+	private void killAll() throws IOException {
+		String history = this.cluster.leader().ask("history");
+		this.cluster.awaitProgress();
+		this.cluster.kill(this.instances);
+		// They have directories of their own, and leave the option out.
+		List<String> successors = this.instances.stream().map((node) -> "after-" + node).toList();
+		for (String node : successors) {
+			this.cluster.start(node, this.newClasspath, WITH_ARCHIVE);
+		}
+		for (String node : successors) {
+			this.cluster.load(node);
+		}
+		this.cluster.awaitProgress();
+		assertThat(this.cluster.leader().ask("history")).as("the history, which a restore ends").isNotEqualTo(history);
+		ProcessCluster.say("Persistence was turned on, all instances were killed, and new ones work: " + successors);
+		this.cluster.checkResult();
+	}
+
+	private void replace(String outgoing, String incoming, String classpath, String... options) throws IOException {
 		this.cluster.underLoad("Node '" + incoming + "' has replaced '" + outgoing + "'", () -> {
-			this.cluster.join(incoming, classpath);
+			this.cluster.join(incoming, classpath, options);
 			this.cluster.stop(outgoing);
 			this.instances.add(incoming);
 			this.instances.remove(outgoing);

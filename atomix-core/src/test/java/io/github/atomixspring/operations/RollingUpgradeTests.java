@@ -54,7 +54,7 @@ class RollingUpgradeTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 3 })
-	void instancesWithARegistryAreReplacedOneByOne(int replicas) throws IOException, SQLException {
+	void instancesWithARegistryAreReplacedOneByOneAndBecomePersistent(int replicas) throws IOException, SQLException {
 		assumeTrue(KnownLevel.ofRelease(this.oldClasspath) >= FeatureLevel.HISTORIES, "The release has no registries");
 		RegistryRollout.run(this.oldClasspath, ClassPaths.present(), replicas, this.directory);
 	}
