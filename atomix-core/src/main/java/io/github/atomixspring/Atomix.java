@@ -57,32 +57,35 @@ import io.github.atomixspring.value.LongOptions;
 import io.github.atomixspring.value.ValueOptions;
 
 /**
- * A node of a cluster and the source of its primitives. An {@code AtomixReplica} is a
- * member and keeps the state; an {@code AtomixClient} has none. Both are used in the same
- * way.
+ * The entry point to a cluster, from which an application gets locks, maps and the other
+ * distributed primitives. Each instance of an application has one such <em>node</em>. An
+ * {@code AtomixReplica} is a member of the cluster and stores its data; an
+ * {@code AtomixClient} stores nothing and only uses the cluster. Both have the same API.
  * <p>
- * Names are opaque strings of 1 to 256 characters that are not blank; any other is an
- * {@link IllegalArgumentException}. Repeated gets of a name return the same instance,
- * until that is closed. To get it with another type, codec or options than it has on this
- * node is an {@link IllegalArgumentException}, too; after {@link #close()} it is a
+ * The name of a primitive is any string of 1 to 256 characters that is not blank; other
+ * names cause an {@link IllegalArgumentException}. Getting the same name again returns
+ * the same object, until that object is closed. Getting it with a different type, codec
+ * or options than it already has on this node also causes an
+ * {@link IllegalArgumentException}. After {@link #close()}, getting a primitive throws a
  * {@link io.github.atomixspring.primitive.PrimitiveClosedException}.
  * <p>
  * Getting a primitive does not wait for the cluster, and is possible before the node is
- * started. Operations wait up to the operation timeout until the node is connected, and
- * fail at once with {@link io.github.atomixspring.primitive.UnavailableException} while
- * it does not run. Where the cluster has the primitive with another configuration, they
- * fail with {@link io.github.atomixspring.primitive.ConfigurationMismatchException}. What
- * else all primitives have in common is said at
- * {@link io.github.atomixspring.primitive.DistributedPrimitive}. All methods may be
- * called from any thread.
+ * started. Operations wait for the node to connect, for at most the operation timeout,
+ * and fail immediately with {@link io.github.atomixspring.primitive.UnavailableException}
+ * while the node is not running. If the primitive exists in the cluster with a different
+ * configuration, they fail with
+ * {@link io.github.atomixspring.primitive.ConfigurationMismatchException}. See
+ * {@link io.github.atomixspring.primitive.DistributedPrimitive} for the rules that apply
+ * to all primitives. All methods may be called from any thread.
  *
  * @since 0.1.0
  */
 public interface Atomix extends AutoCloseable {
 
 	/**
-	 * Starts the node. Does not wait for other members. Does nothing if it runs. A node
-	 * that was stopped can be started again; its primitives go on in a new session.
+	 * Starts the node, without waiting for other members. Has no effect if the node is
+	 * already running. A stopped node can be started again; its primitives then continue
+	 * in a new session.
 	 * @throws io.github.atomixspring.primitive.PrimitiveClosedException if the node was
 	 * closed
 	 * @throws io.github.atomixspring.primitive.AtomixException if the node cannot start:
@@ -91,20 +94,21 @@ public interface Atomix extends AutoCloseable {
 	void start();
 
 	/**
-	 * Stops the node: gives back what it holds, closes the session, hands over the
-	 * leadership of the consensus and stops the server. Does nothing if it is stopped.
+	 * Stops the node: releases its locks, permits and leaderships, closes its session,
+	 * hands over the Raft leadership and stops its server. Has no effect if the node is
+	 * already stopped.
 	 */
 	void stop();
 
 	/**
-	 * Stops the node forever and closes all its primitives.
+	 * Stops the node permanently and closes all its primitives.
 	 */
 	@Override
 	void close();
 
 	/**
 	 * Returns whether the node was started and not stopped.
-	 * @return whether it runs
+	 * @return whether the node is running
 	 */
 	boolean isRunning();
 
@@ -124,8 +128,8 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a semaphore.
 	 * @param name the name
-	 * @param permits how many permits there are at first, zero or more. This is
-	 * configuration: the first creator fixes it for the cluster
+	 * @param permits the initial number of permits, zero or more. The first caller that
+	 * creates the primitive fixes this value for the whole cluster
 	 * @return the semaphore
 	 */
 	DistributedSemaphore semaphore(String name, int permits);
@@ -133,8 +137,8 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a count-down latch.
 	 * @param name the name
-	 * @param count from where it is counted down, zero or more. This is configuration:
-	 * the first creator fixes it for the cluster
+	 * @param count the initial count, zero or more. The first caller that creates the
+	 * primitive fixes this value for the whole cluster
 	 * @return the latch
 	 */
 	DistributedCountDownLatch countDownLatch(String name, long count);
@@ -142,8 +146,8 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a cyclic barrier.
 	 * @param name the name
-	 * @param parties how many parties must arrive, one or more. This is configuration:
-	 * the first creator fixes it for the cluster
+	 * @param parties the number of parties that must arrive, one or more. The first
+	 * caller that creates the primitive fixes this value for the whole cluster
 	 * @return the barrier
 	 */
 	DistributedCyclicBarrier cyclicBarrier(String name, int parties);
@@ -156,7 +160,8 @@ public interface Atomix extends AutoCloseable {
 	DistributedLeaderElection election(String name);
 
 	/**
-	 * Returns a group whose dead members stay until they are removed.
+	 * Returns a group in which members that have failed stay listed until they are
+	 * removed.
 	 * @param name the name
 	 * @return the group
 	 */
@@ -192,20 +197,20 @@ public interface Atomix extends AutoCloseable {
 	<K, V> DistributedMap<K, V> map(String name, MapOptions<K, V> options);
 
 	/**
-	 * Returns a map in the order of its keys, whose keys and values are encoded as their
-	 * declared types.
+	 * Returns a map that is sorted by its keys, whose keys and values are encoded as
+	 * their declared types.
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
 	 * @param name the name
-	 * @param keyType the type of the keys, one of those of
-	 * {@link io.github.atomixspring.codec.OrderedCodecs#forType(Class)}
+	 * @param keyType the type of the keys, which
+	 * {@link io.github.atomixspring.codec.OrderedCodecs#forType(Class)} must support
 	 * @param valueType the type of the values
 	 * @return the map
 	 */
 	<K, V> DistributedNavigableMap<K, V> navigableMap(String name, Class<K> keyType, Class<V> valueType);
 
 	/**
-	 * Returns a map in the order of its keys, with options.
+	 * Returns a map that is sorted by its keys, with options.
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
 	 * @param name the name
@@ -216,7 +221,7 @@ public interface Atomix extends AutoCloseable {
 	<K, V> DistributedNavigableMap<K, V> navigableMap(String name, MapOptions<K, V> options);
 
 	/**
-	 * Returns a map of numbers whose keys are encoded as their declared type.
+	 * Returns a map of counters whose keys are encoded as their declared type.
 	 * @param <K> the type of the keys
 	 * @param name the name
 	 * @param keyType the type of the keys
@@ -225,7 +230,7 @@ public interface Atomix extends AutoCloseable {
 	<K> DistributedCounterMap<K> counterMap(String name, Class<K> keyType);
 
 	/**
-	 * Returns a map of numbers with options.
+	 * Returns a map of counters with options.
 	 * @param <K> the type of the keys
 	 * @param name the name
 	 * @param options the options
@@ -253,7 +258,7 @@ public interface Atomix extends AutoCloseable {
 
 	/**
 	 * Returns a multimap whose keys and values are encoded as their declared types, with
-	 * values in the order of insertion.
+	 * values in insertion order.
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
 	 * @param name the name
@@ -292,7 +297,7 @@ public interface Atomix extends AutoCloseable {
 	<E> DistributedSet<E> set(String name, SetOptions<E> options);
 
 	/**
-	 * Returns a queue without bound whose elements are encoded as their declared type.
+	 * Returns an unbounded queue whose elements are encoded as their declared type.
 	 * @param <E> the type of the elements
 	 * @param name the name
 	 * @param type the type of the elements
@@ -328,14 +333,14 @@ public interface Atomix extends AutoCloseable {
 	<V> DistributedValue<V> value(String name, ValueOptions<V> options);
 
 	/**
-	 * Returns a number.
+	 * Returns an atomic long.
 	 * @param name the name
 	 * @return the number
 	 */
 	DistributedLong atomicLong(String name);
 
 	/**
-	 * Returns a number with options.
+	 * Returns an atomic long with options.
 	 * @param name the name
 	 * @param options the options
 	 * @return the number
@@ -343,7 +348,7 @@ public interface Atomix extends AutoCloseable {
 	DistributedLong atomicLong(String name, LongOptions options);
 
 	/**
-	 * Returns a generator of unique ids that fetches 1,000 at a time.
+	 * Returns a generator of unique ids, which fetches 1,000 ids at a time.
 	 * @param name the name
 	 * @return the generator
 	 */
@@ -402,13 +407,14 @@ public interface Atomix extends AutoCloseable {
 	DistributedMessageBus messageBus(String name);
 
 	/**
-	 * Returns the transactions of this node over its maps, sets, values and numbers.
+	 * Returns the entry point for transactions over the maps, sets, values and atomic
+	 * longs of this node.
 	 * @return the transactions
 	 */
 	TransactionService transactions();
 
 	/**
-	 * Lists the primitives of the cluster, linearizably.
+	 * Lists the primitives of the cluster. The read is linearizable.
 	 * @return the primitives, sorted by type and name
 	 * @throws io.github.atomixspring.primitive.UnavailableException if the cluster could
 	 * not be reached within the operation timeout
@@ -416,7 +422,7 @@ public interface Atomix extends AutoCloseable {
 	List<PrimitiveInfo> primitives();
 
 	/**
-	 * Lists the open sessions of the cluster, linearizably.
+	 * Lists the open sessions of the cluster. The read is linearizable.
 	 * @return the sessions, sorted by id
 	 * @throws io.github.atomixspring.primitive.UnavailableException if the cluster could
 	 * not be reached within the operation timeout
@@ -424,28 +430,29 @@ public interface Atomix extends AutoCloseable {
 	List<SessionInfo> sessions();
 
 	/**
-	 * Asks for the lowest protocol revision among the nodes that have a session, which
-	 * tells whether a rolling update is over. This release has the revision 1. The method
-	 * is meant for integrations that change the format of what they store.
+	 * Returns the lowest protocol revision among the nodes that have a session, which
+	 * shows whether a rolling update has finished. This release has revision 1. The
+	 * method is meant for integrations that change the format of their stored data.
 	 * @return the revision; 0 while a node of a release without revisions has a session
-	 * or leads
+	 * or is the Raft leader
 	 */
 	default CompletableFuture<Integer> lowestRevision() {
 		return CompletableFuture.completedFuture(0);
 	}
 
 	/**
-	 * Returns what this node knows of its registry, without waiting for it.
-	 * @return the status, or none if the members of the cluster are fixed
+	 * Returns the last known status of the registry, without calling it.
+	 * @return the status, or empty if the cluster has fixed members
 	 */
 	default Optional<RegistryStatus> registryStatus() {
 		return Optional.empty();
 	}
 
 	/**
-	 * Returns what looks at the cluster for an operator.
+	 * Returns a read-only view of the cluster for operators.
 	 * @return the inspector
-	 * @throws UnsupportedOperationException if this is no node of this library
+	 * @throws UnsupportedOperationException if this implementation is not provided by
+	 * this library
 	 */
 	default Inspector inspector() {
 		throw new UnsupportedOperationException(getClass().getName() + " has no inspector");

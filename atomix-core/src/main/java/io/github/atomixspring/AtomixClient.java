@@ -44,7 +44,7 @@ import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that uses a cluster without being a member of it. It keeps no replicated state.
+ * A node that uses a cluster without being a member of it. It stores no replicated data.
  *
  * @since 0.1.0
  */
@@ -195,11 +195,12 @@ public final class AtomixClient extends AbstractNode {
 		}
 
 		/**
-		 * Sets those of the members that are asked first who leads, in this order, for
-		 * instance because they are near. The others follow in turn if none of them
-		 * answers. When a link is lost the client begins with them again. All operations
-		 * go to the leader, whichever member that is. By default no member is preferred.
-		 * @param newPreferredMembers the ids of their nodes
+		 * Sets the members that the client contacts first, in this order, to find the
+		 * Raft leader, for example because they are nearby. If none of them answers, it
+		 * tries the others. After a lost connection it starts with the preferred members
+		 * again. All operations go to the Raft leader, whichever member that is. By
+		 * default no member is preferred.
+		 * @param newPreferredMembers the node ids of the members
 		 * @return this builder
 		 */
 		public Builder preferredMembers(List<String> newPreferredMembers) {
@@ -211,8 +212,8 @@ public final class AtomixClient extends AbstractNode {
 		/**
 		 * Builds the client without starting it.
 		 * @return the client
-		 * @throws ClusterConfigurationException if no member is known, or a preferred one
-		 * is none of them
+		 * @throws ClusterConfigurationException if no member is configured, or a
+		 * preferred member is not among the members
 		 */
 		public AtomixClient build() {
 			String node = (this.nodeId != null) ? this.nodeId : "client-" + Scheduler.system("client").randomUuid();

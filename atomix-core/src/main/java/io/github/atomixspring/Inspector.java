@@ -22,30 +22,31 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.cluster.ClusterReport;
 
 /**
- * Looks at a cluster for an operator, also while it has no leader. Nothing is written to
- * the log, and what it shows may be behind: do not coordinate by it.
+ * A read-only view of a cluster for operators, which also works while the cluster has no
+ * Raft leader. It writes nothing, and its results may be stale, so do not base
+ * coordination decisions on them.
  *
  * @since 0.1.0
  */
 public interface Inspector {
 
 	/**
-	 * Asks all members that this node knows for their status. A client learns from the
-	 * answers which others there are, and asks those from the next call on.
+	 * Asks all members that this node knows for their status. A client learns about
+	 * further members from the answers, and includes them from the next call on.
 	 * @param timeout how long to wait for a member
-	 * @return the status of each member, or why there is none
+	 * @return the status of each member, or the reason why it is not available
 	 */
 	ClusterReport members(Duration timeout);
 
 	/**
-	 * Summarizes the primitives and lists the sessions. A member reads what it has
-	 * applied, and needs no majority. Clients and spares ask the leader.
-	 * @param filter a part of the names in any case, or the id of the node that holds or
-	 * leads; empty for all
+	 * Summarizes the primitives and lists the sessions. A member reads its local state,
+	 * and needs no majority. Clients and spares ask the Raft leader.
+	 * @param filter a part of the name, ignoring case, or the id of the node that holds
+	 * the lock or leadership; empty for all primitives
 	 * @param limit how many primitives of each type to summarize, from 1 to 100
 	 * @return the inventory; fails with
-	 * {@link io.github.atomixspring.primitive.UnavailableException} if it takes a leader
-	 * and none was reached within the operation timeout
+	 * {@link io.github.atomixspring.primitive.UnavailableException} if it needs the Raft
+	 * leader and none was reached within the operation timeout
 	 */
 	CompletableFuture<Inventory> inventory(String filter, int limit);
 

@@ -30,7 +30,7 @@ import io.github.atomixspring.internal.session.SessionConfig;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings that the two kinds of nodes have in common.
+ * The settings that replicas and clients have in common.
  *
  * @param <S> the type of the builder
  * @since 0.1.0
@@ -79,8 +79,8 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 	}
 
 	/**
-	 * Sets after which time without contact the cluster ends the session of this node. By
-	 * default ten seconds.
+	 * Sets the time without contact after which the cluster ends the session of this
+	 * node, and releases its locks and leaderships. By default ten seconds.
 	 * @param newSessionTimeout the timeout
 	 * @return this builder
 	 */
@@ -90,8 +90,8 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 	}
 
 	/**
-	 * Sets how long an operation waits for the answer of the cluster. By default fifteen
-	 * seconds.
+	 * Sets how long an operation waits for a response from the cluster. By default
+	 * fifteen seconds.
 	 * @param newOperationTimeout the timeout
 	 * @return this builder
 	 */
@@ -101,9 +101,9 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 	}
 
 	/**
-	 * Sets the executor of listeners, handlers and dependent stages, which may block. It
-	 * must not run them on the thread that brings them. By default the node has threads
-	 * of its own.
+	 * Sets the executor for listeners, handlers and dependent stages of futures, all of
+	 * which may block. It must not run them on the submitting thread. By default the node
+	 * uses its own threads.
 	 * @param newCallbackExecutor the executor, or null for the default
 	 * @return this builder
 	 */
@@ -131,12 +131,13 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 	}
 
 	/**
-	 * Sets the number of partitions of the cluster, the same on all its nodes. By default
-	 * one. It is fixed when the cluster is made.
+	 * Sets the number of partitions of the cluster, which must be the same on all its
+	 * nodes. By default one. It cannot be changed after the cluster was created.
 	 * <p>
-	 * Each partition is a consensus of its own with a leader of its own, on all members.
-	 * A primitive lives in the one that its name says: by what stands in the first pair
-	 * of braces in it, or else by the whole name. Transactions keep to one partition.
+	 * Each partition is a separate Raft group with its own leader, and runs on all
+	 * members. The name of a primitive determines its partition: the text in the first
+	 * pair of braces if there is one, or else the whole name. A transaction must stay
+	 * within one partition.
 	 * @param newPartitions the number, from 1 to 32
 	 * @return this builder
 	 */

@@ -19,14 +19,14 @@ package io.github.atomixspring;
 import java.time.Duration;
 
 /**
- * An open session of the cluster. A node has one with each partition.
+ * An open session of the cluster. A node has one session with each partition.
  *
  * @param id the id
  * @param node the id of its node
- * @param timeout after which time without contact the cluster ends it
- * @param remaining the replicated time until it ends unless its node is heard of
- * @param partition the number of the partition it is a session with; ids are unique in
- * each
+ * @param timeout the time without contact after which the cluster ends the session
+ * @param remaining the time until the session ends unless its node contacts the cluster,
+ * measured by the clock of the cluster
+ * @param partition the number of the partition; session ids are unique within a partition
  * @since 0.1.0
  */
 public record SessionInfo(long id, String node, Duration timeout, Duration remaining, int partition) {

@@ -15,7 +15,8 @@
  */
 
 /**
- * What a user meets first: a node of the cluster and its primitives.
+ * The entry point: {@link io.github.atomixspring.Atomix}, from which an application gets
+ * its primitives, and the two kinds of nodes that implement it.
  */
 @NullMarked
 package io.github.atomixspring;

@@ -20,8 +20,8 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a backup cannot be written, read or brought back. The state of the cluster
- * is as before.
+ * Thrown when a backup cannot be written, read or restored. The state of the cluster is
+ * unchanged.
  *
  * @since 0.1.0
  */

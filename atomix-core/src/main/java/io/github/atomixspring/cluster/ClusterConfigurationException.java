@@ -20,7 +20,7 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of a node is wrong. The node was not started.
+ * Thrown when the configuration of a node is invalid. The node was not started.
  *
  * @since 0.1.0
  */

@@ -21,8 +21,9 @@ import java.nio.file.Path;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * The directory of a node belongs to another cluster, another node or another incarnation
- * of the node. Nothing in it was changed.
+ * Thrown when the directory of a node belongs to another cluster, to another node, or to
+ * an earlier installation of this node that was removed or replaced. Nothing in the
+ * directory was changed.
  *
  * @since 0.1.0
  */

@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the configured members said about themselves. The answers are not of one moment.
+ * The status that each configured member reported about itself. The reports are from
+ * slightly different points in time.
  *
  * @param members one report for each configured member, in their order
  * @since 0.1.0
@@ -34,7 +35,7 @@ public record ClusterReport(List<MemberReport> members) {
 
 	/**
 	 * Returns whether two members had different states of a partition at the same log
-	 * index. It must not happen.
+	 * index. This should never happen.
 	 * @return whether digests of the same index differ
 	 */
 	public boolean hasDiverged() {

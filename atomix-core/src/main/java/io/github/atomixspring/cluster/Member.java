@@ -24,11 +24,13 @@ import java.util.Objects;
 /**
  * A configured member of the cluster.
  *
- * @param id the id of the node, unique in the cluster and stable
- * @param host the name or address under which the others reach it; IPv6 without brackets
+ * @param id the id of the node, which is unique in the cluster and does not change
+ * @param host the host name or address at which other nodes reach the member; an IPv6
+ * address has no brackets
  * @param port the port of its Raft server, from 1 to 65535
- * @param listener whether it only follows the log: a listener has all the state and
- * serves its application, but has no vote, does not count for a majority and never leads
+ * @param listener whether it is a non-voting member. A listener has all the data and
+ * serves its application, but does not count toward a majority and never becomes the Raft
+ * leader
  * @since 0.1.0
  */
 public record Member(String id, String host, int port, boolean listener) {
@@ -52,9 +54,9 @@ public record Member(String id, String host, int port, boolean listener) {
 	}
 
 	/**
-	 * Creates a member with a vote.
+	 * Creates a voting member.
 	 * @param id the id of the node
-	 * @param host the name or address under which the others reach it
+	 * @param host the host name or address at which other nodes reach the member
 	 * @param port the port of its Raft server
 	 */
 	public Member(String id, String host, int port) {
@@ -62,10 +64,10 @@ public record Member(String id, String host, int port, boolean listener) {
 	}
 
 	/**
-	 * Parses {@code id=host:port} or {@code host:port}, whose id is the address itself.
-	 * IPv6 addresses stand in brackets.
+	 * Parses {@code id=host:port} or {@code host:port}, in which case the address is the
+	 * id. IPv6 addresses are written in brackets.
 	 * @param text the text
-	 * @return the member, with a vote
+	 * @return the voting member
 	 * @throws IllegalArgumentException if the text is malformed; the message names the
 	 * part and the rule
 	 */
@@ -132,10 +134,10 @@ public record Member(String id, String host, int port, boolean listener) {
 	}
 
 	/**
-	 * Returns whether other nodes can connect to the host. They cannot if its name has an
-	 * underscore, as those that some tools give to containers, or another character that
-	 * names of hosts do not have.
-	 * @return whether the host is an address or a legal name
+	 * Returns whether other nodes can connect to the host. They cannot if its name
+	 * contains an underscore, as some generated container names do, or another character
+	 * that is not valid in a host name.
+	 * @return whether the host is an IP address or a valid host name
 	 */
 	public boolean hasLegalHost() {
 		try {
@@ -163,7 +165,7 @@ public record Member(String id, String host, int port, boolean listener) {
 	}
 
 	/**
-	 * Returns this member without a vote.
+	 * Returns this member as a non-voting member.
 	 * @return a listener with the same id and address
 	 */
 	public Member asListener() {

@@ -19,7 +19,7 @@ package io.github.atomixspring.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a configured member said about itself.
+ * The status that a configured member reported about itself.
  *
  * @param member the member
  * @param status its status, or null if it did not answer in time

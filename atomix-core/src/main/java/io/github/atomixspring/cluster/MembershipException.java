@@ -19,8 +19,8 @@ package io.github.atomixspring.cluster;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * Thrown when a member is not added or removed because that would be wrong or dangerous.
- * Nothing was done.
+ * Thrown when a member is not added or removed because the change would be invalid or
+ * unsafe. Nothing was changed.
  *
  * @since 0.1.0
  */

@@ -19,20 +19,20 @@ package io.github.atomixspring.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much of its heap a member uses for what lives long, as of the last collection of
- * garbage that looked at it.
+ * How much of its heap a member uses for long-lived objects, as of the last garbage
+ * collection of the old generation.
  *
  * @param used how many bytes are used
- * @param limit how many bytes may be used for the member to take writes; zero if that is
- * not watched
- * @param shortage why the member takes no writes, or null if it does
+ * @param limit the heap use, in bytes, above which the member rejects writes; zero if the
+ * check is off
+ * @param shortage why the member rejects writes, or null if it accepts them
  * @since 0.1.0
  */
 public record MemoryStatus(long used, long limit, @Nullable String shortage) {
 
 	/**
 	 * Returns whether there is enough memory.
-	 * @return whether the member takes writes
+	 * @return whether the member accepts writes
 	 */
 	public boolean hasRoom() {
 		return this.shortage == null;

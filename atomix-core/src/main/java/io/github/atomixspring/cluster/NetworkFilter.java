@@ -20,11 +20,11 @@ package io.github.atomixspring.cluster;
  * Decides which messages get from one node to another, so that a test can break the
  * network between nodes of one process.
  * <p>
- * Messages that do not pass vanish without an error, as packets do, and so do the answers
- * to them. A call that has lost a message is broken off soon after its messages pass
- * again, since what follows a lost message must not arrive.
+ * Messages that do not pass are dropped without an error, like lost packets, and so are
+ * their responses. A call that has lost a message is aborted soon after messages pass
+ * again, because the messages after a lost one must not arrive.
  * <p>
- * The messages of Raft that pass can also be delayed, reordered and repeated, see
+ * Raft messages that pass can also be delayed, reordered and duplicated; see
  * {@link #deliver}.
  *
  * @since 0.1.0
@@ -42,12 +42,12 @@ public interface NetworkFilter {
 	boolean passes(String from, String to);
 
 	/**
-	 * Decides when and how often a message of Raft arrives; by default at once. Called
-	 * for each request and each reply at the member that receives the request, by many
-	 * threads; must not block.
+	 * Decides when and how often a Raft message arrives; by default once and immediately.
+	 * Called by many threads, for each request and each reply, on the member that
+	 * receives the request. Must not block.
 	 * <p>
-	 * A message that is delivered later is overtaken by those behind it. A request also
-	 * arrives if its connection has ended meanwhile, and only its reply is lost.
+	 * A delayed message is overtaken by later ones. A delayed request still arrives if
+	 * its connection has closed in the meantime; only its reply is lost.
 	 * @param message the message
 	 * @param delivery hands the message to its receiver each time it is run, on any
 	 * thread, and may block while the receiver handles it
@@ -57,7 +57,7 @@ public interface NetworkFilter {
 	}
 
 	/**
-	 * A message of Raft between two members.
+	 * A Raft message between two members.
 	 *
 	 * @param from the id of the member that sends the request, also for its reply
 	 * @param to the id of the member that receives the request

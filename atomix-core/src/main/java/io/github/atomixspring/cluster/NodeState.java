@@ -29,7 +29,8 @@ public enum NodeState {
 	STOPPED,
 
 	/**
-	 * Started for the first time, with an empty directory: waits to meet the members.
+	 * Started for the first time, with an empty directory, and waiting for the other
+	 * members.
 	 */
 	FORMING,
 
@@ -44,7 +45,8 @@ public enum NodeState {
 	RUNNING,
 
 	/**
-	 * Does not take part because of a failure; restarts by itself with back-off.
+	 * Out of service because of a failure. The server restarts automatically, with a
+	 * backoff.
 	 */
 	FAILED
 

@@ -21,15 +21,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node knows of itself and its cluster, without asking anyone.
+ * The local view of a node of itself and its cluster, obtained without any network call.
  *
  * @param cluster the name of the cluster
- * @param clusterId the id of the cluster, or null before its formation
+ * @param clusterId the id of the cluster, or null before the cluster has formed
  * @param node the id of the node
  * @param state the state of its Raft server
  * @param problem what is wrong and what to do, or null
- * @param role the role in the consensus
- * @param leader the node id of the leader, or null if none is known
+ * @param role its Raft role
+ * @param leader the node id of the Raft leader, or null if none is known
  * @param term the term
  * @param lastIndex the index of the last log entry
  * @param commitIndex the index of the last committed entry
@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
  * @param snapshotIndex the index of the last snapshot, or -1
  * @param digest the last computed digest of the state, or null
  * @param members the members of the cluster as far as this node knows, or the configured
- * ones before its formation
+ * ones before the cluster has formed
  * @param partitions the status of each partition, by its number. Role, leader, term,
  * indexes and digest above are those of the first one
- * @param storage the room on its disk, or null if that is not known
+ * @param storage its free disk space, or null if that is not known
  * @param memory the use of its heap, or null if that is not known
  * @since 0.1.0
  */
@@ -61,7 +61,7 @@ public record NodeStatus(String cluster, @Nullable String clusterId, String node
 	 * @param node the id of the node
 	 * @param state the state of its Raft server
 	 * @param problem what is wrong and what to do, or null
-	 * @param role the role in the consensus
+	 * @param role its Raft role
 	 * @param leader the node id of the leader, or null
 	 * @param term the term
 	 * @param lastIndex the index of the last log entry
@@ -87,7 +87,7 @@ public record NodeStatus(String cluster, @Nullable String clusterId, String node
 	 * @param problem what is wrong and what to do, or null
 	 * @param members the members
 	 * @param partitions the status of each partition, at least one
-	 * @param storage the room on its disk, or null
+	 * @param storage its free disk space, or null
 	 * @param memory the use of its heap, or null
 	 */
 	public NodeStatus(String cluster, @Nullable String clusterId, String node, NodeState state,

@@ -20,8 +20,8 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a member is asked for what only the leader of the consensus can do. Nothing
- * was done.
+ * Thrown when an operation that only the Raft leader can perform is called on another
+ * member. The operation had no effect.
  *
  * @since 0.1.0
  */
@@ -32,7 +32,7 @@ public class NotLeadingException extends AtomixException {
 	/**
 	 * Creates an exception.
 	 * @param node the node that was asked
-	 * @param leader the node that leads, or null if none is known
+	 * @param leader the Raft leader, or null if none is known
 	 */
 	public NotLeadingException(String node, @Nullable String leader) {
 		super("Node '" + node + "' is not the Raft leader: "
@@ -41,7 +41,7 @@ public class NotLeadingException extends AtomixException {
 	}
 
 	/**
-	 * Returns the node that leads.
+	 * Returns the Raft leader.
 	 * @return the node, or null if none is known
 	 */
 	public @Nullable String leader() {

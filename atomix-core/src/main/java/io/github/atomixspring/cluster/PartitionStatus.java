@@ -19,10 +19,11 @@ package io.github.atomixspring.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node knows of one partition of its cluster, without asking anyone.
+ * The local view of a node of one partition of its cluster, obtained without any network
+ * call.
  *
  * @param partition the number of the partition, from 0
- * @param role the role of the node in its consensus
+ * @param role the Raft role of the node in this partition
  * @param leader the node id of its leader, or null if none is known
  * @param term the term
  * @param lastIndex the index of the last log entry

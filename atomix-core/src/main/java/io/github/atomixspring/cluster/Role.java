@@ -17,14 +17,14 @@
 package io.github.atomixspring.cluster;
 
 /**
- * The role of a member in the consensus.
+ * The Raft role of a member.
  *
  * @since 0.1.0
  */
 public enum Role {
 
 	/**
-	 * Leads the current term.
+	 * Is the Raft leader of the current term, which orders all writes.
 	 */
 	LEADER,
 
@@ -39,12 +39,12 @@ public enum Role {
 	CANDIDATE,
 
 	/**
-	 * Receives the log without a vote.
+	 * Receives the log, but does not vote.
 	 */
 	LISTENER,
 
 	/**
-	 * Takes no part.
+	 * Does not take part in the cluster.
 	 */
 	NONE
 

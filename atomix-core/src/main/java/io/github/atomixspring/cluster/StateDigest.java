@@ -17,8 +17,8 @@
 package io.github.atomixspring.cluster;
 
 /**
- * The digest of the replicated state at one log index. Members with equal indices have
- * equal values, or one of them is wrong.
+ * The digest (hash) of the replicated state at one log index. At the same index, all
+ * members must have the same digest; otherwise the state of one of them is wrong.
  *
  * @param index the log index
  * @param value the digest in hexadecimal digits

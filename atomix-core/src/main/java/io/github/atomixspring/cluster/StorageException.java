@@ -22,7 +22,7 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of a node cannot be used.
+ * Thrown when the directory of a node cannot be used.
  *
  * @since 0.1.0
  */
@@ -65,7 +65,7 @@ public class StorageException extends AtomixException {
 	}
 
 	/**
-	 * Returns what to do.
+	 * Returns what to do to correct the problem.
 	 * @return the remedy
 	 */
 	public String remedy() {

@@ -21,7 +21,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Another node uses the directory of this one. That node is not disturbed.
+ * Thrown when another node is using the directory of this one. The other node is not
+ * affected.
  *
  * @since 0.1.0
  */

@@ -19,19 +19,20 @@ package io.github.atomixspring.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The room that a member has on its disk.
+ * The free disk space of a member.
  *
- * @param free how many bytes are free where its directory is, or -1 if that is not known
- * @param required how many bytes must be free for the member to take writes; zero if that
- * is not watched
- * @param shortage why the member takes no writes, or null if it does
+ * @param free the number of free bytes on the disk of its directory, or -1 if that is not
+ * known
+ * @param required the free space, in bytes, below which the member rejects writes; zero
+ * if the check is off
+ * @param shortage why the member rejects writes, or null if it accepts them
  * @since 0.1.0
  */
 public record StorageStatus(long free, long required, @Nullable String shortage) {
 
 	/**
-	 * Returns whether there is enough room.
-	 * @return whether the member takes writes
+	 * Returns whether there is enough free space.
+	 * @return whether the member accepts writes
 	 */
 	public boolean hasRoom() {
 		return this.shortage == null;

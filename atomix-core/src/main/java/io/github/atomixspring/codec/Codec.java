@@ -17,11 +17,11 @@
 package io.github.atomixspring.codec;
 
 /**
- * Turns values of one type into bytes and back. Equal values must have equal bytes: the
- * replicated state compares bytes only.
+ * Serializes values of one type to bytes and back. Equal values must have equal bytes,
+ * because the cluster only compares bytes.
  * <p>
- * A codec is used by many threads at once. It decodes to the type it was made for and
- * never to a type named by the bytes.
+ * A codec must be thread-safe. It always decodes to the type for which it was created,
+ * and never to a type that the bytes name.
  *
  * @param <T> the type of the values
  * @since 0.1.0
@@ -40,7 +40,7 @@ public interface Codec<T> {
 	 * Decodes a value.
 	 * @param bytes the bytes
 	 * @return the value
-	 * @throws CodecException if the bytes are no value of this type
+	 * @throws CodecException if the bytes are not a valid value of this type
 	 */
 	T decode(byte[] bytes);
 

@@ -20,7 +20,7 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value could not be encoded, or bytes could not be decoded to the declared type.
+ * Thrown when a value cannot be encoded, or bytes cannot be decoded to the declared type.
  *
  * @since 0.1.0
  */

@@ -55,7 +55,7 @@ public final class Codecs {
 	}
 
 	/**
-	 * Returns the natural codec of a type: UTF-8 for strings, the bytes themselves for
+	 * Returns the default codec of a type: UTF-8 for strings, the bytes themselves for
 	 * byte arrays, a compact form for integral numbers, and JSON for everything else.
 	 * @param <T> the type of the values
 	 * @param type the type
@@ -66,7 +66,7 @@ public final class Codecs {
 	}
 
 	/**
-	 * Returns the natural codec of a type, which may have parameters such as
+	 * Returns the default codec of a type, which may be generic, such as
 	 * {@code List<Price>}.
 	 * @param <T> the type of the values; the caller answers for it being the given one
 	 * @param type the type
@@ -83,10 +83,10 @@ public final class Codecs {
 	}
 
 	/**
-	 * Returns a codec that writes JSON: the state of a value, enumerations by their
-	 * names, and sets and maps in an order of their own, so that equal values have equal
-	 * bytes. The JSON is always read as the given type: nothing in it can name a class. A
-	 * value that would not come back as it is cannot be encoded.
+	 * Returns a codec that writes the state of a value as JSON. Enums are written by
+	 * name, and sets and maps in a canonical order, so that equal values have equal
+	 * bytes. The JSON is always read as the given type, and cannot name a class. A value
+	 * that would not be read back unchanged cannot be encoded.
 	 * @param <T> the type of the values
 	 * @param type the type
 	 * @return the codec
@@ -96,7 +96,7 @@ public final class Codecs {
 	}
 
 	/**
-	 * Returns a codec that writes JSON, for a type that may have parameters.
+	 * Returns a codec that writes JSON, for a type that may be generic.
 	 * @param <T> the type of the values; the caller answers for it being the given one
 	 * @param type the type
 	 * @return the codec
@@ -106,11 +106,11 @@ public final class Codecs {
 	}
 
 	/**
-	 * Returns a codec for values that somebody else reads as another type of the same
-	 * form, such as messages. It is that of {@link #forType(Class)}, but JSON has all
-	 * that the getters of a value give, and nothing is refused because it could not be
-	 * read as the class that it is of. A subtype of a sealed type can be read as that
-	 * type.
+	 * Returns a codec for values that the receiver reads as a different type with the
+	 * same structure, such as messages. It works like {@link #forType(Class)}, except
+	 * that the JSON contains everything that the getters of a value return, and that a
+	 * value is accepted even if it could not be read back as its own class. A subtype of
+	 * a sealed type can be read as that sealed type.
 	 * @param <T> the type of the values
 	 * @param type the class of the values
 	 * @return the codec
@@ -124,9 +124,9 @@ public final class Codecs {
 
 	/**
 	 * Returns the variant of a codec for keys, in which equal objects always have equal
-	 * bytes. The JSON of a value also keeps what {@code equals} does not look at, such as
-	 * the order of a {@code LinkedHashMap}. Primitives apply this to their keys
-	 * themselves.
+	 * bytes. This differs for JSON, where a value also keeps details that {@code equals}
+	 * ignores, such as the order of a {@code LinkedHashMap}. Primitives apply this to
+	 * their key codecs automatically.
 	 * @param <T> the type of the keys
 	 * @param codec the codec
 	 * @return the variant, which is the codec itself unless it writes JSON
@@ -137,8 +137,8 @@ public final class Codecs {
 
 	/**
 	 * Returns the variant of a codec for the values of a cache. It keeps the order of all
-	 * sets and maps, so equal values may have different bytes. It refuses a value that
-	 * the codec itself would write with a warning, since a cache can do without it.
+	 * sets and maps, so equal values may have different bytes. It rejects a value that
+	 * the codec itself would write with a warning, because a cache can simply skip it.
 	 * @param <T> the type of the values
 	 * @param codec the codec
 	 * @return the variant, which is the codec itself unless it writes JSON
@@ -148,9 +148,9 @@ public final class Codecs {
 	}
 
 	/**
-	 * Checks the type of a codec that writes JSON, before there is a value. If a property
-	 * can only be stored while it is null or empty, this logs a warning. Other codecs
-	 * always pass.
+	 * Checks the type of a JSON codec before any value is written. Logs a warning if a
+	 * property can only be stored while it is null or empty. Other codecs always pass the
+	 * check.
 	 * @param codec the codec
 	 * @throws CodecException if no value of its type can be stored
 	 */
@@ -161,11 +161,11 @@ public final class Codecs {
 	}
 
 	/**
-	 * Returns whether the values of a codec are immutable, and equal exactly if their
-	 * bytes are, and decoding them calls no code of users. So it is for strings and
-	 * numbers.
+	 * Returns whether the values of a codec are immutable, are equal exactly when their
+	 * bytes are equal, and are decoded without calling application code. This is true for
+	 * strings and numbers.
 	 * @param codec the codec
-	 * @return whether values can stand for their bytes
+	 * @return whether values are interchangeable with their bytes
 	 */
 	public static boolean isExact(Codec<?> codec) {
 		return codec instanceof StringCodec || codec instanceof NumberCodec || codec instanceof OrderedNumberCodec
@@ -189,8 +189,8 @@ public final class Codecs {
 	}
 
 	/**
-	 * Returns the codec of long numbers: the fewest bytes that hold the number, the
-	 * highest first.
+	 * Returns the codec of {@code long} values, which writes the fewest bytes that hold
+	 * the number, most significant first.
 	 * @return the codec
 	 */
 	public static Codec<Long> longs() {

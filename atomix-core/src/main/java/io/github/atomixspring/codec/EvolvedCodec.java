@@ -17,7 +17,8 @@
 package io.github.atomixspring.codec;
 
 /**
- * A codec that gives some values other bytes than an earlier release did, and reads both.
+ * A codec that encodes some values differently than an earlier release did, and reads
+ * both formats.
  *
  * @param <T> the type of the values
  * @since 0.1.0
@@ -27,7 +28,8 @@ public interface EvolvedCodec<T> extends Codec<T> {
 	/**
 	 * Encodes a value as the earlier release did.
 	 * @param value the value
-	 * @return its bytes there; the same as those of {@link #encode} for most values
+	 * @return its bytes in the earlier format, which for most values are the same as
+	 * those of {@link #encode}
 	 * @throws CodecException if it cannot be encoded
 	 */
 	byte[] encodeAsBefore(T value);

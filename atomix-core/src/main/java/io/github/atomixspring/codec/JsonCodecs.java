@@ -28,8 +28,8 @@ import tools.jackson.databind.JacksonModule;
  * application's own {@code JsonMapper} are not used, because a change to a web API must
  * not change what is stored. In a Spring application, declare an instance as a bean.
  * <p>
- * All nodes need the same modules. Instances are immutable, and their codecs share the
- * underlying mappers, so create an instance once and keep it.
+ * All nodes need the same modules. A {@code JsonCodecs} is immutable, and its codecs
+ * share the underlying mappers, so create it once and reuse it.
  *
  * @since 0.1.0
  */
@@ -76,7 +76,7 @@ public final class JsonCodecs {
 	 * Returns the codec of {@link Codecs#forType(Type)}, with the modules if it writes
 	 * JSON.
 	 * @param <T> the type of the values, which must be the given one
-	 * @param type the type, which may have parameters
+	 * @param type the type, which may be generic
 	 * @return the codec
 	 */
 	public <T> Codec<T> forType(Type type) {
@@ -87,7 +87,7 @@ public final class JsonCodecs {
 	/**
 	 * Returns the codec of {@link Codecs#json(Type)} with the modules.
 	 * @param <T> the type of the values, which must be the given one
-	 * @param type the type, which may have parameters
+	 * @param type the type, which may be generic
 	 * @return the codec
 	 */
 	public <T> Codec<T> json(Type type) {

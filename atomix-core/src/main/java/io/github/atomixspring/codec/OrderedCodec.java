@@ -22,10 +22,10 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * A codec whose bytes are in the order of the values, if they are compared one by one as
- * unsigned numbers and a beginning comes before what it begins. The cluster sees bytes
- * only, so this is what makes it sort the keys of a navigable map. See
- * {@link OrderedCodecs} for those that come with the library.
+ * A codec whose bytes sort in the same order as its values, when they are compared
+ * lexicographically as unsigned bytes. The cluster only sees bytes, so such a codec is
+ * what lets it sort the keys of a navigable map. See {@link OrderedCodecs} for the
+ * built-in ones.
  *
  * @param <T> the type of the values
  * @since 0.1.0
@@ -41,12 +41,12 @@ public interface OrderedCodec<T> extends Codec<T> {
 	}
 
 	/**
-	 * Returns a codec of other values, each of which stands for a value of this codec and
-	 * has its place in the order.
+	 * Returns a codec of another type, whose values are converted to values of this codec
+	 * and sorted like them.
 	 * @param <U> the type of the other values
-	 * @param to returns what a value stands for
-	 * @param from returns the value that stands for another
-	 * @return the codec, equal to another only if both are the same
+	 * @param to converts a value of the other type to a value of this codec
+	 * @param from converts a value of this codec back
+	 * @return the codec, which is equal only to itself
 	 */
 	default <U> OrderedCodec<U> mapped(Function<? super U, ? extends T> to, Function<? super T, ? extends U> from) {
 		Objects.requireNonNull(to, "'to' must not be null");

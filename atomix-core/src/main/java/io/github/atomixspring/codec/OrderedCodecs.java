@@ -65,9 +65,9 @@ public final class OrderedCodecs {
 	}
 
 	/**
-	 * Returns the codec of strings as UTF-8, which is in the order of code points. That
-	 * is the order of {@link String#compareTo} but for characters outside the Basic
-	 * Multilingual Plane, which come last here.
+	 * Returns the codec of strings as UTF-8, which sorts by code point. That is the order
+	 * of {@link String#compareTo}, except for characters outside the Basic Multilingual
+	 * Plane, which come last here.
 	 * @return the codec
 	 */
 	public static OrderedCodec<String> strings() {
@@ -83,8 +83,8 @@ public final class OrderedCodecs {
 	}
 
 	/**
-	 * Returns the codec of long numbers: eight bytes, the highest first, with the sign
-	 * inverted so that negative numbers come first.
+	 * Returns the codec of {@code long} values: eight bytes, most significant first, with
+	 * the sign bit inverted so that negative numbers come first.
 	 * @return the codec
 	 */
 	public static OrderedCodec<Long> longs() {

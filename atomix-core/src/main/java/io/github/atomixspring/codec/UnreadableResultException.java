@@ -21,8 +21,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation has taken effect, but what it returns cannot be decoded: the value that it
- * replaced, or the element that it removed. The bytes are here, so that nothing is lost.
+ * Thrown when an operation has taken effect, but its result cannot be decoded, such as
+ * the value that it replaced or the element that it removed. The exception carries the
+ * encoded result, so that nothing is lost.
  *
  * @since 0.1.0
  */

@@ -15,7 +15,7 @@
  */
 
 /**
- * User values to bytes and back.
+ * Codecs, which serialize the keys and values of primitives.
  */
 @NullMarked
 package io.github.atomixspring.codec;

@@ -78,7 +78,7 @@ public interface AsyncDistributedMultimap<K, V> {
 	/**
 	 * See {@link DistributedMultimap#get(Object, ReadConsistency)}.
 	 * @param key the key
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the values
 	 */
 	CompletableFuture<List<V>> get(K key, ReadConsistency consistency);
@@ -117,7 +117,7 @@ public interface AsyncDistributedMultimap<K, V> {
 
 	/**
 	 * See {@link DistributedMultimap#clear()}.
-	 * @return completes when all are removed
+	 * @return a future that completes when all are removed
 	 */
 	CompletableFuture<Void> clear();
 
@@ -129,7 +129,7 @@ public interface AsyncDistributedMultimap<K, V> {
 
 	/**
 	 * See {@link DistributedMultimap#isEmpty()}.
-	 * @return whether there is no entry
+	 * @return whether there are no entries
 	 */
 	CompletableFuture<Boolean> isEmpty();
 
@@ -165,7 +165,7 @@ public interface AsyncDistributedMultimap<K, V> {
 	/**
 	 * See {@link DistributedMultimap#addListener(MultimapListener)}.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(MultimapListener<K, V> listener);
 
@@ -173,7 +173,7 @@ public interface AsyncDistributedMultimap<K, V> {
 	 * See {@link DistributedMultimap#addListener(Object, MultimapListener)}.
 	 * @param key the key
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(K key, MultimapListener<K, V> listener);
 

@@ -26,10 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The async API of a {@link DistributedQueue}, with the same operations under the same
- * names, except that {@link #drain(int)} returns what
- * {@link DistributedQueue#drainTo(Collection, int)} adds to a collection. Whatever ends
- * the future of a wait early, such as {@code cancel} and {@code orTimeout}, withdraws the
- * wait: an element that was taken goes back to its place, one that was put before stays.
+ * names, except that {@link #drain(int)} returns the elements that
+ * {@link DistributedQueue#drainTo(Collection, int)} adds to a collection. Ending the
+ * future of a wait early, for example with {@code cancel} or {@code orTimeout}, withdraws
+ * the wait: an element that was just taken returns to its place, and one that was already
+ * added stays in the queue.
  *
  * @param <E> the type of the elements
  * @since 0.1.0
@@ -46,15 +47,15 @@ public interface AsyncDistributedQueue<E> {
 	/**
 	 * See {@link DistributedQueue#offer(Object, Duration)}.
 	 * @param element the element
-	 * @param timeout the longest wait; zero or less does not wait
-	 * @return whether it was put; false if the time ran out
+	 * @param timeout the maximum time to wait; zero or less does not wait
+	 * @return whether it was added; false if the timeout elapsed
 	 */
 	CompletableFuture<Boolean> offer(E element, Duration timeout);
 
 	/**
 	 * See {@link DistributedQueue#put(Object)}.
 	 * @param element the element
-	 * @return completes when it was put
+	 * @return a future that completes when the element has been added
 	 */
 	CompletableFuture<Void> put(E element);
 
@@ -74,8 +75,8 @@ public interface AsyncDistributedQueue<E> {
 
 	/**
 	 * See {@link DistributedQueue#poll(Duration)}.
-	 * @param timeout the longest wait; zero or less does not wait
-	 * @return the head, or null if the time ran out
+	 * @param timeout the maximum time to wait; zero or less does not wait
+	 * @return the head, or null if the timeout elapsed
 	 */
 	CompletableFuture<@Nullable E> poll(Duration timeout);
 
@@ -87,7 +88,7 @@ public interface AsyncDistributedQueue<E> {
 
 	/**
 	 * See {@link DistributedQueue#drainTo(Collection, int)}.
-	 * @param limit the largest number of elements
+	 * @param limit the maximum number of elements
 	 * @return the elements that were removed
 	 */
 	CompletableFuture<List<E>> drain(int limit);
@@ -101,7 +102,7 @@ public interface AsyncDistributedQueue<E> {
 	/**
 	 * See {@link DistributedQueue#contains(Object)}.
 	 * @param element the element
-	 * @return whether it is there
+	 * @return whether the element is present
 	 */
 	CompletableFuture<Boolean> contains(E element);
 
@@ -120,20 +121,20 @@ public interface AsyncDistributedQueue<E> {
 
 	/**
 	 * See {@link DistributedQueue#isEmpty()}.
-	 * @return whether there is no element
+	 * @return whether there are no elements
 	 */
 	CompletableFuture<Boolean> isEmpty();
 
 	/**
 	 * See {@link DistributedQueue#clear()}.
-	 * @return completes when all are removed
+	 * @return a future that completes when all are removed
 	 */
 	CompletableFuture<Void> clear();
 
 	/**
 	 * See {@link DistributedQueue#addListener(QueueListener)}.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(QueueListener<E> listener);
 

@@ -78,36 +78,36 @@ public interface AsyncDistributedSet<E> {
 
 	/**
 	 * See {@link DistributedSet#retainAll(Collection)}.
-	 * @param elements the elements that stay
+	 * @param elements the elements to keep
 	 * @return whether any was removed
 	 */
 	CompletableFuture<Boolean> retainAll(Collection<? extends E> elements);
 
 	/**
 	 * See {@link DistributedSet#clear()}.
-	 * @return completes when all are removed
+	 * @return a future that completes when all are removed
 	 */
 	CompletableFuture<Void> clear();
 
 	/**
 	 * See {@link DistributedSet#contains(Object)}.
 	 * @param element the element
-	 * @return whether it is there
+	 * @return whether the element is present
 	 */
 	CompletableFuture<Boolean> contains(E element);
 
 	/**
 	 * See {@link DistributedSet#contains(Object, ReadConsistency)}.
 	 * @param element the element
-	 * @param consistency how fresh the read is
-	 * @return whether it is there
+	 * @param consistency the consistency of the read
+	 * @return whether the element is present
 	 */
 	CompletableFuture<Boolean> contains(E element, ReadConsistency consistency);
 
 	/**
 	 * See {@link DistributedSet#containsAll(Collection)}.
 	 * @param elements the elements
-	 * @return whether all are there
+	 * @return whether all are present
 	 */
 	CompletableFuture<Boolean> containsAll(Collection<? extends E> elements);
 
@@ -119,14 +119,14 @@ public interface AsyncDistributedSet<E> {
 
 	/**
 	 * See {@link DistributedSet#isEmpty()}.
-	 * @return whether there is no element
+	 * @return whether there are no elements
 	 */
 	CompletableFuture<Boolean> isEmpty();
 
 	/**
 	 * See {@link DistributedSet#addListener(SetListener)}.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(SetListener<E> listener);
 

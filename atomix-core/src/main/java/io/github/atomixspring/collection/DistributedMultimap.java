@@ -26,13 +26,13 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 
 /**
- * A replicated multimap for small data: each key has several values, each of them once.
- * It is held in the memory of every member.
+ * A multimap that all instances share, in which each key has several distinct values. It
+ * is meant for small amounts of data, because every member holds all of it in memory.
  * <p>
  * Keys and values are never null and are compared by their encoded bytes. A key without
- * values does not exist. Single operations are linearizable and one round trip. Those
- * that read or write several values of a key are split above about 512 KiB of values, and
- * each part is atomic by itself.
+ * values does not exist. Single operations are linearizable and take one round trip. An
+ * operation that reads or writes more than about 512 KiB of values is split into parts,
+ * each of which is atomic.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values
@@ -41,7 +41,8 @@ import io.github.atomixspring.primitive.Registration;
 public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 
 	/**
-	 * Adds a value to a key, forever. A value that the key has stays as it is.
+	 * Adds a value to a key, without a time to live. If the key already has the value,
+	 * nothing changes.
 	 * @param key the key
 	 * @param value the value
 	 * @return whether it was added
@@ -49,17 +50,18 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	boolean put(K key, V value);
 
 	/**
-	 * Adds a value to a key that is removed after the given time. A value that the key
-	 * has stays as it is, with the time that it has left.
+	 * Adds a value to a key; the value is removed after the given time. If the key
+	 * already has the value, it keeps its remaining time to live.
 	 * @param key the key
 	 * @param value the value
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
 	 * @return whether it was added
 	 */
 	boolean put(K key, V value, Duration timeToLive);
 
 	/**
-	 * Adds several values to a key, forever.
+	 * Adds several values to a key, without a time to live.
 	 * @param key the key
 	 * @param values the values
 	 * @return whether any was added
@@ -67,10 +69,10 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	boolean putAll(K key, Collection<? extends V> values);
 
 	/**
-	 * Adds several values to a key that are removed after the given time.
+	 * Adds several values to a key; they are removed after the given time.
 	 * @param key the key
 	 * @param values the values
-	 * @param timeToLive the time to live, positive
+	 * @param timeToLive the time to live, which must be positive
 	 * @return whether any was added
 	 */
 	boolean putAll(K key, Collection<? extends V> values, Duration timeToLive);
@@ -85,7 +87,7 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	/**
 	 * Returns the values of a key with an explicit consistency.
 	 * @param key the key
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return a copy, in the order of the multimap; empty if there are none
 	 */
 	List<V> get(K key, ReadConsistency consistency);
@@ -106,8 +108,8 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	boolean remove(K key, V value);
 
 	/**
-	 * Replaces all values of a key by others, forever. All old values are removed and all
-	 * new ones added, also those that are among both.
+	 * Replaces all values of a key with others that have no time to live. All old values
+	 * are removed and all new ones are added, including those that occur in both.
 	 * @param key the key
 	 * @param values the new values; if there are none the key is removed
 	 * @return the values that were removed, in the order of the multimap
@@ -115,10 +117,10 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	List<V> replaceValues(K key, Collection<? extends V> values);
 
 	/**
-	 * Replaces all values of a key by others that are removed after the given time.
+	 * Replaces all values of a key with others that are removed after the given time.
 	 * @param key the key
 	 * @param values the new values
-	 * @param timeToLive the time to live, positive
+	 * @param timeToLive the time to live, which must be positive
 	 * @return the values that were removed, in the order of the multimap
 	 */
 	List<V> replaceValues(K key, Collection<? extends V> values, Duration timeToLive);
@@ -142,7 +144,7 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	int size(K key);
 
 	/**
-	 * Returns whether there is no entry.
+	 * Returns whether the multimap is empty.
 	 * @return whether it is empty
 	 */
 	boolean isEmpty();
@@ -155,7 +157,7 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	boolean containsKey(K key);
 
 	/**
-	 * Returns whether any key has the given value. This looks at all keys.
+	 * Returns whether any key has the given value. This scans all keys.
 	 * @param value the value
 	 * @return whether one has it
 	 */
@@ -165,31 +167,32 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	 * Returns whether a key has the given value.
 	 * @param key the key
 	 * @param value the value
-	 * @return whether it has it
+	 * @return whether the key has the value
 	 */
 	boolean containsEntry(K key, V value);
 
 	/**
-	 * Returns the keys. Iterators read pages, weakly consistent, in the order of the
-	 * encoded keys, and can remove a key with all its values.
+	 * Returns the keys, in the order of their encoded bytes. Iterators fetch pages and
+	 * are weakly consistent. {@code Iterator.remove()} removes a key with all its values.
 	 * @return the keys
 	 */
 	Iterable<K> keys();
 
 	/**
-	 * Returns the entries. Iterators read pages, weakly consistent, in the order of the
-	 * encoded keys and then of the values, and can remove.
+	 * Returns the entries, in the order of the encoded keys and then of the values.
+	 * Iterators fetch pages, are weakly consistent, and support {@code remove()}.
 	 * @return the entries
 	 */
 	Iterable<Map.Entry<K, V>> entries();
 
 	/**
-	 * Adds a listener for the events of all keys. It comes back by itself in a new
-	 * session, and is told by {@link MultimapEvent.Type#RESYNC} whenever events may have
-	 * been missed: then, after an overflow and when the multimap was destroyed. An event
-	 * that cannot be decoded is logged and left out.
+	 * Adds a listener for the events of all keys. It is registered again automatically in
+	 * a new session. It receives a {@link MultimapEvent.Type#RESYNC} event whenever
+	 * events may have been missed: in a new session, after too many events were queued,
+	 * and when the multimap was destroyed. An event that cannot be decoded is logged and
+	 * skipped.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(MultimapListener<K, V> listener);
 
@@ -198,7 +201,7 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	 * {@link MultimapEvent.Type#RESYNC}.
 	 * @param key the key
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 * @see #addListener(MultimapListener)
 	 */
 	Registration addListener(K key, MultimapListener<K, V> listener);

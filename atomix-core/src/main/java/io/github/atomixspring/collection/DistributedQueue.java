@@ -25,25 +25,25 @@ import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replicated queue, first in, first out, for small data: it is held in the memory of
- * every member.
+ * A first-in, first-out queue that all instances share. It is meant for small amounts of
+ * data, because every member holds all of it in memory.
  * <p>
- * It keeps the contract of {@link BlockingQueue}, except that {@code toString} does not
- * read it. Elements are never null and are compared by their encoded bytes. Waiting does
- * not ask the cluster again and again. Those who wait are served in the order of their
- * requests, over all nodes, and wait on when the leader changes. Elements that nobody
- * takes within the time to live of the queue, if it has one, are removed: see
- * {@link QueueOptions#timeToLive()}.
+ * It follows the contract of {@link BlockingQueue}, except that {@code toString} does not
+ * read the elements. Elements are never null and are compared by their encoded bytes.
+ * Blocking methods do not poll the cluster. Waiters on all instances are served in the
+ * order of their requests, and keep waiting when the Raft leader changes. If the queue
+ * has a {@linkplain QueueOptions#timeToLive() time to live}, elements that are not taken
+ * within it are removed.
  * <p>
- * Each element is taken by at most one, and by one unless its taker fails: if the answer
- * that brings it is lost it may be gone, and the taker gets an
- * {@link io.github.atomixspring.primitive.UnknownOutcomeException}. An element that comes
- * for somebody who does not wait any more, or whose node is cut off, goes back to its
- * place; meanwhile others may have taken what was behind it.
+ * Each element is taken at most once. It is only lost if its taker fails: if the response
+ * that carries it is lost, the element may be gone, and the taker gets an
+ * {@link io.github.atomixspring.primitive.UnknownOutcomeException}. An element that is
+ * assigned to a taker that has stopped waiting, or whose instance is unreachable, returns
+ * to its place in the queue. In the meantime, others may have taken later elements.
  * <p>
- * {@code addAll} adds all elements or none and is one round trip up to about 512 KiB;
- * larger ones are split. {@code drainTo} is one round trip for each MiB. Iterators read
- * pages, weakly consistent, from head to tail, and can remove.
+ * {@code addAll} adds all elements or none, in one round trip, up to about 512 KiB;
+ * larger ones are split. {@code drainTo} takes one round trip for each MiB. Iterators go
+ * from head to tail, fetch pages, are weakly consistent, and support {@code remove()}.
  *
  * @param <E> the type of the elements
  * @since 0.1.0
@@ -51,54 +51,55 @@ import org.jspecify.annotations.Nullable;
 public interface DistributedQueue<E> extends BlockingQueue<E>, DistributedPrimitive {
 
 	/**
-	 * Appends an element, waiting for room if the queue is full. If the thread is
-	 * interrupted the cluster decides: either the element was not put and the exception
-	 * is thrown, or it was put and the thread keeps its interrupt flag.
+	 * Appends an element, waiting for space if the queue is full. If the thread is
+	 * interrupted, there are two outcomes: either the element was not added and the
+	 * exception is thrown, or it was added and the thread keeps its interrupt flag.
 	 * @param element the element
 	 * @throws InterruptedException if the thread was interrupted and the element was not
-	 * put
+	 * added
 	 */
 	@Override
 	void put(E element) throws InterruptedException;
 
 	/**
-	 * Appends an element, waiting for room at most the given time. When the time has run
-	 * out the cluster decides whether the element was put before, which takes a round
-	 * trip more.
+	 * Appends an element, waiting for space at most the given time. After a timeout, one
+	 * more round trip determines whether the element was added just before.
 	 * @param element the element
-	 * @param timeout the longest wait; zero or less does not wait
-	 * @return whether it was put; false if the time ran out
+	 * @param timeout the maximum time to wait; zero or less does not wait
+	 * @return whether it was added; false if the timeout elapsed
 	 * @throws InterruptedException if the thread was interrupted and the element was not
-	 * put
+	 * added
 	 */
 	boolean offer(E element, Duration timeout) throws InterruptedException;
 
 	/**
-	 * Takes the head, waiting for it at most the given time. The answer of the cluster to
-	 * the request is always waited for, as by {@link #poll()}.
-	 * @param timeout the longest wait; zero or less does not wait
-	 * @return the head, or null if the time ran out
+	 * Takes the head, waiting for an element at most the given time. Like
+	 * {@link #poll()}, it always waits for the response of the cluster to the request,
+	 * however short the timeout is.
+	 * @param timeout the maximum time to wait; zero or less does not wait
+	 * @return the head, or null if the timeout elapsed
 	 * @throws InterruptedException if the thread was interrupted; no element was taken
 	 */
 	@Nullable E poll(Duration timeout) throws InterruptedException;
 
 	/**
-	 * Appends elements in one step, without waiting for room.
+	 * Appends elements in one step, without waiting for space.
 	 * @param elements the elements
 	 * @return whether the queue changed
-	 * @throws IllegalStateException if there is no room for all of them: then none was
-	 * added, or only the first parts of those that have more than about 512 KiB
+	 * @throws IllegalStateException if there is not enough space for all elements. Then
+	 * none was added or, if they exceed about 512 KiB, possibly only the first parts
 	 */
 	@Override
 	boolean addAll(Collection<? extends E> elements);
 
 	/**
-	 * Adds a listener for the events of the queue. It comes back by itself in a new
-	 * session, and is told by {@link QueueEvent.Type#RESYNC} whenever events may have
-	 * been missed: then, after an overflow and when the queue was destroyed. An event
-	 * that cannot be decoded is logged and left out.
+	 * Adds a listener for the events of the queue. It is registered again automatically
+	 * in a new session. It receives a {@link QueueEvent.Type#RESYNC} event whenever
+	 * events may have been missed: in a new session, after too many events were queued,
+	 * and when the queue was destroyed. An event that cannot be decoded is logged and
+	 * skipped.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(QueueListener<E> listener);
 

@@ -25,18 +25,19 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 
 /**
- * A replicated set for small data: it is held in the memory of every member.
+ * A set that all instances share. It is meant for small amounts of data, because every
+ * member holds all of it in memory.
  * <p>
- * It keeps the contract of {@link Set}, except that {@code toString} does not read it.
- * Elements are never null and are compared by their encoded bytes. Single operations are
- * linearizable. Iterators read pages, weakly consistent, in the order of the encoded
- * elements, and can remove. {@code equals}, {@code hashCode} and {@code toArray} read the
- * whole set.
+ * It follows the contract of {@link Set}, except that {@code toString} does not read the
+ * elements. Elements are never null and are compared by their encoded bytes. Single
+ * operations are linearizable. Iterators go in the order of the encoded elements, fetch
+ * pages, are weakly consistent, and support {@code remove()}. {@code equals},
+ * {@code hashCode} and {@code toArray} read the whole set.
  * <p>
- * {@code addAll}, {@code removeAll}, {@code retainAll} and {@code containsAll} are one
- * round trip and atomic up to about 512 KiB of elements. Larger ones are split, and each
- * part is atomic by itself; a larger {@code retainAll} reads the set in pages and removes
- * what is to go.
+ * {@code addAll}, {@code removeAll}, {@code retainAll} and {@code containsAll} are atomic
+ * and take one round trip, up to about 512 KiB of elements. Larger ones are split into
+ * parts, each of which is atomic. A larger {@code retainAll} reads the set in pages and
+ * removes the elements that are not retained.
  *
  * @param <E> the type of the elements
  * @since 0.1.0
@@ -44,8 +45,8 @@ import io.github.atomixspring.primitive.Registration;
 public interface DistributedSet<E> extends Set<E>, DistributedPrimitive {
 
 	/**
-	 * Adds an element if it is not there; it lives for the time to live of the set. An
-	 * element that is there keeps the time that it has left.
+	 * Adds an element if it is not present, with the default time to live of the set. An
+	 * element that is already present keeps its remaining time to live.
 	 * @param element the element
 	 * @return whether it was added
 	 */
@@ -53,38 +54,39 @@ public interface DistributedSet<E> extends Set<E>, DistributedPrimitive {
 	boolean add(E element);
 
 	/**
-	 * Adds an element that is removed after the given time, if it is not there. An
-	 * element that is there keeps the time that it has left.
+	 * Adds an element if it is not present; it is removed after the given time. An
+	 * element that is already present keeps its remaining time to live.
 	 * @param element the element
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
 	 * @return whether it was added
 	 */
 	boolean add(E element, Duration timeToLive);
 
 	/**
-	 * Adds elements that are removed after the given time. Those that are there keep the
-	 * time that they have left.
+	 * Adds elements that are removed after the given time. Those that are already present
+	 * keep their remaining time to live.
 	 * @param elements the elements
-	 * @param timeToLive the time to live, positive
+	 * @param timeToLive the time to live, which must be positive
 	 * @return whether any was added
 	 */
 	boolean addAll(Collection<? extends E> elements, Duration timeToLive);
 
 	/**
-	 * Returns whether an element is there, with an explicit consistency.
+	 * Returns whether an element is present, with an explicit consistency.
 	 * @param element the element
-	 * @param consistency how fresh the read is
-	 * @return whether it is there
+	 * @param consistency the consistency of the read
+	 * @return whether the element is present
 	 */
 	boolean contains(E element, ReadConsistency consistency);
 
 	/**
-	 * Adds a listener for the events of the set. It comes back by itself in a new
-	 * session, and is told by {@link SetEvent.Type#RESYNC} whenever events may have been
-	 * missed: then, after an overflow and when the set was destroyed. An event that
-	 * cannot be decoded is logged and left out.
+	 * Adds a listener for the events of the set. It is registered again automatically in
+	 * a new session. It receives a {@link SetEvent.Type#RESYNC} event whenever events may
+	 * have been missed: in a new session, after too many events were queued, and when the
+	 * set was destroyed. An event that cannot be decoded is logged and skipped.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(SetListener<E> listener);
 

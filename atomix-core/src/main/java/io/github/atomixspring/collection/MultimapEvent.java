@@ -32,12 +32,12 @@ import org.jspecify.annotations.Nullable;
 public record MultimapEvent<K, V>(String name, Type type, @Nullable K key, @Nullable V value) {
 
 	/**
-	 * What happened.
+	 * The kind of change.
 	 */
 	public enum Type {
 
 		/**
-		 * The key got the value.
+		 * The value was added to the key.
 		 */
 		ADDED,
 
@@ -47,12 +47,12 @@ public record MultimapEvent<K, V>(String name, Type type, @Nullable K key, @Null
 		REMOVED,
 
 		/**
-		 * The time to live of the entry ran out.
+		 * The time to live of the entry expired.
 		 */
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: if you keep a copy, read it again.
+		 * Events may have been missed. If you keep a copy of the data, read it again.
 		 */
 		RESYNC
 

@@ -22,16 +22,16 @@ import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.primitive.ReadConsistency;
 
 /**
- * How one instance of a multimap works, and the configuration it wants the multimap to
- * have.
+ * The options of a multimap on this node, and the configuration that the multimap must
+ * have in the cluster.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values
  * @param keyCodec the codec of the keys
  * @param valueCodec the codec of the values
- * @param valueOrder the order of the values of a key. This is configuration: the first
- * creator fixes it for the cluster
- * @param readConsistency the consistency of reads of this instance
+ * @param valueOrder the order of the values of a key. The first caller that creates the
+ * primitive fixes this value for the whole cluster
+ * @param readConsistency the default consistency of reads
  * @since 0.1.0
  */
 public record MultimapOptions<K, V>(Codec<K> keyCodec, Codec<V> valueCodec, ValueOrder valueOrder,

@@ -30,13 +30,13 @@ import org.jspecify.annotations.Nullable;
 public record QueueEvent<E>(String name, Type type, @Nullable E element) {
 
 	/**
-	 * What happened.
+	 * The kind of change.
 	 */
 	public enum Type {
 
 		/**
-		 * The element was added: at the tail, or back at its place if its taker did not
-		 * want it any more.
+		 * The element was added at the tail, or returned to its place because its taker
+		 * had stopped waiting.
 		 */
 		ADDED,
 
@@ -46,12 +46,12 @@ public record QueueEvent<E>(String name, Type type, @Nullable E element) {
 		REMOVED,
 
 		/**
-		 * The time to live of the element ran out.
+		 * The time to live of the element expired.
 		 */
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: if you keep a copy, read it again.
+		 * Events may have been missed. If you keep a copy of the data, read it again.
 		 */
 		RESYNC
 

@@ -24,15 +24,16 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one instance of a queue works, and the configuration it wants the queue to have.
+ * The options of a queue on this node, and the configuration that the queue must have in
+ * the cluster.
  *
  * @param <E> the type of the elements
  * @param codec the codec of the elements
- * @param capacity the greatest number of elements, or {@link #UNBOUNDED}. This is
- * configuration: the first creator fixes it for the cluster
+ * @param capacity the maximum number of elements, or {@link #UNBOUNDED}. The first caller
+ * that creates the primitive fixes this value for the whole cluster
  * @param timeToLive the time to live of elements that nobody takes, or null for no limit.
- * This is configuration: the first creator fixes it for the cluster
- * @param readConsistency the consistency of reads of this instance
+ * The first caller that creates the primitive fixes this value for the whole cluster
+ * @param readConsistency the default consistency of reads
  * @since 0.1.0
  */
 public record QueueOptions<E>(Codec<E> codec, int capacity, @Nullable Duration timeToLive,
@@ -67,7 +68,7 @@ public record QueueOptions<E>(Codec<E> codec, int capacity, @Nullable Duration t
 
 	/**
 	 * Returns these options with another capacity.
-	 * @param newCapacity the greatest number of elements, positive
+	 * @param newCapacity the maximum number of elements, which must be positive
 	 * @return the options
 	 */
 	public QueueOptions<E> withCapacity(int newCapacity) {
@@ -76,7 +77,8 @@ public record QueueOptions<E>(Codec<E> codec, int capacity, @Nullable Duration t
 
 	/**
 	 * Returns these options with another time to live.
-	 * @param newTimeToLive the time to live of elements that nobody takes, positive
+	 * @param newTimeToLive the time to live of elements that nobody takes, which must be
+	 * positive
 	 * @return the options
 	 */
 	public QueueOptions<E> withTimeToLive(Duration newTimeToLive) {

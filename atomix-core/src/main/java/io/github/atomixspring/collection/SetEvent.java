@@ -30,12 +30,12 @@ import org.jspecify.annotations.Nullable;
 public record SetEvent<E>(String name, Type type, @Nullable E element) {
 
 	/**
-	 * What happened.
+	 * The kind of change.
 	 */
 	public enum Type {
 
 		/**
-		 * The element was added and had not been there.
+		 * The element was added, and was not present before.
 		 */
 		ADDED,
 
@@ -45,12 +45,12 @@ public record SetEvent<E>(String name, Type type, @Nullable E element) {
 		REMOVED,
 
 		/**
-		 * The time to live of the element ran out.
+		 * The time to live of the element expired.
 		 */
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: if you keep a copy, read it again.
+		 * Events may have been missed. If you keep a copy of the data, read it again.
 		 */
 		RESYNC
 

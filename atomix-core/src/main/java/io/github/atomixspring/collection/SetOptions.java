@@ -24,13 +24,14 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one instance of a set works, and the configuration it wants the set to have.
+ * The options of a set on this node, and the configuration that the set must have in the
+ * cluster.
  *
  * @param <E> the type of the elements
  * @param codec the codec of the elements
  * @param timeToLive the time to live of elements added without one, or null for no limit.
- * This is configuration: the first creator fixes it for the cluster
- * @param readConsistency the consistency of reads of this instance
+ * The first caller that creates the primitive fixes this value for the whole cluster
+ * @param readConsistency the default consistency of reads
  * @since 0.1.0
  */
 public record SetOptions<E>(Codec<E> codec, @Nullable Duration timeToLive, ReadConsistency readConsistency) {
@@ -55,7 +56,8 @@ public record SetOptions<E>(Codec<E> codec, @Nullable Duration timeToLive, ReadC
 
 	/**
 	 * Returns these options with another time to live.
-	 * @param newTimeToLive the time to live of elements added without one, positive
+	 * @param newTimeToLive the time to live of elements added without one, which must be
+	 * positive
 	 * @return the options
 	 */
 	public SetOptions<E> withTimeToLive(Duration newTimeToLive) {

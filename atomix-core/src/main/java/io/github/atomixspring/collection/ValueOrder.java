@@ -29,9 +29,9 @@ public enum ValueOrder {
 	INSERT,
 
 	/**
-	 * The order of their encoded bytes, compared as unsigned numbers. For strings that is
-	 * the order of their code points; the number codecs have another order than their
-	 * numbers where signs or lengths differ.
+	 * The order of their encoded bytes, compared as unsigned numbers. For strings, that
+	 * is the order of their code points. For numbers, it differs from the numeric order
+	 * if their signs or encoded lengths differ.
 	 */
 	NATURAL
 

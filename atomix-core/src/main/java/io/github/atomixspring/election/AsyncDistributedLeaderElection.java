@@ -31,14 +31,14 @@ public interface AsyncDistributedLeaderElection {
 	/**
 	 * See {@link DistributedLeaderElection#campaign(String)}.
 	 * @param candidate the name of the candidate
-	 * @return the leadership when the candidacy was registered
+	 * @return the state of the election once the candidate is registered
 	 */
 	CompletableFuture<Leadership> campaign(String candidate);
 
 	/**
 	 * See {@link DistributedLeaderElection#resign(String)}.
 	 * @param candidate the name of the candidate
-	 * @return completes when the candidate has left
+	 * @return a future that completes when the candidate has left
 	 */
 	CompletableFuture<Void> resign(String candidate);
 
@@ -72,7 +72,7 @@ public interface AsyncDistributedLeaderElection {
 	/**
 	 * See {@link DistributedLeaderElection#observe(LeadershipObserver)}.
 	 * @param observer the observer
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> observe(LeadershipObserver observer);
 

@@ -19,7 +19,8 @@ package io.github.atomixspring.election;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * A candidate of this name was entered by the session of another node. Nothing was done.
+ * Thrown when another instance has already entered a candidate with this name. The
+ * operation had no effect.
  *
  * @since 0.1.0
  */
@@ -27,7 +28,7 @@ public class CandidateExistsException extends AtomixException {
 
 	/**
 	 * Creates an exception.
-	 * @param message the election, the candidate and the node that has it
+	 * @param message the election, the candidate and the node that entered it
 	 */
 	public CandidateExistsException(String message) {
 		super(message);

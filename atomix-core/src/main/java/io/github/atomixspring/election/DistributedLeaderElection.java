@@ -20,85 +20,92 @@ import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.primitive.Registration;
 
 /**
- * Elects one leader among candidates, in the order in which they came.
+ * Elects one leader among candidates, in the order in which they entered the election.
  * <p>
- * Each leadership has a term that only increases and serves as a fencing token. A node
- * counts itself as leader only inside a lease that it enforces by its own monotonic
- * clock: {@link #isLeader(String)} is false before the cluster can elect another.
- * Candidacies belong to the session of the node; when it expires the node campaigns again
- * by itself in the new session, at the end of the line.
+ * Each leadership has a term, a number that only increases and serves as a fencing token.
+ * An instance considers itself the leader only during a lease, which it measures with its
+ * own monotonic clock, so {@link #isLeader(String)} returns false before the cluster can
+ * elect another leader. Candidacies belong to the session of the instance. When the
+ * session expires, the instance automatically campaigns again in its new session, at the
+ * end of the queue.
  *
  * @since 0.1.0
  */
 public interface DistributedLeaderElection extends DistributedPrimitive {
 
 	/**
-	 * Enters the election. Returns when the candidacy is registered, not when it is
-	 * elected; entering twice does nothing. If the answer is lost or the operation
-	 * timeout passes, the candidacy is withdrawn. If an earlier session of a node of the
-	 * same id still has the candidate, as after a crash, this waits for its end.
+	 * Enters the election. Returns when the candidate is registered, not when it is
+	 * elected. Entering twice has no effect. If the response is lost or the operation
+	 * times out, the candidacy is withdrawn. If the candidate still belongs to an earlier
+	 * session with the same node id, for example after a crash, this method waits until
+	 * that session has ended.
 	 * @param candidate the name of the candidate, unique in this election: 1 to 256
 	 * characters, not blank
-	 * @return the leadership as it is then
-	 * @throws CandidateExistsException if the session of another node has this candidate
+	 * @return the state of the election once the candidate is registered
+	 * @throws CandidateExistsException if another instance has already entered this
+	 * candidate
 	 */
 	Leadership campaign(String candidate);
 
 	/**
-	 * Leaves the election, and the leadership if the candidate has it. Leaving without
-	 * having entered does nothing.
+	 * Leaves the election, and gives up the leadership if the candidate is the leader.
+	 * Has no effect if the candidate has not entered.
 	 * @param candidate the name of the candidate
 	 */
 	void resign(String candidate);
 
 	/**
-	 * Makes a candidate the leader, in a new term. The old leader is told and not waited
-	 * for: while its node cannot be reached it may take itself for the leader until its
-	 * lease ends. Terms tell the two apart.
-	 * @param candidate the name of the candidate, of any node
-	 * @return whether it is the leader now; false if it is no candidate
+	 * Makes a candidate the leader, in a new term. The previous leader is notified, but
+	 * this method does not wait for it: while its instance is unreachable, it may
+	 * consider itself the leader until its lease expires. Compare terms to tell the two
+	 * leaders apart.
+	 * @param candidate the name of the candidate, which may belong to any instance
+	 * @return whether it is the leader now; false if it is not a candidate
 	 */
 	boolean anoint(String candidate);
 
 	/**
-	 * Moves a candidate to the front of the line without deposing the leader.
-	 * @param candidate the name of the candidate, of any node
+	 * Moves a candidate to the front of the queue, without replacing the current leader.
+	 * @param candidate the name of the candidate, which may belong to any instance
 	 * @return whether it is a candidate
 	 */
 	boolean promote(String candidate);
 
 	/**
-	 * Removes a candidate of any node. Its node is told and does not campaign again by
-	 * itself. If it leads, it is not waited for, as with {@link #anoint}.
+	 * Removes a candidate of any instance. That instance is notified and does not
+	 * campaign again automatically. If the candidate is the leader, this method does not
+	 * wait for it to stop, as with {@link #anoint}.
 	 * @param candidate the name of the candidate
 	 * @return whether it was a candidate
 	 */
 	boolean evict(String candidate);
 
 	/**
-	 * Returns the leadership, linearizably.
+	 * Returns the current leader, term and candidates. The read is linearizable, so the
+	 * result is never stale.
 	 * @return the leader, the term and all candidates
 	 */
 	Leadership leadership();
 
 	/**
-	 * Returns whether the candidate of this node leads and this node can vouch for it
-	 * now. Does not ask the cluster.
-	 * @param candidate the name of a candidate entered through this instance
-	 * @return whether it leads
+	 * Returns whether the given candidate of this instance is the leader and its lease is
+	 * still valid. Makes no call to the cluster.
+	 * @param candidate the name of a candidate that was entered through this object
+	 * @return whether it is the leader
 	 */
 	boolean isLeader(String candidate);
 
 	/**
-	 * Adds an observer that is told of each change of leader or candidates. It needs no
-	 * candidacy. The first event is a {@link LeadershipEvent.Type#RESYNC} with the
-	 * leadership at the registration; whenever events may have been missed there is
-	 * another. The observer comes back by itself in a new session. A node whose session
-	 * is suspended sees its own leadership end at once, by an event of the type
-	 * {@link LeadershipEvent.Type#SUSPENDED}. A leadership that a candidate of this node
-	 * won in an earlier session is shown as nobody's.
+	 * Adds an observer that is notified of each change of the leader or the candidates.
+	 * Observing does not require a candidacy. The first event is a
+	 * {@link LeadershipEvent.Type#RESYNC} with the current state, and another one follows
+	 * whenever events may have been missed. The observer is registered again
+	 * automatically in a new session. When the session of this instance is suspended, a
+	 * {@link LeadershipEvent.Type#SUSPENDED} event reports at once that its own
+	 * leadership has ended. A leadership that a candidate of this instance won in an
+	 * earlier session is reported as having no leader.
 	 * @param observer the observer
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration observe(LeadershipObserver observer);
 

@@ -21,12 +21,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who leads an election.
+ * The state of an election: its leader, term and candidates.
  *
  * @param leader the leading candidate, or null if there is none
  * @param leaderNode the id of the node of the leader, or null if there is none
- * @param term the term of the leader, or of the last one if there is none; zero if there
- * never was one. Only increases and serves as a fencing token
+ * @param term the term of the leader, or of the last leader if there is none; zero if
+ * there never was one. It only increases and serves as a fencing token
  * @param candidates all candidates in the order of succession, the leader first
  * @since 0.1.0
  */
@@ -37,9 +37,9 @@ public record Leadership(@Nullable String leader, @Nullable String leaderNode, l
 	}
 
 	/**
-	 * Returns whether the given candidate leads.
+	 * Returns whether the given candidate is the leader.
 	 * @param candidate the name of the candidate
-	 * @return whether it leads
+	 * @return whether it is the leader
 	 */
 	public boolean isLedBy(String candidate) {
 		return candidate.equals(this.leader);

@@ -17,7 +17,7 @@
 package io.github.atomixspring.election;
 
 /**
- * A change in an election, as one node sees it.
+ * A change in an election, as seen by one instance.
  *
  * @param name the name of the election
  * @param type what happened
@@ -27,13 +27,13 @@ package io.github.atomixspring.election;
 public record LeadershipEvent(String name, Type type, Leadership leadership) {
 
 	/**
-	 * What happened.
+	 * The kind of change.
 	 */
 	public enum Type {
 
 		/**
-		 * The leadership at the registration of the observer, or after events may have
-		 * been missed.
+		 * The current state, sent when the observer is registered and after events may
+		 * have been missed.
 		 */
 		RESYNC,
 
@@ -43,9 +43,9 @@ public record LeadershipEvent(String name, Type type, Leadership leadership) {
 		CHANGED,
 
 		/**
-		 * This node can no longer vouch for what it knows: its session is suspended or
-		 * expired, and a candidate of this node does not lead any more. The next event is
-		 * {@link #RESYNC}.
+		 * The session of this instance is suspended or has expired, so what it knows may
+		 * be outdated, and none of its candidates is the leader anymore. The next event
+		 * is {@link #RESYNC}.
 		 */
 		SUSPENDED
 

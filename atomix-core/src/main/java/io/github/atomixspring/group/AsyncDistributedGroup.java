@@ -40,7 +40,7 @@ public interface AsyncDistributedGroup {
 
 	/**
 	 * See {@link DistributedGroup#join(Map)}.
-	 * @param metadata what it tells of itself
+	 * @param metadata the metadata of the member
 	 * @return the member
 	 */
 	CompletableFuture<LocalGroupMember> join(Map<String, String> metadata);
@@ -55,7 +55,7 @@ public interface AsyncDistributedGroup {
 	/**
 	 * See {@link DistributedGroup#join(String, Map)}.
 	 * @param id the id
-	 * @param metadata what it tells of itself from now on
+	 * @param metadata the new metadata of the member
 	 * @return the member
 	 */
 	CompletableFuture<LocalGroupMember> join(String id, Map<String, String> metadata);
@@ -68,7 +68,7 @@ public interface AsyncDistributedGroup {
 
 	/**
 	 * See {@link DistributedGroup#members(ReadConsistency)}.
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the members
 	 */
 	CompletableFuture<List<GroupMember>> members(ReadConsistency consistency);
@@ -108,21 +108,21 @@ public interface AsyncDistributedGroup {
 	/**
 	 * See {@link DistributedGroup#addListener(GroupListener)}.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(GroupListener listener);
 
 	/**
 	 * See {@link DistributedGroup#addLeaderListener(GroupLeaderListener)}.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addLeaderListener(GroupLeaderListener listener);
 
 	/**
 	 * See {@link DistributedGroup#partitions(int, int)}.
 	 * @param partitions the number of partitions
-	 * @param replicas the number of members in charge of each
+	 * @param replicas the number of members to assign to each partition
 	 * @return the partitions
 	 */
 	CompletableFuture<GroupPartitions> partitions(int partitions, int replicas);

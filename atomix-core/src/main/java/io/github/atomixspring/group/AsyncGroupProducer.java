@@ -31,7 +31,8 @@ public interface AsyncGroupProducer<T, R> {
 	/**
 	 * See {@link GroupProducer#send(Object)}.
 	 * @param message the message
-	 * @return who acknowledged or replied. Ending the future early ends the wait only
+	 * @return the members that acknowledged or replied. Ending the future early only ends
+	 * the wait
 	 */
 	CompletableFuture<GroupReplies<R>> send(T message);
 

@@ -33,14 +33,14 @@ public interface AsyncLocalGroupMember {
 	 * @param <R> the type of the replies
 	 * @param channel the channel
 	 * @param handler handles the messages
-	 * @return the registration, once the cluster knows of it or, without a session, at
-	 * once
+	 * @return the registration, once the cluster has recorded it, or immediately if the
+	 * node has no session
 	 */
 	<T, R> CompletableFuture<Registration> consume(GroupChannel<T, R> channel, GroupMessageHandler<T, R> handler);
 
 	/**
 	 * See {@link LocalGroupMember#leave()}.
-	 * @return completes when it has left
+	 * @return a future that completes when it has left
 	 */
 	CompletableFuture<Void> leave();
 

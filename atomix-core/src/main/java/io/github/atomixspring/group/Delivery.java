@@ -17,27 +17,28 @@
 package io.github.atomixspring.group;
 
 /**
- * To whom a message of a group goes.
+ * Who receives a message that is sent to a group.
  *
  * @since 0.1.0
  */
 public enum Delivery {
 
 	/**
-	 * To one member. It is kept until that member has a consumer, also while a persistent
-	 * member is dead.
+	 * One specific member. The message is kept until that member has a consumer, even
+	 * while a persistent member is dead.
 	 */
 	DIRECT,
 
 	/**
-	 * To one consumer, drawn at random among those that are alive. If that is lost before
-	 * it has settled the message another gets it; while there is none it is kept.
+	 * One consumer, chosen at random among those that are alive. If that consumer is lost
+	 * before it has acknowledged, replied to or failed the message, another one receives
+	 * it. While there is no consumer, the message is kept.
 	 */
 	RANDOM,
 
 	/**
-	 * To all consumers that are alive. It is kept for persistent members that are dead
-	 * and had a consumer, too, but nobody waits for those.
+	 * All consumers that are alive. The message is also kept for persistent members that
+	 * are dead and had a consumer, but the sender does not wait for them.
 	 */
 	BROADCAST
 

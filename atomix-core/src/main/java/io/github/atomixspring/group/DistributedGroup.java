@@ -28,16 +28,15 @@ import io.github.atomixspring.primitive.Registration;
  * A group of members that know of each other, elect a leader and send each other
  * messages.
  * <p>
- * A node joins with as many members as it likes; each is a member of its own. A member
- * that joined without an id is ephemeral: it leaves the group with the session of its
- * node. One that joined under an id is persistent: without a session it is shown as
- * {@link GroupMember.Status#DEAD}, may join again from any node, and is removed only by
- * {@link LocalGroupMember#leave()}, {@link #remove(String)} or the member expiration.
- * Whatever joined through this instance joins again by itself when the node has lost its
- * session.
+ * An instance can join a group with any number of separate members. A member that joins
+ * without an id is <em>ephemeral</em>: it leaves the group when the session of its
+ * instance ends. A member that joins with an id is <em>persistent</em>: when the session
+ * ends it is shown as {@link GroupMember.Status#DEAD}, and may rejoin from any instance.
+ * It is only removed by {@link LocalGroupMember#leave()}, by {@link #remove(String)}, or
+ * when it expires. After a lost session, all members that joined through this object
+ * rejoin automatically.
  * <p>
- * The members that are alive are candidates for the leadership in the order in which they
- * joined last, and the first leads.
+ * The leader of the group is the live member whose latest join came first.
  *
  * @since 0.1.0
  */
@@ -50,8 +49,8 @@ public interface DistributedGroup extends DistributedPrimitive {
 	LocalGroupMember join();
 
 	/**
-	 * Joins with a new ephemeral member, under an id that nobody else has.
-	 * @param metadata what it tells of itself
+	 * Joins with a new ephemeral member, which gets a unique id.
+	 * @param metadata the metadata of the member
 	 * @return the member
 	 */
 	LocalGroupMember join(Map<String, String> metadata);
@@ -65,28 +64,30 @@ public interface DistributedGroup extends DistributedPrimitive {
 	LocalGroupMember join(String id);
 
 	/**
-	 * Joins with a persistent member, new or dead. If an earlier session of a node of the
-	 * same id still has it, as after a crash, this waits for its end. If the answer is
-	 * lost or the operation timeout passes, a member that has joined all the same leaves
-	 * the group again.
+	 * Joins with a persistent member, which is either new or currently dead. If the
+	 * member still belongs to an earlier session with the same node id, for example after
+	 * a crash, this method waits until that session has ended. If the response is lost or
+	 * the operation times out, and the member has joined anyway, it leaves the group
+	 * again.
 	 * @param id the id, 1 to 256 characters and not blank
-	 * @param metadata what it tells of itself from now on
+	 * @param metadata the new metadata of the member
 	 * @return the member
-	 * @throws MemberExistsException if the member is alive on another node, or joined
-	 * through this one
+	 * @throws MemberExistsException if the member is alive on another instance, or has
+	 * already joined through this one
 	 */
 	LocalGroupMember join(String id, Map<String, String> metadata);
 
 	/**
-	 * Returns the members with the consistency of the options, by default linearizably.
-	 * @return the members, in the order in which they joined first
+	 * Returns the members, read with the consistency of the options, which by default is
+	 * linearizable.
+	 * @return the members, in the order in which they first joined
 	 */
 	List<GroupMember> members();
 
 	/**
 	 * Returns the members with an explicit consistency.
-	 * @param consistency how fresh the read is
-	 * @return the members, in the order in which they joined first
+	 * @param consistency the consistency of the read
+	 * @return the members, in the order in which they first joined
 	 */
 	List<GroupMember> members(ReadConsistency consistency);
 
@@ -98,8 +99,8 @@ public interface DistributedGroup extends DistributedPrimitive {
 	Optional<GroupMember> member(String id);
 
 	/**
-	 * Removes a member of any node, alive or dead. Its node is told and does not join
-	 * again by itself.
+	 * Removes a member of any instance, alive or dead. That instance is notified, and the
+	 * member does not rejoin automatically.
 	 * @param id the id
 	 * @return whether it was a member
 	 */
@@ -118,48 +119,50 @@ public interface DistributedGroup extends DistributedPrimitive {
 	GroupLeadership leadership();
 
 	/**
-	 * Returns the view that this node keeps by events. Only the first call waits for the
-	 * cluster; while the node is cut off the view is old.
+	 * Returns the local view of the group, which events keep up to date. Only the first
+	 * call waits for the cluster. While this instance cannot reach the cluster, the view
+	 * is stale.
 	 * @return the view
 	 */
 	GroupView view();
 
 	/**
-	 * Adds a listener that is told of each change of the group. The first event is a
-	 * {@link GroupEvent.Type#RESYNC} with the view at the registration; whenever events
-	 * may have been missed there is another. It comes back by itself in a new session.
-	 * All nodes see the events in the same order.
+	 * Adds a listener that is notified of each change of the group. The first event is a
+	 * {@link GroupEvent.Type#RESYNC} with the current view, and another one follows
+	 * whenever events may have been missed. The listener is registered again
+	 * automatically in a new session. All instances see the events in the same order.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(GroupListener listener);
 
 	/**
-	 * Adds a listener that is told the present leadership and each change of it. It comes
-	 * back by itself in a new session.
+	 * Adds a listener that is notified of the current leadership and of each change. It
+	 * is registered again automatically in a new session.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addLeaderListener(GroupLeaderListener listener);
 
 	/**
-	 * Returns a producer of messages, without asking the cluster. It needs no membership
-	 * and no closing; its messages and those of all other producers of this instance keep
-	 * their order.
+	 * Returns a producer of messages, without calling the cluster. A producer does not
+	 * have to be a member, and does not have to be closed. The messages of all producers
+	 * of this object keep their order.
 	 * @param <T> the type of the messages
 	 * @param <R> the type of the replies
 	 * @param channel the channel
-	 * @param options how it sends
+	 * @param options how the producer sends messages
 	 * @return the producer
 	 */
 	<T, R> GroupProducer<T, R> producer(GroupChannel<T, R> channel, ProducerOptions options);
 
 	/**
-	 * Returns partitions of which the live members are in charge. All nodes compute the
-	 * same from the same members. The first call waits for the view of this node.
+	 * Returns partitions that are assigned to the live members, for example to divide
+	 * work among them. All instances compute the same assignment from the same members.
+	 * The first call waits for the local {@linkplain #view() view}.
 	 * @param partitions the number of partitions, 1 to 10,000
-	 * @param replicas the number of members in charge of each, at least one
-	 * @return the partitions, which follow the group until they are closed
+	 * @param replicas the number of members to assign to each partition, at least one
+	 * @return the partitions, which follow the changes of the group until they are closed
 	 */
 	GroupPartitions partitions(int partitions, int replicas);
 

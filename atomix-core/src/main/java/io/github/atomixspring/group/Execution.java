@@ -24,17 +24,17 @@ package io.github.atomixspring.group;
 public enum Execution {
 
 	/**
-	 * That all consumers who got it have acknowledged it.
+	 * Wait until all consumers that received the message have acknowledged it.
 	 */
 	SYNC,
 
 	/**
-	 * That it is committed.
+	 * Wait only until the cluster has stored the message.
 	 */
 	ASYNC,
 
 	/**
-	 * That all consumers who got it have replied.
+	 * Wait until all consumers that received the message have replied.
 	 */
 	REQUEST_REPLY
 

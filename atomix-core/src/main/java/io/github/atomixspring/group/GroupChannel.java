@@ -24,7 +24,7 @@ import io.github.atomixspring.internal.proxy.Names;
 
 /**
  * The name under which producers and consumers of a group find each other, and how their
- * messages and replies are encoded. Both sides must use codecs that fit.
+ * messages and replies are encoded. Both sides must use compatible codecs.
  *
  * @param <T> the type of the messages
  * @param <R> the type of the replies

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 public record GroupEvent(String name, Type type, @Nullable GroupMember member, GroupView view) {
 
 	/**
-	 * What happened.
+	 * The kind of change.
 	 */
 	public enum Type {
 
@@ -41,23 +41,23 @@ public record GroupEvent(String name, Type type, @Nullable GroupMember member, G
 		JOINED,
 
 		/**
-		 * A member is not in the group any more.
+		 * A member is not in the group anymore.
 		 */
 		LEFT,
 
 		/**
-		 * A persistent member died or joined again.
+		 * A persistent member died or rejoined.
 		 */
 		STATUS,
 
 		/**
-		 * A member that is alive has other metadata.
+		 * The metadata of a live member changed.
 		 */
 		METADATA,
 
 		/**
-		 * The view at the registration of the listener, or after events may have been
-		 * missed.
+		 * The current view, sent when the listener is registered and after events may
+		 * have been missed.
 		 */
 		RESYNC
 

@@ -25,12 +25,12 @@ package io.github.atomixspring.group;
 public interface GroupLeaderListener {
 
 	/**
-	 * Called for each leadership that differs from the one before, in the order of the
-	 * log, on the callback executor and never by two threads at once. It may block. An
-	 * exception is logged, and the next leadership comes all the same.
-	 * @param leadership the leadership. A leadership that a member of this node has, but
-	 * for which this node cannot vouch because its session is suspended or expired, is
-	 * shown as nobody's
+	 * Called for each change of the leadership, in order, on the callback executor and
+	 * never by two threads at once. It may block. An exception is logged and does not
+	 * stop later calls.
+	 * @param leadership the leadership. If the leader is a member of this instance, and
+	 * the session of this instance is suspended or has expired, it is reported as having
+	 * no leader
 	 */
 	void onLeadership(GroupLeadership leadership);
 

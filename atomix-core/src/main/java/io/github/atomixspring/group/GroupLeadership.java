@@ -19,19 +19,19 @@ package io.github.atomixspring.group;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who leads a group.
+ * The leader of a group, and its term.
  *
  * @param leader the id of the leading member, or null if no member is alive
- * @param term the term of the leader, or of the last one if there is none; zero if there
- * never was one. Only increases and serves as a fencing token
+ * @param term the term of the leader, or of the last leader if there is none; zero if
+ * there never was one. It only increases and serves as a fencing token
  * @since 0.1.0
  */
 public record GroupLeadership(@Nullable String leader, long term) {
 
 	/**
-	 * Returns whether the given member leads.
+	 * Returns whether the given member is the leader.
 	 * @param member the id of the member
-	 * @return whether it leads
+	 * @return whether it is the leader
 	 */
 	public boolean isLedBy(String member) {
 		return member.equals(this.leader);

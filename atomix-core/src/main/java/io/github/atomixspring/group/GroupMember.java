@@ -20,13 +20,13 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A member of a group, as it was at some moment.
+ * A snapshot of a member of a group.
  *
  * @param id the id, unique in its group
- * @param node the id of the node through which it joined last
+ * @param node the id of the node through which it last joined
  * @param status whether it has a session
  * @param persistent whether it stays in the group without a session
- * @param metadata what it tells of itself
+ * @param metadata the metadata of the member
  * @since 0.1.0
  */
 public record GroupMember(String id, String node, Status status, boolean persistent, Map<String, String> metadata) {
@@ -57,8 +57,8 @@ public record GroupMember(String id, String node, Status status, boolean persist
 		ALIVE,
 
 		/**
-		 * The session in which it joined has ended. Only persistent members are shown so:
-		 * others leave.
+		 * The session in which it joined has ended. Only persistent members have this
+		 * status; ephemeral ones leave the group.
 		 */
 		DEAD
 

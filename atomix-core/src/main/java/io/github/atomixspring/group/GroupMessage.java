@@ -17,10 +17,10 @@
 package io.github.atomixspring.group;
 
 /**
- * A message that a consumer has to settle. The consumer gets the next one when it has
- * acknowledged, replied or failed; what it does first counts. All three return at once,
- * may be called by any thread, and are repeated in the background until the cluster
- * knows.
+ * A message that a consumer must settle by calling {@code ack}, {@code reply} or
+ * {@code fail}. Only the first of these calls counts, and the consumer gets the next
+ * message after it. All three methods return immediately, may be called from any thread,
+ * and are retried in the background until the cluster has confirmed them.
  *
  * @param <T> the type of the message
  * @param <R> the type of the reply
@@ -54,18 +54,19 @@ public interface GroupMessage<T, R> {
 	long id();
 
 	/**
-	 * Acknowledges it.
+	 * Acknowledges the message.
 	 */
 	void ack();
 
 	/**
-	 * Replies. Where the sender does not wait for replies this acknowledges.
+	 * Replies to the message. If the sender does not wait for replies, this only
+	 * acknowledges it.
 	 * @param reply the reply, at most 1 MiB when encoded
 	 */
 	void reply(R reply);
 
 	/**
-	 * Tells that the consumer could not do what was asked for. The message is not
+	 * Reports that the consumer could not process the message. The message is not
 	 * delivered again.
 	 */
 	void fail();

@@ -23,11 +23,13 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one instance of a group works, and the configuration it wants the group to have.
+ * The options of a group on this node, and the configuration that the group must have in
+ * the cluster.
  *
- * @param memberExpiration after which time a persistent member that is dead is removed,
- * or null for never. This is configuration: the first creator fixes it for the cluster
- * @param readConsistency the consistency of reads of this instance
+ * @param memberExpiration the time after which a dead persistent member is removed, or
+ * null for never. The first caller that creates the primitive fixes this value for the
+ * whole cluster
+ * @param readConsistency the default consistency of reads
  * @since 0.1.0
  */
 public record GroupOptions(@Nullable Duration memberExpiration, ReadConsistency readConsistency) {
@@ -51,7 +53,8 @@ public record GroupOptions(@Nullable Duration memberExpiration, ReadConsistency 
 
 	/**
 	 * Returns these options with another expiration.
-	 * @param newMemberExpiration after which time a dead member is removed, positive
+	 * @param newMemberExpiration the time after which a dead member is removed, which
+	 * must be positive
 	 * @return the options
 	 */
 	public GroupOptions withMemberExpiration(Duration newMemberExpiration) {

@@ -19,23 +19,23 @@ package io.github.atomixspring.group;
 import io.github.atomixspring.primitive.Registration;
 
 /**
- * The partitions that one node sees of a group: those of its live members. All nodes that
- * ask for the same numbers see the same partitions in the same order; at one moment one
- * may be ahead of another.
+ * The assignment of partitions to the live members of a group, as seen by one instance.
+ * All instances that use the same numbers of partitions and replicas see the same
+ * assignments in the same order, though not at exactly the same time.
  *
  * @since 0.1.0
  */
 public interface GroupPartitions extends AutoCloseable {
 
 	/**
-	 * Returns the partitions as this node knows them, without asking the cluster.
+	 * Returns the partitions as this node knows them, without calling the cluster.
 	 * @return the table
 	 */
 	PartitionTable table();
 
 	/**
-	 * Adds a listener that is told of each partition that gets other members in charge.
-	 * Where events of the group were missed it is told the difference.
+	 * Adds a listener that is notified of each partition whose assigned members change.
+	 * If events of the group were missed, it is notified of the net changes.
 	 * @param listener the listener
 	 * @return the registration
 	 */

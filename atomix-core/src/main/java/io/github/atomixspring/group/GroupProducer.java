@@ -30,14 +30,14 @@ public interface GroupProducer<T, R> {
 	 * of the calls. A message is delivered at least once: again if the consumer is lost
 	 * before it has settled it.
 	 * @param message the message
-	 * @return who acknowledged or replied; nobody for {@link Execution#ASYNC}
-	 * @throws MessageFailedException if the member does not exist, or somebody failed or
-	 * left. A {@link Delivery#BROADCAST} with {@link Execution#REQUEST_REPLY} returns
-	 * those in {@link GroupReplies#failed()} instead
+	 * @return the members that acknowledged or replied; none for {@link Execution#ASYNC}
+	 * @throws MessageFailedException if the member does not exist, or a consumer failed
+	 * or left. A {@link Delivery#BROADCAST} with {@link Execution#REQUEST_REPLY} returns
+	 * those consumers in {@link GroupReplies#failed()} instead
 	 * @throws io.github.atomixspring.primitive.LimitExceededException if too many
 	 * messages wait to be settled; it was not sent
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the outcome was
-	 * not known in time or got lost. The message stays sent
+	 * not known in time or was lost. The message is not withdrawn
 	 */
 	GroupReplies<R> send(T message);
 

@@ -21,7 +21,7 @@ import java.util.NoSuchElementException;
 import java.util.Set;
 
 /**
- * What came back for a message.
+ * The replies and acknowledgments for a message.
  *
  * @param <R> the type of the replies
  * @param replies the replies, by the id of the member

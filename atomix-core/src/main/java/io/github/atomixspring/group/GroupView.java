@@ -21,11 +21,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A group at one moment of the log. All nodes see the same views in the same order.
+ * A snapshot of a group. All instances see the same views in the same order.
  *
  * @param version the version of the group, which grows with each change
- * @param members the members, in the order in which they joined first
- * @param leadership who leads
+ * @param members the members, in the order in which they first joined
+ * @param leadership the leader and its term
  * @since 0.1.0
  */
 public record GroupView(long version, List<GroupMember> members, GroupLeadership leadership) {
@@ -53,8 +53,8 @@ public record GroupView(long version, List<GroupMember> members, GroupLeadership
 	}
 
 	/**
-	 * Returns the consistent hash ring of the live members. It is computed by each call:
-	 * keep it as long as the view.
+	 * Returns the consistent hash ring of the live members. Each call computes it again,
+	 * so keep it for as long as you keep the view.
 	 * @return the ring
 	 */
 	public HashRing ring() {

@@ -29,19 +29,19 @@ import java.util.TreeSet;
 import io.github.atomixspring.internal.session.StableHash;
 
 /**
- * A consistent hash ring: it tells which member is in charge of a key, and when a member
- * comes or goes only the keys of that member move.
+ * A consistent hash ring, which assigns each key to a member. When a member joins or
+ * leaves, only the keys of that member move.
  * <p>
- * It depends on nothing but the ids of its members, so that all nodes that see the same
- * members compute the same. Immutable.
+ * The ring depends only on the ids of its members, so all instances that see the same
+ * members compute the same ring. It is immutable.
  *
  * @since 0.1.0
  */
 public final class HashRing {
 
 	/**
-	 * The number of points that each member has on the ring unless asked otherwise. With
-	 * it the busiest of ten members has about a fifth more than its share.
+	 * The default number of points that each member has on the ring. With it, the busiest
+	 * of ten members gets about 20% more than an even share.
 	 */
 	public static final int DEFAULT_POINTS = 256;
 
@@ -74,8 +74,8 @@ public final class HashRing {
 	/**
 	 * Returns a ring.
 	 * @param members the ids of the members; their order does not matter
-	 * @param points the number of points of each member, 1 to 10,000: the more, the more
-	 * even
+	 * @param points the number of points of each member, 1 to 10,000; more points spread
+	 * the keys more evenly
 	 * @return the ring
 	 */
 	public static HashRing of(Collection<String> members, int points) {
@@ -87,7 +87,7 @@ public final class HashRing {
 	}
 
 	/**
-	 * Returns who is in charge of a key.
+	 * Returns the member that owns a key.
 	 * @param key the key
 	 * @return the id of a member, or empty if there is none
 	 */
@@ -96,7 +96,8 @@ public final class HashRing {
 	}
 
 	/**
-	 * Returns who is in charge of a key, and who would be if those before were not there.
+	 * Returns the member that owns a key, followed by the members that would own it if
+	 * those before them left.
 	 * @param key the key
 	 * @param count how many to return at most
 	 * @return the ids of different members

@@ -22,9 +22,9 @@ import java.util.OptionalLong;
 import io.github.atomixspring.primitive.Registration;
 
 /**
- * A member that joined a group through this node. It belongs to the session of the node.
- * When that is lost the member joins again by itself in the next session, until it leaves
- * or is removed.
+ * A member that joined a group through this instance. It belongs to the session of the
+ * instance. If that session is lost, the member automatically rejoins in the next one,
+ * until it leaves or is removed.
  *
  * @since 0.1.0
  */
@@ -49,44 +49,47 @@ public interface LocalGroupMember {
 	boolean isPersistent();
 
 	/**
-	 * Returns whether this handle still stands for a member: false after it left, was
-	 * removed by another, was taken over by another node while this one had no session,
-	 * or its group was destroyed or closed. Does not ask the cluster.
+	 * Returns whether this handle still represents a member. Returns false after the
+	 * member has left, was removed, or was taken over by another instance while this one
+	 * had no session, and after its group was destroyed or closed. Makes no call to the
+	 * cluster.
 	 * @return whether it is a member, or about to join again
 	 */
 	boolean isMember();
 
 	/**
-	 * Returns whether this member leads the group and this node can vouch for it now, by
-	 * the lease of its session. Does not ask the cluster.
-	 * @return whether it leads
+	 * Returns whether this member is the leader of the group and the lease of its session
+	 * is still valid. Makes no call to the cluster.
+	 * @return whether it is the leader
 	 */
 	boolean isLeader();
 
 	/**
-	 * Returns the term in which this member leads, under the same conditions as
+	 * Returns the term in which this member is the leader, under the same conditions as
 	 * {@link #isLeader()}.
-	 * @return the term, which serves as a fencing token, or empty if it does not lead
+	 * @return the term, which serves as a fencing token, or empty if this member is not
+	 * the leader
 	 */
 	OptionalLong leaderTerm();
 
 	/**
-	 * Consumes the messages of a channel that are for this member, one after the other. A
-	 * member has one consumer of a channel at most. It comes back with the member.
+	 * Consumes the messages for this member on a channel, one at a time. A member has at
+	 * most one consumer per channel. When the member rejoins, the consumer is registered
+	 * again.
 	 * @param <T> the type of the messages
 	 * @param <R> the type of the replies
 	 * @param channel the channel
 	 * @param handler handles the messages
-	 * @return the registration, once the cluster knows of it or, without a session, at
-	 * once
-	 * @throws IllegalStateException if this is no member any more, or has a consumer of
-	 * this channel
+	 * @return the registration, once the cluster has recorded it, or immediately if the
+	 * node has no session
+	 * @throws IllegalStateException if this is no longer a member, or already has a
+	 * consumer for this channel
 	 */
 	<T, R> Registration consume(GroupChannel<T, R> channel, GroupMessageHandler<T, R> handler);
 
 	/**
-	 * Leaves the group. Leaving twice does nothing. If the answer is lost the departure
-	 * is repeated in the background.
+	 * Leaves the group. Leaving twice has no effect. If the response is lost, the request
+	 * is retried in the background.
 	 */
 	void leave();
 

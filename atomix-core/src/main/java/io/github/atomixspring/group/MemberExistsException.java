@@ -19,8 +19,8 @@ package io.github.atomixspring.group;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * A member of this id is in the group and alive, on another node or through another
- * handle. Nothing was done.
+ * Thrown when the group already has a live member with this id, on another instance or
+ * through another handle. The operation had no effect.
  *
  * @since 0.1.0
  */

@@ -21,7 +21,8 @@ import java.util.Set;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * A message reached no consumer, or not all who got it could do what it asks for.
+ * Thrown when a message reached no consumer, or not all consumers that received it could
+ * process it.
  *
  * @since 0.1.0
  */
@@ -40,7 +41,7 @@ public class MessageFailedException extends AtomixException {
 	}
 
 	/**
-	 * Returns who failed.
+	 * Returns the members that failed.
 	 * @return the ids of the members that failed or left
 	 */
 	public Set<String> failed() {

@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A partition and the members that are in charge of it.
+ * A partition and the members that are assigned to it.
  *
- * @param number the number, from zero on
+ * @param number the number, starting at zero
  * @param members the ids of the members, the first of which is the primary; fewer than
  * asked for if the group has fewer live members
  * @since 0.1.0

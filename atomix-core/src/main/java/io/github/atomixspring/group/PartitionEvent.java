@@ -19,11 +19,11 @@ package io.github.atomixspring.group;
 import java.util.List;
 
 /**
- * A partition has other members in charge.
+ * A change of the members that are assigned to a partition.
  *
  * @param name the name of the group
  * @param partition the partition as it is now
- * @param oldMembers the ids of the members that were in charge before, in order
+ * @param oldMembers the ids of the members that were assigned before, in order
  * @param version the version of the group that made the change
  * @since 0.1.0
  */

@@ -26,12 +26,14 @@ import java.util.TreeMap;
 import io.github.atomixspring.internal.session.StableHash;
 
 /**
- * Which members are in charge of which partition, by rendezvous hashing: each partition
- * ranks all members and takes the first ones. When a member comes or goes only the
- * partitions that gain or lose it change, and in those all others keep their order.
+ * The assignment of members to partitions, by rendezvous hashing: each partition ranks
+ * all members and takes the first ones. When a member joins or leaves, only the
+ * partitions that gain or lose that member change, and their other members keep their
+ * order.
  * <p>
- * It depends on nothing but the ids of the members and its two numbers, so that all nodes
- * that see the same members compute the same. Immutable.
+ * The table depends only on the ids of the members and the numbers of partitions and
+ * replicas, so all instances that see the same members compute the same table. It is
+ * immutable.
  *
  * @since 0.1.0
  */
@@ -52,7 +54,7 @@ public final class PartitionTable {
 	 * Returns a table.
 	 * @param members the ids of the members; their order does not matter
 	 * @param partitions the number of partitions, 1 to 10,000
-	 * @param replicas the number of members in charge of each partition, at least one
+	 * @param replicas the number of members to assign to each partition, at least one
 	 * @return the table
 	 */
 	public static PartitionTable of(Collection<String> members, int partitions, int replicas) {
@@ -118,7 +120,8 @@ public final class PartitionTable {
 	}
 
 	/**
-	 * Returns the number of members in charge of each partition if there are enough.
+	 * Returns the number of members that are assigned to each partition, provided that
+	 * the group has enough.
 	 * @return the number
 	 */
 	public int replicas() {
@@ -126,7 +129,7 @@ public final class PartitionTable {
 	}
 
 	/**
-	 * Returns the partitions of which a member is in charge.
+	 * Returns the partitions to which a member is assigned.
 	 * @param member the id of the member
 	 * @return the partitions, in order
 	 */

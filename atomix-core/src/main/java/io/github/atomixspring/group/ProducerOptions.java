@@ -22,12 +22,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a producer sends.
+ * The options of a producer.
  *
- * @param delivery to whom
+ * @param delivery who receives the messages
  * @param member the id of the member for {@link Delivery#DIRECT}, else null
  * @param execution what the sender waits for
- * @param timeout how long it waits, or null for the operation timeout of the node
+ * @param timeout how long the sender waits, or null for the operation timeout of the node
  * @since 0.1.0
  */
 public record ProducerOptions(Delivery delivery, @Nullable String member, Execution execution,
@@ -45,7 +45,8 @@ public record ProducerOptions(Delivery delivery, @Nullable String member, Execut
 	}
 
 	/**
-	 * Returns options for messages to one member, that wait until it has acknowledged.
+	 * Returns options that send each message to one member, and wait for its
+	 * acknowledgment.
 	 * @param member the id of the member
 	 * @return the options
 	 */
@@ -54,8 +55,8 @@ public record ProducerOptions(Delivery delivery, @Nullable String member, Execut
 	}
 
 	/**
-	 * Returns options for messages to one consumer drawn at random, that wait until it
-	 * has acknowledged.
+	 * Returns options that send each message to a random consumer, and wait for its
+	 * acknowledgment.
 	 * @return the options
 	 */
 	public static ProducerOptions random() {
@@ -63,8 +64,8 @@ public record ProducerOptions(Delivery delivery, @Nullable String member, Execut
 	}
 
 	/**
-	 * Returns options for messages to all consumers, that wait until they have
-	 * acknowledged.
+	 * Returns options that send each message to all consumers, and wait for their
+	 * acknowledgments.
 	 * @return the options
 	 */
 	public static ProducerOptions broadcast() {
@@ -82,7 +83,7 @@ public record ProducerOptions(Delivery delivery, @Nullable String member, Execut
 
 	/**
 	 * Returns these options with another timeout.
-	 * @param newTimeout how long the sender waits, positive
+	 * @param newTimeout how long the sender waits, which must be positive
 	 * @return the options
 	 */
 	public ProducerOptions withTimeout(Duration newTimeout) {

@@ -21,10 +21,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The async API of a {@link DistributedLock}. What it acquires belongs to a handle and
- * not to a thread. Whatever ends the future of an acquisition early, such as
- * {@code cancel} and {@code orTimeout}, withdraws the wait; a grant that crosses it is
- * given back.
+ * The async API of a {@link DistributedLock}. A lock that is acquired here belongs to a
+ * handle, not to a thread. Ending the future of an acquisition early, for example with
+ * {@code cancel} or {@code orTimeout}, withdraws the request; if the lock was granted at
+ * the same moment, it is released.
  *
  * @since 0.1.0
  */
@@ -37,57 +37,57 @@ public interface AsyncDistributedLock {
 	CompletableFuture<LockHandle> lock();
 
 	/**
-	 * Acquires the lock with a lease, see
+	 * Acquires the lock with a lease; see
 	 * {@link DistributedLock#tryLock(Duration, Duration)}.
-	 * @param lease the longest time the lock is held, positive
+	 * @param lease the maximum time to hold the lock, which must be positive
 	 * @return the handle, once the lock is held
 	 */
 	CompletableFuture<LockHandle> lock(Duration lease);
 
 	/**
 	 * Acquires the lock if it is free now.
-	 * @return the handle, or empty if another holds the lock
+	 * @return the handle, or empty if someone else holds the lock
 	 */
 	CompletableFuture<Optional<LockHandle>> tryLock();
 
 	/**
 	 * Acquires the lock, waiting at most the given time.
-	 * @param timeout the longest wait; zero or less does not wait
-	 * @return the handle, or empty if the time ran out
+	 * @param timeout the maximum time to wait; zero or less does not wait
+	 * @return the handle, or empty if the timeout elapsed
 	 */
 	CompletableFuture<Optional<LockHandle>> tryLock(Duration timeout);
 
 	/**
 	 * Acquires the lock with a lease, waiting at most the given time, see
 	 * {@link DistributedLock#tryLock(Duration, Duration)}.
-	 * @param timeout the longest wait; zero or less does not wait
-	 * @param lease the longest time the lock is held, positive
-	 * @return the handle, or empty if the time ran out
+	 * @param timeout the maximum time to wait; zero or less does not wait
+	 * @param lease the maximum time to hold the lock, which must be positive
+	 * @return the handle, or empty if the timeout elapsed
 	 */
 	CompletableFuture<Optional<LockHandle>> tryLock(Duration timeout, Duration lease);
 
 	/**
-	 * Returns whether anyone holds the lock, linearizably.
+	 * Returns whether anyone holds the lock. The read is linearizable.
 	 * @return whether the lock is held
 	 */
 	CompletableFuture<Boolean> isLocked();
 
 	/**
-	 * Returns who holds the lock, linearizably.
+	 * Returns who holds the lock. The read is linearizable.
 	 * @return the holder, or empty if the lock is free
 	 */
 	CompletableFuture<Optional<LockHolder>> holder();
 
 	/**
-	 * Returns how many acquisitions wait for the lock, linearizably.
+	 * Returns how many acquisitions wait for the lock. The read is linearizable.
 	 * @return the number of waiters
 	 */
 	CompletableFuture<Integer> queueLength();
 
 	/**
-	 * Takes the lock from its holder, whoever that is, see
+	 * Releases the lock by force, whoever holds it; see
 	 * {@link DistributedLock#forceUnlock(long)}.
-	 * @param fencingToken the token of the holder; a later holder is left alone
+	 * @param fencingToken the token of the holder; a later holder is not affected
 	 * @return whether the lock was held under this token
 	 */
 	CompletableFuture<Boolean> forceUnlock(long fencingToken);

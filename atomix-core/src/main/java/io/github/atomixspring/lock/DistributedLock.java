@@ -26,25 +26,27 @@ import io.github.atomixspring.primitive.Registration;
 /**
  * A fair mutual exclusion lock across the cluster, with fencing tokens.
  * <p>
- * The lock is a <em>claim</em>: the replicated log grants it to one holder at a time, in
- * the order of the requests, and numbers each grant with a token that only increases,
- * also over restarts of the whole cluster and re-creation of the name. A holder that is
- * cut off from the cluster counts the claim as lost before anyone else can get it, by its
- * own monotonic clock. A process can still be stopped between looking at the lock and
- * acting on it, so a resource that must never see two holders compares
- * {@linkplain #fencingToken() tokens} and rejects a smaller one.
+ * The cluster grants the lock to one holder at a time, in the order of the requests. Each
+ * grant gets a number, its <em>fencing token</em>, that only increases, even if the whole
+ * cluster is restarted or the lock is destroyed and created again. A holder that cannot
+ * reach the cluster considers the lock lost before anyone else can acquire it, measured
+ * with its own monotonic clock. However, a process can be paused between checking the
+ * lock and acting on it. A resource that must never see two holders should therefore
+ * compare {@linkplain #fencingToken() tokens} and reject one that is smaller than the
+ * greatest it has seen.
  * <p>
  * The blocking API is reentrant for the owning thread, and {@link #newCondition()} throws
- * {@link UnsupportedOperationException}. Each thread has its own place in the line. Waits
- * that are interrupted, cancelled or time out never acquire later. An acquisition whose
- * answer was lost is withdrawn before its exception is thrown, so it cannot hold the lock
- * unnoticed.
+ * {@link UnsupportedOperationException}. Each thread has its own place in the queue. A
+ * wait that is interrupted, is canceled or times out never acquires the lock later. If
+ * the response to an acquisition is lost, the request is withdrawn before the exception
+ * is thrown, so the thread cannot hold the lock unknowingly.
  * <p>
- * When the session of the node is suspended or expires, all held locks are lost for good:
- * should the session come back, the cluster is told to free them. Waits go on: in a new
- * session they queue again, at the end of the line. The time for which
- * {@link #tryLock(Duration)} waits includes all round trips. A thread that ends without
- * releasing the lock leaves it held until this instance is closed or the session ends.
+ * When the session of this instance is suspended or expires, all locks that it holds are
+ * lost permanently: if the session reconnects, they are released. Waiting threads keep
+ * waiting; in a new session they move to the end of the queue. The timeout of
+ * {@link #tryLock(Duration)} includes all network round trips. If a thread ends without
+ * releasing the lock, the lock stays held until this object is closed or the session
+ * ends.
  *
  * @since 0.1.0
  */
@@ -52,39 +54,41 @@ public interface DistributedLock extends Lock, DistributedPrimitive {
 
 	/**
 	 * Acquires the lock, waiting at most the given time.
-	 * @param timeout the longest wait; zero or less does not wait
+	 * @param timeout the maximum time to wait; zero or less does not wait
 	 * @return whether the calling thread holds the lock now
 	 * @throws InterruptedException if the thread is interrupted while waiting
 	 */
 	boolean tryLock(Duration timeout) throws InterruptedException;
 
 	/**
-	 * Acquires the lock with a lease, waiting at most the given time. The lock is lost
-	 * when the lease has run out, in replicated time, unless it was released before. On
-	 * this node it counts as lost a little earlier: by a twentieth of the lease, and
-	 * after a wait by up to another quarter of it. A reentrant acquisition keeps the
-	 * lease of the first one.
-	 * @param timeout the longest wait; zero or less does not wait
-	 * @param lease the longest time the lock is held, positive
+	 * Acquires the lock with a lease, waiting at most the given time. Unless the lock is
+	 * released earlier, it is lost when the lease expires, measured by the clock of the
+	 * cluster, which stands still while the cluster has no Raft leader. This instance
+	 * considers the lock lost a little earlier: 5% before the lease ends or, if it had to
+	 * wait for the lock, up to 30% before. A reentrant acquisition keeps the lease of the
+	 * first one.
+	 * @param timeout the maximum time to wait; zero or less does not wait
+	 * @param lease the maximum time to hold the lock, which must be positive
 	 * @return whether the calling thread holds the lock now
 	 * @throws InterruptedException if the thread is interrupted while waiting
 	 */
 	boolean tryLock(Duration timeout, Duration lease) throws InterruptedException;
 
 	/**
-	 * Releases the lock once; the last release of a reentrant holder frees it. If that
-	 * cannot be confirmed, the exception says so, the thread counts as not holding the
-	 * lock all the same, and the release is repeated in the background.
+	 * Releases one hold of the lock; the last release of a reentrant holder frees it. If
+	 * the cluster does not confirm the release, this method throws an exception. The
+	 * thread then no longer counts as the holder, and the release is retried in the
+	 * background.
 	 * @throws NotLockOwnerException if the calling thread does not hold the lock
-	 * @throws LockLostException if it held the lock but lost it, for instance with the
-	 * session; the thread counts as not holding it afterwards
+	 * @throws LockLostException if the thread held the lock but lost it, for example
+	 * because the session ended; afterwards the thread no longer counts as the holder
 	 */
 	@Override
 	void unlock();
 
 	/**
-	 * Returns the fencing token under which the calling thread holds the lock. Does not
-	 * ask the cluster.
+	 * Returns the fencing token under which the calling thread holds the lock. Makes no
+	 * call to the cluster.
 	 * @return the token, greater than that of every earlier grant of this name
 	 * @throws NotLockOwnerException if the calling thread does not hold the lock
 	 * @throws LockLostException if it held the lock but lost it
@@ -92,52 +96,55 @@ public interface DistributedLock extends Lock, DistributedPrimitive {
 	long fencingToken();
 
 	/**
-	 * Returns whether the calling thread holds the lock, as far as this node can vouch
-	 * for it: false as soon as the session is suspended, expired or the lease has run
-	 * out. Does not ask the cluster.
+	 * Returns whether the calling thread holds the lock. Returns false as soon as this
+	 * instance can no longer be sure: when the session is suspended or has expired, or
+	 * when the lease has expired. Makes no call to the cluster.
 	 * @return whether the calling thread holds the lock
 	 */
 	boolean isHeldByCurrentThread();
 
 	/**
-	 * Returns whether anyone holds the lock, linearizably.
+	 * Returns whether anyone holds the lock. The read is linearizable.
 	 * @return whether the lock is held
 	 */
 	boolean isLocked();
 
 	/**
-	 * Returns who holds the lock, linearizably.
+	 * Returns who holds the lock. The read is linearizable.
 	 * @return the holder, or empty if the lock is free
 	 */
 	Optional<LockHolder> holder();
 
 	/**
-	 * Returns how many acquisitions wait for the lock, linearizably.
+	 * Returns how many acquisitions wait for the lock. The read is linearizable.
 	 * @return the number of waiters
 	 */
 	int queueLength();
 
 	/**
-	 * Takes the lock from its holder, whoever that is: for an operator who knows that the
-	 * holder is stuck. The holder is told as of any other loss, the next in line gets the
-	 * lock, and what the holder still does can only be kept off by its older token.
-	 * @param fencingToken the token of the holder, as {@link #holder()} shows it; a later
-	 * holder is left alone
+	 * Releases the lock by force, whoever holds it. This is meant for an operator who
+	 * knows that the holder is stuck. The holder is notified as for any other loss, and
+	 * the next waiter acquires the lock. The former holder is not stopped: only a check
+	 * of its older fencing token can reject what it still does.
+	 * @param fencingToken the token of the holder, as returned by {@link #holder()}; a
+	 * later holder is not affected
 	 * @return whether the lock was held under this token
 	 */
 	boolean forceUnlock(long fencingToken);
 
 	/**
-	 * Adds a listener for the loss of a held lock: by suspension or expiry of the
-	 * session, an ended lease, destruction or release by force.
+	 * Adds a listener that is called when a held lock is lost: because the session was
+	 * suspended or expired, the lease expired, or the lock was destroyed or released by
+	 * force.
 	 * @param listener the listener
 	 * @return the registration
 	 */
 	Registration addLostListener(LockLostListener listener);
 
 	/**
-	 * Returns the async API of this lock. The two share the lock but not the owner: a
-	 * lock acquired there is not reentrant and belongs to its handle.
+	 * Returns the async API of this lock. Both APIs use the same lock, but not the same
+	 * owner: a lock that is acquired through the async API is not reentrant and belongs
+	 * to its handle.
 	 * @return the async API
 	 */
 	AsyncDistributedLock async();

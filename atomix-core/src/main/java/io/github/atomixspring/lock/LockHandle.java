@@ -19,7 +19,7 @@ package io.github.atomixspring.lock;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A lock that is held, or was.
+ * One acquisition of a lock through the async API. Use it to check and release the lock.
  *
  * @since 0.1.0
  */
@@ -32,24 +32,24 @@ public interface LockHandle extends AutoCloseable {
 	long fencingToken();
 
 	/**
-	 * Returns whether the lock is still held through this handle, as far as this node can
-	 * vouch for it. Does not ask the cluster.
+	 * Returns whether the lock is still held through this handle; false as soon as this
+	 * instance can no longer be sure. Makes no call to the cluster.
 	 * @return whether the lock is held
 	 */
 	boolean isHeld();
 
 	/**
 	 * Releases the lock.
-	 * @return completes when it is released; fails with {@link LockLostException} if it
-	 * was lost before and with {@link NotLockOwnerException} if it was released before.
-	 * With any other failure the handle counts as released, and the release is repeated
-	 * in the background
+	 * @return a future that completes when the lock is released. It fails with
+	 * {@link LockLostException} if the lock was already lost, and with
+	 * {@link NotLockOwnerException} if it was already released. After any other failure
+	 * the handle counts as released, and the release is retried in the background
 	 */
 	CompletableFuture<Void> unlock();
 
 	/**
-	 * Releases the lock if it is still held and waits for it. Never fails because the
-	 * lock was lost or released before.
+	 * Releases the lock if it is still held, and waits for the release. Never fails
+	 * because the lock was already lost or released.
 	 */
 	@Override
 	void close();

@@ -17,7 +17,7 @@
 package io.github.atomixspring.lock;
 
 /**
- * Who holds a lock.
+ * The holder of a lock.
  *
  * @param node the id of the node
  * @param session the id of its session

@@ -17,7 +17,7 @@
 package io.github.atomixspring.lock;
 
 /**
- * Is told when a held lock is lost.
+ * A listener that is notified when a held lock is lost.
  *
  * @since 0.1.0
  */

@@ -17,7 +17,8 @@
 package io.github.atomixspring.lock;
 
 /**
- * A lock was released, or its token asked for, by one who does not hold it.
+ * Thrown when a caller that does not hold a lock releases it or asks for its fencing
+ * token.
  *
  * @since 0.1.0
  */

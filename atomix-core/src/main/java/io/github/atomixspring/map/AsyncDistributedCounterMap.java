@@ -34,15 +34,15 @@ public interface AsyncDistributedCounterMap<K> {
 	/**
 	 * See {@link DistributedCounterMap#get(Object)}.
 	 * @param key the key
-	 * @return the number, or zero if it has none
+	 * @return the counter, or zero if the key has none
 	 */
 	CompletableFuture<Long> get(K key);
 
 	/**
 	 * See {@link DistributedCounterMap#get(Object, ReadConsistency)}.
 	 * @param key the key
-	 * @param consistency how fresh the read is
-	 * @return the number, or zero if it has none
+	 * @param consistency the consistency of the read
+	 * @return the counter, or zero if the key has none
 	 */
 	CompletableFuture<Long> get(K key, ReadConsistency consistency);
 
@@ -50,7 +50,7 @@ public interface AsyncDistributedCounterMap<K> {
 	 * See {@link DistributedCounterMap#put(Object, long)}.
 	 * @param key the key
 	 * @param value the number
-	 * @return the old number, or zero if it had none
+	 * @return the previous counter, or zero if the key had none
 	 */
 	CompletableFuture<Long> put(K key, long value);
 
@@ -58,8 +58,8 @@ public interface AsyncDistributedCounterMap<K> {
 	 * See {@link DistributedCounterMap#put(Object, long, Duration)}.
 	 * @param key the key
 	 * @param value the number
-	 * @param timeToLive the time to live, positive
-	 * @return the old number, or zero if it had none
+	 * @param timeToLive the time to live, which must be positive
+	 * @return the previous counter, or zero if the key had none
 	 */
 	CompletableFuture<Long> put(K key, long value, Duration timeToLive);
 
@@ -67,7 +67,7 @@ public interface AsyncDistributedCounterMap<K> {
 	 * See {@link DistributedCounterMap#putIfAbsent(Object, long)}.
 	 * @param key the key
 	 * @param value the number
-	 * @return the present number, or zero if there was none or it is zero
+	 * @return the existing counter, or zero if there was none or it is zero
 	 */
 	CompletableFuture<Long> putIfAbsent(K key, long value);
 
@@ -75,16 +75,16 @@ public interface AsyncDistributedCounterMap<K> {
 	 * See {@link DistributedCounterMap#putIfAbsent(Object, long, Duration)}.
 	 * @param key the key
 	 * @param value the number
-	 * @param timeToLive the time to live, positive
-	 * @return the present number, or zero if there was none or it is zero
+	 * @param timeToLive the time to live, which must be positive
+	 * @return the existing counter, or zero if there was none or it is zero
 	 */
 	CompletableFuture<Long> putIfAbsent(K key, long value, Duration timeToLive);
 
 	/**
 	 * See {@link DistributedCounterMap#replace(Object, long, long)}.
 	 * @param key the key
-	 * @param oldValue the expected number
-	 * @param newValue the new number
+	 * @param oldValue the expected value
+	 * @param newValue the new value
 	 * @return whether it was replaced
 	 */
 	CompletableFuture<Boolean> replace(K key, long oldValue, long newValue);
@@ -92,23 +92,23 @@ public interface AsyncDistributedCounterMap<K> {
 	/**
 	 * See {@link DistributedCounterMap#addAndGet(Object, long)}.
 	 * @param key the key
-	 * @param delta what to add
-	 * @return the new number
+	 * @param delta the amount to add
+	 * @return the new value
 	 */
 	CompletableFuture<Long> addAndGet(K key, long delta);
 
 	/**
 	 * See {@link DistributedCounterMap#getAndAdd(Object, long)}.
 	 * @param key the key
-	 * @param delta what to add
-	 * @return the old number
+	 * @param delta the amount to add
+	 * @return the previous value
 	 */
 	CompletableFuture<Long> getAndAdd(K key, long delta);
 
 	/**
 	 * See {@link DistributedCounterMap#remove(Object)}.
 	 * @param key the key
-	 * @return the number it had, or zero
+	 * @return the previous counter, or zero if the key had none
 	 */
 	CompletableFuture<Long> remove(K key);
 
@@ -128,20 +128,20 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#isEmpty()}.
-	 * @return whether there is no key
+	 * @return whether there are no entries
 	 */
 	CompletableFuture<Boolean> isEmpty();
 
 	/**
 	 * See {@link DistributedCounterMap#clear()}.
-	 * @return completes when it is done
+	 * @return a future that completes when it is done
 	 */
 	CompletableFuture<Void> clear();
 
 	/**
 	 * See {@link DistributedCounterMap#incrementAndGet(Object)}.
 	 * @param key the key
-	 * @return the new number
+	 * @return the new value
 	 */
 	default CompletableFuture<Long> incrementAndGet(K key) {
 		return addAndGet(key, 1);
@@ -150,7 +150,7 @@ public interface AsyncDistributedCounterMap<K> {
 	/**
 	 * See {@link DistributedCounterMap#getAndIncrement(Object)}.
 	 * @param key the key
-	 * @return the old number
+	 * @return the previous value
 	 */
 	default CompletableFuture<Long> getAndIncrement(K key) {
 		return getAndAdd(key, 1);
@@ -159,7 +159,7 @@ public interface AsyncDistributedCounterMap<K> {
 	/**
 	 * See {@link DistributedCounterMap#decrementAndGet(Object)}.
 	 * @param key the key
-	 * @return the new number
+	 * @return the new value
 	 */
 	default CompletableFuture<Long> decrementAndGet(K key) {
 		return addAndGet(key, -1);
@@ -168,7 +168,7 @@ public interface AsyncDistributedCounterMap<K> {
 	/**
 	 * See {@link DistributedCounterMap#getAndDecrement(Object)}.
 	 * @param key the key
-	 * @return the old number
+	 * @return the previous value
 	 */
 	default CompletableFuture<Long> getAndDecrement(K key) {
 		return getAndAdd(key, -1);
@@ -177,7 +177,7 @@ public interface AsyncDistributedCounterMap<K> {
 	/**
 	 * See {@link DistributedCounterMap#addListener(CounterMapListener)}.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(CounterMapListener<K> listener);
 

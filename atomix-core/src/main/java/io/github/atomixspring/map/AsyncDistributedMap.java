@@ -49,7 +49,7 @@ public interface AsyncDistributedMap<K, V> {
 	/**
 	 * See {@link DistributedMap#get(Object, ReadConsistency)}.
 	 * @param key the key
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the value, or null
 	 */
 	CompletableFuture<@Nullable V> get(K key, ReadConsistency consistency);
@@ -64,7 +64,7 @@ public interface AsyncDistributedMap<K, V> {
 	/**
 	 * See {@link DistributedMap#getVersioned(Object, ReadConsistency)}.
 	 * @param key the key
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the value and its version, or empty
 	 */
 	CompletableFuture<Optional<Versioned<V>>> getVersioned(K key, ReadConsistency consistency);
@@ -79,7 +79,7 @@ public interface AsyncDistributedMap<K, V> {
 	/**
 	 * See {@link DistributedMap#getAll(Collection, ReadConsistency)}.
 	 * @param keys the keys
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the entries that exist
 	 */
 	CompletableFuture<Map<K, V>> getAll(Collection<? extends K> keys, ReadConsistency consistency);
@@ -106,7 +106,7 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#isEmpty()}.
-	 * @return whether there is no entry
+	 * @return whether there are no entries
 	 */
 	CompletableFuture<Boolean> isEmpty();
 
@@ -131,7 +131,7 @@ public interface AsyncDistributedMap<K, V> {
 	 * See {@link DistributedMap#putIfAbsent(Object, Object)}.
 	 * @param key the key
 	 * @param value the value
-	 * @return the present value, or null if the value was put
+	 * @return the existing value, or null if the value was put
 	 */
 	CompletableFuture<@Nullable V> putIfAbsent(K key, V value);
 
@@ -140,14 +140,14 @@ public interface AsyncDistributedMap<K, V> {
 	 * @param key the key
 	 * @param value the value
 	 * @param timeToLive the time to live
-	 * @return the present value, or null if the value was put
+	 * @return the existing value, or null if the value was put
 	 */
 	CompletableFuture<@Nullable V> putIfAbsent(K key, V value, Duration timeToLive);
 
 	/**
 	 * See {@link DistributedMap#putAll(Map)}.
 	 * @param entries the entries
-	 * @return completes when all are put
+	 * @return a future that completes when all are put
 	 */
 	CompletableFuture<Void> putAll(Map<? extends K, ? extends V> entries);
 
@@ -155,7 +155,7 @@ public interface AsyncDistributedMap<K, V> {
 	 * See {@link DistributedMap#putAll(Map, Duration)}.
 	 * @param entries the entries
 	 * @param timeToLive the time to live
-	 * @return completes when all are put
+	 * @return a future that completes when all are put
 	 */
 	CompletableFuture<Void> putAll(Map<? extends K, ? extends V> entries, Duration timeToLive);
 
@@ -177,7 +177,7 @@ public interface AsyncDistributedMap<K, V> {
 	/**
 	 * See {@link DistributedMap#removeIfVersion(Object, long)}.
 	 * @param key the key
-	 * @param version the expected version, positive
+	 * @param version the expected version, which must be positive
 	 * @return whether it was removed
 	 */
 	CompletableFuture<Boolean> removeIfVersion(K key, long version);
@@ -186,7 +186,7 @@ public interface AsyncDistributedMap<K, V> {
 	 * See {@link DistributedMap#replace(Object, Object)}.
 	 * @param key the key
 	 * @param value the new value
-	 * @return the old value, or null if nothing was done
+	 * @return the old value, or null if nothing was replaced
 	 */
 	CompletableFuture<@Nullable V> replace(K key, V value);
 
@@ -195,7 +195,7 @@ public interface AsyncDistributedMap<K, V> {
 	 * @param key the key
 	 * @param value the new value
 	 * @param timeToLive the time to live
-	 * @return the old value, or null if nothing was done
+	 * @return the old value, or null if nothing was replaced
 	 */
 	CompletableFuture<@Nullable V> replace(K key, V value, Duration timeToLive);
 
@@ -221,7 +221,7 @@ public interface AsyncDistributedMap<K, V> {
 	/**
 	 * See {@link DistributedMap#replaceIfVersion(Object, long, Object)}.
 	 * @param key the key
-	 * @param version the expected version, positive
+	 * @param version the expected version, which must be positive
 	 * @param newValue the new value
 	 * @return whether it was replaced
 	 */
@@ -230,7 +230,7 @@ public interface AsyncDistributedMap<K, V> {
 	/**
 	 * See {@link DistributedMap#replaceIfVersion(Object, long, Object, Duration)}.
 	 * @param key the key
-	 * @param version the expected version, positive
+	 * @param version the expected version, which must be positive
 	 * @param newValue the new value
 	 * @param timeToLive the time to live
 	 * @return whether it was replaced
@@ -240,8 +240,9 @@ public interface AsyncDistributedMap<K, V> {
 	/**
 	 * See {@link DistributedMap#compute(Object, BiFunction)}.
 	 * @param key the key
-	 * @param function computes the new value from the key and the old value or null; null
-	 * removes. Runs on the callback executor, perhaps several times
+	 * @param function computes the new value from the key and the old value, which may be
+	 * null; a null result removes the entry. Runs on the callback executor, possibly
+	 * several times
 	 * @return the new value, or null
 	 */
 	CompletableFuture<@Nullable V> compute(K key,
@@ -250,7 +251,8 @@ public interface AsyncDistributedMap<K, V> {
 	/**
 	 * See {@link DistributedMap#computeIfAbsent(Object, Function)}.
 	 * @param key the key
-	 * @param function computes the value, or null for none. Runs on the callback executor
+	 * @param function computes the value, or returns null to store none. Runs on the
+	 * callback executor
 	 * @return the present or computed value, or null
 	 */
 	CompletableFuture<@Nullable V> computeIfAbsent(K key, Function<? super K, ? extends @Nullable V> function);
@@ -258,8 +260,8 @@ public interface AsyncDistributedMap<K, V> {
 	/**
 	 * See {@link DistributedMap#computeIfPresent(Object, BiFunction)}.
 	 * @param key the key
-	 * @param function computes the new value; null removes. Runs on the callback
-	 * executor, perhaps several times
+	 * @param function computes the new value; a null result removes the entry. Runs on
+	 * the callback executor, possibly several times
 	 * @return the new value, or null
 	 */
 	CompletableFuture<@Nullable V> computeIfPresent(K key,
@@ -269,8 +271,8 @@ public interface AsyncDistributedMap<K, V> {
 	 * See {@link DistributedMap#merge(Object, Object, BiFunction)}.
 	 * @param key the key
 	 * @param value the value to put or merge
-	 * @param function merges old and given value; null removes. Runs on the callback
-	 * executor, perhaps several times
+	 * @param function merges the old and the given value; a null result removes the
+	 * entry. Runs on the callback executor, possibly several times
 	 * @return the new value, or null
 	 */
 	CompletableFuture<@Nullable V> merge(K key, V value,
@@ -278,14 +280,14 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#clear()}.
-	 * @return completes when the map is empty
+	 * @return a future that completes when the map is empty
 	 */
 	CompletableFuture<Void> clear();
 
 	/**
 	 * See {@link DistributedMap#addListener(MapListener)}.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(MapListener<K, V> listener);
 
@@ -293,7 +295,7 @@ public interface AsyncDistributedMap<K, V> {
 	 * See {@link DistributedMap#addListener(Object, MapListener)}.
 	 * @param key the key
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(K key, MapListener<K, V> listener);
 

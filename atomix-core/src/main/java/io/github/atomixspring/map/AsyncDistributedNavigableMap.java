@@ -53,14 +53,14 @@ public interface AsyncDistributedNavigableMap<K, V> extends AsyncDistributedMap<
 	/**
 	 * See {@link DistributedNavigableMap#floorEntry(Object)}.
 	 * @param key the key
-	 * @return the last entry up to the key, or null if there is none
+	 * @return the last entry at or before the key, or null if there is none
 	 */
 	CompletableFuture<Map.@Nullable Entry<K, V>> floorEntry(K key);
 
 	/**
 	 * See {@link DistributedNavigableMap#ceilingEntry(Object)}.
 	 * @param key the key
-	 * @return the first entry from the key on, or null if there is none
+	 * @return the first entry at or after the key, or null if there is none
 	 */
 	CompletableFuture<Map.@Nullable Entry<K, V>> ceilingEntry(K key);
 

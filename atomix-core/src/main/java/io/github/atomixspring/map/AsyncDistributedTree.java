@@ -44,7 +44,7 @@ public interface AsyncDistributedTree<V> {
 	/**
 	 * See {@link DistributedTree#get(String, ReadConsistency)}.
 	 * @param path the path of the node
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the node, or empty if there is none
 	 */
 	CompletableFuture<Optional<TreeNode<V>>> get(String path, ReadConsistency consistency);
@@ -59,7 +59,7 @@ public interface AsyncDistributedTree<V> {
 	/**
 	 * See {@link DistributedTree#getChildren(String, ReadConsistency)}.
 	 * @param path the path of the node, or of the root
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the children
 	 */
 	CompletableFuture<Map<String, TreeNode<V>>> getChildren(String path, ReadConsistency consistency);
@@ -68,7 +68,7 @@ public interface AsyncDistributedTree<V> {
 	 * See {@link DistributedTree#create(String, Object)}.
 	 * @param path the path of the node
 	 * @param value the value, or null for none
-	 * @return whether it was created; false if there is one already
+	 * @return whether it was created; false if it already exists
 	 */
 	CompletableFuture<Boolean> create(String path, @Nullable V value);
 
@@ -76,8 +76,8 @@ public interface AsyncDistributedTree<V> {
 	 * See {@link DistributedTree#create(String, Object, Duration)}.
 	 * @param path the path of the node
 	 * @param value the value, or null for none
-	 * @param timeToLive the time to live, positive
-	 * @return whether it was created; false if there is one already
+	 * @param timeToLive the time to live, which must be positive
+	 * @return whether it was created; false if it already exists
 	 */
 	CompletableFuture<Boolean> create(String path, @Nullable V value, Duration timeToLive);
 
@@ -85,7 +85,7 @@ public interface AsyncDistributedTree<V> {
 	 * See {@link DistributedTree#createRecursive(String, Object)}.
 	 * @param path the path of the node
 	 * @param value the value, or null for none
-	 * @return whether it was created; false if there is one already
+	 * @return whether it was created; false if it already exists
 	 */
 	CompletableFuture<Boolean> createRecursive(String path, @Nullable V value);
 
@@ -93,8 +93,8 @@ public interface AsyncDistributedTree<V> {
 	 * See {@link DistributedTree#createRecursive(String, Object, Duration)}.
 	 * @param path the path of the node
 	 * @param value the value, or null for none
-	 * @param timeToLive the time to live, positive
-	 * @return whether it was created; false if there is one already
+	 * @param timeToLive the time to live, which must be positive
+	 * @return whether it was created; false if it already exists
 	 */
 	CompletableFuture<Boolean> createRecursive(String path, @Nullable V value, Duration timeToLive);
 
@@ -110,7 +110,7 @@ public interface AsyncDistributedTree<V> {
 	 * See {@link DistributedTree#set(String, Object, Duration)}.
 	 * @param path the path of the node
 	 * @param value the value, or null for none
-	 * @param timeToLive the time to live, positive
+	 * @param timeToLive the time to live, which must be positive
 	 * @return the node as it was before, or empty if there was none
 	 */
 	CompletableFuture<Optional<TreeNode<V>>> set(String path, @Nullable V value, Duration timeToLive);
@@ -129,7 +129,7 @@ public interface AsyncDistributedTree<V> {
 	 * @param path the path of the node
 	 * @param oldValue the expected value, or null for none
 	 * @param newValue the new value, or null for none
-	 * @param timeToLive the time to live, positive
+	 * @param timeToLive the time to live, which must be positive
 	 * @return whether it was replaced
 	 */
 	CompletableFuture<Boolean> replace(String path, @Nullable V oldValue, @Nullable V newValue, Duration timeToLive);
@@ -137,7 +137,7 @@ public interface AsyncDistributedTree<V> {
 	/**
 	 * See {@link DistributedTree#replaceIfVersion(String, long, Object)}.
 	 * @param path the path of the node
-	 * @param version the expected version, positive
+	 * @param version the expected version, which must be positive
 	 * @param newValue the new value, or null for none
 	 * @return whether it was replaced
 	 */
@@ -146,9 +146,9 @@ public interface AsyncDistributedTree<V> {
 	/**
 	 * See {@link DistributedTree#replaceIfVersion(String, long, Object, Duration)}.
 	 * @param path the path of the node
-	 * @param version the expected version, positive
+	 * @param version the expected version, which must be positive
 	 * @param newValue the new value, or null for none
-	 * @param timeToLive the time to live, positive
+	 * @param timeToLive the time to live, which must be positive
 	 * @return whether it was replaced
 	 */
 	CompletableFuture<Boolean> replaceIfVersion(String path, long version, @Nullable V newValue, Duration timeToLive);
@@ -163,7 +163,7 @@ public interface AsyncDistributedTree<V> {
 	/**
 	 * See {@link DistributedTree#removeIfVersion(String, long)}.
 	 * @param path the path of the node
-	 * @param version the expected version, positive
+	 * @param version the expected version, which must be positive
 	 * @return whether it was removed
 	 */
 	CompletableFuture<Boolean> removeIfVersion(String path, long version);
@@ -171,7 +171,7 @@ public interface AsyncDistributedTree<V> {
 	/**
 	 * See {@link DistributedTree#addListener(TreeListener)}.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(TreeListener<V> listener);
 
@@ -179,7 +179,7 @@ public interface AsyncDistributedTree<V> {
 	 * See {@link DistributedTree#addListener(String, TreeListener)}.
 	 * @param path the path of the node, or of the root
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(String path, TreeListener<V> listener);
 

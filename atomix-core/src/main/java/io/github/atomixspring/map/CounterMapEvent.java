@@ -25,20 +25,20 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the map
  * @param type what happened
  * @param key the key, or null for {@link Type#RESYNC}
- * @param oldValue the number before, or zero if there was none
- * @param newValue the number after, or zero if there is none
- * @param version the version of the number after the change, or of the removed one
+ * @param oldValue the value before the change, or zero if there was none
+ * @param newValue the value after the change, or zero if there is none
+ * @param version the version of the counter after the change, or of the removed counter
  * @since 0.1.0
  */
 public record CounterMapEvent<K>(String name, Type type, @Nullable K key, long oldValue, long newValue, long version) {
 
 	/**
-	 * What happened.
+	 * The kind of change.
 	 */
 	public enum Type {
 
 		/**
-		 * The key was counted or set.
+		 * The counter was set or added to.
 		 */
 		UPDATED,
 
@@ -48,12 +48,12 @@ public record CounterMapEvent<K>(String name, Type type, @Nullable K key, long o
 		REMOVED,
 
 		/**
-		 * The time to live of the key ran out.
+		 * The time to live of the key expired.
 		 */
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: if you keep a copy, read it again.
+		 * Events may have been missed. If you keep a copy of the data, read it again.
 		 */
 		RESYNC
 

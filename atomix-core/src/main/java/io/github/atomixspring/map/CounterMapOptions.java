@@ -22,11 +22,11 @@ import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.primitive.ReadConsistency;
 
 /**
- * How one instance of a counter map works.
+ * The options of a counter map on this node.
  *
  * @param <K> the type of the keys
  * @param keyCodec the codec of the keys
- * @param readConsistency the consistency of reads of this instance
+ * @param readConsistency the default consistency of reads
  * @since 0.1.0
  */
 public record CounterMapOptions<K>(Codec<K> keyCodec, ReadConsistency readConsistency) {

@@ -24,13 +24,14 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 
 /**
- * A replicated map of numbers that the cluster counts: additions are one round trip and
- * need no retries. A key that has no number counts as zero; counting gives it one, and it
- * keeps it, also if it is zero, until it is removed. Numbers overflow as {@code long}
- * does.
+ * A replicated map of counters. The cluster performs each addition itself, so it takes
+ * one round trip and needs no retries. A key without a counter is treated as zero. Adding
+ * to such a key creates its counter, which then exists until it is removed, even if its
+ * value is zero. Counters overflow like {@code long}.
  * <p>
- * A key may have a time to live. Additions keep it: the numbers of a period are counted
- * after {@code putIfAbsent(key, 0, period)}. Every other write without one ends it.
+ * A key may have a time to live. Additions keep it, so to count per period, call
+ * {@code putIfAbsent(key, 0, period)} before adding. Any other write without a time to
+ * live makes the key permanent.
  * <p>
  * Single operations are linearizable. Keys are never null and are compared by their
  * encoded bytes.
@@ -41,88 +42,92 @@ import io.github.atomixspring.primitive.Registration;
 public interface DistributedCounterMap<K> extends DistributedPrimitive {
 
 	/**
-	 * Returns the number of a key.
+	 * Returns the counter of a key.
 	 * @param key the key
-	 * @return the number, or zero if it has none
+	 * @return the counter, or zero if the key has none
 	 */
 	long get(K key);
 
 	/**
-	 * Returns the number of a key with an explicit consistency.
+	 * Returns the counter of a key with an explicit consistency.
 	 * @param key the key
-	 * @param consistency how fresh the read is
-	 * @return the number, or zero if it has none
+	 * @param consistency the consistency of the read
+	 * @return the counter, or zero if the key has none
 	 */
 	long get(K key, ReadConsistency consistency);
 
 	/**
-	 * Sets the number of a key.
+	 * Sets the counter of a key.
 	 * @param key the key
 	 * @param value the number
-	 * @return the old number, or zero if it had none
+	 * @return the previous counter, or zero if the key had none
 	 */
 	long put(K key, long value);
 
 	/**
-	 * Sets the number of a key; the key is removed after the given time.
+	 * Sets the counter of a key; the key is removed after the given time.
 	 * @param key the key
 	 * @param value the number
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
-	 * @return the old number, or zero if it had none
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
+	 * @return the previous counter, or zero if the key had none
 	 */
 	long put(K key, long value, Duration timeToLive);
 
 	/**
-	 * Sets the number of a key that has none. A number of zero is a number.
+	 * Sets the counter of a key if it has none. An existing counter with the value zero
+	 * counts as present.
 	 * @param key the key
 	 * @param value the number
-	 * @return the present number, or zero if there was none or it is zero
+	 * @return the existing counter, or zero if there was none or it is zero
 	 */
 	long putIfAbsent(K key, long value);
 
 	/**
-	 * Sets the number of a key that has none; the key is removed after the given time.
+	 * Sets the counter of a key if it has none; the key is removed after the given time.
 	 * @param key the key
 	 * @param value the number
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
-	 * @return the present number, or zero if there was none or it is zero
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
+	 * @return the existing counter, or zero if there was none or it is zero
 	 */
 	long putIfAbsent(K key, long value, Duration timeToLive);
 
 	/**
-	 * Replaces the number of a key if it is the expected one. Zero also expects none.
+	 * Replaces the counter of a key if it has the expected value. An expected value of
+	 * zero also matches a missing key.
 	 * @param key the key
-	 * @param oldValue the expected number
-	 * @param newValue the new number
+	 * @param oldValue the expected value
+	 * @param newValue the new value
 	 * @return whether it was replaced
 	 */
 	boolean replace(K key, long oldValue, long newValue);
 
 	/**
-	 * Adds to the number of a key.
+	 * Adds to the counter of a key.
 	 * @param key the key
-	 * @param delta what to add
-	 * @return the new number
+	 * @param delta the amount to add
+	 * @return the new value
 	 */
 	long addAndGet(K key, long delta);
 
 	/**
-	 * Adds to the number of a key.
+	 * Adds to the counter of a key.
 	 * @param key the key
-	 * @param delta what to add
-	 * @return the old number
+	 * @param delta the amount to add
+	 * @return the previous value
 	 */
 	long getAndAdd(K key, long delta);
 
 	/**
 	 * Removes a key.
 	 * @param key the key
-	 * @return the number it had, or zero
+	 * @return the previous counter, or zero if the key had none
 	 */
 	long remove(K key);
 
 	/**
-	 * Removes a key that has the given number.
+	 * Removes a key if its counter has the given value.
 	 * @param key the key
 	 * @param value the number
 	 * @return whether it was removed
@@ -130,7 +135,7 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 	boolean remove(K key, long value);
 
 	/**
-	 * Returns the number of keys, those with the number zero included.
+	 * Returns the number of keys, including those whose counter is zero.
 	 * @return the number of keys
 	 */
 	int size();
@@ -141,43 +146,43 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 	void clear();
 
 	/**
-	 * Adds one to the number of a key.
+	 * Adds one to the counter of a key.
 	 * @param key the key
-	 * @return the new number
+	 * @return the new value
 	 */
 	default long incrementAndGet(K key) {
 		return addAndGet(key, 1);
 	}
 
 	/**
-	 * Adds one to the number of a key.
+	 * Adds one to the counter of a key.
 	 * @param key the key
-	 * @return the old number
+	 * @return the previous value
 	 */
 	default long getAndIncrement(K key) {
 		return getAndAdd(key, 1);
 	}
 
 	/**
-	 * Subtracts one from the number of a key.
+	 * Subtracts one from the counter of a key.
 	 * @param key the key
-	 * @return the new number
+	 * @return the new value
 	 */
 	default long decrementAndGet(K key) {
 		return addAndGet(key, -1);
 	}
 
 	/**
-	 * Subtracts one from the number of a key.
+	 * Subtracts one from the counter of a key.
 	 * @param key the key
-	 * @return the old number
+	 * @return the previous value
 	 */
 	default long getAndDecrement(K key) {
 		return getAndAdd(key, -1);
 	}
 
 	/**
-	 * Returns whether there is no key.
+	 * Returns whether the map is empty.
 	 * @return whether it is empty
 	 */
 	default boolean isEmpty() {
@@ -185,19 +190,20 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 	}
 
 	/**
-	 * Calls an action with each key and its number, in pages, weakly consistent, in the
-	 * order of the encoded keys.
+	 * Calls an action with each key and its counter, in the order of the encoded keys.
+	 * The entries are fetched in pages, so the iteration is weakly consistent.
 	 * @param action the action
 	 */
 	void forEach(ObjLongConsumer<? super K> action);
 
 	/**
-	 * Adds a listener for the events of all keys. It comes back by itself in a new
-	 * session, and is told by {@link CounterMapEvent.Type#RESYNC} whenever events may
-	 * have been missed: then, after an overflow and when the map was destroyed. An event
-	 * that cannot be decoded is logged and left out.
+	 * Adds a listener for the events of all keys. It is registered again automatically in
+	 * a new session. It receives a {@link CounterMapEvent.Type#RESYNC} event whenever
+	 * events may have been missed: in a new session, after too many events were queued,
+	 * and when the map was destroyed. An event that cannot be decoded is logged and
+	 * skipped.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(CounterMapListener<K> listener);
 

@@ -29,20 +29,23 @@ import io.github.atomixspring.primitive.Versioned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replicated map for small data: it is held in the memory of every member.
+ * A map that all instances share. It is meant for small amounts of data, because every
+ * member holds all of it in memory.
  * <p>
- * It keeps the contract of {@link ConcurrentMap}: keys and values are never null, single
- * operations are linearizable, {@code compute} and {@code merge} methods are atomic (they
- * retry their function, on the calling thread, until no other write came between, so it
- * must be free of side effects). Keys and values are compared by their encoded bytes.
- * Views iterate in pages, weakly consistent, in the order of the encoded keys.
- * {@code equals} and {@code hashCode} read the whole map.
+ * It follows the contract of {@link ConcurrentMap}: keys and values are never null, and
+ * single operations are linearizable. The {@code compute} and {@code merge} methods are
+ * atomic: they call their function again, on the calling thread, until no other write has
+ * intervened, so the function must be free of side effects. Keys and values are compared
+ * by their encoded bytes. Views iterate in the order of the encoded keys; they fetch
+ * pages, and are weakly consistent. {@code equals} and {@code hashCode} read the whole
+ * map.
  * <p>
- * What is written without a time to live has that of the map, whatever the entry had
- * before: {@link MapOptions#timeToLive()}, or forever.
+ * A write without a time to live uses the {@linkplain MapOptions#timeToLive() default of
+ * the map}, regardless of the time to live that the entry had before. If the map has no
+ * default, the entry never expires.
  * <p>
- * {@code putAll} is one atomic command up to about 512 KiB; larger ones are split, and
- * each part is atomic by itself. Where some parts were written and others not it throws
+ * {@code putAll} is one atomic command up to about 512 KiB. Larger ones are split into
+ * parts, each of which is atomic. If only some parts were written, it throws
  * {@link io.github.atomixspring.primitive.UnknownOutcomeException}.
  *
  * @param <K> the type of the keys
@@ -54,7 +57,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 	/**
 	 * Returns the value of a key with an explicit consistency.
 	 * @param key the key
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the value, or null if there is none
 	 */
 	@Nullable V get(K key, ReadConsistency consistency);
@@ -69,14 +72,15 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 	/**
 	 * Returns the value of a key and its version with an explicit consistency.
 	 * @param key the key
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the value and its version, or empty
 	 */
 	Optional<Versioned<V>> getVersioned(K key, ReadConsistency consistency);
 
 	/**
-	 * Returns the values of several keys. This is one round trip, and shows one moment,
-	 * up to about 512 KiB of keys and 1 MiB of entries; more is read in parts.
+	 * Returns the values of several keys. Up to about 512 KiB of keys and 1 MiB of
+	 * entries, this is one atomic read in one round trip; larger reads are split into
+	 * parts.
 	 * @param keys the keys
 	 * @return the entries that exist
 	 */
@@ -85,7 +89,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 	/**
 	 * Returns the values of several keys with an explicit consistency.
 	 * @param keys the keys
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the entries that exist
 	 */
 	Map<K, V> getAll(Collection<? extends K> keys, ReadConsistency consistency);
@@ -94,24 +98,25 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 	 * Puts a value that is removed after the given time.
 	 * @param key the key
 	 * @param value the value
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
 	 * @return the old value, or null if there was none
 	 */
 	@Nullable V put(K key, V value, Duration timeToLive);
 
 	/**
-	 * Puts a value that is removed after the given time, if the key has none.
+	 * Puts a value if the key has none; the entry is removed after the given time.
 	 * @param key the key
 	 * @param value the value
-	 * @param timeToLive the time to live, positive
-	 * @return the present value, or null if the value was put
+	 * @param timeToLive the time to live, which must be positive
+	 * @return the existing value, or null if the value was put
 	 */
 	@Nullable V putIfAbsent(K key, V value, Duration timeToLive);
 
 	/**
 	 * Puts several entries that are removed after the given time.
 	 * @param entries the entries
-	 * @param timeToLive the time to live, positive
+	 * @param timeToLive the time to live, which must be positive
 	 */
 	void putAll(Map<? extends K, ? extends V> entries, Duration timeToLive);
 
@@ -119,8 +124,8 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 	 * Replaces the value of a key if it has one, with a time to live.
 	 * @param key the key
 	 * @param value the value
-	 * @param timeToLive the time to live, positive
-	 * @return the old value, or null if there was none and nothing was done
+	 * @param timeToLive the time to live, which must be positive
+	 * @return the old value, or null if there was none and nothing was replaced
 	 */
 	@Nullable V replace(K key, V value, Duration timeToLive);
 
@@ -129,7 +134,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 	 * @param key the key
 	 * @param oldValue the expected value
 	 * @param newValue the new value
-	 * @param timeToLive the time to live, positive
+	 * @param timeToLive the time to live, which must be positive
 	 * @return whether it was replaced
 	 */
 	boolean replace(K key, V oldValue, V newValue, Duration timeToLive);
@@ -137,7 +142,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 	/**
 	 * Replaces the value of a key if it has the given version.
 	 * @param key the key
-	 * @param version the expected version, positive
+	 * @param version the expected version, which must be positive
 	 * @param newValue the new value
 	 * @return whether it was replaced
 	 */
@@ -146,9 +151,9 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 	/**
 	 * Replaces the value of a key if it has the given version, with a time to live.
 	 * @param key the key
-	 * @param version the expected version, positive
+	 * @param version the expected version, which must be positive
 	 * @param newValue the new value
-	 * @param timeToLive the time to live, positive
+	 * @param timeToLive the time to live, which must be positive
 	 * @return whether it was replaced
 	 */
 	boolean replaceIfVersion(K key, long version, V newValue, Duration timeToLive);
@@ -156,18 +161,18 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 	/**
 	 * Removes a key if it has the given version.
 	 * @param key the key
-	 * @param version the expected version, positive
+	 * @param version the expected version, which must be positive
 	 * @return whether it was removed
 	 */
 	boolean removeIfVersion(K key, long version);
 
 	/**
-	 * Adds a listener for the events of all keys. It comes back by itself in a new
-	 * session, and is told by {@link MapEvent.Type#RESYNC} whenever events may have been
-	 * missed: then, after an overflow and when the map was destroyed. An event that
-	 * cannot be decoded is logged and left out.
+	 * Adds a listener for the events of all keys. It is registered again automatically in
+	 * a new session. It receives a {@link MapEvent.Type#RESYNC} event whenever events may
+	 * have been missed: in a new session, after too many events were queued, and when the
+	 * map was destroyed. An event that cannot be decoded is logged and skipped.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(MapListener<K, V> listener);
 
@@ -175,7 +180,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 	 * Adds a listener for the events of one key, and for {@link MapEvent.Type#RESYNC}.
 	 * @param key the key
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 * @see #addListener(MapListener)
 	 */
 	Registration addListener(K key, MapListener<K, V> listener);

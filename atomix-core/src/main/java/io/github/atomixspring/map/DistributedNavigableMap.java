@@ -20,19 +20,21 @@ import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentNavigableMap;
 
 /**
- * A replicated map in the order of its keys, for small data.
+ * A map that all instances share and that is sorted by its keys. It is meant for small
+ * amounts of data.
  * <p>
- * It has all operations of a {@link DistributedMap}, and keeps the contract of
- * {@link ConcurrentNavigableMap}. The order is that of an
- * {@link io.github.atomixspring.codec.OrderedCodec}, since the cluster sees and sorts the
- * encoded keys; {@link #comparator()} tells it.
+ * It has all operations of a {@link DistributedMap}, and follows the contract of
+ * {@link ConcurrentNavigableMap}. The cluster sorts the encoded keys, so the order is
+ * defined by an {@link io.github.atomixspring.codec.OrderedCodec}; {@link #comparator()}
+ * returns that order.
  * <p>
- * Finding a neighbor, the first or the last entry is one round trip and linearizable, and
- * so are {@code pollFirstEntry} and {@code pollLastEntry}, which of all callers give an
- * entry to one only. Entries that these methods return show one moment and cannot be
- * changed. Sub maps, key sets and descending ones are live views of a range; they iterate
- * in pages, weakly consistent, and {@code clear()} of a view removes its range at once.
- * Their {@code size()} makes the cluster count the range.
+ * Finding a neighboring, the first or the last entry is linearizable and takes one round
+ * trip. The same is true of {@code pollFirstEntry} and {@code pollLastEntry}, which
+ * return each entry to only one caller. The entries that these methods return are
+ * immutable snapshots. Submaps, key sets and descending maps are live views of a range.
+ * They fetch pages when iterating, and are weakly consistent. {@code clear()} on a view
+ * removes its range atomically, and {@code size()} makes the cluster count the entries in
+ * the range.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values

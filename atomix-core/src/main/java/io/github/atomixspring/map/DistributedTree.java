@@ -26,17 +26,18 @@ import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replicated tree of nodes, each with a name, a version and perhaps a value, for small
- * data: configuration, for instance.
+ * A replicated tree of nodes, each with a name, a version and optionally a value. It is
+ * meant for small amounts of data, such as configuration.
  * <p>
- * A path begins with {@code /} and has a name for each node on the way, as in
- * {@code /servers/a/port}; a name is not empty and has no {@code /}, and a path has at
- * most 1024 characters. The root {@code /} is there always; it has children and no value.
- * Every other node has a parent. Any other path makes an
- * {@code IllegalArgumentException}.
+ * A path begins with {@code /} and lists the name of each node from the root down, as in
+ * {@code /servers/a/port}. A name is not empty and contains no {@code /}, and a path has
+ * at most 1024 characters; any other path causes an {@code IllegalArgumentException}. The
+ * root {@code /} always exists, and can have children but no value. Every other node has
+ * a parent.
  * <p>
- * A node may have a time to live. When it has run out the node is removed as soon as it
- * has no children; until then it stays as it is. A write without one ends it.
+ * A node may have a time to live. Once that has expired, the node is removed as soon as
+ * it has no children; until then it is unchanged. A write without a time to live makes
+ * the node permanent.
  * <p>
  * Single operations are linearizable. Values are compared by their encoded bytes.
  *
@@ -55,14 +56,14 @@ public interface DistributedTree<V> extends DistributedPrimitive {
 	/**
 	 * Returns a node with an explicit consistency.
 	 * @param path the path of the node
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the node, or empty if there is none
 	 */
 	Optional<TreeNode<V>> get(String path, ReadConsistency consistency);
 
 	/**
-	 * Returns the children of a node by their names, in the order of the bytes of the
-	 * names. More than about 1 MiB is read in parts, which need not be of one moment.
+	 * Returns the children of a node by their names, sorted by the bytes of the names.
+	 * More than about 1 MiB is read in parts, which may reflect different points in time.
 	 * @param path the path of the node, or of the root
 	 * @return the children
 	 * @throws NoSuchPathException if there is no such node
@@ -72,52 +73,53 @@ public interface DistributedTree<V> extends DistributedPrimitive {
 	/**
 	 * Returns the children of a node with an explicit consistency.
 	 * @param path the path of the node, or of the root
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the children
 	 * @throws NoSuchPathException if there is no such node
 	 */
 	Map<String, TreeNode<V>> getChildren(String path, ReadConsistency consistency);
 
 	/**
-	 * Creates a node if there is none.
+	 * Creates a node if it does not exist.
 	 * @param path the path of the node
 	 * @param value the value, or null for none
-	 * @return whether it was created; false if there is one already
+	 * @return whether it was created; false if it already exists
 	 * @throws NoSuchPathException if its parent is missing
 	 */
 	boolean create(String path, @Nullable V value);
 
 	/**
-	 * Creates a node if there is none, which is removed after the given time.
+	 * Creates a node if it does not exist; the node is removed after the given time.
 	 * @param path the path of the node
 	 * @param value the value, or null for none
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
-	 * @return whether it was created; false if there is one already
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
+	 * @return whether it was created; false if it already exists
 	 * @throws NoSuchPathException if its parent is missing
 	 */
 	boolean create(String path, @Nullable V value, Duration timeToLive);
 
 	/**
-	 * Creates a node if there is none, and those of its ancestors that are missing,
-	 * without values.
+	 * Creates a node if it does not exist. Missing ancestors are created without values.
 	 * @param path the path of the node
 	 * @param value the value, or null for none
-	 * @return whether it was created; false if there is one already
+	 * @return whether it was created; false if it already exists
 	 */
 	boolean createRecursive(String path, @Nullable V value);
 
 	/**
-	 * Creates a node if there is none, which is removed after the given time, and those
-	 * of its ancestors that are missing, without values and forever.
+	 * Creates a node if it does not exist; the node is removed after the given time.
+	 * Missing ancestors are created without values and without a time to live.
 	 * @param path the path of the node
 	 * @param value the value, or null for none
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
-	 * @return whether it was created; false if there is one already
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
+	 * @return whether it was created; false if it already exists
 	 */
 	boolean createRecursive(String path, @Nullable V value, Duration timeToLive);
 
 	/**
-	 * Sets the value of a node, which is created if there is none.
+	 * Sets the value of a node, and creates the node if it does not exist.
 	 * @param path the path of the node
 	 * @param value the value, or null for none
 	 * @return the node as it was before, or empty if there was none
@@ -126,11 +128,12 @@ public interface DistributedTree<V> extends DistributedPrimitive {
 	Optional<TreeNode<V>> set(String path, @Nullable V value);
 
 	/**
-	 * Sets the value of a node, which is created if there is none and removed after the
-	 * given time.
+	 * Sets the value of a node, and creates the node if it does not exist; the node is
+	 * removed after the given time.
 	 * @param path the path of the node
 	 * @param value the value, or null for none
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
 	 * @return the node as it was before, or empty if there was none
 	 * @throws NoSuchPathException if its parent is missing
 	 */
@@ -151,7 +154,8 @@ public interface DistributedTree<V> extends DistributedPrimitive {
 	 * @param path the path of the node
 	 * @param oldValue the expected value, or null for none
 	 * @param newValue the new value, or null for none
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
 	 * @return whether it was replaced
 	 */
 	boolean replace(String path, @Nullable V oldValue, @Nullable V newValue, Duration timeToLive);
@@ -159,7 +163,7 @@ public interface DistributedTree<V> extends DistributedPrimitive {
 	/**
 	 * Replaces the value of a node if it has the given version.
 	 * @param path the path of the node
-	 * @param version the expected version, positive
+	 * @param version the expected version, which must be positive
 	 * @param newValue the new value, or null for none
 	 * @return whether it was replaced
 	 */
@@ -169,9 +173,10 @@ public interface DistributedTree<V> extends DistributedPrimitive {
 	 * Replaces the value of a node if it has the given version; the node is removed after
 	 * the given time.
 	 * @param path the path of the node
-	 * @param version the expected version, positive
+	 * @param version the expected version, which must be positive
 	 * @param newValue the new value, or null for none
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
 	 * @return whether it was replaced
 	 */
 	boolean replaceIfVersion(String path, long version, @Nullable V newValue, Duration timeToLive);
@@ -187,28 +192,28 @@ public interface DistributedTree<V> extends DistributedPrimitive {
 	/**
 	 * Removes a node if it has the given version and no children.
 	 * @param path the path of the node
-	 * @param version the expected version, positive
+	 * @param version the expected version, which must be positive
 	 * @return whether it was removed
 	 * @throws NodeHasChildrenException if it has children
 	 */
 	boolean removeIfVersion(String path, long version);
 
 	/**
-	 * Adds a listener for the events of all nodes. It comes back by itself in a new
-	 * session, and is told by {@link TreeEvent.Type#RESYNC} whenever events may have been
-	 * missed: then, after an overflow and when the tree was destroyed. An event that
-	 * cannot be decoded is logged and left out.
+	 * Adds a listener for the events of all nodes. It is registered again automatically
+	 * in a new session. It receives a {@link TreeEvent.Type#RESYNC} event whenever events
+	 * may have been missed: in a new session, after too many events were queued, and when
+	 * the tree was destroyed. An event that cannot be decoded is logged and skipped.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(TreeListener<V> listener);
 
 	/**
-	 * Adds a listener for the events of a node and of all that is below it, and for
-	 * {@link TreeEvent.Type#RESYNC}. The node need not be there.
+	 * Adds a listener for the events of a node and all its descendants, and for
+	 * {@link TreeEvent.Type#RESYNC}. The node does not have to exist.
 	 * @param path the path of the node, or of the root
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 * @see #addListener(TreeListener)
 	 */
 	Registration addListener(String path, TreeListener<V> listener);

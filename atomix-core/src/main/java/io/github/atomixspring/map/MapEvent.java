@@ -35,12 +35,12 @@ public record MapEvent<K, V>(String name, Type type, @Nullable K key, @Nullable 
 		long version) {
 
 	/**
-	 * What happened.
+	 * The kind of change.
 	 */
 	public enum Type {
 
 		/**
-		 * The key got a value.
+		 * The key was added.
 		 */
 		ADDED,
 
@@ -55,12 +55,12 @@ public record MapEvent<K, V>(String name, Type type, @Nullable K key, @Nullable 
 		REMOVED,
 
 		/**
-		 * The time to live of the entry ran out.
+		 * The time to live of the entry expired.
 		 */
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: if you keep a copy, read it again.
+		 * Events may have been missed. If you keep a copy of the data, read it again.
 		 */
 		RESYNC
 

@@ -24,24 +24,26 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How one instance of a map works, and the configuration it wants the map to have.
+ * The options of a map on this node, and the configuration that the map must have in the
+ * cluster.
  *
  * @param <K> the type of the keys
  * @param <V> the type of the values
  * @param keyCodec the codec of the keys
  * @param valueCodec the codec of the values
- * @param timeToLive the time to live of entries written without one, or null for no
- * limit. This is configuration: the first creator fixes it for the cluster
- * @param readConsistency the consistency of reads of this instance
- * @param nearCacheEntries the greatest number of entries that this instance keeps in its
- * process for reads that are {@link ReadConsistency#SEQUENTIAL}; zero for no near cache
+ * @param timeToLive the time to live of entries that are written without one, or null for
+ * no limit. The first caller that creates the primitive fixes this value for the whole
+ * cluster
+ * @param readConsistency the default consistency of reads
+ * @param nearCacheEntries the maximum number of entries that this node caches locally for
+ * {@link ReadConsistency#SEQUENTIAL} reads; zero for no near cache
  * @since 0.1.0
  */
 public record MapOptions<K, V>(Codec<K> keyCodec, Codec<V> valueCodec, @Nullable Duration timeToLive,
 		ReadConsistency readConsistency, int nearCacheEntries) {
 
 	/**
-	 * The number of entries of a near cache unless another is given.
+	 * The default maximum number of entries of a near cache.
 	 */
 	public static final int DEFAULT_NEAR_CACHE_ENTRIES = 10_000;
 
@@ -72,7 +74,8 @@ public record MapOptions<K, V>(Codec<K> keyCodec, Codec<V> valueCodec, @Nullable
 
 	/**
 	 * Returns these options with another time to live.
-	 * @param newTimeToLive the time to live of entries written without one, positive
+	 * @param newTimeToLive the time to live of entries written without one, which must be
+	 * positive
 	 * @return the options
 	 */
 	public MapOptions<K, V> withTimeToLive(Duration newTimeToLive) {
@@ -101,13 +104,13 @@ public record MapOptions<K, V>(Codec<K> keyCodec, Codec<V> valueCodec, @Nullable
 	}
 
 	/**
-	 * Returns these options with a near cache, and with
-	 * {@link ReadConsistency#SEQUENTIAL} reads, which it answers: {@code get},
-	 * {@code getVersioned} and {@code containsKey} without asking the cluster. It is
-	 * loaded at once, kept by events, and loaded again when events were missed. If the
-	 * map has more entries than it may hold it keeps those that are read. Where
-	 * linearizable reads are asked for they go to the cluster.
-	 * @param maxEntries the greatest number of entries, positive
+	 * Returns these options with a near cache and with {@link ReadConsistency#SEQUENTIAL}
+	 * reads. The near cache answers {@code get}, {@code getVersioned} and
+	 * {@code containsKey} without calling the cluster. It is loaded immediately, kept up
+	 * to date by events, and reloaded if events were missed. If the map has more entries
+	 * than the cache may hold, the cache keeps those that are read. Reads that explicitly
+	 * ask for linearizable consistency still go to the cluster.
+	 * @param maxEntries the maximum number of entries, which must be positive
 	 * @return the options
 	 */
 	public MapOptions<K, V> withNearCache(int maxEntries) {

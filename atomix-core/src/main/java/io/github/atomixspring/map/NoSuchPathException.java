@@ -19,7 +19,8 @@ package io.github.atomixspring.map;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * A node of a tree, or the parent of one, does not exist. Nothing was done.
+ * Thrown when a node of a tree, or its parent, does not exist. The operation had no
+ * effect.
  *
  * @since 0.1.0
  */

@@ -19,7 +19,8 @@ package io.github.atomixspring.map;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * A node of a tree has children and cannot be removed. Nothing was done.
+ * Thrown when a node of a tree cannot be removed because it has children. The operation
+ * had no effect.
  *
  * @since 0.1.0
  */

@@ -34,12 +34,13 @@ public record TreeEvent<V>(String name, Type type, @Nullable String path, @Nulla
 		long version) {
 
 	/**
-	 * What happened.
+	 * The kind of change.
 	 */
 	public enum Type {
 
 		/**
-		 * The node was added. Ancestors that are created with it come before it.
+		 * The node was added. The events of ancestors that were created with it come
+		 * first.
 		 */
 		ADDED,
 
@@ -54,12 +55,12 @@ public record TreeEvent<V>(String name, Type type, @Nullable String path, @Nulla
 		REMOVED,
 
 		/**
-		 * The time to live of the node ran out, and it has no children.
+		 * The time to live of the node expired, and it has no children.
 		 */
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: if you keep a copy, read it again.
+		 * Events may have been missed. If you keep a copy of the data, read it again.
 		 */
 		RESYNC
 

@@ -19,7 +19,7 @@ package io.github.atomixspring.map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node of a tree, as it was at one moment.
+ * A snapshot of a node of a tree.
  *
  * @param <V> the type of the values
  * @param path the path

@@ -22,11 +22,11 @@ import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.primitive.ReadConsistency;
 
 /**
- * How one instance of a tree works.
+ * The options of a tree on this node.
  *
  * @param <V> the type of the values
  * @param valueCodec the codec of the values
- * @param readConsistency the consistency of reads of this instance
+ * @param readConsistency the default consistency of reads
  * @since 0.1.0
  */
 public record TreeOptions<V>(Codec<V> valueCodec, ReadConsistency readConsistency) {

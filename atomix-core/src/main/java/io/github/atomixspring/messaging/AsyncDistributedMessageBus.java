@@ -37,7 +37,7 @@ public interface AsyncDistributedMessageBus {
 	 * @param consumer the name of the consumer
 	 * @param messageType the type of the messages
 	 * @param handler handles the messages
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	<M, R> CompletableFuture<Registration> register(String consumer, Class<M> messageType,
 			MessageHandler<M, R> handler);
@@ -50,14 +50,14 @@ public interface AsyncDistributedMessageBus {
 	 * @param messageCodec the codec of the messages
 	 * @param replyCodec the codec of the replies
 	 * @param handler handles the messages
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	<M, R> CompletableFuture<Registration> register(String consumer, Codec<M> messageCodec, Codec<R> replyCodec,
 			MessageHandler<M, R> handler);
 
 	/**
 	 * See {@link DistributedMessageBus#send(String, Object, Class)}. Ending the future
-	 * early ends the wait only.
+	 * early only ends the wait.
 	 * @param <R> the type of the reply
 	 * @param consumer the name of the consumer
 	 * @param message the message
@@ -68,7 +68,7 @@ public interface AsyncDistributedMessageBus {
 
 	/**
 	 * See {@link DistributedMessageBus#send(String, Object, Codec, Codec)}. Ending the
-	 * future early ends the wait only.
+	 * future early only ends the wait.
 	 * @param <M> the type of the message
 	 * @param <R> the type of the reply
 	 * @param consumer the name of the consumer

@@ -33,39 +33,40 @@ public interface AsyncDistributedTaskQueue<T> {
 	/**
 	 * See {@link DistributedTaskQueue#submit(Object)}.
 	 * @param task the task
-	 * @return completes when the task is committed
+	 * @return a future that completes when the task is committed
 	 */
 	CompletableFuture<Void> submit(T task);
 
 	/**
 	 * See {@link DistributedTaskQueue#submitAndAwait(Object)}. Ending the future early
-	 * ends the wait only.
+	 * only ends the wait.
 	 * @param task the task
-	 * @return completes when the task is done
+	 * @return a future that completes when the task is done
 	 */
 	CompletableFuture<Void> submitAndAwait(T task);
 
 	/**
 	 * See {@link DistributedTaskQueue#submitAndAwait(Object, Duration)}. Ending the
-	 * future early ends the wait only.
+	 * future early only ends the wait.
 	 * @param task the task
-	 * @param timeout the longest wait, positive
-	 * @return whether it is done; false says nothing about whether it was submitted
+	 * @param timeout the maximum time to wait, which must be positive
+	 * @return whether the task is done; after false, it is unknown whether it was
+	 * submitted
 	 */
 	CompletableFuture<Boolean> submitAndAwait(T task, Duration timeout);
 
 	/**
 	 * See {@link DistributedTaskQueue#consume(TaskHandler)}.
-	 * @param handler does the tasks
-	 * @return the registration, once the cluster knows of it
+	 * @param handler processes the tasks
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> consume(TaskHandler<T> handler);
 
 	/**
 	 * See {@link DistributedTaskQueue#consume(ConsumerOptions, TaskHandler)}.
 	 * @param options how the consumer takes tasks
-	 * @param handler does the tasks
-	 * @return the registration, once the cluster knows of it
+	 * @param handler processes the tasks
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> consume(ConsumerOptions options, TaskHandler<T> handler);
 

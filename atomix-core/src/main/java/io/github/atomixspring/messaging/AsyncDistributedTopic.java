@@ -33,38 +33,40 @@ public interface AsyncDistributedTopic<T> {
 	/**
 	 * See {@link DistributedTopic#publish(Object)}.
 	 * @param message the message
-	 * @return completes when the message is committed
+	 * @return a future that completes when the message is committed
 	 */
 	CompletableFuture<Void> publish(T message);
 
 	/**
-	 * See {@link DistributedTopic#publishAndAwait(Object)}. Ending the future early ends
-	 * the wait only.
+	 * See {@link DistributedTopic#publishAndAwait(Object)}. Ending the future early only
+	 * ends the wait.
 	 * @param message the message
-	 * @return completes when all nodes with subscribers have received the message
+	 * @return a future that completes when all nodes with subscribers have received the
+	 * message
 	 */
 	CompletableFuture<Void> publishAndAwait(T message);
 
 	/**
 	 * See {@link DistributedTopic#publishAndAwait(Object, Duration)}. Ending the future
-	 * early ends the wait only.
+	 * early only ends the wait.
 	 * @param message the message
-	 * @param timeout the longest wait, positive
-	 * @return whether all have received it; false says nothing about whether it was
-	 * published
+	 * @param timeout the maximum time to wait, which must be positive
+	 * @return whether all have received the message; after false, it is unknown whether
+	 * it was published
 	 */
 	CompletableFuture<Boolean> publishAndAwait(T message, Duration timeout);
 
 	/**
 	 * See {@link DistributedTopic#subscribe(TopicListener)}.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> subscribe(TopicListener<T> listener);
 
 	/**
-	 * Subscribes a listener for which publishers wait. It begins with
-	 * {@link TopicListener#onResync()}, which also follows a message that it fails on.
+	 * Subscribes a listener for which publishers wait. Its first call is
+	 * {@link TopicListener#onResync()}, which is also called after it has failed on a
+	 * message.
 	 * @param listener the listener, which must not wait for a message of this topic
 	 * @return the subscription
 	 */

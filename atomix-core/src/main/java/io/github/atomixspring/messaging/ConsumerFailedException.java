@@ -19,7 +19,8 @@ package io.github.atomixspring.messaging;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * The consumer of a message received it and failed: what it did before that is done.
+ * Thrown when the consumer of a message received it and failed. What the consumer did
+ * before the failure is not undone.
  *
  * @since 0.1.0
  */

@@ -19,8 +19,9 @@ package io.github.atomixspring.messaging;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 
 /**
- * There will be no reply to a message: its consumer was closed, or its session has ended,
- * or the reply was among missed events. Nobody knows whether the message was handled.
+ * Thrown when a message will get no reply, because its consumer was closed, the session
+ * of the consumer has ended, or the reply was among missed events. It is unknown whether
+ * the message was handled.
  *
  * @since 0.1.0
  */

@@ -23,7 +23,8 @@ import io.github.atomixspring.internal.protocol.TaskMessages;
 /**
  * How a consumer takes tasks.
  *
- * @param parallelism how many tasks the consumer has at a time, from 1 to 1,000
+ * @param parallelism how many tasks the consumer processes at the same time, from 1 to
+ * 1,000
  * @param acknowledgement how the cluster learns that a task is done
  * @since 0.1.0
  */
@@ -38,8 +39,9 @@ public record ConsumerOptions(int parallelism, Acknowledgement acknowledgement) 
 	}
 
 	/**
-	 * Returns options with automatic acknowledgement.
-	 * @param parallelism how many tasks the consumer has at a time, from 1 to 1,000
+	 * Returns options with automatic acknowledgment.
+	 * @param parallelism how many tasks the consumer processes at the same time, from 1
+	 * to 1,000
 	 * @return the options
 	 */
 	public static ConsumerOptions parallel(int parallelism) {
@@ -47,7 +49,7 @@ public record ConsumerOptions(int parallelism, Acknowledgement acknowledgement) 
 	}
 
 	/**
-	 * Returns these options with another acknowledgement.
+	 * Returns these options with another acknowledgment.
 	 * @param newAcknowledgement how the cluster learns that a task is done
 	 * @return the options
 	 */
@@ -61,12 +63,13 @@ public record ConsumerOptions(int parallelism, Acknowledgement acknowledgement) 
 	public enum Acknowledgement {
 
 		/**
-		 * By the return of the handler.
+		 * The task is acknowledged when the handler returns.
 		 */
 		AUTOMATIC,
 
 		/**
-		 * By {@link Task#complete()}, called by anyone at any time.
+		 * The task is acknowledged by calling {@link Task#complete()}, from any thread
+		 * and at any time.
 		 */
 		EXPLICIT
 

@@ -22,28 +22,31 @@ import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message bus: consumers register under a name on any node, and a message to that name
- * goes to one of them, in turn, whose reply goes back to the sender.
+ * A request-reply message bus. Consumers on any instance register under a name. A message
+ * to that name goes to one of them, round-robin, and its reply goes back to the sender.
  * <p>
- * A message is handed to one consumer once. If that one ends without a reply the sender
- * is told by {@link ConsumerLostException}; the message does not go to another. Messages
- * and replies are kept until the consumer has replied and no longer.
+ * A message is delivered at most once, to one consumer. If that consumer ends without
+ * replying, the sender gets a {@link ConsumerLostException}, and the message is not
+ * delivered to another one. The cluster keeps a message only until the consumer has
+ * replied.
  *
  * @since 0.1.0
  */
 public interface DistributedMessageBus extends DistributedPrimitive {
 
 	/**
-	 * Registers a consumer. Its messages are decoded as the given type; replies are
-	 * encoded as what their class says. It comes back by itself in a new session.
+	 * Registers a consumer. Its messages are decoded as the given type, and its replies
+	 * are encoded according to their class. It is registered again automatically in a new
+	 * session.
 	 * @param <M> the type of the messages
 	 * @param <R> the type of the replies
 	 * @param consumer the name of the consumer, which others may share: 1 to 256
 	 * characters, not blank
 	 * @param messageType the type of the messages
-	 * @param handler handles the messages, one at a time: register several for more
-	 * @return the registration, once the cluster knows of it. Closing it ends what it has
-	 * not replied to with {@link ConsumerLostException}
+	 * @param handler handles the messages, one at a time; register several consumers for
+	 * more parallelism
+	 * @return the registration, once the cluster has recorded it. When it is closed,
+	 * messages without a reply fail with {@link ConsumerLostException}
 	 */
 	<M, R> Registration register(String consumer, Class<M> messageType, MessageHandler<M, R> handler);
 
@@ -61,27 +64,27 @@ public interface DistributedMessageBus extends DistributedPrimitive {
 			MessageHandler<M, R> handler);
 
 	/**
-	 * Sends a message, encoded as what its class says, and waits for the reply without
-	 * limit.
+	 * Sends a message, encoded according to its class, and waits indefinitely for the
+	 * reply.
 	 * @param <R> the type of the reply
 	 * @param consumer the name of the consumer
 	 * @param message the message
 	 * @param replyType the type of the reply
 	 * @return the reply, or null if it is empty
-	 * @throws InterruptedException if the thread is interrupted. If that happens while it
-	 * waits the message is, or will be, sent all the same
+	 * @throws InterruptedException if the thread is interrupted. If that happens during
+	 * the wait, the message is still sent
 	 * @throws NoConsumerException if there is no consumer of that name
 	 * @throws ConsumerFailedException if the handler threw an exception
 	 * @throws ConsumerLostException if the consumer ended without a reply
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the session of
-	 * this node was lost, or this instance closed, meanwhile
+	 * this node was lost, or this object was closed, during the call
 	 * @throws io.github.atomixspring.primitive.LimitExceededException if the message is
-	 * too large, or too many have no reply yet: it was not sent
+	 * too large, or too many messages are waiting for a reply; it was not sent
 	 */
 	<R> @Nullable R send(String consumer, Object message, Class<R> replyType) throws InterruptedException;
 
 	/**
-	 * Sends a message with codecs and waits for the reply without limit.
+	 * Sends a message with codecs, and waits indefinitely for the reply.
 	 * @param <M> the type of the message
 	 * @param <R> the type of the reply
 	 * @param consumer the name of the consumer
@@ -89,8 +92,8 @@ public interface DistributedMessageBus extends DistributedPrimitive {
 	 * @param messageCodec the codec of the message
 	 * @param replyCodec the codec of the reply
 	 * @return the reply, or null if it is empty
-	 * @throws InterruptedException as for {@link #send(String, Object, Class)}, and so
-	 * are the other exceptions
+	 * @throws InterruptedException as for {@link #send(String, Object, Class)}, which
+	 * also lists the other exceptions
 	 */
 	<M, R> @Nullable R send(String consumer, M message, Codec<M> messageCodec, Codec<R> replyCodec)
 			throws InterruptedException;

@@ -22,14 +22,15 @@ import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.primitive.Registration;
 
 /**
- * A queue of tasks, each of which is done at least once by one of the consumers on any
- * node.
+ * A queue of tasks, each of which is processed at least once by a consumer on any
+ * instance.
  * <p>
- * The log hands a task to one consumer at a time, first in, first out, and keeps it until
- * that one has acknowledged it. If the consumer is closed or its session ends before, the
- * task returns to its place and goes to another; the first one may still be at it then,
- * which is where {@link Task#fencingToken()} helps. Tasks are pushed to consumers;
- * nothing polls. A consumer never has more tasks than its parallelism.
+ * The cluster hands each task to one consumer at a time, first in, first out, and keeps
+ * it until that consumer has acknowledged it. If the consumer is closed or its session
+ * ends before that, the task returns to its place and goes to another consumer. The first
+ * one may then still be working on it; use {@link Task#fencingToken()} to reject its
+ * writes. Tasks are pushed to consumers, without polling. A consumer never has more tasks
+ * than its parallelism.
  *
  * @param <T> the type of the tasks
  * @since 0.1.0
@@ -37,34 +38,35 @@ import io.github.atomixspring.primitive.Registration;
 public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 
 	/**
-	 * Submits a task and waits until it is committed: it will be done, as soon as there
-	 * are consumers.
+	 * Submits a task and waits until the cluster has stored it. It is processed as soon
+	 * as a consumer is available.
 	 * @param task the task
-	 * @throws io.github.atomixspring.primitive.LimitExceededException if as many tasks
-	 * wait as the capacity allows: it was not submitted
-	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the answer was
-	 * lost: the task may have been submitted
+	 * @throws io.github.atomixspring.primitive.LimitExceededException if the queue is at
+	 * its capacity; the task was not submitted
+	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the response
+	 * was lost: the task may have been submitted
 	 */
 	void submit(T task);
 
 	/**
-	 * Submits a task and waits, without limit, until it is done.
+	 * Submits a task and waits indefinitely until it is done.
 	 * @param task the task
-	 * @throws InterruptedException if the thread is interrupted. If that happens while it
-	 * waits the task is, or will be, submitted all the same
+	 * @throws InterruptedException if the thread is interrupted. If that happens during
+	 * the wait, the task is still submitted
 	 * @throws io.github.atomixspring.primitive.LimitExceededException as for
 	 * {@link #submit(Object)}
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the session of
-	 * this node was lost, this instance closed or the queue destroyed meanwhile: the task
-	 * may have been submitted, and may be done
+	 * this node was lost, this object was closed or the queue was destroyed during the
+	 * call. The task may have been submitted, and may be processed
 	 */
 	void submitAndAwait(T task) throws InterruptedException;
 
 	/**
 	 * Submits a task and waits, at most the given time, until it is done.
 	 * @param task the task
-	 * @param timeout the longest wait, positive
-	 * @return whether it is done; false says nothing about whether it was submitted
+	 * @param timeout the maximum time to wait, which must be positive
+	 * @return whether the task is done; after false, it is unknown whether it was
+	 * submitted
 	 * @throws InterruptedException as for {@link #submitAndAwait(Object)}
 	 */
 	boolean submitAndAwait(T task, Duration timeout) throws InterruptedException;
@@ -72,24 +74,25 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	/**
 	 * Adds a consumer that takes one task at a time and acknowledges it when the handler
 	 * returns.
-	 * @param handler does the tasks
+	 * @param handler processes the tasks
 	 * @return see {@link #consume(ConsumerOptions, TaskHandler)}
 	 */
 	Registration consume(TaskHandler<T> handler);
 
 	/**
-	 * Adds a consumer. It comes back by itself in a new session; what it had before goes
-	 * to others. Its handler is called on the callback executor.
+	 * Adds a consumer, whose handler is called on the callback executor. It is registered
+	 * again automatically in a new session; the tasks that it had in the old session are
+	 * delivered again.
 	 * @param options how the consumer takes tasks
-	 * @param handler does the tasks
-	 * @return the registration, once the cluster knows of it. Closing it takes the
-	 * consumer away at once: what it has not acknowledged goes to others, also what is
-	 * being done
+	 * @param handler processes the tasks
+	 * @return the registration, once the cluster has recorded it. Closing it removes the
+	 * consumer immediately: its unacknowledged tasks go to other consumers, including
+	 * those that it is still processing
 	 */
 	Registration consume(ConsumerOptions options, TaskHandler<T> handler);
 
 	/**
-	 * Counts the tasks, linearizably.
+	 * Counts the tasks. The read is linearizable.
 	 * @return the numbers
 	 */
 	TaskQueueStatistics statistics();

@@ -22,13 +22,13 @@ import io.github.atomixspring.primitive.DistributedPrimitive;
 import io.github.atomixspring.primitive.Registration;
 
 /**
- * A topic: every message goes to all who have subscribed, on all nodes.
+ * A publish-subscribe topic: every message goes to all subscribers on all instances.
  * <p>
- * All subscribers see the messages in one order, that of the log. A subscriber misses
- * none of those published after its subscription, and gets none twice, as long as the
- * session of its node lives; where that cannot be kept it is told by
- * {@link TopicListener#onResync()}. Messages are not stored for those who have not
- * subscribed.
+ * All subscribers see the messages in the same order. As long as the session of its
+ * instance lasts, a subscriber receives every message that is published after its
+ * subscription exactly once. Whenever messages may have been missed,
+ * {@link TopicListener#onResync()} is called. Messages are not stored for later
+ * subscribers.
  *
  * @param <T> the type of the messages
  * @since 0.1.0
@@ -36,27 +36,27 @@ import io.github.atomixspring.primitive.Registration;
 public interface DistributedTopic<T> extends DistributedPrimitive {
 
 	/**
-	 * Publishes a message and waits until it is committed: all who had subscribed by then
-	 * will receive it.
+	 * Publishes a message and waits until the cluster has committed it. Everyone who had
+	 * subscribed by then will receive it.
 	 * @param message the message
-	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the answer was
-	 * lost: the message may have been published
+	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the response
+	 * was lost: the message may have been published
 	 */
 	void publish(T message);
 
 	/**
-	 * Publishes a message and waits, without limit, until all nodes with subscribers at
-	 * the time of the commit have received it. A node counts when the message has arrived
-	 * there and is on its way to the listeners, when it has unsubscribed, and when its
-	 * session has ended.
+	 * Publishes a message and waits indefinitely until all instances that had subscribers
+	 * at the time of the commit have received it. The wait for an instance ends when the
+	 * message has arrived there and is queued for its listeners, when the instance
+	 * unsubscribes, or when its session ends.
 	 * @param message the message
-	 * @throws InterruptedException if the thread is interrupted. If that happens while it
-	 * waits the message is, or will be, published all the same
+	 * @throws InterruptedException if the thread is interrupted. If that happens during
+	 * the wait, the message is still published
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the session of
-	 * this node was lost, or this instance closed, meanwhile: the message may have been
-	 * published and received
+	 * this node was lost, or this object was closed, during the call. The message may
+	 * have been published and received
 	 * @throws io.github.atomixspring.primitive.LimitExceededException if too many
-	 * messages of this topic are waited for: it was not published
+	 * publishers are already waiting on this topic; the message was not published
 	 */
 	void publishAndAwait(T message) throws InterruptedException;
 
@@ -64,26 +64,26 @@ public interface DistributedTopic<T> extends DistributedPrimitive {
 	 * Publishes a message and waits, at most the given time, until all nodes with
 	 * subscribers have received it.
 	 * @param message the message
-	 * @param timeout the longest wait, positive
-	 * @return whether all have received it; false says nothing about whether it was
-	 * published
+	 * @param timeout the maximum time to wait, which must be positive
+	 * @return whether all have received the message; after false, it is unknown whether
+	 * it was published
 	 * @throws InterruptedException as for {@link #publishAndAwait(Object)}
 	 */
 	boolean publishAndAwait(T message, Duration timeout) throws InterruptedException;
 
 	/**
-	 * Subscribes. The subscription comes back by itself in a new session, and the
-	 * messages that were missed meanwhile are announced by
-	 * {@link TopicListener#onResync()}.
+	 * Subscribes a listener. It is subscribed again automatically in a new session, and
+	 * {@link TopicListener#onResync()} then reports that messages may have been missed.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it: messages published from
+	 * @return the registration, once the cluster has recorded it: messages published from
 	 * then on are received
 	 */
 	Registration subscribe(TopicListener<T> listener);
 
 	/**
-	 * Subscribes a listener for which publishers wait. It begins with
-	 * {@link TopicListener#onResync()}, which also follows a message that it fails on.
+	 * Subscribes a listener for which publishers wait. Its first call is
+	 * {@link TopicListener#onResync()}, which is also called after it has failed on a
+	 * message.
 	 * @param listener the listener, which must not wait for a message of this topic
 	 * @return the subscription
 	 */

@@ -28,10 +28,11 @@ import io.github.atomixspring.primitive.Registration;
 public interface LeasedSubscription extends Registration {
 
 	/**
-	 * Returns whether the listener has handled each message that a publisher has stopped
-	 * waiting for with success, or a {@link TopicListener#onResync()} in its place. Asks
-	 * only the clock, so that a node that was cut off or frozen knows it too.
-	 * @return whether what the listener keeps can be trusted now
+	 * Returns whether the listener is up to date: for each message whose
+	 * {@code publishAndAwait} has returned successfully, it has handled either that
+	 * message or a {@link TopicListener#onResync()}. The answer is based on the local
+	 * clock only, so it is also correct on an instance that was unreachable or paused.
+	 * @return whether the state that the listener maintains can be trusted now
 	 */
 	boolean isCurrent();
 

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 public interface MessageHandler<M, R> {
 
 	/**
-	 * Handles a message. Called on the callback executor, in the order of the log and
-	 * never by two threads at once; may block, and may send messages itself.
+	 * Handles a message. Called on the callback executor, in order and never by two
+	 * threads at once; may block, and may send messages itself.
 	 * @param message the message
 	 * @return the reply, or null for an empty one
 	 * @throws Exception if the consumer fails: the sender gets a

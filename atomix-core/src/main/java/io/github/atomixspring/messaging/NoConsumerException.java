@@ -19,7 +19,8 @@ package io.github.atomixspring.messaging;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * A message was sent to a name that no consumer has. Nobody has received it.
+ * Thrown when a message is sent to a name under which no consumer is registered. Nobody
+ * has received it.
  *
  * @since 0.1.0
  */

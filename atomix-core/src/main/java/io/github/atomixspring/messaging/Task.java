@@ -34,13 +34,13 @@ public interface Task<T> {
 	long id();
 
 	/**
-	 * Returns the task itself.
+	 * Returns the payload of the task.
 	 * @return what was submitted
 	 */
 	T value();
 
 	/**
-	 * Returns how often the task was handed to a consumer, this time included.
+	 * Returns how often the task has been delivered, including this time.
 	 * @return the number, at least 1
 	 */
 	int deliveryCount();
@@ -53,26 +53,29 @@ public interface Task<T> {
 	long fencingToken();
 
 	/**
-	 * Returns whether this node can vouch that the task has been given to no other
-	 * consumer and is not settled. Does not ask the cluster.
-	 * @return whether the task is surely held
+	 * Returns whether this instance can be sure that the task has not been given to
+	 * another consumer, and has not been completed or failed yet. Makes no call to the
+	 * cluster.
+	 * @return whether this consumer certainly still holds the task
 	 */
 	boolean isHeld();
 
 	/**
-	 * Tells the cluster that the task is done. Does not wait for it; repeated until the
-	 * cluster knows. Only the first call of this or of {@link #fail()} counts.
-	 * @return whether the cluster took the task as settled by this consumer; false if the
-	 * task had gone to another, which will do it again, or was settled before. It fails
-	 * with {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the answer
+	 * Acknowledges that the task is done. Does not wait for the cluster, and is retried
+	 * until the cluster has confirmed it. Only the first call of this method or of
+	 * {@link #fail()} counts.
+	 * @return a future of whether the cluster accepted the call from this consumer. It is
+	 * false if the task had gone to another consumer, which will process it again, or had
+	 * already been completed or failed. It fails with
+	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the response
 	 * was lost
 	 */
 	CompletableFuture<Boolean> complete();
 
 	/**
-	 * Tells the cluster that the task has failed: it goes to the end of the queue and is
-	 * delivered again. After the first failure that happens at once; after others this
-	 * consumer keeps it for a while before, at most a second.
+	 * Reports that the task has failed, so that it moves to the end of the queue and is
+	 * delivered again. After the first failure this happens immediately, and after
+	 * further failures with a delay of up to one second.
 	 * @return as for {@link #complete()}
 	 */
 	CompletableFuture<Boolean> fail();

@@ -17,7 +17,7 @@
 package io.github.atomixspring.messaging;
 
 /**
- * Does the tasks of a queue.
+ * Processes the tasks of a queue.
  *
  * @param <T> the type of the tasks
  * @since 0.1.0
@@ -26,19 +26,19 @@ package io.github.atomixspring.messaging;
 public interface TaskHandler<T> {
 
 	/**
-	 * Does a task. Called on the callback executor, by as many threads at once as the
-	 * parallelism of the consumer says; may block.
-	 * @param task the task. With automatic acknowledgement it is done when this method
-	 * returns; with explicit acknowledgement when {@link Task#complete()} was called
+	 * Processes a task. Called on the callback executor, by as many threads at once as
+	 * the parallelism of the consumer allows; may block.
+	 * @param task the task. With automatic acknowledgment it is done when this method
+	 * returns; with explicit acknowledgment when {@link Task#complete()} was called
 	 * @throws Exception if the task has failed: it is delivered again
 	 */
 	void handle(Task<T> task) throws Exception;
 
 	/**
-	 * Called instead of {@link #handle(Task)} for a task that cannot be read as one of
-	 * the type of the queue. By default it has failed: it is delivered again until a
-	 * consumer can read it, or settles it here. A handler that takes it off the queue
-	 * returns, as for any task that is done.
+	 * Called instead of {@link #handle(Task)} for a task that cannot be decoded as the
+	 * element type of the queue. By default the task fails, and is delivered again until
+	 * a consumer can decode it or handles it in this method. To remove the task from the
+	 * queue, return normally, as for any task that is done.
 	 * @param task the task
 	 * @throws Exception if the task has failed: it is delivered again after a second
 	 */

@@ -22,13 +22,14 @@ import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 
 /**
- * How one instance of a task queue works, and the configuration it wants the queue to
- * have.
+ * The options of a task queue on this node, and the configuration that the queue must
+ * have in the cluster.
  *
  * @param <T> the type of the tasks
  * @param codec the codec of the tasks
- * @param capacity the greatest number of tasks that wait for a consumer, by default
- * 100,000. This is configuration: the first creator fixes it for the cluster
+ * @param capacity the maximum number of tasks that wait for a consumer, by default
+ * 100,000. The first caller that creates the primitive fixes this value for the whole
+ * cluster
  * @since 0.1.0
  */
 public record TaskQueueOptions<T>(Codec<T> codec, long capacity) {
@@ -52,7 +53,8 @@ public record TaskQueueOptions<T>(Codec<T> codec, long capacity) {
 
 	/**
 	 * Returns these options with another capacity.
-	 * @param newCapacity the greatest number of tasks that wait for a consumer, positive
+	 * @param newCapacity the maximum number of tasks that wait for a consumer, which must
+	 * be positive
 	 * @return the options
 	 */
 	public TaskQueueOptions<T> withCapacity(long newCapacity) {

@@ -17,10 +17,10 @@
 package io.github.atomixspring.messaging;
 
 /**
- * The numbers of tasks of a queue, all at one moment.
+ * A snapshot of the task counts of a queue.
  *
  * @param pending the tasks that wait for a consumer
- * @param running the tasks that consumers have
+ * @param running the tasks that consumers are processing
  * @param completed the tasks that are done, since the queue was created
  * @param consumers the consumers
  * @since 0.1.0

@@ -26,18 +26,18 @@ package io.github.atomixspring.messaging;
 public interface TopicListener<T> {
 
 	/**
-	 * Called for each message, in the order of the log, on the callback executor and
-	 * never by two threads at once. It may block. An exception is logged, and the next
-	 * message comes all the same. A message that cannot be decoded is logged and left
-	 * out.
+	 * Called for each message, in order, on the callback executor and never by two
+	 * threads at once. It may block. An exception is logged, and the next message comes
+	 * all the same. A message that cannot be decoded is logged and left out.
 	 * @param message the message
 	 */
 	void onMessage(T message);
 
 	/**
-	 * Called, like {@link #onMessage}, where messages may be missing between the one
-	 * before and the one after: the session of the node was lost, too many events waited
-	 * for the node or for this listener, or the topic was destroyed.
+	 * Called, like {@link #onMessage}, when messages may have been missed: because the
+	 * session of this instance was lost, too many events were queued for the instance or
+	 * for this listener, or the topic was destroyed. The call comes after the last
+	 * message before the gap and before the first one after it.
 	 */
 	default void onResync() {
 	}

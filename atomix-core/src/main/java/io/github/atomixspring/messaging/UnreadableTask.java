@@ -21,8 +21,8 @@ import java.util.concurrent.CompletableFuture;
 import io.github.atomixspring.codec.CodecException;
 
 /**
- * A task that cannot be read as one of the type of its queue, for instance since a newer
- * release of the application has submitted it.
+ * A task that cannot be decoded as the element type of its queue, for example because a
+ * newer release of the application has submitted it.
  *
  * @param <T> the type of the tasks
  * @since 0.1.0
@@ -30,7 +30,7 @@ import io.github.atomixspring.codec.CodecException;
 public interface UnreadableTask<T> extends Task<T> {
 
 	/**
-	 * Never returns.
+	 * Always throws an exception.
 	 * @throws CodecException always: the {@link #reason()}
 	 */
 	@Override
@@ -43,18 +43,18 @@ public interface UnreadableTask<T> extends Task<T> {
 	CodecException reason();
 
 	/**
-	 * Submits what this task is made of to another queue, as it is. Does not settle this
-	 * task.
+	 * Submits the undecoded bytes of this task to another queue. Neither completes nor
+	 * fails this task.
 	 * @param queue a queue of this library for tasks of the same type
-	 * @return completes when it is committed; fails as
+	 * @return a future that completes when it is committed; fails as
 	 * {@link AsyncDistributedTaskQueue#submit(Object)} does
 	 */
 	CompletableFuture<Void> copyTo(DistributedTaskQueue<T> queue);
 
 	/**
-	 * Tells the cluster that the task has failed here: it goes to the end of the queue
-	 * and is delivered again, perhaps to a consumer that can read it. This one keeps it
-	 * for a second before.
+	 * Reports that the task has failed on this consumer. After a delay of one second it
+	 * moves to the end of the queue and is delivered again, possibly to a consumer that
+	 * can decode it.
 	 * @return as for {@link #complete()}
 	 */
 	@Override

@@ -17,7 +17,7 @@
 package io.github.atomixspring.metrics;
 
 /**
- * The kinds of what an {@link OperationObserver} is told of.
+ * The kinds of operations that an {@link OperationObserver} observes.
  *
  * @since 0.1.0
  */
@@ -34,9 +34,8 @@ public enum OperationKind {
 	QUERY,
 
 	/**
-	 * A wait for what others have to give: a lock, permits, an element, an answer. It
-	 * includes the commands that it takes, and also requests that were not to wait if
-	 * there was nothing to have.
+	 * A wait for a lock, permits, an element or a reply. It includes the commands that it
+	 * needs. Requests that do not wait, such as {@code tryLock()}, also count.
 	 */
 	WAIT
 

@@ -20,11 +20,11 @@ import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Is told of each operation and each wait of a node.
+ * An observer that is notified of each operation and each wait of a node.
  * <p>
- * All methods are on the way of every operation: they must be short, must not block and
- * should not throw; what they throw is logged once and dropped. They may be called by
- * several threads at once, and for one operation by different ones.
+ * The methods are called in the path of every operation, so they must be fast, must not
+ * block and should not throw. An exception is logged once and otherwise ignored. They may
+ * be called by several threads at once, and by different threads for the same operation.
  *
  * @since 0.1.0
  */
@@ -33,11 +33,11 @@ public interface OperationObserver {
 	/**
 	 * Called when an operation begins, on the thread that began it.
 	 * @param kind the kind
-	 * @param type the type of the primitive, or null if it concerns several or none:
-	 * transactions and what is asked of the whole cluster
+	 * @param type the type of the primitive, or null if the operation concerns several
+	 * primitives or none, as with transactions and queries about the whole cluster
 	 * @param name the name of the primitive, or null if there is no type
 	 * @param internal whether the library itself began it, on one of its own threads
-	 * @return what {@link #onEnd} is called with, or null
+	 * @return a context object to pass to {@link #onEnd}, or null
 	 */
 	default @Nullable Object onStart(OperationKind kind, @Nullable PrimitiveType type, @Nullable String name,
 			boolean internal) {
@@ -45,15 +45,15 @@ public interface OperationObserver {
 	}
 
 	/**
-	 * Called when a query was answered at once by the member in this process. That is no
-	 * operation that begins and ends: the time it takes is not measured, since that would
-	 * cost a good part of it.
+	 * Called when the member in this process has answered a query immediately. Such a
+	 * query has no start and end calls and is not timed, because timing it would slow it
+	 * down noticeably.
 	 */
 	default void onLocalRead() {
 	}
 
 	/**
-	 * Called when an operation has ended, before those who wait for it are told.
+	 * Called when an operation has ended, before its caller is notified.
 	 * @param kind the kind
 	 * @param type the type of the primitive, or null
 	 * @param outcome how it ended

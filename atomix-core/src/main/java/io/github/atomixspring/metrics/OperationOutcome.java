@@ -24,42 +24,43 @@ package io.github.atomixspring.metrics;
 public enum OperationOutcome {
 
 	/**
-	 * It was answered, or what was waited for was granted.
+	 * The operation got its response, or the request was granted.
 	 */
 	SUCCESS,
 
 	/**
-	 * What was waited for was not granted: others had it, or the time ran out.
+	 * The request was not granted, because others held the resource or the timeout
+	 * elapsed.
 	 */
 	REFUSED,
 
 	/**
-	 * The cluster could not be reached. Nothing happened.
+	 * The cluster could not be reached. The operation had no effect.
 	 */
 	UNAVAILABLE,
 
 	/**
-	 * The answer was lost. It may have happened.
+	 * The response was lost. The operation may have taken effect.
 	 */
 	UNKNOWN,
 
 	/**
-	 * It was too large, too long or too many. Nothing happened.
+	 * A limit on size, length or count was exceeded. The operation had no effect.
 	 */
 	LIMIT,
 
 	/**
-	 * The members refused it. Nothing happened.
+	 * The members rejected the operation. It had no effect.
 	 */
 	REJECTED,
 
 	/**
-	 * The primitive or the node was closed, or the caller gave it up.
+	 * The primitive or the node was closed, or the caller canceled the operation.
 	 */
 	CANCELLED,
 
 	/**
-	 * It failed in another way.
+	 * The operation failed in another way.
 	 */
 	ERROR
 

@@ -44,7 +44,8 @@ public abstract sealed class RaftMetric permits RaftMetric.Counter, RaftMetric.T
 	}
 
 	/**
-	 * Returns the part of the server that it is of, such as {@code log_worker}.
+	 * Returns the component of the server that the metric belongs to, such as
+	 * {@code log_worker}.
 	 * @return the component
 	 */
 	public String component() {
@@ -52,7 +53,8 @@ public abstract sealed class RaftMetric permits RaftMetric.Counter, RaftMetric.T
 	}
 
 	/**
-	 * Returns its name, such as {@code flushTime}, without that of a member.
+	 * Returns the name of the metric, such as {@code flushTime}, without the name of a
+	 * member.
 	 * @return the name
 	 */
 	public String name() {
@@ -60,7 +62,7 @@ public abstract sealed class RaftMetric permits RaftMetric.Counter, RaftMetric.T
 	}
 
 	/**
-	 * Returns the other member it is about.
+	 * Returns the other member that the metric is about.
 	 * @return the id of the node, or null if it is about none
 	 */
 	public @Nullable String member() {
@@ -82,7 +84,7 @@ public abstract sealed class RaftMetric permits RaftMetric.Counter, RaftMetric.T
 	}
 
 	/**
-	 * Counts events while anybody listens to the metrics.
+	 * A counter of events, which only counts while there is a listener.
 	 */
 	public static final class Counter extends RaftMetric {
 
@@ -107,7 +109,7 @@ public abstract sealed class RaftMetric permits RaftMetric.Counter, RaftMetric.T
 	}
 
 	/**
-	 * Adds up times while anybody listens to the metrics.
+	 * A timer, which only measures while there is a listener.
 	 */
 	public static final class Timer extends RaftMetric {
 
@@ -143,7 +145,7 @@ public abstract sealed class RaftMetric permits RaftMetric.Counter, RaftMetric.T
 	}
 
 	/**
-	 * Has a value at each moment.
+	 * A gauge, which reports a current value.
 	 */
 	public static final class Gauge extends RaftMetric {
 

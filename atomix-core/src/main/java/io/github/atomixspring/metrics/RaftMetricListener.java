@@ -17,21 +17,22 @@
 package io.github.atomixspring.metrics;
 
 /**
- * Is told which metrics the Raft server of a member has. One at a time; must not block.
+ * A listener that is notified when metrics of the Raft server of a member are added or
+ * removed. It is called by one thread at a time, and must not block.
  *
  * @since 0.1.0
  */
 public interface RaftMetricListener {
 
 	/**
-	 * Called for each metric that is there or comes.
+	 * Called for each existing metric, and for each one that is added later.
 	 * @param metric the metric
 	 */
 	void onAdded(RaftMetric metric);
 
 	/**
-	 * Called for each metric that goes: its follower is no more, or its server was closed
-	 * or is rebuilt.
+	 * Called for each metric that is removed, because its follower is gone, or its server
+	 * was closed or is being restarted.
 	 * @param metric the metric
 	 */
 	void onRemoved(RaftMetric metric);

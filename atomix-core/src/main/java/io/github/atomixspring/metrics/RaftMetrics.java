@@ -29,9 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The metrics of the Raft server of a member, those of Apache Ratis itself. Nothing is
- * counted and no time is measured while nobody listens, since all of them are on the way
- * of the log entries.
+ * The Apache Ratis metrics of the Raft server of a member. Nothing is counted or timed
+ * while there is no listener, because measuring slows down every log entry.
  *
  * @since 0.1.0
  */
@@ -46,9 +45,10 @@ public final class RaftMetrics {
 	private volatile boolean listened;
 
 	/**
-	 * Adds a listener, and tells it of the metrics that are there.
+	 * Adds a listener, and notifies it of the existing metrics.
 	 * @param listener the listener
-	 * @return closes to remove it; it is told of nothing more then
+	 * @return a handle that removes the listener when it is closed; the listener is not
+	 * called after that
 	 */
 	public Registration addListener(RaftMetricListener listener) {
 		Objects.requireNonNull(listener, "'listener' must not be null");
@@ -68,8 +68,8 @@ public final class RaftMetrics {
 	}
 
 	/**
-	 * Returns whether anybody listens.
-	 * @return whether it is worth to measure
+	 * Returns whether there is a listener.
+	 * @return whether anything needs to be measured
 	 */
 	public boolean isListened() {
 		return this.listened;
@@ -107,7 +107,7 @@ public final class RaftMetrics {
 	 * @param name the name
 	 * @param member the node it is about, or null
 	 * @param partition the partition it is about, or null
-	 * @param value tells the value
+	 * @param value supplies the value
 	 * @return the gauge
 	 */
 	public RaftMetric.Gauge addGauge(String component, String name, @Nullable String member,
@@ -149,7 +149,7 @@ public final class RaftMetrics {
 	}
 
 	/**
-	 * Counts if anybody listens.
+	 * Increments a counter if there is a listener.
 	 * @param counter the counter
 	 * @param n what is added
 	 */

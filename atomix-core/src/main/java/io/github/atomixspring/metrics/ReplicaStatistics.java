@@ -17,9 +17,10 @@
 package io.github.atomixspring.metrics;
 
 /**
- * What a member has counted since its process started it, and what it has at hand.
+ * The counters of a member since its process started it, and its current gauges.
  *
- * @param gateway the gateway of the sessions
+ * @param gateway the statistics of the gateway, which turns the commands of sessions into
+ * log entries
  * @param snapshots the snapshots
  * @param sessions the open sessions of the cluster, as of the last applied entry: one for
  * each node and partition
@@ -28,7 +29,7 @@ package io.github.atomixspring.metrics;
 public record ReplicaStatistics(GatewayStatistics gateway, SnapshotStatistics snapshots, int sessions) {
 
 	/**
-	 * Adds what was counted of another partition.
+	 * Adds the statistics of another partition.
 	 * @param other the other figures
 	 * @return the figures of both
 	 */
@@ -38,33 +39,34 @@ public record ReplicaStatistics(GatewayStatistics gateway, SnapshotStatistics sn
 	}
 
 	/**
-	 * What the gateways of the sessions have counted. Only that of the leader of a
-	 * partition serves.
+	 * The statistics of the gateways of a member. A gateway turns the commands of
+	 * sessions into log entries, and is only active while the member is the Raft leader
+	 * of its partition.
 	 *
-	 * @param serving how many of them serve: with one partition 1 or 0
-	 * @param reigns how often it began to serve
+	 * @param serving how many gateways are active: 1 or 0 with one partition
+	 * @param reigns how often this member became the Raft leader
 	 * @param queued how many submissions wait for the next entry
-	 * @param queuedBytes how many bytes they have
+	 * @param queuedBytes their size in bytes
 	 * @param entriesInFlight how many log entries are not committed yet
 	 * @param entries how many log entries were appended
 	 * @param submissions how many submissions were in them: batches of commands,
 	 * keep-alives and the like
 	 * @param bytes how many bytes the entries had
-	 * @param refusals how many submissions were not taken because too much was queued
+	 * @param refusals how many submissions were rejected because too much was queued
 	 * @param expiredSessions how many sessions ended for lack of a keep-alive
-	 * @param refusedCommands how many commands were not taken for lack of room on the
-	 * disks of the members
+	 * @param refusedCommands how many commands were rejected because the members were low
+	 * on disk space
 	 */
 	public record GatewayStatistics(int serving, long reigns, int queued, long queuedBytes, int entriesInFlight,
 			long entries, long submissions, long bytes, long refusals, long expiredSessions, long refusedCommands) {
 
 		/**
-		 * A gateway that has done nothing.
+		 * The statistics of a gateway that has done nothing.
 		 */
 		public static final GatewayStatistics NONE = new GatewayStatistics(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 
 		/**
-		 * Adds what another gateway has counted.
+		 * Adds the statistics of another gateway.
 		 * @param other the other figures
 		 * @return the figures of both
 		 */
@@ -79,13 +81,13 @@ public record ReplicaStatistics(GatewayStatistics gateway, SnapshotStatistics sn
 	}
 
 	/**
-	 * What was counted of the snapshots.
+	 * The statistics of the snapshots of a member.
 	 *
 	 * @param written how many were written
 	 * @param writeNanos how long that took altogether, in nanoseconds
 	 * @param failed how many could not be written
-	 * @param bytes the size of the last one of each partition that was written or loaded,
-	 * 0 if there is none
+	 * @param bytes the total size of the last snapshot that each partition wrote or
+	 * loaded, or 0 if there is none
 	 */
 	public record SnapshotStatistics(long written, long writeNanos, long failed, long bytes) {
 
@@ -95,7 +97,7 @@ public record ReplicaStatistics(GatewayStatistics gateway, SnapshotStatistics sn
 		public static final SnapshotStatistics NONE = new SnapshotStatistics(0, 0, 0, 0);
 
 		/**
-		 * Adds what was counted of other snapshots.
+		 * Adds the statistics of other snapshots.
 		 * @param other the other figures
 		 * @return the figures of both
 		 */

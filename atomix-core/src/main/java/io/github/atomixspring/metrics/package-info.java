@@ -15,8 +15,7 @@
  */
 
 /**
- * What a node tells of itself in figures: its operations as they end, and what its member
- * has counted so far.
+ * Observers of the operations of a node, and statistics of its member.
  */
 @NullMarked
 package io.github.atomixspring.metrics;

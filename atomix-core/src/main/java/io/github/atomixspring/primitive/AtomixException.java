@@ -22,9 +22,9 @@ import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The root of the exceptions of this library. Those of locks and permits are
- * {@link IllegalMonitorStateException}s instead, as the contract of
- * {@link java.util.concurrent.locks.Lock} has it.
+ * The base class of the exceptions of this library. Exceptions about the ownership of
+ * locks and permits extend {@link IllegalMonitorStateException} instead, as the contract
+ * of {@link java.util.concurrent.locks.Lock} requires.
  *
  * @since 0.1.0
  */
@@ -48,11 +48,12 @@ public class AtomixException extends RuntimeException {
 	}
 
 	/**
-	 * Takes off what a {@link CompletableFuture} wraps around the failure of a stage
-	 * before.
-	 * @param failure what a stage was told or {@link CompletableFuture#join()} has thrown
-	 * @return the failure itself, of an operation of this library an
-	 * {@link AtomixException} in most cases
+	 * Returns the actual failure inside the wrapper exceptions that a
+	 * {@link CompletableFuture} adds.
+	 * @param failure the exception that a dependent stage received or
+	 * {@link CompletableFuture#join()} threw
+	 * @return the unwrapped failure, which for an operation of this library is usually an
+	 * {@link AtomixException}
 	 */
 	public static Throwable unwrap(Throwable failure) {
 		Throwable current = failure;

@@ -17,7 +17,8 @@
 package io.github.atomixspring.primitive;
 
 /**
- * The cluster refused a command or query, all members in the same way. It did not happen.
+ * Thrown when the cluster has rejected a command or query, on all members alike. The
+ * operation had no effect.
  *
  * @since 0.1.0
  */
@@ -36,7 +37,7 @@ public class CommandRejectedException extends AtomixException {
 	/**
 	 * Creates an exception with the code of the error.
 	 * @param message the reason
-	 * @param code the number that stands for the error in the protocol
+	 * @param code the error code of the protocol
 	 */
 	public CommandRejectedException(String message, int code) {
 		super(message);
@@ -44,7 +45,7 @@ public class CommandRejectedException extends AtomixException {
 	}
 
 	/**
-	 * Returns the number that stands for the error in the protocol.
+	 * Returns the error code of the protocol.
 	 * @return the code, or 0 if there is none
 	 */
 	public int code() {

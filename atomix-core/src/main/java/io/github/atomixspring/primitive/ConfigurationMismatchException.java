@@ -17,8 +17,9 @@
 package io.github.atomixspring.primitive;
 
 /**
- * A primitive exists on the cluster with another configuration than the one asked for.
- * What was called did not happen: use the same configuration on all nodes.
+ * Thrown when a primitive exists in the cluster with a different configuration than the
+ * requested one. The operation had no effect. Use the same configuration on all
+ * instances.
  *
  * @since 0.1.0
  */

@@ -17,43 +17,44 @@
 package io.github.atomixspring.primitive;
 
 /**
- * What every distributed primitive has in common.
+ * The base interface of all distributed primitives, such as locks and maps.
  * <p>
- * A primitive is known on the whole cluster by its type and its name. An instance is the
- * handle of one node on it; repeated gets of a name on one node return the same instance.
- * All methods of all primitives may be called from any thread.
+ * A primitive is identified across the cluster by its type and its name. An object of
+ * this type is one node's handle to it; getting the same name again on that node returns
+ * the same object. All methods of all primitives may be called from any thread.
  * <p>
- * What follows holds for all of them unless a method says otherwise.
+ * The following rules apply to all primitives, unless a method says otherwise.
  * <ul>
- * <li>Writes are linearizable and take effect exactly once within the session of the
- * node. Where the answer to a write is lost the method throws
- * {@link UnknownOutcomeException}; every other {@link AtomixException} of a write means
- * that it did not happen. Reads are linearizable unless
- * {@link ReadConsistency#SEQUENTIAL} is asked for, and throw {@link UnavailableException}
- * where they get no answer.
- * <li>A method waits for the cluster as long as the operation timeout of the node. One
- * that waits for others too, as {@code lock} and {@code take} do, takes a timeout of its
- * own, or waits without limit. A blocking method that declares
- * {@link InterruptedException} ends when its thread is interrupted; all others go on and
- * keep the interruption as the flag of the thread. Called on an internal thread of the
- * library, where it would deadlock, a blocking method throws
- * {@link IllegalStateException}.
+ * <li>Writes are linearizable, which means that all instances see them in one order that
+ * matches real time. Each write takes effect exactly once within the session of the node.
+ * If the response to a write is lost, the method throws {@link UnknownOutcomeException};
+ * any other {@link AtomixException} means that the write had no effect. Reads are
+ * linearizable, and so never stale, unless {@link ReadConsistency#SEQUENTIAL} is
+ * requested. A read that gets no response throws {@link UnavailableException}.
+ * <li>A method waits for the cluster for at most the operation timeout of the node. A
+ * method that also waits for other callers, such as {@code lock} and {@code take}, has
+ * its own timeout or waits indefinitely. A blocking method that declares
+ * {@link InterruptedException} ends when its thread is interrupted; all other methods
+ * continue and preserve the interrupt flag. A blocking method throws
+ * {@link IllegalStateException} if it is called on an internal thread of the library,
+ * where it would deadlock.
  * <li>The async API, {@code async()}, has the same operations under the same names. Its
- * futures fail with the exceptions of the blocking methods; what is wrong with an
- * argument is thrown at once. Dependent stages run on the callback executor of the node,
- * where they may block; one that is added to a completed future runs on the thread that
- * adds it. Whatever ends a future early, such as {@code cancel} and {@code orTimeout},
- * ends the wait and not the operation.
- * <li>Listeners are called on the callback executor of the node, each in the order of the
- * log, never by two threads at once, and independently of the others: they may block and
- * may use any primitive. An exception is logged, and the next call comes all the same. A
- * listener comes back by itself in a new session; what may have been missed is announced.
- * <li>Null is no argument, and no result, where it is not said to be one. Methods with
- * the vocabulary of the JDK return null where there is nothing, as they do there; others
+ * futures fail with the same exceptions as the blocking methods, but an invalid argument
+ * throws immediately. Dependent stages run on the callback executor of the node, where
+ * they may block; a stage that is added to a completed future runs on the thread that
+ * adds it. Ending a future early, for example with {@code cancel} or {@code orTimeout},
+ * only ends the wait and not the operation.
+ * <li>Listeners are called on the callback executor of the node. Each listener receives
+ * its events in order, is never called by two threads at once, and is independent of
+ * other listeners, so it may block and may use any primitive. An exception is logged and
+ * does not stop later calls. A listener is registered again automatically in a new
+ * session, and is notified if it may have missed events.
+ * <li>Arguments and results are never null, unless a method says so. Methods that mirror
+ * a JDK method return null for a missing value, as they do in the JDK; other methods
  * return an {@link java.util.Optional}.
- * <li>Durations are rounded up to milliseconds. Times to live and leases are lower bounds
- * in the replicated time of the cluster, which never runs faster than real time and
- * stands still while there is no leader.
+ * <li>Durations are rounded up to milliseconds. Times to live and leases are minimums:
+ * they are measured by the clock of the cluster (<em>replicated time</em>), which never
+ * runs faster than real time and stands still while the cluster has no Raft leader.
  * </ul>
  *
  * @since 0.1.0
@@ -62,31 +63,31 @@ public interface DistributedPrimitive extends AutoCloseable {
 
 	/**
 	 * Returns the name of this primitive.
-	 * @return the name, opaque and never blank
+	 * @return the name, which is never blank
 	 */
 	String name();
 
 	/**
-	 * Returns the type of this primitive; each type has a namespace of its own.
+	 * Returns the type of this primitive. Each type has its own namespace.
 	 * @return the type
 	 */
 	PrimitiveType type();
 
 	/**
-	 * Frees what this instance holds on the cluster, such as locks, permits, candidacies,
-	 * memberships, consumers and listeners, and ends all that waits in it. Does not wait
-	 * for the cluster. The replicated state stays. Closing twice does nothing; any other
-	 * use of a closed instance throws {@link PrimitiveClosedException}. A later get of
-	 * the name returns a new instance.
+	 * Releases everything that this object holds in the cluster, such as locks, permits,
+	 * candidacies, memberships, consumers and listeners, and ends all waits on it. Does
+	 * not wait for the cluster, and does not delete the replicated data. Closing twice
+	 * has no effect; any other use of a closed object throws
+	 * {@link PrimitiveClosedException}. Getting the name again returns a new object.
 	 */
 	@Override
 	void close();
 
 	/**
-	 * Deletes this primitive and its state on the whole cluster. Locks are lost, leaders
-	 * revoked, entries removed without events of their own; fencing tokens, terms and
-	 * versions of a later primitive with this name are greater than all before. This
-	 * instance stays usable and starts from nothing.
+	 * Deletes this primitive and its data in the whole cluster. Locks are lost,
+	 * leaderships are revoked, and entries are removed without individual events. The
+	 * fencing tokens, terms and versions of a later primitive with this name are greater
+	 * than all earlier ones. This object stays usable, and starts out empty.
 	 */
 	void destroy();
 

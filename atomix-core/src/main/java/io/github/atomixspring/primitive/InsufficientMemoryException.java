@@ -17,10 +17,10 @@
 package io.github.atomixspring.primitive;
 
 /**
- * The cluster takes no writes because too little of the heap of its members would be
- * left. The command did not happen. It is safe to try again: writes go on by themselves
- * when there is memory. Reads go on meanwhile, and so does what removes something or
- * gives claims back.
+ * Thrown when the cluster rejects writes because its members are low on heap. The command
+ * had no effect, so it is safe to retry: writes resume automatically when enough heap is
+ * free. Meanwhile reads still work, as do operations that remove data or release locks,
+ * permits and leaderships.
  *
  * @since 0.1.0
  */

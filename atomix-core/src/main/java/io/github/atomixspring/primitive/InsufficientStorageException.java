@@ -17,9 +17,10 @@
 package io.github.atomixspring.primitive;
 
 /**
- * The cluster takes no writes because the disks of too many members are nearly full. The
- * command did not happen. It is safe to try again: writes go on by themselves when there
- * is room. Reads go on meanwhile, and so does what gives claims back.
+ * Thrown when the cluster rejects writes because the disks of too many members are nearly
+ * full. The command had no effect, so it is safe to retry: writes resume automatically
+ * when enough space is free. Meanwhile reads still work, as do operations that release
+ * locks, permits and leaderships.
  *
  * @since 0.1.0
  */
@@ -27,7 +28,7 @@ public class InsufficientStorageException extends UnavailableException {
 
 	/**
 	 * Creates an exception.
-	 * @param message which member has too little room, where, and what it needs
+	 * @param message which member has too little disk space, where, and how much it needs
 	 */
 	public InsufficientStorageException(String message) {
 		super(message, null);

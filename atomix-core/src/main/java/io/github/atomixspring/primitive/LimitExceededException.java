@@ -17,8 +17,8 @@
 package io.github.atomixspring.primitive;
 
 /**
- * A command was refused because it exceeds a limit of size, length or number. It did not
- * happen.
+ * Thrown when a command is rejected because it exceeds a limit on size, length or count.
+ * The command had no effect.
  *
  * @since 0.1.0
  */

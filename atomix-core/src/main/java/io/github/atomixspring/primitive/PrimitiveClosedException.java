@@ -17,8 +17,8 @@
 package io.github.atomixspring.primitive;
 
 /**
- * A primitive, or the node it belongs to, was closed: before it was used, or while a
- * method waited. What was called did not happen.
+ * Thrown when a primitive or its node was closed, either before the call or while the
+ * call was waiting. The operation had no effect.
  *
  * @since 0.1.0
  */

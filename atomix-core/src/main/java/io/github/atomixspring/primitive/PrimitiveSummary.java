@@ -24,15 +24,15 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an operator sees of a primitive: no keys and no values.
+ * A summary of a primitive for operators. It contains no keys and no values.
  *
  * @param type its type
  * @param name its name
- * @param holder the node that holds the lock or leads the election, or null
+ * @param holder the node that holds the lock or is the leader of the election, or null
  * @param token the fencing token or term of the holder, or zero
- * @param waiting how many wait for the lock, leadership, semaphore or queue
- * @param next the nodes of the first three who wait for the lock or leadership
- * @param figures what else is counted, such as the {@code entries} of a map
+ * @param waiting the number of waiters for the lock, leadership, semaphore or queue
+ * @param next the nodes of the first three waiters for the lock or leadership
+ * @param figures further counts, such as the {@code entries} of a map
  * @since 0.1.0
  */
 public record PrimitiveSummary(PrimitiveType type, String name, @Nullable String holder, long token, int waiting,

@@ -44,7 +44,7 @@ public enum PrimitiveType {
 	VALUE(4),
 
 	/**
-	 * A single number.
+	 * An atomic long.
 	 */
 	LONG(5),
 
@@ -69,12 +69,12 @@ public enum PrimitiveType {
 	GROUP(9),
 
 	/**
-	 * A map in the order of its keys.
+	 * A map that is sorted by its keys.
 	 */
 	NAVIGABLE_MAP(10),
 
 	/**
-	 * A map of numbers.
+	 * A map of counters.
 	 */
 	COUNTER_MAP(11),
 
@@ -109,7 +109,7 @@ public enum PrimitiveType {
 	TOPIC(17),
 
 	/**
-	 * A queue of tasks that consumers work off.
+	 * A queue of tasks that consumers process.
 	 */
 	TASK_QUEUE(18),
 
@@ -128,7 +128,7 @@ public enum PrimitiveType {
 	}
 
 	/**
-	 * Returns the number that stands for this type in the replicated log.
+	 * Returns the code of this type in the replicated log.
 	 * @return the code, which never changes
 	 */
 	public int code() {

@@ -17,21 +17,22 @@
 package io.github.atomixspring.primitive;
 
 /**
- * How fresh a read is.
+ * How up to date the result of a read must be.
  *
  * @since 0.1.0
  */
 public enum ReadConsistency {
 
 	/**
-	 * The read sees every write that completed anywhere before the read began.
+	 * The read is never stale: it sees every write that completed on any instance before
+	 * the read began.
 	 */
 	LINEARIZABLE,
 
 	/**
-	 * The read is answered by any member that has seen at least what this node has
-	 * written and read before. It may miss the latest writes of others but never goes
-	 * back in time.
+	 * The read may be stale, and can be answered by any member that has seen everything
+	 * that this node has written and read before. It may miss the latest writes of other
+	 * instances, but never returns older data than an earlier read.
 	 */
 	SEQUENTIAL
 

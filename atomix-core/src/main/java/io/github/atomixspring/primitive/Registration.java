@@ -17,7 +17,7 @@
 package io.github.atomixspring.primitive;
 
 /**
- * Something registered that can be taken back, such as a listener.
+ * A handle to cancel a registration, for example of a listener.
  *
  * @since 0.1.0
  */
@@ -25,8 +25,8 @@ package io.github.atomixspring.primitive;
 public interface Registration extends AutoCloseable {
 
 	/**
-	 * Takes the registration back. Waits neither for the cluster nor for a call that is
-	 * under way. Closing twice does nothing.
+	 * Cancels the registration. Waits neither for the cluster nor for a call in progress.
+	 * Closing twice has no effect.
 	 */
 	@Override
 	void close();

@@ -19,9 +19,9 @@ package io.github.atomixspring.primitive;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster could not be reached in time: the command was never sent, or the read got
- * no answer; or it takes no commands at the moment. Nothing happened, so it is safe to
- * try again.
+ * Thrown when the cluster could not be reached in time, so that the command was never
+ * sent or the read got no response, or when the cluster currently accepts no commands.
+ * The operation had no effect, so it is safe to retry.
  *
  * @since 0.1.0
  */

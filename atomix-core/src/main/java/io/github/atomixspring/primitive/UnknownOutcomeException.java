@@ -19,9 +19,9 @@ package io.github.atomixspring.primitive;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The answer to a command was lost: it may have taken effect, may still take effect while
- * the session of the node lives, or may never. Read what became of it, or repeat it if
- * that does no harm.
+ * Thrown when the response to a command was lost. The command may have taken effect, may
+ * still take effect while the session of the node lasts, or may never take effect. Read
+ * the data to find out, or repeat the command if it is idempotent.
  *
  * @since 0.1.0
  */

@@ -25,7 +25,7 @@ import java.util.function.Function;
  *
  * @param <V> the type of the value
  * @param value the value
- * @param version the version, positive
+ * @param version the version, which must be positive
  * @since 0.1.0
  */
 public record Versioned<V>(V value, long version) {

@@ -51,7 +51,7 @@ public class RegistrySetupException extends RegistryException {
 	}
 
 	/**
-	 * Returns what to do.
+	 * Returns what to do to correct the problem.
 	 * @return the action
 	 */
 	public String action() {

@@ -22,12 +22,14 @@ import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.Registration;
 
 /**
- * The session of a node with its cluster. A node has one session at a time; everything it
- * holds on the cluster belongs to it.
+ * The connection of a node to its cluster, which survives network reconnects and changes
+ * of the Raft leader. A node has one session at a time. Its locks, permits and
+ * leaderships belong to the session, and are released when the session ends.
  * <p>
- * With several partitions a node has a session with each, and this stands for all: the
- * state is the worst of theirs, listeners are told when that changes, the id is that of
- * the session with the first partition, and observers see the operations of all.
+ * With several partitions, a node has a session with each of them, and this object
+ * represents them all. Its state is the worst of their states, and listeners are notified
+ * when that changes. Its id is that of the session with the first partition, and
+ * observers see the operations of all partitions.
  *
  * @since 0.1.0
  */
@@ -46,13 +48,13 @@ public interface Session {
 	String node();
 
 	/**
-	 * Returns the state, by the clock of this node.
+	 * Returns the current state, as measured with the clock of this node.
 	 * @return the state
 	 */
 	SessionState state();
 
 	/**
-	 * Returns after which time without contact the cluster ends the session.
+	 * Returns the time without contact after which the cluster ends the session.
 	 * @return the timeout
 	 */
 	Duration timeout();
@@ -65,8 +67,8 @@ public interface Session {
 	Registration addListener(SessionListener listener);
 
 	/**
-	 * Adds an observer of the operations of this node. While there is none, nothing is
-	 * measured.
+	 * Adds an observer of the operations of this node. Operations are only measured while
+	 * there is an observer.
 	 * @param observer the observer
 	 * @return the registration
 	 */

@@ -17,7 +17,7 @@
 package io.github.atomixspring.session;
 
 /**
- * Is told of the states of a session.
+ * A listener for changes of the state of a session.
  *
  * @since 0.1.0
  */
@@ -26,8 +26,7 @@ public interface SessionListener {
 
 	/**
 	 * Called for each change, in order, on the callback executor and never by two threads
-	 * at once. It may block. An exception is logged, and the next change comes all the
-	 * same.
+	 * at once. It may block. An exception is logged and does not stop later calls.
 	 * @param session the id of the session
 	 * @param state the state that was entered
 	 */

@@ -17,26 +17,27 @@
 package io.github.atomixspring.session;
 
 /**
- * The state of a session as its own node sees it.
+ * The state of a session, as seen by its own node.
  *
  * @since 0.1.0
  */
 public enum SessionState {
 
 	/**
-	 * The cluster confirmed the session within its local lease: what the node holds, it
-	 * holds alone.
+	 * The cluster has confirmed the session recently enough that no other node can have
+	 * been granted the locks, permits and leaderships of this node.
 	 */
 	CONNECTED,
 
 	/**
-	 * The local lease has run out, or no session was opened yet. What the node holds
-	 * counts as lost; nobody else was granted it before this state was entered.
+	 * The cluster has not confirmed the session in time, or no session has been opened
+	 * yet. The locks, permits and leaderships of the node count as lost; none of them was
+	 * granted to another node before this state was entered.
 	 */
 	SUSPENDED,
 
 	/**
-	 * The cluster has ended the session. A new one is opened by itself.
+	 * The cluster has ended the session. The node opens a new one automatically.
 	 */
 	EXPIRED,
 

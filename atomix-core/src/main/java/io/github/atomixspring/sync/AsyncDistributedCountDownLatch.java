@@ -20,8 +20,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The async API of a {@link DistributedCountDownLatch}. Whatever ends the future of a
- * wait early, such as {@code cancel} and {@code orTimeout}, withdraws the wait.
+ * The async API of a {@link DistributedCountDownLatch}. Ending the future of a wait
+ * early, for example with {@code cancel} or {@code orTimeout}, withdraws the wait.
  *
  * @since 0.1.0
  */
@@ -29,26 +29,26 @@ public interface AsyncDistributedCountDownLatch {
 
 	/**
 	 * Waits until the count is zero.
-	 * @return completes then
+	 * @return a future that completes when the count is zero
 	 */
 	CompletableFuture<Void> await();
 
 	/**
 	 * Waits until the count is zero, at most the given time.
-	 * @param timeout the longest wait; zero or less does not wait
-	 * @return whether the count is zero; false if the time ran out
+	 * @param timeout the maximum time to wait; zero or less does not wait
+	 * @return whether the count is zero; false if the timeout elapsed
 	 */
 	CompletableFuture<Boolean> await(Duration timeout);
 
 	/**
 	 * Counts down by one. At zero it does nothing.
-	 * @return completes when it was counted
+	 * @return a future that completes when the count has been decremented
 	 */
 	CompletableFuture<Void> countDown();
 
 	/**
-	 * Returns the count, linearizably.
-	 * @return what is left to count down
+	 * Returns the count. The read is linearizable.
+	 * @return the current count
 	 */
 	CompletableFuture<Long> getCount();
 

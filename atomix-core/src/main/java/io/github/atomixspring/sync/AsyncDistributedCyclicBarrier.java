@@ -20,9 +20,9 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The async API of a {@link DistributedCyclicBarrier}. Each wait is a party of its own.
- * Whatever ends the future of a wait early, such as {@code cancel} and {@code orTimeout},
- * breaks the barrier unless it has tripped.
+ * The async API of a {@link DistributedCyclicBarrier}. Each wait counts as a separate
+ * party. Ending the future of a wait early, for example with {@code cancel} or
+ * {@code orTimeout}, breaks the barrier unless it has tripped.
  *
  * @since 0.1.0
  */
@@ -30,35 +30,36 @@ public interface AsyncDistributedCyclicBarrier {
 
 	/**
 	 * Waits until all parties have arrived.
-	 * @return how many were still to come at the arrival; fails with
+	 * @return the number of parties that were still missing on arrival; fails with
 	 * {@link java.util.concurrent.BrokenBarrierException} if the barrier is or was broken
 	 */
 	CompletableFuture<Integer> await();
 
 	/**
 	 * Waits until all parties have arrived, at most the given time.
-	 * @param timeout the longest wait; zero or less does not wait
-	 * @return how many were still to come at the arrival; fails with
+	 * @param timeout the maximum time to wait; zero or less does not wait
+	 * @return the number of parties that were still missing on arrival; fails with
 	 * {@link java.util.concurrent.BrokenBarrierException} if the barrier is or was
-	 * broken, and with {@link java.util.concurrent.TimeoutException} if it is broken
-	 * because the time ran out
+	 * broken, and with {@link java.util.concurrent.TimeoutException} if the timeout
+	 * elapsed, which breaks it
 	 */
 	CompletableFuture<Integer> await(Duration timeout);
 
 	/**
-	 * Breaks the barrier for those who wait and makes it whole again.
-	 * @return completes when that is done
+	 * Resets the barrier to its initial state. Parties that are waiting get a
+	 * {@link java.util.concurrent.BrokenBarrierException}.
+	 * @return a future that completes when that is done
 	 */
 	CompletableFuture<Void> reset();
 
 	/**
-	 * Returns how many parties wait, linearizably.
-	 * @return the number of those who wait
+	 * Returns how many parties wait. The read is linearizable.
+	 * @return the number of waiting parties
 	 */
 	CompletableFuture<Integer> getNumberWaiting();
 
 	/**
-	 * Returns whether the barrier is broken, linearizably.
+	 * Returns whether the barrier is broken. The read is linearizable.
 	 * @return whether it is broken
 	 */
 	CompletableFuture<Boolean> isBroken();

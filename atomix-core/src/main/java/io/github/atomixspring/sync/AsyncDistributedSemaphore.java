@@ -21,10 +21,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The async API of a {@link DistributedSemaphore}. What it acquires, at least one permit,
- * belongs to a handle. Whatever ends the future of an acquisition early, such as
- * {@code cancel} and {@code orTimeout}, withdraws the wait; permits that cross it are
- * given back.
+ * The async API of a {@link DistributedSemaphore}. Each acquisition is for at least one
+ * permit, and belongs to a handle. Ending the future of an acquisition early, for example
+ * with {@code cancel} or {@code orTimeout}, withdraws the request; if the permits were
+ * granted at the same moment, they are released.
  *
  * @since 0.1.0
  */
@@ -38,7 +38,7 @@ public interface AsyncDistributedSemaphore {
 
 	/**
 	 * Acquires permits.
-	 * @param permits how many, at least one
+	 * @param permits the number of permits, at least one
 	 * @return the handle, once they are held
 	 */
 	CompletableFuture<PermitHandle> acquire(int permits);
@@ -51,23 +51,23 @@ public interface AsyncDistributedSemaphore {
 
 	/**
 	 * Acquires permits if they are available now and nobody waits.
-	 * @param permits how many, at least one
+	 * @param permits the number of permits, at least one
 	 * @return the handle, or empty
 	 */
 	CompletableFuture<Optional<PermitHandle>> tryAcquire(int permits);
 
 	/**
 	 * Acquires a permit, waiting at most the given time.
-	 * @param timeout the longest wait; zero or less does not wait
-	 * @return the handle, or empty if the time ran out
+	 * @param timeout the maximum time to wait; zero or less does not wait
+	 * @return the handle, or empty if the timeout elapsed
 	 */
 	CompletableFuture<Optional<PermitHandle>> tryAcquire(Duration timeout);
 
 	/**
 	 * Acquires permits, waiting at most the given time.
-	 * @param permits how many, at least one
-	 * @param timeout the longest wait; zero or less does not wait
-	 * @return the handle, or empty if the time ran out
+	 * @param permits the number of permits, at least one
+	 * @param timeout the maximum time to wait; zero or less does not wait
+	 * @return the handle, or empty if the timeout elapsed
 	 */
 	CompletableFuture<Optional<PermitHandle>> tryAcquire(int permits, Duration timeout);
 
@@ -79,32 +79,32 @@ public interface AsyncDistributedSemaphore {
 
 	/**
 	 * See {@link DistributedSemaphore#increasePermits(int)}.
-	 * @param increase how many more, zero or more
-	 * @return how many there are now
+	 * @param increase the number of permits to add, zero or more
+	 * @return the new total number of permits
 	 */
 	CompletableFuture<Integer> increasePermits(int increase);
 
 	/**
 	 * See {@link DistributedSemaphore#reducePermits(int)}.
-	 * @param reduction how many fewer, zero or more
-	 * @return how many there are now
+	 * @param reduction the number of permits to remove, zero or more
+	 * @return the new total number of permits
 	 */
 	CompletableFuture<Integer> reducePermits(int reduction);
 
 	/**
-	 * Returns how many permits there are, held or not, linearizably.
+	 * Returns how many permits there are, held or not. The read is linearizable.
 	 * @return the number of permits
 	 */
 	CompletableFuture<Integer> totalPermits();
 
 	/**
-	 * Returns how many permits are not held, linearizably.
+	 * Returns how many permits are not held. The read is linearizable.
 	 * @return the number of permits, negative if more are held than there are
 	 */
 	CompletableFuture<Integer> availablePermits();
 
 	/**
-	 * Returns how many acquisitions wait, linearizably.
+	 * Returns how many acquisitions wait. The read is linearizable.
 	 * @return the number of waiters
 	 */
 	CompletableFuture<Integer> queueLength();

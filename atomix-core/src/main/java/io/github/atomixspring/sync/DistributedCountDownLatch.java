@@ -21,15 +21,16 @@ import java.time.Duration;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 
 /**
- * A latch across the cluster, on which nodes wait until it was counted down to zero. It
- * opens once and stays open; the count from which it starts is configuration: the first
- * creator fixes it for the cluster.
+ * A latch on which instances wait until it has been counted down to zero. It opens once
+ * and stays open. The first caller that creates the latch fixes its initial count for the
+ * whole cluster.
  * <p>
- * A count belongs to nobody: it stays when the node that counted down is gone. Waits go
- * on when the session of the node is suspended, and in the next session when it expires.
+ * A count-down is permanent, even if the instance that made it is gone. Waiters keep
+ * waiting while the session of their instance is suspended, and in the next session if it
+ * expires.
  * <p>
- * {@link #destroy()} starts over: the latch is created with its full count by whoever
- * uses it next, and those who wait wait for that one.
+ * {@link #destroy()} resets the latch: its next use creates it again with its full count,
+ * and current waiters wait for the new latch.
  *
  * @since 0.1.0
  */
@@ -43,23 +44,23 @@ public interface DistributedCountDownLatch extends DistributedPrimitive {
 
 	/**
 	 * Waits until the count is zero, at most the given time.
-	 * @param timeout the longest wait, all round trips included; zero or less does not
-	 * wait
-	 * @return whether the count is zero; false if the time ran out
+	 * @param timeout the maximum time to wait, including all round trips; zero or less
+	 * does not wait
+	 * @return whether the count is zero; false if the timeout elapsed
 	 * @throws InterruptedException if the thread is interrupted while waiting
 	 */
 	boolean await(Duration timeout) throws InterruptedException;
 
 	/**
 	 * Counts down by one. At zero it does nothing.
-	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the answer was
-	 * lost: it may have counted, once
+	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the response
+	 * was lost; the count may have been decremented, but at most once
 	 */
 	void countDown();
 
 	/**
-	 * Returns the count, linearizably.
-	 * @return what is left to count down
+	 * Returns the count. The read is linearizable.
+	 * @return the current count
 	 */
 	long getCount();
 

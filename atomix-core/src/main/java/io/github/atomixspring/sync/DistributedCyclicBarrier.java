@@ -23,21 +23,22 @@ import java.util.concurrent.TimeoutException;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 
 /**
- * A barrier across the cluster, at which a number of parties wait for each other. It can
- * be used again after they have passed. The number of parties is configuration: the first
- * creator fixes it for the cluster. A party is a thread of any node.
+ * A barrier at which a fixed number of parties wait for each other. A party is a thread
+ * on any instance. The barrier can be used again after the parties have passed. The first
+ * caller that creates the barrier fixes the number of parties for the whole cluster.
  * <p>
- * As with {@link java.util.concurrent.CyclicBarrier} all pass or none: a party that is
- * interrupted, runs out of time, is closed, or whose session ends before the barrier
- * trips, breaks it for the others, and it stays broken until {@link #reset()}. So a node
- * that dies breaks the barrier at the session timeout.
+ * As with {@link java.util.concurrent.CyclicBarrier}, either all parties pass or none
+ * does. A party breaks the barrier for the others if, before the barrier trips, it is
+ * interrupted, times out, is closed or loses its session. An instance that crashes
+ * therefore breaks the barrier after its session timeout. The barrier stays broken until
+ * {@link #reset()}.
  * <p>
- * Whether a party passed or broke the barrier is decided by the cluster: a wait that ends
- * early asks it, and passes if the barrier had tripped before. If the cluster cannot be
- * reached for that within the operation timeout, or if the session of the waiting node
- * expired, the wait ends with an
- * {@link io.github.atomixspring.primitive.UnknownOutcomeException}: the others passed, or
- * the barrier is broken.
+ * The cluster decides whether a party passed or broke the barrier: a wait that ends early
+ * checks with the cluster, and passes if the barrier had already tripped. If the cluster
+ * cannot be reached for this check within the operation timeout, or if the session of the
+ * waiting instance has expired, the wait ends with an
+ * {@link io.github.atomixspring.primitive.UnknownOutcomeException}. Then either the
+ * others have passed, or the barrier is broken.
  *
  * @since 0.1.0
  */
@@ -45,10 +46,10 @@ public interface DistributedCyclicBarrier extends DistributedPrimitive {
 
 	/**
 	 * Waits until all parties have arrived.
-	 * @return how many were still to come at the arrival: one less than the number of
-	 * parties for the first, zero for the last
-	 * @throws InterruptedException if the thread was interrupted, before it came or while
-	 * it waited, and has broken the barrier
+	 * @return the number of parties that were still missing on arrival: one less than the
+	 * number of parties for the first to arrive, and zero for the last
+	 * @throws InterruptedException if the thread was interrupted before or during the
+	 * wait, which breaks the barrier
 	 * @throws BrokenBarrierException if the barrier is broken, or was broken, reset or
 	 * destroyed while waiting
 	 */
@@ -56,37 +57,38 @@ public interface DistributedCyclicBarrier extends DistributedPrimitive {
 
 	/**
 	 * Waits until all parties have arrived, at most the given time.
-	 * @param timeout the longest wait; zero or less does not wait, and breaks the barrier
-	 * if others are to come
-	 * @return how many were still to come at the arrival: one less than the number of
-	 * parties for the first, zero for the last
-	 * @throws InterruptedException if the thread was interrupted, before it came or while
-	 * it waited, and has broken the barrier
+	 * @param timeout the maximum time to wait; zero or less does not wait, and breaks the
+	 * barrier if other parties are still missing
+	 * @return the number of parties that were still missing on arrival: one less than the
+	 * number of parties for the first to arrive, and zero for the last
+	 * @throws InterruptedException if the thread was interrupted before or during the
+	 * wait, which breaks the barrier
 	 * @throws BrokenBarrierException if the barrier is broken, or was broken, reset or
 	 * destroyed while waiting
-	 * @throws TimeoutException if the time ran out and has broken the barrier
+	 * @throws TimeoutException if the timeout elapsed, which breaks the barrier
 	 */
 	int await(Duration timeout) throws InterruptedException, BrokenBarrierException, TimeoutException;
 
 	/**
-	 * Breaks the barrier for those who wait and makes it whole again.
+	 * Resets the barrier to its initial state. Parties that are waiting get a
+	 * {@link java.util.concurrent.BrokenBarrierException}.
 	 */
 	void reset();
 
 	/**
-	 * Returns how many parties must arrive. Does not ask the cluster.
+	 * Returns how many parties must arrive. Makes no call to the cluster.
 	 * @return the number of parties
 	 */
 	int getParties();
 
 	/**
-	 * Returns how many parties wait, linearizably.
-	 * @return the number of those who wait
+	 * Returns how many parties wait. The read is linearizable.
+	 * @return the number of waiting parties
 	 */
 	int getNumberWaiting();
 
 	/**
-	 * Returns whether the barrier is broken, linearizably.
+	 * Returns whether the barrier is broken. The read is linearizable.
 	 * @return whether it is broken
 	 */
 	boolean isBroken();

@@ -24,28 +24,29 @@ import io.github.atomixspring.primitive.Registration;
 /**
  * A fair counting semaphore across the cluster.
  * <p>
- * Permits are <em>claims</em>: the replicated log never has more of them out than there
- * are, and gives them in the order of the requests. Nobody overtakes: while an
- * acquisition waits, later ones wait behind it or are refused, also if there would be
- * enough permits for them. How many permits there are at first is configuration: the
- * first creator fixes it for the cluster.
+ * The cluster never grants more permits than exist, and grants them strictly in the order
+ * of the requests. While one acquisition is waiting, later ones wait behind it or are
+ * refused, even if there would be enough permits for them. The first caller that creates
+ * the semaphore fixes its initial number of permits for the whole cluster.
  * <p>
  * Unlike those of {@link java.util.concurrent.Semaphore}, permits belong to the session
- * of the node that acquired them. Any thread of that node may release them, no other node
- * can, and nobody can release more than it holds. When the session ends they come back by
- * themselves.
+ * of the instance that acquired them. Any thread of that instance may release them, but
+ * no other instance can, and an instance cannot release more than it holds. When the
+ * session ends, its permits are released automatically.
  * <p>
- * A node that is cut off from the cluster counts its permits as lost before anyone else
- * can get them, by its own monotonic clock. Should the session come back they stay lost,
- * and the cluster is told to free them. Waits go on: in a new session they queue again,
- * at the end of the line. Waits that are interrupted, cancelled or time out never acquire
- * later. An acquisition whose answer was lost is withdrawn before its exception is
- * thrown, so it cannot hold permits unnoticed. The time for which
- * {@link #tryAcquire(int, Duration)} waits includes all round trips.
+ * An instance that cannot reach the cluster considers its permits lost before anyone else
+ * can acquire them, measured with its own monotonic clock. If the session reconnects,
+ * they stay lost and are released. Waiting threads keep waiting; in a new session they
+ * move to the end of the queue. A wait that is interrupted, is canceled or times out
+ * never acquires permits later. If the response to an acquisition is lost, the request is
+ * withdrawn before the exception is thrown, so the instance cannot hold permits
+ * unknowingly. The timeout of {@link #tryAcquire(int, Duration)} includes all network
+ * round trips.
  * <p>
- * Acquiring more permits than there are waits until {@link #increasePermits(int)} has
- * made enough, and holds up all behind it, as in {@code java.util.concurrent}. Acquiring
- * none succeeds at once. A negative number is an {@link IllegalArgumentException}.
+ * A request for more permits than exist waits until {@link #increasePermits(int)} has
+ * added enough, and blocks all requests behind it, as in {@code java.util.concurrent}. A
+ * request for zero permits succeeds immediately, and a negative number causes an
+ * {@link IllegalArgumentException}.
  *
  * @since 0.1.0
  */
@@ -59,21 +60,21 @@ public interface DistributedSemaphore extends DistributedPrimitive {
 
 	/**
 	 * Acquires permits, waiting until there are enough.
-	 * @param permits how many, zero or more
+	 * @param permits the number of permits, zero or more
 	 * @throws InterruptedException if the thread is interrupted while waiting
 	 */
 	void acquire(int permits) throws InterruptedException;
 
 	/**
-	 * Acquires a permit, waiting until there is one. Interruption does not end the wait
-	 * and is kept as the flag of the thread.
+	 * Acquires a permit, waiting until one is available. An interrupt does not end the
+	 * wait, and the interrupt flag is preserved.
 	 */
 	void acquireUninterruptibly();
 
 	/**
-	 * Acquires permits, waiting until there are enough. Interruption does not end the
-	 * wait and is kept as the flag of the thread.
-	 * @param permits how many, zero or more
+	 * Acquires permits, waiting until enough are available. An interrupt does not end the
+	 * wait, and the interrupt flag is preserved.
+	 * @param permits the number of permits, zero or more
 	 */
 	void acquireUninterruptibly(int permits);
 
@@ -85,14 +86,14 @@ public interface DistributedSemaphore extends DistributedPrimitive {
 
 	/**
 	 * Acquires permits if they are available now and nobody waits.
-	 * @param permits how many, zero or more
+	 * @param permits the number of permits, zero or more
 	 * @return whether they were acquired
 	 */
 	boolean tryAcquire(int permits);
 
 	/**
 	 * Acquires a permit, waiting at most the given time.
-	 * @param timeout the longest wait; zero or less does not wait
+	 * @param timeout the maximum time to wait; zero or less does not wait
 	 * @return whether it was acquired
 	 * @throws InterruptedException if the thread is interrupted while waiting
 	 */
@@ -100,8 +101,8 @@ public interface DistributedSemaphore extends DistributedPrimitive {
 
 	/**
 	 * Acquires permits, waiting at most the given time.
-	 * @param permits how many, zero or more
-	 * @param timeout the longest wait; zero or less does not wait
+	 * @param permits the number of permits, zero or more
+	 * @param timeout the maximum time to wait; zero or less does not wait
 	 * @return whether they were acquired
 	 * @throws InterruptedException if the thread is interrupted while waiting
 	 */
@@ -116,13 +117,13 @@ public interface DistributedSemaphore extends DistributedPrimitive {
 	void release();
 
 	/**
-	 * Releases permits that this node acquired through this API: those that the calling
-	 * thread acquired last, then those of other threads. If that cannot be confirmed the
-	 * exception says so, the permits count as released all the same, and the release is
-	 * repeated in the background.
-	 * @param permits how many, zero or more
+	 * Releases permits that this instance acquired through this API: first those that the
+	 * calling thread acquired most recently, then those of other threads. If the cluster
+	 * does not confirm the release, this method throws an exception. The permits then
+	 * still count as released, and the release is retried in the background.
+	 * @param permits the number of permits, zero or more
 	 * @throws NotPermitHolderException if this node holds fewer; none is released then
-	 * @throws PermitsLostException if some of them were lost, for instance with the
+	 * @throws PermitsLostException if some of them were lost, for example with the
 	 * session; all of them count as released afterwards
 	 */
 	void release(int permits);
@@ -134,62 +135,62 @@ public interface DistributedSemaphore extends DistributedPrimitive {
 	int drainPermits();
 
 	/**
-	 * Makes more permits, for all nodes.
-	 * @param increase how many more, zero or more
-	 * @return how many there are now
+	 * Increases the total number of permits, for all instances.
+	 * @param increase the number of permits to add, zero or more
+	 * @return the new total number of permits
 	 * @throws io.github.atomixspring.primitive.CommandRejectedException if there would be
 	 * more than {@link Integer#MAX_VALUE}
 	 */
 	int increasePermits(int increase);
 
 	/**
-	 * Makes fewer permits, for all nodes, without waiting until they are released: as
-	 * long as more are held than there are, {@link #availablePermits()} is negative.
-	 * @param reduction how many fewer, zero or more
-	 * @return how many there are now
-	 * @throws io.github.atomixspring.primitive.CommandRejectedException if there are not
-	 * so many
+	 * Reduces the total number of permits, for all instances, without waiting for held
+	 * permits to be released. As long as more permits are held than exist,
+	 * {@link #availablePermits()} is negative.
+	 * @param reduction the number of permits to remove, zero or more
+	 * @return the new total number of permits
+	 * @throws io.github.atomixspring.primitive.CommandRejectedException if the semaphore
+	 * has fewer permits in total
 	 */
 	int reducePermits(int reduction);
 
 	/**
-	 * Returns how many permits there are, held or not, linearizably.
+	 * Returns how many permits there are, held or not. The read is linearizable.
 	 * @return the number of permits
 	 */
 	int totalPermits();
 
 	/**
-	 * Returns how many permits are not held, linearizably. As long as somebody waits they
-	 * cannot be acquired by others.
+	 * Returns how many permits are not held. The read is linearizable. While an
+	 * acquisition is waiting, later ones cannot acquire these permits.
 	 * @return the number of permits, negative if more are held than there are
 	 */
 	int availablePermits();
 
 	/**
-	 * Returns how many permits this node holds, through both APIs, as far as it can vouch
-	 * for it: none as soon as the session is suspended or expired. Does not ask the
-	 * cluster.
+	 * Returns how many permits this instance holds, through both APIs. Returns zero as
+	 * soon as the session is suspended or has expired. Makes no call to the cluster.
 	 * @return the number of permits
 	 */
 	int heldPermits();
 
 	/**
-	 * Returns how many acquisitions wait, linearizably.
+	 * Returns how many acquisitions wait. The read is linearizable.
 	 * @return the number of waiters
 	 */
 	int queueLength();
 
 	/**
-	 * Adds a listener for the loss of held permits: by suspension or expiry of the
-	 * session or destruction of the semaphore.
+	 * Adds a listener that is called when held permits are lost, because the session was
+	 * suspended or expired, or the semaphore was destroyed.
 	 * @param listener the listener
 	 * @return the registration
 	 */
 	Registration addLostListener(PermitsLostListener listener);
 
 	/**
-	 * Returns the async API of this semaphore. The two share the semaphore, but what is
-	 * acquired there belongs to its handle.
+	 * Returns the async API of this semaphore. Both APIs use the same semaphore, but
+	 * permits that are acquired through the async API belong to their handle.
 	 * @return the async API
 	 */
 	AsyncDistributedSemaphore async();

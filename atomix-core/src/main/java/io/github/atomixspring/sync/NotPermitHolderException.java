@@ -17,7 +17,7 @@
 package io.github.atomixspring.sync;
 
 /**
- * Permits were released by one who does not hold so many.
+ * Thrown when a caller releases more permits than it holds.
  *
  * @since 0.1.0
  */

@@ -19,7 +19,8 @@ package io.github.atomixspring.sync;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Permits of a {@link DistributedSemaphore} that are held, or were.
+ * One acquisition of permits of a {@link DistributedSemaphore} through the async API. Use
+ * it to check and release the permits.
  *
  * @since 0.1.0
  */
@@ -32,31 +33,32 @@ public interface PermitHandle extends AutoCloseable {
 	int permits();
 
 	/**
-	 * Returns the fencing token of the acquisition. Where others may hold permits at the
-	 * same time it names the acquisition and does not tell which of them is valid.
+	 * Returns the fencing token of the acquisition. If several holders can have permits
+	 * at the same time, the token only identifies the acquisition: a smaller token may
+	 * still be valid.
 	 * @return the token, greater than that of every earlier acquisition of this name
 	 */
 	long fencingToken();
 
 	/**
-	 * Returns whether the permits are still held through this handle, as far as this node
-	 * can vouch for it. Does not ask the cluster.
+	 * Returns whether the permits are still held through this handle; false as soon as
+	 * this instance can no longer be sure. Makes no call to the cluster.
 	 * @return whether they are held
 	 */
 	boolean isHeld();
 
 	/**
 	 * Releases the permits.
-	 * @return completes when they are released; fails with {@link PermitsLostException}
-	 * if they were lost before and with {@link NotPermitHolderException} if they were
-	 * released before. With any other failure the handle counts as released, and the
-	 * release is repeated in the background
+	 * @return a future that completes when the permits are released. It fails with
+	 * {@link PermitsLostException} if they were already lost, and with
+	 * {@link NotPermitHolderException} if they were already released. After any other
+	 * failure the handle counts as released, and the release is retried in the background
 	 */
 	CompletableFuture<Void> release();
 
 	/**
-	 * Releases the permits if they are still held and waits for it. Never fails because
-	 * they were lost or released before.
+	 * Releases the permits if they are still held, and waits for the release. Never fails
+	 * because they were already lost or released.
 	 */
 	@Override
 	void close();

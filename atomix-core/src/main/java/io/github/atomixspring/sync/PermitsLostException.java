@@ -17,8 +17,8 @@
 package io.github.atomixspring.sync;
 
 /**
- * Permits were held and are lost: the work done under them may have overlapped with that
- * of others who got them.
+ * Thrown when permits were lost while they were held. The work done under them may have
+ * overlapped with that of their next holders.
  *
  * @since 0.1.0
  */

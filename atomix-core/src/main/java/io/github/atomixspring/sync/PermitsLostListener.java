@@ -17,7 +17,7 @@
 package io.github.atomixspring.sync;
 
 /**
- * Is told when held permits are lost.
+ * A listener that is notified when held permits are lost.
  *
  * @since 0.1.0
  */

@@ -22,8 +22,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The async API of a {@link TransactionService}. Functions run on the callback executor
- * and wait there for what they read.
+ * The async API of a {@link TransactionService}. Functions run on the callback executor,
+ * and block there while they read.
  *
  * @since 0.1.0
  */
@@ -33,14 +33,15 @@ public interface AsyncTransactionService {
 	 * See {@link TransactionService#execute(Function)}.
 	 * @param <T> the type of what the function returns
 	 * @param function the function
-	 * @return what became of it: a conflict is an outcome, not an exception
+	 * @return the outcome; a conflict is reported as an outcome, not as an exception
 	 */
 	<T> CompletableFuture<TransactionResult<T>> execute(Function<? super Transaction, ? extends @Nullable T> function);
 
 	/**
 	 * See {@link TransactionService#execute(int, Function)}.
 	 * @param <T> the type of what the function returns
-	 * @param attempts how often the function is run at most, positive
+	 * @param attempts the maximum number of times to run the function, which must be
+	 * positive
 	 * @param function the function
 	 * @return the outcome of the last attempt: a conflict only if all attempts ended with
 	 * one

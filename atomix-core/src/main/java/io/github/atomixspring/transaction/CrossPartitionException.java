@@ -19,9 +19,9 @@ package io.github.atomixspring.transaction;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * A transaction takes in primitives, locks or leaderships of several partitions, which
- * cannot be changed as one. Nothing was written. Names with the same tag in braces live
- * together.
+ * Thrown when a transaction uses primitives, locks or leaderships of several partitions,
+ * which cannot be changed atomically. Nothing was written. Names with the same tag in
+ * braces, such as <code>orders{customer-7}</code>, are in the same partition.
  *
  * @since 0.1.0
  */
@@ -29,7 +29,7 @@ public class CrossPartitionException extends AtomixException {
 
 	/**
 	 * Creates an exception.
-	 * @param message which primitives live where, and what to do
+	 * @param message which primitives are in which partition, and what to do
 	 */
 	public CrossPartitionException(String message) {
 		super(message);

@@ -24,11 +24,12 @@ import io.github.atomixspring.value.DistributedLong;
 import io.github.atomixspring.value.DistributedValue;
 
 /**
- * A transaction that is running. Only what is read and written through it belongs to it:
- * a direct call of a primitive takes effect at once, whatever becomes of the transaction.
+ * A running transaction. Only reads and writes that go through this object belong to it:
+ * a direct call on a primitive takes effect immediately, whether or not the transaction
+ * commits.
  * <p>
- * Not for use by several threads, or after the end of the function it was given to:
- * methods then throw {@link IllegalStateException}.
+ * It must not be used by several threads, or after the function that received it has
+ * returned. Its methods then throw {@link IllegalStateException}.
  *
  * @since 0.1.0
  */
@@ -67,10 +68,10 @@ public interface Transaction {
 	TransactionalLong atomicLong(DistributedLong number);
 
 	/**
-	 * Makes the commit depend on a lock that the calling thread holds now: it is refused
-	 * unless the lock is still held by this grant, as the cluster sees it.
-	 * @param lock the lock, held by the calling thread. In the async API no thread of
-	 * yours is the caller: use {@link #requireLock(DistributedLock, long)}
+	 * Makes the commit depend on a lock that the calling thread currently holds. The
+	 * cluster rejects the commit unless that acquisition of the lock is still valid.
+	 * @param lock the lock, held by the calling thread. In the async API the function
+	 * does not run on your thread, so use {@link #requireLock(DistributedLock, long)}
 	 * @throws io.github.atomixspring.lock.NotLockOwnerException if the thread does not
 	 * hold it
 	 * @throws io.github.atomixspring.lock.LockLostException if it lost it
@@ -80,14 +81,14 @@ public interface Transaction {
 	/**
 	 * Makes the commit depend on a grant of a lock.
 	 * @param lock the lock
-	 * @param fencingToken the token of the grant, for instance that of a
+	 * @param fencingToken the token of the grant, for example that of a
 	 * {@link io.github.atomixspring.lock.LockHandle}, on whatever node it was granted
 	 */
 	void requireLock(DistributedLock lock, long fencingToken);
 
 	/**
-	 * Makes the commit depend on a leadership: it is refused unless the election has a
-	 * leader in this term, as the cluster sees it.
+	 * Makes the commit depend on a leadership. The cluster rejects the commit unless the
+	 * election still has a leader in this term.
 	 * @param election the election
 	 * @param term the term
 	 */

@@ -21,8 +21,8 @@ import io.github.atomixspring.primitive.PrimitiveInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A transaction was not committed, and nothing of it was done. Thrown by
- * {@link TransactionResult#orElseThrow()} only.
+ * Thrown by {@link TransactionResult#orElseThrow()} when a transaction was not committed.
+ * None of its writes took effect.
  *
  * @since 0.1.0
  */
@@ -33,7 +33,7 @@ public class TransactionNotCommittedException extends AtomixException {
 	/**
 	 * Creates an exception.
 	 * @param status the outcome
-	 * @param cause the primitive that was not as it had to be, or null
+	 * @param cause the primitive that prevented the commit, or null
 	 */
 	public TransactionNotCommittedException(TransactionResult.Status status, @Nullable PrimitiveInfo cause) {
 		super("The transaction was not committed: " + status + ((cause != null) ? " of " + cause : ""));

@@ -22,14 +22,14 @@ import io.github.atomixspring.primitive.PrimitiveInfo;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a transaction.
+ * The result of a transaction.
  *
  * @param <T> the type of what its function returned
  * @param status the outcome
  * @param value what the function returned, or null if it returned null or the transaction
  * was not committed
- * @param cause the first primitive found for which something was not as it had to be, or
- * null if the transaction was committed
+ * @param cause the first primitive that was found to prevent the commit, or null if the
+ * transaction was committed
  * @since 0.1.0
  */
 public record TransactionResult<T>(Status status, @Nullable T value, @Nullable PrimitiveInfo cause) {
@@ -40,15 +40,15 @@ public record TransactionResult<T>(Status status, @Nullable T value, @Nullable P
 
 	/**
 	 * Returns whether the transaction was committed.
-	 * @return whether all its writes were done
+	 * @return whether all its writes took effect
 	 */
 	public boolean isCommitted() {
 		return this.status == Status.COMMITTED;
 	}
 
 	/**
-	 * Returns what the function returned, for those who count anything but a commit as an
-	 * error.
+	 * Returns the result of the function, or throws an exception if the transaction was
+	 * not committed.
 	 * @return the value, or null if it returned null
 	 * @throws TransactionNotCommittedException if the transaction was not committed
 	 */
@@ -65,18 +65,19 @@ public record TransactionResult<T>(Status status, @Nullable T value, @Nullable P
 	public enum Status {
 
 		/**
-		 * All writes were done.
+		 * All writes took effect.
 		 */
 		COMMITTED,
 
 		/**
-		 * Nothing was done: something that was read has changed. Worth another attempt.
+		 * No write took effect, because data that the transaction read has changed.
+		 * Another attempt may succeed.
 		 */
 		CONFLICT,
 
 		/**
-		 * Nothing was done: a lock or leadership that was required is not in force. It
-		 * will never be again.
+		 * No write took effect, because a required lock or leadership has ended. Another
+		 * attempt with the same token or term cannot succeed.
 		 */
 		STALE_GUARD
 

@@ -24,38 +24,36 @@ import org.jspecify.annotations.Nullable;
  * Runs functions whose reads and writes of several maps, sets, values and numbers take
  * effect together or not at all.
  * <p>
- * Transactions are optimistic: nothing is locked. What the function reads comes from the
- * cluster and is remembered with its version; what it writes is kept here, and the
- * function sees it. At the end one command brings versions and writes to the cluster,
- * which does all writes if everything that was read is still the same, and else none:
- * then the outcome is {@link TransactionResult.Status#CONFLICT}. So committed
- * transactions, also those that only read, are strictly serializable: each takes effect
- * at one moment between its beginning and its end. Events of the primitives follow as if
- * the writes had been single ones, in their order.
+ * Transactions are optimistic, so nothing is locked. Reads go to the cluster, and their
+ * versions are recorded. Writes are buffered locally, where the function can read them
+ * back. At the end, one command sends the versions and the writes to the cluster. If
+ * nothing that was read has changed, the cluster applies all writes; otherwise it applies
+ * none, and the outcome is {@link TransactionResult.Status#CONFLICT}. Committed
+ * transactions, including read-only ones, are therefore strictly serializable: each takes
+ * effect at one instant between its start and its end. Listeners of the primitives
+ * receive the same events as for individual writes, in order.
  * <p>
- * In a cluster with several partitions a transaction keeps to one of them, with its locks
- * and leaderships: else it fails with {@link CrossPartitionException} and writes nothing.
- * Names with the same tag in braces live together.
+ * In a cluster with several partitions, a transaction and its locks and leaderships must
+ * stay within one partition. Otherwise it fails with {@link CrossPartitionException} and
+ * writes nothing. Names with the same tag in braces are in the same partition.
  * <p>
- * A transaction can be bound to claims, see {@link Transaction#requireLock} and
- * {@link Transaction#requireLeadership}: it is committed only if they are in force at
- * that moment, and else ends with {@link TransactionResult.Status#STALE_GUARD}.
+ * A transaction can require locks and leaderships; see {@link Transaction#requireLock}
+ * and {@link Transaction#requireLeadership}. It then only commits if they are still held
+ * at that moment, and otherwise ends with {@link TransactionResult.Status#STALE_GUARD}.
  * <p>
- * The function may run several times and must be free of side effects. While it runs,
- * each single read is linearizable, but values read one after the other may not belong
- * together; then the transaction does not commit. If the function throws an exception
- * nothing is written. The exception is passed on if what was read does belong together;
- * else the outcome is a conflict, since the exception may come of it.
+ * The function may run several times and must be free of side effects. Each single read
+ * is linearizable, but values that are read one after the other may be inconsistent with
+ * each other, in which case the transaction does not commit. If the function throws an
+ * exception, nothing is written. The exception is rethrown if the values read were
+ * consistent. Otherwise the outcome is a conflict, because the inconsistency may have
+ * caused the exception.
  * <p>
- * A commit takes effect exactly once, like any command. If its answer is lost, the
- * methods throw {@link io.github.atomixspring.primitive.UnknownOutcomeException}: all
- * writes may have been done, or none; transactions without writes throw
- * {@link io.github.atomixspring.primitive.UnavailableException} instead. A transaction
- * has at most 1,000 reads, writes and guards and about 1 MiB.
- * <p>
- * All primitives of a transaction must be in one Raft group. There is only one as yet;
- * should names be spread over several, those that are used together have to be kept
- * together.
+ * A commit takes effect exactly once, like any command. If its response is lost, the
+ * methods throw {@link io.github.atomixspring.primitive.UnknownOutcomeException}: either
+ * all writes took effect, or none. A transaction without writes throws
+ * {@link io.github.atomixspring.primitive.UnavailableException} instead. A transaction is
+ * limited to 1,000 reads, writes and required locks or leaderships in total, and to about
+ * 1 MiB.
  *
  * @since 0.1.0
  */
@@ -64,17 +62,18 @@ public interface TransactionService {
 	/**
 	 * Runs a function as a transaction, once.
 	 * @param <T> the type of what the function returns
-	 * @param function the function, called on this thread; what it is given must not be
-	 * used by another thread or after its end
-	 * @return what became of it: a conflict is an outcome, not an exception
+	 * @param function the function, which is called on this thread. Its argument must not
+	 * be used by another thread or after the function has returned
+	 * @return the outcome; a conflict is reported as an outcome, not as an exception
 	 */
 	<T> TransactionResult<T> execute(Function<? super Transaction, ? extends @Nullable T> function);
 
 	/**
-	 * Runs a function as a transaction, again and again as long as there are conflicts.
-	 * Of several that are in each other's way one always commits.
+	 * Runs a function as a transaction, and retries it after a conflict. Of several
+	 * transactions that conflict with each other, one always commits.
 	 * @param <T> the type of what the function returns
-	 * @param attempts how often the function is run at most, positive
+	 * @param attempts the maximum number of times to run the function, which must be
+	 * positive
 	 * @param function the function, called on this thread
 	 * @return the outcome of the last attempt: a conflict only if all attempts ended with
 	 * one

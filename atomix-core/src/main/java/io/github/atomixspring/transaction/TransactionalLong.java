@@ -26,7 +26,8 @@ import java.time.Duration;
 public interface TransactionalLong {
 
 	/**
-	 * Returns the number with what this transaction did to it. The commit depends on it.
+	 * Returns the number, including the changes of this transaction. The commit depends
+	 * on it.
 	 * @return the number
 	 */
 	long get();
@@ -40,21 +41,22 @@ public interface TransactionalLong {
 	/**
 	 * Sets the number; it becomes zero after the given time, counted from the commit.
 	 * @param value the new number
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
 	 */
 	void set(long value, Duration timeToLive);
 
 	/**
-	 * Adds to the number without reading it: additions of others are no conflict. Keeps
-	 * the time to live of the number.
-	 * @param delta what to add
+	 * Adds to the number without reading it, so concurrent additions cause no conflict.
+	 * Keeps the time to live of the number.
+	 * @param delta the amount to add
 	 */
 	void add(long delta);
 
 	/**
 	 * Adds to the number and returns the new one. The commit depends on it.
-	 * @param delta what to add
-	 * @return the new number
+	 * @param delta the amount to add
+	 * @return the new value
 	 */
 	default long addAndGet(long delta) {
 		add(delta);

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 public interface TransactionalMap<K, V> {
 
 	/**
-	 * Returns the value of a key: the one written by this transaction, or the one on the
-	 * cluster, the same each time. The commit depends on it.
+	 * Returns the value of a key: the one that this transaction has written, or else the
+	 * one in the cluster. Repeated reads return the same value. The commit depends on it.
 	 * @param key the key
 	 * @return the value, or null if there is none
 	 */
@@ -55,7 +55,7 @@ public interface TransactionalMap<K, V> {
 
 	/**
 	 * Puts a value, with the default time to live of the map. The commit does not depend
-	 * on what was there.
+	 * on the previous value.
 	 * @param key the key
 	 * @param value the value
 	 */
@@ -65,12 +65,13 @@ public interface TransactionalMap<K, V> {
 	 * Puts a value that is removed after the given time, counted from the commit.
 	 * @param key the key
 	 * @param value the value
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
 	 */
 	void put(K key, V value, Duration timeToLive);
 
 	/**
-	 * Removes a key. The commit does not depend on what was there.
+	 * Removes a key. The commit does not depend on the previous value.
 	 * @param key the key
 	 */
 	void remove(K key);

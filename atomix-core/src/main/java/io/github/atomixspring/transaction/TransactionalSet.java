@@ -27,30 +27,31 @@ import java.time.Duration;
 public interface TransactionalSet<E> {
 
 	/**
-	 * Returns whether an element is there: as this transaction has left it, or as it is
-	 * on the cluster, the same each time. The commit depends on it.
+	 * Returns whether an element is present, including the changes of this transaction.
+	 * Repeated reads return the same result. The commit depends on it.
 	 * @param element the element
-	 * @return whether it is there
+	 * @return whether the element is present
 	 */
 	boolean contains(E element);
 
 	/**
-	 * Adds an element, with the default time to live of the set. One that is there stays
-	 * as it is. The commit does not depend on whether it was there.
+	 * Adds an element, with the default time to live of the set. An element that is
+	 * already present is unchanged. The commit does not depend on whether it was present.
 	 * @param element the element
 	 */
 	void add(E element);
 
 	/**
-	 * Adds an element that is removed after the given time, counted from the commit. One
-	 * that is there stays as it is.
+	 * Adds an element that is removed after the given time, counted from the commit. An
+	 * element that is already present is unchanged.
 	 * @param element the element
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
 	 */
 	void add(E element, Duration timeToLive);
 
 	/**
-	 * Removes an element. The commit does not depend on whether it was there.
+	 * Removes an element. The commit does not depend on whether it was present.
 	 * @param element the element
 	 */
 	void remove(E element);

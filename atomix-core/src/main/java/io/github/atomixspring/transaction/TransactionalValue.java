@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
 public interface TransactionalValue<V> {
 
 	/**
-	 * Returns the value: the one written by this transaction, or the one on the cluster,
-	 * the same each time. The commit depends on it.
+	 * Returns the value: the one that this transaction has written, or else the one in
+	 * the cluster. Repeated reads return the same value. The commit depends on it.
 	 * @return the value, or null
 	 */
 	@Nullable V get();
 
 	/**
-	 * Sets the value. The commit does not depend on what was there.
+	 * Sets the value. The commit does not depend on the previous value.
 	 * @param value the new value; null removes it
 	 */
 	void set(@Nullable V value);
@@ -44,7 +44,8 @@ public interface TransactionalValue<V> {
 	/**
 	 * Sets a value that is removed after the given time, counted from the commit.
 	 * @param value the new value
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
 	 */
 	void set(V value, Duration timeToLive);
 

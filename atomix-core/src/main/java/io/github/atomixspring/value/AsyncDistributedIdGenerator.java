@@ -28,7 +28,7 @@ public interface AsyncDistributedIdGenerator {
 
 	/**
 	 * See {@link DistributedIdGenerator#nextId()}.
-	 * @return the id, positive
+	 * @return the id, which must be positive
 	 */
 	CompletableFuture<Long> nextId();
 

@@ -40,7 +40,7 @@ public interface AsyncDistributedLong {
 
 	/**
 	 * See {@link DistributedLong#get(ReadConsistency)}.
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the number
 	 */
 	CompletableFuture<Long> get(ReadConsistency consistency);
@@ -48,7 +48,7 @@ public interface AsyncDistributedLong {
 	/**
 	 * See {@link DistributedLong#set(long)}.
 	 * @param value the new number
-	 * @return completes when the number is set
+	 * @return a future that completes when the number is set
 	 */
 	CompletableFuture<Void> set(long value);
 
@@ -56,14 +56,14 @@ public interface AsyncDistributedLong {
 	 * See {@link DistributedLong#set(long, Duration)}.
 	 * @param value the new number
 	 * @param timeToLive the time to live
-	 * @return completes when the number is set
+	 * @return a future that completes when the number is set
 	 */
 	CompletableFuture<Void> set(long value, Duration timeToLive);
 
 	/**
 	 * See {@link DistributedLong#getAndSet(long)}.
 	 * @param value the new number
-	 * @return the old number
+	 * @return the previous value
 	 */
 	CompletableFuture<Long> getAndSet(long value);
 
@@ -77,21 +77,21 @@ public interface AsyncDistributedLong {
 
 	/**
 	 * See {@link DistributedLong#addAndGet(long)}.
-	 * @param delta what to add
-	 * @return the new number
+	 * @param delta the amount to add
+	 * @return the new value
 	 */
 	CompletableFuture<Long> addAndGet(long delta);
 
 	/**
 	 * See {@link DistributedLong#getAndAdd(long)}.
-	 * @param delta what to add
-	 * @return the old number
+	 * @param delta the amount to add
+	 * @return the previous value
 	 */
 	CompletableFuture<Long> getAndAdd(long delta);
 
 	/**
 	 * See {@link DistributedLong#incrementAndGet()}.
-	 * @return the new number
+	 * @return the new value
 	 */
 	default CompletableFuture<Long> incrementAndGet() {
 		return addAndGet(1);
@@ -99,7 +99,7 @@ public interface AsyncDistributedLong {
 
 	/**
 	 * See {@link DistributedLong#decrementAndGet()}.
-	 * @return the new number
+	 * @return the new value
 	 */
 	default CompletableFuture<Long> decrementAndGet() {
 		return addAndGet(-1);
@@ -107,7 +107,7 @@ public interface AsyncDistributedLong {
 
 	/**
 	 * See {@link DistributedLong#getAndIncrement()}.
-	 * @return the old number
+	 * @return the previous value
 	 */
 	default CompletableFuture<Long> getAndIncrement() {
 		return getAndAdd(1);
@@ -115,7 +115,7 @@ public interface AsyncDistributedLong {
 
 	/**
 	 * See {@link DistributedLong#getAndDecrement()}.
-	 * @return the old number
+	 * @return the previous value
 	 */
 	default CompletableFuture<Long> getAndDecrement() {
 		return getAndAdd(-1);
@@ -124,14 +124,14 @@ public interface AsyncDistributedLong {
 	/**
 	 * See {@link DistributedLong#updateAndGet(LongUnaryOperator)}.
 	 * @param function the function, run on the callback executor
-	 * @return the new number
+	 * @return the new value
 	 */
 	CompletableFuture<Long> updateAndGet(LongUnaryOperator function);
 
 	/**
 	 * See {@link DistributedLong#getAndUpdate(LongUnaryOperator)}.
 	 * @param function the function, run on the callback executor
-	 * @return the old number
+	 * @return the previous value
 	 */
 	CompletableFuture<Long> getAndUpdate(LongUnaryOperator function);
 
@@ -139,7 +139,7 @@ public interface AsyncDistributedLong {
 	 * See {@link DistributedLong#accumulateAndGet(long, LongBinaryOperator)}.
 	 * @param value the second argument of the function
 	 * @param function the function, run on the callback executor
-	 * @return the new number
+	 * @return the new value
 	 */
 	CompletableFuture<Long> accumulateAndGet(long value, LongBinaryOperator function);
 
@@ -147,14 +147,14 @@ public interface AsyncDistributedLong {
 	 * See {@link DistributedLong#getAndAccumulate(long, LongBinaryOperator)}.
 	 * @param value the second argument of the function
 	 * @param function the function, run on the callback executor
-	 * @return the old number
+	 * @return the previous value
 	 */
 	CompletableFuture<Long> getAndAccumulate(long value, LongBinaryOperator function);
 
 	/**
 	 * See {@link DistributedLong#addListener(LongListener)}.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(LongListener listener);
 

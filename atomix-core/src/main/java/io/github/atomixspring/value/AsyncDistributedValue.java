@@ -44,7 +44,7 @@ public interface AsyncDistributedValue<V> {
 
 	/**
 	 * See {@link DistributedValue#get(ReadConsistency)}.
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the value, or null
 	 */
 	CompletableFuture<@Nullable V> get(ReadConsistency consistency);
@@ -57,7 +57,7 @@ public interface AsyncDistributedValue<V> {
 
 	/**
 	 * See {@link DistributedValue#getVersioned(ReadConsistency)}.
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the value and its version, or empty
 	 */
 	CompletableFuture<Optional<Versioned<V>>> getVersioned(ReadConsistency consistency);
@@ -65,7 +65,7 @@ public interface AsyncDistributedValue<V> {
 	/**
 	 * See {@link DistributedValue#set(Object)}.
 	 * @param value the new value; null removes it
-	 * @return completes when the value is set
+	 * @return a future that completes when the value is set
 	 */
 	CompletableFuture<Void> set(@Nullable V value);
 
@@ -73,7 +73,7 @@ public interface AsyncDistributedValue<V> {
 	 * See {@link DistributedValue#set(Object, Duration)}.
 	 * @param value the new value
 	 * @param timeToLive the time to live
-	 * @return completes when the value is set
+	 * @return a future that completes when the value is set
 	 */
 	CompletableFuture<Void> set(V value, Duration timeToLive);
 
@@ -142,7 +142,7 @@ public interface AsyncDistributedValue<V> {
 	/**
 	 * See {@link DistributedValue#addListener(ValueListener)}.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(ValueListener<V> listener);
 

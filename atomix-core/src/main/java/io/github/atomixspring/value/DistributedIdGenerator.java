@@ -19,20 +19,20 @@ package io.github.atomixspring.value;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 
 /**
- * Generates positive ids that are unique on the whole cluster forever: no other node, and
- * no later generator of this or another name, gets one of them again, also after
- * {@link #destroy()}, restarts of all members, and snapshots. On one node each id is
- * greater than all that were returned there before, also over restarts of the node; ids
- * of different nodes are in no order. They have gaps.
+ * Generates positive ids that are unique across the whole cluster, forever. No id is ever
+ * returned again, by any instance or any generator, even after {@link #destroy()}, a
+ * restart of all members, or a snapshot. On one instance each id is greater than all
+ * earlier ones, even across restarts; ids of different instances are not ordered. The ids
+ * have gaps.
  * <p>
- * A node fetches ids in ranges, the next one before the present one is used up, so that
- * {@link #nextId()} hardly ever waits. The ids that are left when the node stops or the
- * instance is closed are never used. So is a range whose answer was lost: another one is
- * fetched in its place, and the method never throws
+ * An instance fetches ids in ranges, and fetches the next range before the current one is
+ * used up, so {@link #nextId()} rarely waits. The ids that are left when the instance
+ * stops or this generator is closed are never used. Neither is a range whose response was
+ * lost: another range is fetched instead, so the method never throws
  * {@link io.github.atomixspring.primitive.UnknownOutcomeException}.
  * <p>
- * While ids of a range are left they are given out without the cluster, also by a node
- * that is cut off from it.
+ * As long as its range has ids left, an instance returns them without calling the
+ * cluster, even while the cluster is unreachable.
  *
  * @since 0.1.0
  */
@@ -40,7 +40,7 @@ public interface DistributedIdGenerator extends DistributedPrimitive {
 
 	/**
 	 * Returns a new id.
-	 * @return the id, positive
+	 * @return the id, which must be positive
 	 * @throws io.github.atomixspring.primitive.UnavailableException if no id is left here
 	 * and none could be fetched within the operation timeout
 	 */

@@ -25,12 +25,12 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 
 /**
- * A replicated number with the vocabulary of
- * {@link java.util.concurrent.atomic.AtomicLong}; it starts at zero and overflows as
- * there. Additions are done by the cluster in one round trip. Update functions run on the
- * calling thread and are retried until no other write came between, so they must be free
- * of side effects. Additions keep the time to live of the number; all other writes
- * without one end it.
+ * A number that all instances share, with the methods of
+ * {@link java.util.concurrent.atomic.AtomicLong}. It starts at zero and overflows like a
+ * {@code long}. The cluster performs additions itself, in one round trip. Update
+ * functions run on the calling thread and are retried until no other write has
+ * intervened, so they must be free of side effects. Additions keep the time to live of
+ * the number; any other write without a time to live removes it.
  *
  * @since 0.1.0
  */
@@ -44,7 +44,7 @@ public interface DistributedLong extends DistributedPrimitive {
 
 	/**
 	 * Returns the number with an explicit consistency.
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the number
 	 */
 	long get(ReadConsistency consistency);
@@ -58,14 +58,15 @@ public interface DistributedLong extends DistributedPrimitive {
 	/**
 	 * Sets the number; it becomes zero after the given time.
 	 * @param value the new number
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
 	 */
 	void set(long value, Duration timeToLive);
 
 	/**
 	 * Sets the number and returns the old one.
 	 * @param value the new number
-	 * @return the old number
+	 * @return the previous value
 	 */
 	long getAndSet(long value);
 
@@ -79,21 +80,21 @@ public interface DistributedLong extends DistributedPrimitive {
 
 	/**
 	 * Adds to the number.
-	 * @param delta what to add
-	 * @return the new number
+	 * @param delta the amount to add
+	 * @return the new value
 	 */
 	long addAndGet(long delta);
 
 	/**
 	 * Adds to the number.
-	 * @param delta what to add
-	 * @return the old number
+	 * @param delta the amount to add
+	 * @return the previous value
 	 */
 	long getAndAdd(long delta);
 
 	/**
 	 * Adds one.
-	 * @return the new number
+	 * @return the new value
 	 */
 	default long incrementAndGet() {
 		return addAndGet(1);
@@ -101,7 +102,7 @@ public interface DistributedLong extends DistributedPrimitive {
 
 	/**
 	 * Subtracts one.
-	 * @return the new number
+	 * @return the new value
 	 */
 	default long decrementAndGet() {
 		return addAndGet(-1);
@@ -109,7 +110,7 @@ public interface DistributedLong extends DistributedPrimitive {
 
 	/**
 	 * Adds one.
-	 * @return the old number
+	 * @return the previous value
 	 */
 	default long getAndIncrement() {
 		return getAndAdd(1);
@@ -117,7 +118,7 @@ public interface DistributedLong extends DistributedPrimitive {
 
 	/**
 	 * Subtracts one.
-	 * @return the old number
+	 * @return the previous value
 	 */
 	default long getAndDecrement() {
 		return getAndAdd(-1);
@@ -126,14 +127,14 @@ public interface DistributedLong extends DistributedPrimitive {
 	/**
 	 * Applies a function to the number atomically.
 	 * @param function the function
-	 * @return the new number
+	 * @return the new value
 	 */
 	long updateAndGet(LongUnaryOperator function);
 
 	/**
 	 * Applies a function to the number atomically.
 	 * @param function the function
-	 * @return the old number
+	 * @return the previous value
 	 */
 	long getAndUpdate(LongUnaryOperator function);
 
@@ -141,7 +142,7 @@ public interface DistributedLong extends DistributedPrimitive {
 	 * Combines the number with another atomically.
 	 * @param value the second argument of the function
 	 * @param function the function
-	 * @return the new number
+	 * @return the new value
 	 */
 	long accumulateAndGet(long value, LongBinaryOperator function);
 
@@ -149,16 +150,17 @@ public interface DistributedLong extends DistributedPrimitive {
 	 * Combines the number with another atomically.
 	 * @param value the second argument of the function
 	 * @param function the function
-	 * @return the old number
+	 * @return the previous value
 	 */
 	long getAndAccumulate(long value, LongBinaryOperator function);
 
 	/**
-	 * Adds a listener for the events of the number. It comes back by itself in a new
-	 * session, and is told by {@link LongEvent.Type#RESYNC} whenever events may have been
-	 * missed: then, after an overflow and when the number was destroyed.
+	 * Adds a listener for changes of the number. It is registered again automatically in
+	 * a new session. It receives a {@link LongEvent.Type#RESYNC} event whenever events
+	 * may have been missed: in a new session, after too many events were queued, and when
+	 * the number was destroyed.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(LongListener listener);
 

@@ -28,10 +28,10 @@ import io.github.atomixspring.primitive.Versioned;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replicated value with the vocabulary of
+ * A value that all instances share, with the methods of
  * {@link java.util.concurrent.atomic.AtomicReference}. Null means that there is no value.
  * Values are compared by their encoded bytes. Update functions run on the calling thread
- * and are retried until no other write came between, so they must be free of side
+ * and are retried until no other write has intervened, so they must be free of side
  * effects. A value that is written without a time to live stays until it is replaced or
  * removed.
  *
@@ -48,7 +48,7 @@ public interface DistributedValue<V> extends DistributedPrimitive {
 
 	/**
 	 * Returns the value with an explicit consistency.
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the value, or null
 	 */
 	@Nullable V get(ReadConsistency consistency);
@@ -61,7 +61,7 @@ public interface DistributedValue<V> extends DistributedPrimitive {
 
 	/**
 	 * Returns the value and its version with an explicit consistency.
-	 * @param consistency how fresh the read is
+	 * @param consistency the consistency of the read
 	 * @return the value and its version, or empty
 	 */
 	Optional<Versioned<V>> getVersioned(ReadConsistency consistency);
@@ -75,7 +75,8 @@ public interface DistributedValue<V> extends DistributedPrimitive {
 	/**
 	 * Sets a value that is removed after the given time.
 	 * @param value the new value
-	 * @param timeToLive the time to live, positive: a lower bound in replicated time
+	 * @param timeToLive the time to live, which must be positive; the entry lives at
+	 * least this long
 	 */
 	void set(V value, Duration timeToLive);
 
@@ -98,7 +99,7 @@ public interface DistributedValue<V> extends DistributedPrimitive {
 	 * Sets the value, with a time to live, if it is the expected one.
 	 * @param expected the expected value; null expects none
 	 * @param value the new value
-	 * @param timeToLive the time to live, positive
+	 * @param timeToLive the time to live, which must be positive
 	 * @return whether it was set
 	 */
 	boolean compareAndSet(@Nullable V expected, V value, Duration timeToLive);
@@ -142,12 +143,12 @@ public interface DistributedValue<V> extends DistributedPrimitive {
 	@Nullable V getAndAccumulate(V value, BinaryOperator<@Nullable V> function);
 
 	/**
-	 * Adds a listener for the events of the value. It comes back by itself in a new
-	 * session, and is told by {@link ValueEvent.Type#RESYNC} whenever events may have
-	 * been missed: then, after an overflow and when the value was destroyed. An event
-	 * that cannot be decoded is logged and left out.
+	 * Adds a listener for changes of the value. It is registered again automatically in a
+	 * new session. It receives a {@link ValueEvent.Type#RESYNC} event whenever events may
+	 * have been missed: in a new session, after too many events were queued, and when the
+	 * value was destroyed. An event that cannot be decoded is logged and skipped.
 	 * @param listener the listener
-	 * @return the registration, once the cluster knows of it
+	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(ValueListener<V> listener);
 

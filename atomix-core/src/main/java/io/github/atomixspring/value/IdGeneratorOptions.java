@@ -19,10 +19,10 @@ package io.github.atomixspring.value;
 import io.github.atomixspring.internal.protocol.IdMessages;
 
 /**
- * How one instance of a generator of ids works.
+ * The options of an id generator on this node.
  *
- * @param rangeSize how many ids are fetched at once, from 1 to 1,000,000. A greater one
- * asks the cluster less often and skips more ids when the node stops
+ * @param rangeSize how many ids are fetched at once, from 1 to 1,000,000. A larger range
+ * calls the cluster less often, but skips more ids when the node stops
  * @since 0.1.0
  */
 public record IdGeneratorOptions(int rangeSize) {

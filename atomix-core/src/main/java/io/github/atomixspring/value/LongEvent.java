@@ -29,7 +29,7 @@ package io.github.atomixspring.value;
 public record LongEvent(String name, Type type, long oldValue, long newValue, long version) {
 
 	/**
-	 * What happened.
+	 * The kind of change.
 	 */
 	public enum Type {
 
@@ -39,13 +39,13 @@ public record LongEvent(String name, Type type, long oldValue, long newValue, lo
 		UPDATED,
 
 		/**
-		 * The time to live of the number ran out and it is zero.
+		 * The time to live of the number expired, and it is now zero.
 		 */
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: if you keep a copy, read it again. The numbers are
-		 * zero.
+		 * Events may have been missed. If you keep a copy, read the number again. The old
+		 * and the new value of this event are zero.
 		 */
 		RESYNC
 

@@ -25,9 +25,8 @@ package io.github.atomixspring.value;
 public interface LongListener {
 
 	/**
-	 * Called for each event, in the order of the log, on the callback executor and never
-	 * by two threads at once. It may block. An exception is logged, and the next event
-	 * comes all the same.
+	 * Called for each event, in order, on the callback executor and never by two threads
+	 * at once. It may block. An exception is logged and does not stop later events.
 	 * @param event the event
 	 */
 	void onEvent(LongEvent event);

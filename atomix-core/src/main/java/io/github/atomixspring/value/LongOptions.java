@@ -21,9 +21,9 @@ import java.util.Objects;
 import io.github.atomixspring.primitive.ReadConsistency;
 
 /**
- * How one instance of a number works.
+ * The options of an atomic long on this node.
  *
- * @param readConsistency the consistency of reads of this instance
+ * @param readConsistency the default consistency of reads
  * @since 0.1.0
  */
 public record LongOptions(ReadConsistency readConsistency) {

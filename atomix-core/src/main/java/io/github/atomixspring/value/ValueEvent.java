@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public record ValueEvent<V>(String name, Type type, @Nullable V oldValue, @Nullable V newValue, long version) {
 
 	/**
-	 * What happened.
+	 * The kind of change.
 	 */
 	public enum Type {
 
@@ -47,12 +47,12 @@ public record ValueEvent<V>(String name, Type type, @Nullable V oldValue, @Nulla
 		REMOVED,
 
 		/**
-		 * The time to live of the value ran out.
+		 * The time to live of the value expired.
 		 */
 		EXPIRED,
 
 		/**
-		 * Events may have been missed: if you keep a copy, read it again.
+		 * Events may have been missed. If you keep a copy of the data, read it again.
 		 */
 		RESYNC
 

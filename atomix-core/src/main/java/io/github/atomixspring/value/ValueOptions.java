@@ -22,11 +22,11 @@ import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.primitive.ReadConsistency;
 
 /**
- * How one instance of a value works.
+ * The options of a value on this node.
  *
  * @param <V> the type of the value
  * @param codec the codec of the value
- * @param readConsistency the consistency of reads of this instance
+ * @param readConsistency the default consistency of reads
  * @since 0.1.0
  */
 public record ValueOptions<V>(Codec<V> codec, ReadConsistency readConsistency) {

@@ -37,10 +37,10 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for an Atomix node.
  * <p>
- * The threads of a node are daemons. An application that listens to topics, task queues
- * or events of other nodes, or is a candidate in an election, stays alive until its
- * context is closed; one that does neither, and has nothing else that keeps it alive,
- * such as a web server, ends or sets {@code spring.main.keep-alive=true}.
+ * The threads of a node are daemon threads. An application stays alive until its context
+ * is closed if it listens to topics, task queues or events of other instances, or is a
+ * candidate in an election. Any other application needs something else that keeps it
+ * alive, such as a web server or {@code spring.main.keep-alive=true}.
  *
  * @since 0.1.0
  */

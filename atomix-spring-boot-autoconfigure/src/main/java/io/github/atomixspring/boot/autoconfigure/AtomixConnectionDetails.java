@@ -33,17 +33,17 @@ import org.springframework.boot.ssl.SslBundle;
 public interface AtomixConnectionDetails extends ConnectionDetails {
 
 	/**
-	 * Returns all members of the cluster, listeners among them.
-	 * @return the members; empty for a replica that is a cluster of its own, and for a
-	 * node that finds them by a registry
+	 * Returns all members of the cluster, including listeners (non-voting members).
+	 * @return the members; empty for a single-node cluster, and for a node that uses a
+	 * registry
 	 */
 	List<Member> getMembers();
 
 	/**
-	 * Returns the registry by which the node finds its cluster. There are no
-	 * {@linkplain #getMembers() members} then.
-	 * @return the registry, or null to use the members, and without any to leave that to
-	 * the properties and beans
+	 * Returns the registry through which the node finds its cluster. With a registry,
+	 * there are no {@linkplain #getMembers() members}.
+	 * @return the registry, or null to use the members. If there are no members either,
+	 * the properties and beans decide
 	 */
 	default @Nullable ClusterRegistry getRegistry() {
 		return null;
@@ -51,7 +51,7 @@ public interface AtomixConnectionDetails extends ConnectionDetails {
 
 	/**
 	 * Returns the name of the cluster.
-	 * @return the name, or null to leave that to the properties
+	 * @return the name, or null to use the properties
 	 */
 	default @Nullable String getClusterName() {
 		return null;
@@ -59,7 +59,7 @@ public interface AtomixConnectionDetails extends ConnectionDetails {
 
 	/**
 	 * Returns the number of partitions of the cluster.
-	 * @return the number, or null to leave that to the properties
+	 * @return the number, or null to use the properties
 	 */
 	default @Nullable Integer getPartitions() {
 		return null;
@@ -67,7 +67,7 @@ public interface AtomixConnectionDetails extends ConnectionDetails {
 
 	/**
 	 * Returns the SSL bundle for all connections of the node.
-	 * @return the bundle, or null to leave that to the properties
+	 * @return the bundle, or null to use the properties
 	 */
 	default @Nullable SslBundle getSslBundle() {
 		return null;

@@ -32,8 +32,8 @@ import org.springframework.util.unit.DataSize;
 /**
  * Configuration properties of Atomix.
  * <p>
- * A property under {@code atomix} that is not known here fails the start: a mistyped
- * timeout must not go unnoticed.
+ * An unknown property under {@code atomix} fails the startup, so that a mistyped name
+ * does not go unnoticed.
  *
  * @since 0.1.0
  */
@@ -41,20 +41,20 @@ import org.springframework.util.unit.DataSize;
 public class AtomixProperties extends PrimitivesProperties {
 
 	/**
-	 * Whether there is a node. If not, primitives cannot be injected, and annotations
+	 * Whether to enable Atomix. If false, primitives cannot be injected, and annotations
 	 * such as @LeaderOnly and @Locked have no effect.
 	 */
 	private boolean enabled = true;
 
 	/**
-	 * What the application is: a replica keeps the state and has a vote, a client has
-	 * neither and only uses the cluster.
+	 * Role of this instance. A replica is a member of the cluster and stores its data. A
+	 * client stores nothing and only uses the cluster.
 	 */
 	private Mode mode = Mode.REPLICA;
 
 	/**
-	 * Number of Raft groups over which primitives are spread by their names, from 1 to
-	 * 32. The same on all nodes, and fixed when the cluster is made.
+	 * Number of Raft groups over which primitives are spread by name, from 1 to 32. Must
+	 * be the same on all instances, and cannot be changed after the cluster was created.
 	 */
 	private int partitions = 1;
 
@@ -245,17 +245,18 @@ public class AtomixProperties extends PrimitivesProperties {
 	}
 
 	/**
-	 * What an application is in its cluster.
+	 * The role of an instance in its cluster.
 	 */
 	public enum Mode {
 
 		/**
-		 * A member that keeps the state and has a vote.
+		 * A member of the cluster, which stores its data and votes in elections of the
+		 * Raft leader.
 		 */
 		REPLICA,
 
 		/**
-		 * A node without state that uses the cluster of others.
+		 * An instance that stores no data and only uses the cluster.
 		 */
 		CLIENT
 
@@ -267,8 +268,8 @@ public class AtomixProperties extends PrimitivesProperties {
 	public static class Cluster {
 
 		/**
-		 * Name of the cluster, the same on all nodes, 1 to 128 printable characters.
-		 * Nodes of different clusters refuse each other. With a registry, all
+		 * Name of the cluster, 1 to 128 printable characters. Must be the same on all
+		 * instances; those with another name are rejected. With a registry, all
 		 * applications with the same name form one cluster.
 		 */
 		private String name = "atomix";
@@ -280,33 +281,35 @@ public class AtomixProperties extends PrimitivesProperties {
 		private RegistryProperties.@Nullable Type registry;
 
 		/**
-		 * Comma-separated list of all members with a vote, each as id=host:port or
-		 * host:port, where the address is the id; the same on all nodes. IPv6 addresses
-		 * stand in brackets. Without this property or a registry, a replica is a cluster
-		 * of its own; a client needs at least one. An empty list is refused.
+		 * Comma-separated list of all voting members, each as id=host:port or as
+		 * host:port, in which case the address is the id. Write IPv6 addresses in
+		 * brackets. Must be the same on all instances, and must not be empty. Without
+		 * this property or a registry, a replica is a single-node cluster. A client needs
+		 * at least one member.
 		 */
 		private List<String> members = new ArrayList<>();
 
 		private boolean membersSet;
 
 		/**
-		 * Comma-separated list of the members without a vote, in the same form as the
-		 * others; the same on all nodes. A listener has all the state and serves its
-		 * application, but does not count for a majority and never leads.
+		 * Comma-separated list of the non-voting members, in the same form as the voting
+		 * ones. Must be the same on all instances. A listener has all the data and serves
+		 * its application, but does not count toward a majority and never becomes the
+		 * Raft leader.
 		 */
 		private List<String> listeners = new ArrayList<>();
 
 		/**
-		 * Whether a replica without other members is meant to be a cluster of its own. It
-		 * then does not warn of that where an application usually has several instances,
-		 * takes an empty list of members for none, and makes its cluster even if another
-		 * node names it as a member.
+		 * Whether this instance is meant to be a single-node cluster. If true, it does
+		 * not warn about running alone on a cloud platform, accepts an empty list of
+		 * members, and creates its cluster even if another node lists it as a member.
 		 */
 		private boolean single;
 
 		/**
-		 * Other applications, by their spring.application.name, that are members of this
-		 * cluster on purpose. With a registry, any other one is reported as a problem.
+		 * Other applications, by their spring.application.name, that share this cluster
+		 * on purpose. With a registry, any other application in the cluster is reported
+		 * as a problem.
 		 */
 		private final List<String> sharedWith = new ArrayList<>();
 
@@ -426,10 +429,10 @@ public class AtomixProperties extends PrimitivesProperties {
 	public static class Client {
 
 		/**
-		 * Comma-separated list of ids of members that a client asks first who leads, in
-		 * this order; it tries the others in turn when none of these answers. It begins
-		 * with them again whenever it has lost its connection. All operations go to the
-		 * leader, whichever member that is. Without effect for a replica.
+		 * Comma-separated ids of the members that a client contacts first, in this order,
+		 * to find the Raft leader. If none of them answers, it tries the others. After a
+		 * lost connection it starts with these again. All operations go to the Raft
+		 * leader, whichever member that is. Has no effect on a replica.
 		 */
 		private List<String> preferredMembers = new ArrayList<>();
 
@@ -467,9 +470,9 @@ public class AtomixProperties extends PrimitivesProperties {
 		private Path backupDirectory = Path.of("data", "backups");
 
 		/**
-		 * Free space of the disk below which this replica takes no writes. When a
-		 * majority of the members has less, the cluster refuses writes with an error
-		 * until there is more. Zero takes writes until the disk is full.
+		 * Free disk space below which this replica rejects writes. While a majority of
+		 * the members has less, writes to the cluster fail with an error. Zero accepts
+		 * writes until the disk is full.
 		 */
 		private DataSize minFreeSpace = DataSize.ofMegabytes(64);
 
@@ -510,11 +513,10 @@ public class AtomixProperties extends PrimitivesProperties {
 	public static class Memory {
 
 		/**
-		 * Percentage of the heap above which this replica takes no writes: the use after
-		 * the last collection of garbage, of the old generation. While it is exceeded on
-		 * the leader or on too many members, the cluster refuses writes with an error,
-		 * except for what removes something. 0 and 100 take writes until there is no
-		 * memory.
+		 * Heap use, in percent, above which this replica rejects writes. It is measured
+		 * in the old generation after the last garbage collection. While the Raft leader
+		 * or too many members exceed it, writes to the cluster fail with an error, except
+		 * for removals. 0 and 100 turn the check off.
 		 */
 		private int maxHeapUse = 80;
 
@@ -534,16 +536,17 @@ public class AtomixProperties extends PrimitivesProperties {
 	public static class Session {
 
 		/**
-		 * Time without contact after which the cluster ends the session of this node, at
-		 * least one second. Others get its locks and leaderships so long after it was
-		 * killed. Short is quick; long endures pauses, of the garbage collection for
-		 * instance.
+		 * Time without contact after which the cluster ends the session of this instance,
+		 * at least one second. This is how long others wait for its locks and leaderships
+		 * after it has crashed. A short timeout gives a faster failover; a long one
+		 * tolerates longer pauses, such as those of garbage collection.
 		 */
 		private Duration timeout = Duration.ofSeconds(10);
 
 		/**
-		 * Time after which an operation that got no answer fails; sooner if the cluster
-		 * has been away for long.
+		 * Time after which an operation fails if the cluster has not responded.
+		 * Operations fail sooner if the cluster has already been unreachable for a long
+		 * time.
 		 */
 		private Duration operationTimeout = Duration.ofSeconds(15);
 
@@ -566,26 +569,27 @@ public class AtomixProperties extends PrimitivesProperties {
 	}
 
 	/**
-	 * Consensus of the replicas.
+	 * Raft, the consensus protocol of the replicas.
 	 */
 	public static class Raft {
 
 		/**
-		 * Least time without a sign of the Raft leader after which a replica asks for its
-		 * vote; the most is twice that. At least 50 ms and at most half of the session
-		 * timeout. By default a quarter of the session timeout, within 300 ms and 1 s.
+		 * Time without contact with the Raft leader after which a replica starts an
+		 * election. The actual time is random, between this value and twice as much. At
+		 * least 50 ms and at most half of the session timeout. Defaults to a quarter of
+		 * the session timeout, but at least 300 ms and at most 1 s.
 		 */
 		private @Nullable Duration electionTimeout;
 
 		/**
-		 * Number of log entries after which a replica takes a snapshot and lets go of the
-		 * log behind it, except for 20000 entries. By default 100000.
+		 * Number of log entries after which a replica takes a snapshot and deletes the
+		 * log that it covers, except for the last 20000 entries. Defaults to 100000.
 		 */
 		private @Nullable Long snapshotThreshold;
 
 		/**
-		 * Properties of Apache Ratis, whose names begin with raft. They win over those
-		 * that this library sets, and can break what it promises.
+		 * Apache Ratis properties, whose names begin with raft. They override the
+		 * settings of this library, and can break its guarantees.
 		 */
 		private Map<String, String> properties = new LinkedHashMap<>();
 
@@ -712,26 +716,26 @@ public class AtomixProperties extends PrimitivesProperties {
 	public static class Leader {
 
 		/**
-		 * Name of the election of @LeaderOnly methods that do not name one. By default
+		 * Name of the election for @LeaderOnly methods that do not name one. Defaults to
 		 * the name of the application.
 		 */
 		private @Nullable String election;
 
 		/**
-		 * Comma-separated list of elections in which this application is a candidate, in
+		 * Comma-separated list of elections in which this instance is a candidate, in
 		 * addition to those that @LeaderOnly methods name.
 		 */
 		private List<String> elections = new ArrayList<>();
 
 		/**
-		 * Whether this application is a candidate at all. If not, its @LeaderOnly methods
-		 * never run.
+		 * Whether this instance takes part in leader elections. If false, its @LeaderOnly
+		 * methods never run.
 		 */
 		private boolean campaign = true;
 
 		/**
-		 * How long running @LeaderOnly methods are waited for before another application
-		 * can be elected, when this one stops or steps down.
+		 * Maximum time to wait for running @LeaderOnly methods when this instance shuts
+		 * down or steps down, before another instance can be elected.
 		 */
 		private Duration shutdownTimeout = Duration.ofSeconds(20);
 
@@ -775,12 +779,13 @@ public class AtomixProperties extends PrimitivesProperties {
 	public static class Metrics {
 
 		/**
-		 * Whether to have meters of the node.
+		 * Whether to publish the metrics of Atomix.
 		 */
 		private boolean enabled = true;
 
 		/**
-		 * Whether to have the Raft server of a member measure as well.
+		 * Whether to also publish the metrics of the Raft server (Apache Ratis) of a
+		 * member.
 		 */
 		private boolean ratis = true;
 
@@ -808,14 +813,14 @@ public class AtomixProperties extends PrimitivesProperties {
 	public static class Listeners {
 
 		/**
-		 * Whether listeners start with the application. If not, MessageListeners.start()
-		 * or a container of its own starts them.
+		 * Whether to start @TopicListener and @TaskListener methods with the application.
+		 * If false, start them with MessageListeners.start() or through their containers.
 		 */
 		private boolean autoStartup = true;
 
 		/**
-		 * How long a stop waits for calls of listeners that are running. Within the time
-		 * of spring.lifecycle.timeout-per-shutdown-phase.
+		 * Maximum time to wait at shutdown for running listener methods. Also limited by
+		 * spring.lifecycle.timeout-per-shutdown-phase.
 		 */
 		private Duration shutdownTimeout = Duration.ofSeconds(20);
 
@@ -838,18 +843,19 @@ public class AtomixProperties extends PrimitivesProperties {
 	}
 
 	/**
-	 * Application events that go to all nodes.
+	 * Application events that are sent to all instances.
 	 */
 	public static class ClusterEvents {
 
 		/**
-		 * Whether application events with @Clustered go to the other nodes.
+		 * Whether to send application events with @Clustered to the other instances.
 		 */
 		private boolean enabled = true;
 
 		/**
-		 * Name of the topic by which they go, the same on all nodes. Applications that
-		 * share a cluster and not their events have different ones.
+		 * Name of the topic that carries the events. Must be the same on all instances.
+		 * Give applications different topics if they share a cluster but must not share
+		 * events.
 		 */
 		private String topic = "atomix.application-events";
 

@@ -22,8 +22,9 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Makes {@link AtomixProperties} a bean, for each auto-configuration that needs it: the
- * node may be one of the application, without {@link AtomixAutoConfiguration}.
+ * Registers {@link AtomixProperties} as a bean for each auto-configuration that needs it,
+ * because the application may define its own node without
+ * {@link AtomixAutoConfiguration}.
  *
  * @since 0.1.0
  */

@@ -27,7 +27,7 @@ import org.springframework.boot.ssl.SslBundles;
 import org.springframework.util.StringUtils;
 
 /**
- * Makes clients from the properties.
+ * Creates clients from the properties.
  *
  * @since 0.1.0
  * @deprecated since 0.1.0 without a replacement: it is public only for the other packages
@@ -44,15 +44,15 @@ public final class ClientSettings {
 	}
 
 	/**
-	 * Returns a builder of a client that lasts no longer than the start of the
-	 * application, whatever the node of the application will be.
+	 * Returns a builder for a temporary client that is only used during startup, whatever
+	 * kind of node the application itself will have.
 	 * @param properties the properties
-	 * @param purpose what it is for, as part of its name
+	 * @param purpose what the client is for, which becomes part of its name
 	 * @param application the name of the application, or null
-	 * @param timeout how long it waits for an answer
-	 * @param bundles the SSL bundles that are there by then
+	 * @param timeout how long the client waits for a response
+	 * @param bundles the SSL bundles that are available at that point
 	 * @return the builder
-	 * @throws InvalidConfigurationException if a rule is broken
+	 * @throws InvalidConfigurationException if the configuration is invalid
 	 */
 	public static AtomixClient.Builder forStart(AtomixProperties properties, String purpose,
 			@Nullable String application, Duration timeout, SslBundles bundles) {
@@ -60,16 +60,16 @@ public final class ClientSettings {
 	}
 
 	/**
-	 * Returns a builder of such a client for an application that may have a registry
-	 * before it has beans.
+	 * Returns a builder for such a temporary client, for an application that may have a
+	 * registry before it has beans.
 	 * @param properties the properties
-	 * @param purpose what it is for, as part of its name
+	 * @param purpose what the client is for, which becomes part of its name
 	 * @param application the name of the application, or null
-	 * @param timeout how long it waits for an answer
-	 * @param bundles the SSL bundles that are there by then
-	 * @param ownRegistry the registry that is there by then, or null
+	 * @param timeout how long the client waits for a response
+	 * @param bundles the SSL bundles that are available at that point
+	 * @param ownRegistry the registry that is available at that point, or null
 	 * @return the builder
-	 * @throws InvalidConfigurationException if a rule is broken
+	 * @throws InvalidConfigurationException if the configuration is invalid
 	 */
 	public static AtomixClient.Builder forStart(AtomixProperties properties, String purpose,
 			@Nullable String application, Duration timeout, SslBundles bundles, @Nullable ClusterRegistry ownRegistry) {

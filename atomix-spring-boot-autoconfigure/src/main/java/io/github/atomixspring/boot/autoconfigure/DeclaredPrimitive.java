@@ -25,15 +25,16 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Properties of a primitive that is a bean. They also hold for
- * {@link io.github.atomixspring.spring.annotation.Primitive @Primitive} with its name.
+ * Properties of a primitive that is declared as a bean. They also apply to a
+ * {@link io.github.atomixspring.spring.annotation.Primitive @Primitive} with the same
+ * name.
  *
  * @since 0.1.0
  */
 public abstract class DeclaredPrimitive {
 
 	/**
-	 * Name of the primitive in the cluster. By default the name of the bean.
+	 * Name of the primitive in the cluster. Defaults to the name of the bean.
 	 */
 	private @Nullable String name;
 
@@ -60,12 +61,12 @@ public abstract class DeclaredPrimitive {
 	}
 
 	/**
-	 * A primitive of which nothing but its name can be set.
+	 * A primitive whose only setting is its name.
 	 */
 	public static class Named extends DeclaredPrimitive {
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -76,17 +77,17 @@ public abstract class DeclaredPrimitive {
 	}
 
 	/**
-	 * A primitive that keeps or carries objects of one type.
+	 * A primitive with elements of one type.
 	 */
 	public static class Single extends DeclaredPrimitive {
 
 		/**
-		 * Class of what it keeps or carries; to be set.
+		 * Class of the elements. Required.
 		 */
 		private @Nullable String type;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -105,18 +106,17 @@ public abstract class DeclaredPrimitive {
 	}
 
 	/**
-	 * A primitive that keeps objects of one type, of which reads can choose how fresh
-	 * they are.
+	 * A primitive with elements of one type and a configurable read consistency.
 	 */
 	public static class Readable extends Single {
 
 		/**
-		 * Consistency of reads that do not choose one. By default linearizable.
+		 * Consistency of reads that do not specify one. Defaults to linearizable.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -135,17 +135,17 @@ public abstract class DeclaredPrimitive {
 	}
 
 	/**
-	 * A number.
+	 * An atomic long.
 	 */
 	public static class Number extends DeclaredPrimitive {
 
 		/**
-		 * Consistency of reads that do not choose one. By default linearizable.
+		 * Consistency of reads that do not specify one. Defaults to linearizable.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -169,34 +169,34 @@ public abstract class DeclaredPrimitive {
 	public static class Map extends DeclaredPrimitive {
 
 		/**
-		 * Class of the keys. Those of a navigable map need an order.
+		 * Class of the keys. For a navigable map, it needs an ordered codec.
 		 */
 		private String keyType = "java.lang.String";
 
 		/**
-		 * Class of the values; to be set.
+		 * Class of the values. Required.
 		 */
 		private @Nullable String valueType;
 
 		/**
-		 * Time to live of entries that are put without one. By default they stay.
+		 * Time to live of entries that are put without one. By default they never expire.
 		 */
 		private @Nullable Duration timeToLive;
 
 		/**
-		 * Greatest number of entries that this node keeps in its process for sequential
+		 * Maximum number of entries that this instance caches locally for sequential
 		 * reads. By default there is no near cache.
 		 */
 		private @Nullable Integer nearCacheEntries;
 
 		/**
-		 * Consistency of reads that do not choose one. By default linearizable, with a
-		 * near cache sequential.
+		 * Consistency of reads that do not specify one. Defaults to linearizable, or to
+		 * sequential with a near cache.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -252,12 +252,12 @@ public abstract class DeclaredPrimitive {
 	public static class Semaphore extends DeclaredPrimitive {
 
 		/**
-		 * Number of permits at first, zero or more; to be set.
+		 * Initial number of permits, zero or more. Required.
 		 */
 		private @Nullable Integer permits;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -281,12 +281,12 @@ public abstract class DeclaredPrimitive {
 	public static class CountDownLatch extends DeclaredPrimitive {
 
 		/**
-		 * Number from which the latch is counted down, zero or more; to be set.
+		 * Initial count of the latch, zero or more. Required.
 		 */
 		private @Nullable Long count;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -310,12 +310,12 @@ public abstract class DeclaredPrimitive {
 	public static class CyclicBarrier extends DeclaredPrimitive {
 
 		/**
-		 * Number of parties that must arrive, one or more; to be set.
+		 * Number of parties that must arrive, one or more. Required.
 		 */
 		private @Nullable Integer parties;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -334,7 +334,7 @@ public abstract class DeclaredPrimitive {
 	}
 
 	/**
-	 * A map of numbers.
+	 * A map of counters.
 	 */
 	public static class CounterMap extends DeclaredPrimitive {
 
@@ -344,12 +344,12 @@ public abstract class DeclaredPrimitive {
 		private String keyType = "java.lang.String";
 
 		/**
-		 * Consistency of reads that do not choose one. By default linearizable.
+		 * Consistency of reads that do not specify one. Defaults to linearizable.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -381,12 +381,13 @@ public abstract class DeclaredPrimitive {
 	public static class Set extends Readable {
 
 		/**
-		 * Time to live of elements that are added without one. By default they stay.
+		 * Time to live of elements that are added without one. By default they never
+		 * expire.
 		 */
 		private @Nullable Duration timeToLive;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -410,17 +411,17 @@ public abstract class DeclaredPrimitive {
 	public static class Queue extends Readable {
 
 		/**
-		 * Greatest number of elements. By default there is no bound.
+		 * Maximum number of elements. By default the queue is unbounded.
 		 */
 		private @Nullable Integer capacity;
 
 		/**
-		 * Time to live of elements that nobody takes. By default they stay.
+		 * Time to live of elements that are not taken. By default they never expire.
 		 */
 		private @Nullable Duration timeToLive;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -457,22 +458,23 @@ public abstract class DeclaredPrimitive {
 		private String keyType = "java.lang.String";
 
 		/**
-		 * Class of the values; to be set.
+		 * Class of the values. Required.
 		 */
 		private @Nullable String valueType;
 
 		/**
-		 * Order of the values of a key. By default that in which they were put, insert.
+		 * Order of the values of a key. Defaults to insert, the order in which they were
+		 * put.
 		 */
 		private @Nullable ValueOrder valueOrder;
 
 		/**
-		 * Consistency of reads that do not choose one. By default linearizable.
+		 * Consistency of reads that do not specify one. Defaults to linearizable.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -520,12 +522,12 @@ public abstract class DeclaredPrimitive {
 	public static class IdGenerator extends DeclaredPrimitive {
 
 		/**
-		 * Number of ids that are fetched at once. By default 1000.
+		 * Number of ids that are fetched at once. Defaults to 1000.
 		 */
 		private @Nullable Integer rangeSize;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -549,12 +551,12 @@ public abstract class DeclaredPrimitive {
 	public static class TaskQueue extends Single {
 
 		/**
-		 * Greatest number of tasks that wait for a consumer. By default 100000.
+		 * Maximum number of tasks that wait for a consumer. Defaults to 100000.
 		 */
 		private @Nullable Long capacity;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */
@@ -578,18 +580,18 @@ public abstract class DeclaredPrimitive {
 	public static class Group extends DeclaredPrimitive {
 
 		/**
-		 * Time after which a persistent member that is dead is removed. By default it
-		 * stays.
+		 * Time after which a dead persistent member is removed. By default it is never
+		 * removed.
 		 */
 		private @Nullable Duration memberExpiration;
 
 		/**
-		 * Consistency of reads that do not choose one. By default linearizable.
+		 * Consistency of reads that do not specify one. Defaults to linearizable.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */

@@ -33,9 +33,10 @@ import org.springframework.boot.origin.PropertySourceOrigin;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * {@link BindHandler} that passes over variables of the environment which only look like
- * a group of properties: {@code ATOMIX_CONFIG} with the path of a file, for instance, may
- * belong to the script that starts the application. Elsewhere such a value is a mistake.
+ * {@link BindHandler} that ignores environment variables whose names match a group of
+ * properties. For example, {@code ATOMIX_CONFIG} with the path of a file may belong to
+ * the script that starts the application. In other property sources such a value is an
+ * error.
  *
  * @since 0.1.0
  * @deprecated since 0.1.0 without a replacement: it is public only for the other packages

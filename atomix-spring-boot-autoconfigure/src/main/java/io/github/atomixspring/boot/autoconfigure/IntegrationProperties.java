@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * Configuration properties of what Spring Integration uses.
+ * Configuration properties of the Spring Integration support.
  *
  * @since 0.1.0
  */
@@ -32,7 +32,7 @@ public class IntegrationProperties {
 	private static final String PREFIX = "atomix.integration.";
 
 	/**
-	 * Whether there are beans for Spring Integration if it is on the class path.
+	 * Whether to create the beans for Spring Integration if it is on the class path.
 	 */
 	private boolean enabled = true;
 
@@ -82,27 +82,28 @@ public class IntegrationProperties {
 	public static class Locks {
 
 		/**
-		 * Whether there is a lock registry, unless the application has its own.
+		 * Whether to create a lock registry, unless the application has its own.
 		 */
 		private boolean enabled = true;
 
 		/**
-		 * Prefix of the names of the locks, at most 128 characters. The name of a lock is
-		 * the prefix and its key.
+		 * Prefix of the lock names, at most 128 characters. The name of a lock is the
+		 * prefix followed by its key.
 		 */
 		private String prefix = "integration:";
 
 		/**
-		 * Longest time a lock is held that is acquired without one. By default it is held
-		 * until it is released or the session of this node ends.
+		 * Maximum time to hold a lock that is acquired without its own time to live. By
+		 * default a lock is held until it is released or the session of this instance
+		 * ends.
 		 */
 		private @Nullable Duration timeToLive;
 
 		/**
 		 * Checks the values.
-		 * @param maxPrefixLength the greatest length of a prefix
+		 * @param maxPrefixLength the maximum length of a prefix
 		 * @return these properties
-		 * @throws InvalidConfigurationException if one of them breaks a rule
+		 * @throws InvalidConfigurationException if a value is invalid
 		 */
 		public Locks validated(int maxPrefixLength) {
 			requireAtMost(maxPrefixLength, "locks.prefix", this.prefix);
@@ -144,25 +145,25 @@ public class IntegrationProperties {
 		private static final int MAX_NAME_LENGTH = 256;
 
 		/**
-		 * Whether there is a metadata store, unless the application has its own.
+		 * Whether to create a metadata store, unless the application has its own.
 		 */
 		private boolean enabled = true;
 
 		/**
-		 * Name of the map that keeps the metadata.
+		 * Name of the map that stores the metadata.
 		 */
 		private String map = "integration-metadata";
 
 		/**
-		 * Time after which an entry is removed that was not written again, the same on
-		 * all nodes. By default entries stay.
+		 * Time after its last write at which an entry is removed. Must be the same on all
+		 * instances. By default entries never expire.
 		 */
 		private @Nullable Duration timeToLive;
 
 		/**
 		 * Checks the values.
 		 * @return these properties
-		 * @throws InvalidConfigurationException if one of them breaks a rule
+		 * @throws InvalidConfigurationException if a value is invalid
 		 */
 		public MetadataStore validated() {
 			if (!StringUtils.hasText(this.map)) {
@@ -206,8 +207,8 @@ public class IntegrationProperties {
 	public static class LeaderEvents {
 
 		/**
-		 * Whether each election in which this application is a candidate is a role of
-		 * Spring Integration, of the same name.
+		 * Whether each election in which this instance is a candidate acts as a Spring
+		 * Integration role of the same name.
 		 */
 		private boolean enabled = true;
 

@@ -20,7 +20,8 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The configuration of the node breaks a rule. Thrown before any port or file is opened.
+ * Thrown when the configuration of the node is invalid, before any port or file is
+ * opened.
  *
  * @since 0.1.0
  */
@@ -63,7 +64,7 @@ public class InvalidConfigurationException extends AtomixException {
 	}
 
 	/**
-	 * Returns what to do.
+	 * Returns what to do to correct the problem.
 	 * @return the remedy
 	 */
 	public String getAction() {

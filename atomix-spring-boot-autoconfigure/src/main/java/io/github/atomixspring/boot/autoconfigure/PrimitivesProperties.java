@@ -20,7 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Configuration properties of the primitives that are beans.
+ * Configuration properties that declare primitives as beans.
  *
  * @since 0.1.0
  */
@@ -57,12 +57,12 @@ public class PrimitivesProperties {
 	private final Map<String, DeclaredPrimitive.Map> maps = new LinkedHashMap<>();
 
 	/**
-	 * Maps in the order of their keys to declare as beans, by bean name.
+	 * Sorted maps to declare as beans, by bean name.
 	 */
 	private final Map<String, DeclaredPrimitive.Map> navigableMaps = new LinkedHashMap<>();
 
 	/**
-	 * Maps of numbers to declare as beans, by bean name.
+	 * Counter maps to declare as beans, by bean name.
 	 */
 	private final Map<String, DeclaredPrimitive.CounterMap> counterMaps = new LinkedHashMap<>();
 
@@ -77,7 +77,7 @@ public class PrimitivesProperties {
 	private final Map<String, DeclaredPrimitive.Readable> values = new LinkedHashMap<>();
 
 	/**
-	 * Numbers to declare as beans, by bean name.
+	 * Atomic longs to declare as beans, by bean name.
 	 */
 	private final Map<String, DeclaredPrimitive.Number> longs = new LinkedHashMap<>();
 
@@ -97,7 +97,7 @@ public class PrimitivesProperties {
 	private final Map<String, DeclaredPrimitive.Multimap> multimaps = new LinkedHashMap<>();
 
 	/**
-	 * Generators of ids to declare as beans, by bean name.
+	 * Id generators to declare as beans, by bean name.
 	 */
 	private final Map<String, DeclaredPrimitive.IdGenerator> idGenerators = new LinkedHashMap<>();
 

@@ -39,9 +39,9 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Tells that the replica of the application is a cluster of its own, though nobody has
- * said that it is to be one. Where an application usually has several instances, each of
- * them would lead then.
+ * Reports that this instance is a single-node cluster although it was not explicitly
+ * configured as one. On a platform where an application usually has several instances,
+ * each of them would then be the leader.
  *
  * @since 0.1.0
  * @deprecated since 0.1.0 without a replacement: it is public only for the other packages
@@ -79,8 +79,8 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 	}
 
 	/**
-	 * Returns what is wrong if this node is alone where an application usually has
-	 * several instances.
+	 * Returns a description of the problem if this instance runs alone on a platform
+	 * where an application usually has several instances.
 	 * @return the text with the remedies, or null
 	 */
 	public @Nullable String problem() {
@@ -187,8 +187,9 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 	public interface Database {
 
 		/**
-		 * Returns whether it is in the memory of this process, where no other finds it.
-		 * @return whether it is
+		 * Returns whether the database is in the memory of this process, where other
+		 * instances cannot reach it.
+		 * @return whether it is an in-memory database
 		 */
 		boolean isInMemory();
 

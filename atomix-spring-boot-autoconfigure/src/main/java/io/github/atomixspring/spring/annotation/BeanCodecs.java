@@ -37,13 +37,13 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.Assert;
 
 /**
- * Finds out how an application writes the values of a type: with the bean of the type
- * {@code Codec} that is declared for just that type, or in the
- * {@linkplain Codecs#forType(Type) natural} form if there is none. A bean of the type
- * {@link JsonCodecs} adds Jackson modules to that form.
+ * Finds the codec with which an application stores the values of a type: the
+ * {@code Codec} bean that is declared for exactly that type or, if there is none, the
+ * {@linkplain Codecs#forType(Type) default codec}. A {@link JsonCodecs} bean adds Jackson
+ * modules to the default codec.
  * <p>
- * Of several such beans the primary one counts. One that is no autowire candidate, or no
- * default candidate, is for those who ask for it by name.
+ * If several beans match, the primary one is used. A bean that is not an autowire
+ * candidate or not a default candidate is only used where it is requested by name.
  *
  * @since 0.1.0
  */
@@ -53,7 +53,7 @@ public final class BeanCodecs {
 
 	/**
 	 * Creates an instance.
-	 * @param beanFactory has the beans
+	 * @param beanFactory the bean factory in which to look for codecs
 	 */
 	public BeanCodecs(BeanFactory beanFactory) {
 		Assert.isInstanceOf(ConfigurableListableBeanFactory.class, beanFactory);
@@ -63,9 +63,9 @@ public final class BeanCodecs {
 	/**
 	 * Returns the codec of a type.
 	 * @param <T> the type of the values; the caller answers for it being the given one
-	 * @param type the type, without open parameters
+	 * @param type the type, without unresolved type parameters
 	 * @return the codec
-	 * @throws InvalidAnnotationException if there are several
+	 * @throws InvalidAnnotationException if several beans match
 	 */
 	public <T> Codec<T> forType(Type type) {
 		Codec<T> codec = find(type);
@@ -73,13 +73,14 @@ public final class BeanCodecs {
 	}
 
 	/**
-	 * Returns the codec of what a primitive keeps, and checks that it can store its type.
+	 * Returns the codec for the elements of a primitive, and checks that it can store
+	 * their type.
 	 * @param <T> the type of the values, which must be the given one
 	 * @param types the types of the primitive
 	 * @param index the position of the type parameter
 	 * @return the codec
-	 * @throws RuntimeException if no value can be stored, which says where the type is
-	 * declared
+	 * @throws RuntimeException if no value of the type can be stored; the message says
+	 * where the type is declared
 	 */
 	public <T> Codec<T> forElements(ElementTypes types, int index) {
 		Codec<T> codec = forType(types.get(index));
@@ -93,7 +94,7 @@ public final class BeanCodecs {
 	}
 
 	/**
-	 * Returns what creates the codecs of all types without a codec bean.
+	 * Returns the factory of the codecs for all types that have no codec bean.
 	 * @return the bean of this type, or the defaults if there is none
 	 */
 	public JsonCodecs jsonCodecs() {
@@ -101,11 +102,11 @@ public final class BeanCodecs {
 	}
 
 	/**
-	 * Returns the ordered codec of a type. A bean without an order does not count.
+	 * Returns the ordered codec of a type. Codec beans that are not ordered are ignored.
 	 * @param <T> the type of the values; the caller answers for it being the given one
-	 * @param type the type, without open parameters
+	 * @param type the type, without unresolved type parameters
 	 * @return the codec
-	 * @throws InvalidAnnotationException if there are several
+	 * @throws InvalidAnnotationException if several beans match
 	 * @throws IllegalArgumentException if there is none
 	 */
 	@SuppressWarnings("unchecked")
@@ -122,11 +123,11 @@ public final class BeanCodecs {
 	}
 
 	/**
-	 * Returns the bean that writes the values of a type.
+	 * Returns the codec bean of a type.
 	 * @param <T> the type of the values; the caller answers for it being the given one
-	 * @param type the type, without open parameters
+	 * @param type the type, without unresolved type parameters
 	 * @return the codec, or null if there is no such bean
-	 * @throws InvalidAnnotationException if there are several
+	 * @throws InvalidAnnotationException if several beans match
 	 */
 	@SuppressWarnings("unchecked")
 	public <T> @Nullable Codec<T> find(Type type) {
@@ -135,8 +136,8 @@ public final class BeanCodecs {
 
 	/**
 	 * Returns whether the codec of a type depends on a bean, without creating that bean.
-	 * @param type the type, without open parameters
-	 * @return whether there is
+	 * @param type the type, without unresolved type parameters
+	 * @return whether such a bean is declared
 	 */
 	public boolean isDeclared(Type type) {
 		return !names(Codec.class, type, false).isEmpty() || BeanFactoryUtils

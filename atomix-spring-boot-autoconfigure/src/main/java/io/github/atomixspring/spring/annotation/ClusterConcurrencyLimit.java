@@ -26,15 +26,15 @@ import java.lang.annotation.Target;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Limits how many calls of a method, or of the methods of a type, run at once on all
- * nodes together: Spring's {@code @ConcurrencyLimit} for the cluster.
+ * Limits how many calls of a method, or of the methods of a type, run at the same time
+ * across all instances. This is Spring's {@code @ConcurrencyLimit} for the whole cluster.
  * <p>
- * A call holds a permit of a fair semaphore until it has returned, or its future,
- * publisher or coroutine has ended. The permits of a node come back when its session
- * ends. Without an Atomix node the annotation has no effect.
+ * A call holds a permit of a fair semaphore until it has returned, or until its future,
+ * publisher or coroutine has ended. The permits of an instance are released when its
+ * session ends. With {@code atomix.enabled=false} the annotation has no effect.
  * <p>
- * The annotation can be repeated, and a call then needs a permit of each. Placeholders
- * are resolved again at a refresh of Spring Cloud.
+ * The annotation can be repeated; a call then needs a permit from each limit.
+ * Placeholders are resolved again on a Spring Cloud refresh.
  *
  * @since 0.1.0
  */
@@ -46,7 +46,7 @@ import org.springframework.aot.hint.annotation.Reflective;
 public @interface ClusterConcurrencyLimit {
 
 	/**
-	 * Name of the limit, which methods can share; may have placeholders.
+	 * Name of the limit, which methods can share. Supports placeholders.
 	 * @return the name
 	 */
 	String name();
@@ -58,23 +58,23 @@ public @interface ClusterConcurrencyLimit {
 	int limit() default 0;
 
 	/**
-	 * The limit as a text that may have placeholders; wins over {@link #limit()}.
+	 * The limit as a string that supports placeholders. Takes precedence over
+	 * {@link #limit()}.
 	 * @return the limit
 	 */
 	String limitString() default "";
 
 	/**
-	 * Longest wait for a permit, such as {@code 5s}; may have placeholders. Zero does not
-	 * wait. By default {@code atomix.session.operation-timeout}.
-	 * @return the longest wait
+	 * Maximum time to wait for a permit, such as {@code 5s}. Supports placeholders. Zero
+	 * does not wait. Defaults to {@code atomix.session.operation-timeout}.
+	 * @return the maximum time to wait
 	 */
 	String maxWait() default "";
 
 	/**
-	 * What happens to a call without a permit. It fails with
-	 * {@link io.github.atomixspring.spring.limit.PermitNotAcquiredException}, or it is
-	 * skipped.
-	 * @return what happens
+	 * What to do with a call that gets no permit: fail it with
+	 * {@link io.github.atomixspring.spring.limit.PermitNotAcquiredException}, or skip it.
+	 * @return whether to skip the call or to throw an exception
 	 */
 	Otherwise otherwise() default Otherwise.THROW;
 

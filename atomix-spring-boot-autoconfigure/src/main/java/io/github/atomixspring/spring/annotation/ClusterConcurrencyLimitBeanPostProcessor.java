@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 
 /**
- * Applies {@link ClusterConcurrencyLimit @ClusterConcurrencyLimit}, inside of locks and
- * outside of transactions.
+ * Applies {@link ClusterConcurrencyLimit @ClusterConcurrencyLimit}. The permit is
+ * acquired after any lock and before any transaction begins.
  *
  * @since 0.1.0
  */
@@ -70,9 +70,9 @@ public class ClusterConcurrencyLimitBeanPostProcessor
 
 	/**
 	 * Creates a post-processor.
-	 * @param atomix the node, asked for when a method is called
-	 * @param observer is told of each call
-	 * @param defaultMaxWait the longest wait of annotations without one
+	 * @param atomix supplies the Atomix node when a method is called
+	 * @param observer the observer to notify of each call
+	 * @param defaultMaxWait the maximum wait for annotations that set none
 	 */
 	public ClusterConcurrencyLimitBeanPostProcessor(Supplier<Atomix> atomix, LimitObserver observer,
 			Supplier<Duration> defaultMaxWait) {

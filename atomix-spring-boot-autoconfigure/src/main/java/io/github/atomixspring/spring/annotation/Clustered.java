@@ -27,19 +27,21 @@ import io.github.atomixspring.internal.spring.aot.ReflectiveProcessors;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Makes a type one of application events that go to all nodes: what is published with an
- * {@code ApplicationEventPublisher} on one node is published again on the others.
+ * Marks an application event type as cluster-wide: an event that one instance publishes
+ * with an {@code ApplicationEventPublisher} is also published on all other instances.
  * <p>
- * On the node that publishes, nothing is different: listeners are called by Spring, once,
- * at the time and on the thread that they always are. The event goes to the others before
- * that, and the call returns, or throws, when the cluster has answered; within a
- * transaction it goes to them after the commit, and not at all after a rollback. On the
- * other nodes it is published as a {@link io.github.atomixspring.spring.event.RemoteEvent
- * RemoteEvent}, which listeners of the type itself receive like any other event.
+ * On the publishing instance nothing changes: Spring calls the listeners once, at the
+ * usual time and on the usual thread. Before that, the event is sent to the other
+ * instances, and {@code publishEvent} returns or throws only after the cluster has
+ * responded. Inside a transaction, the event is sent after the commit, and not at all
+ * after a rollback. The other instances publish it as a
+ * {@link io.github.atomixspring.spring.event.RemoteEvent RemoteEvent}, which listeners of
+ * the annotated type receive like any other event.
  * <p>
- * The annotation also holds for subtypes. Events are ordinary objects, such as records,
- * which can be written and read as JSON; they neither extend {@code ApplicationEvent} nor
- * have type parameters. All nodes know their class under the same name.
+ * The annotation also applies to subtypes. Events must be ordinary objects, such as
+ * records, that can be written and read as JSON. They must neither extend
+ * {@code ApplicationEvent} nor have type parameters, and their class must have the same
+ * name on all instances.
  *
  * @since 0.1.0
  */

@@ -25,31 +25,32 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /**
- * The types of what a primitive keeps, in the order of its type parameters.
+ * The element types of a primitive, in the order of its type parameters.
  *
  * @since 0.1.0
  */
 public interface ElementTypes {
 
 	/**
-	 * Returns a type.
+	 * Returns the element type at a position.
 	 * @param index the position of the type parameter
-	 * @return the type, without open parameters
-	 * @throws RuntimeException if it is not known, which says where to declare it
+	 * @return the type, without unresolved type parameters
+	 * @throws RuntimeException if the type is not known; the message says where to
+	 * declare it
 	 */
 	Type get(int index);
 
 	/**
-	 * Returns what to throw if the primitive cannot keep a type.
+	 * Returns the exception to throw if the primitive cannot store a type.
 	 * @param index the position of the type parameter
-	 * @param reason why it cannot
+	 * @param reason why the type cannot be stored
 	 * @return an exception that says where the type was declared
 	 */
 	RuntimeException unusable(int index, String reason);
 
 	/**
-	 * Returns a type in the form of Spring.
-	 * @param type the type, also one of Jackson
+	 * Converts a type to Spring's representation.
+	 * @param type the type, which may be a Jackson type
 	 * @return the type
 	 */
 	static ResolvableType resolvable(Type type) {
@@ -69,8 +70,9 @@ public interface ElementTypes {
 	}
 
 	/**
-	 * Puts in what the context of a type says of its type variables, on all levels.
-	 * @param type the type, without open parameters
+	 * Replaces the type variables of a type, at all nesting levels, with the types that
+	 * its context declares.
+	 * @param type the type, without unresolved type parameters
 	 * @return the type without type variables
 	 */
 	static Type resolve(ResolvableType type) {

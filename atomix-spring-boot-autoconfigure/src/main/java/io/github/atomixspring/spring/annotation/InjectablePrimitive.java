@@ -20,7 +20,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.primitive.DistributedPrimitive;
 
 /**
- * A type of primitives that can be injected with {@link Primitive @Primitive}.
+ * A kind of primitive that can be injected with {@link Primitive @Primitive}.
  *
  * @since 0.1.0
  */
@@ -36,7 +36,7 @@ public interface InjectablePrimitive {
 	 * Gets a primitive of this type.
 	 * @param atomix the node
 	 * @param name the name
-	 * @param elementTypes the types of what the primitive keeps
+	 * @param elementTypes the element types of the primitive
 	 * @return the primitive
 	 */
 	DistributedPrimitive get(Atomix atomix, String name, ElementTypes elementTypes);

@@ -20,7 +20,7 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An annotation is used where it cannot work.
+ * Thrown when an annotation is used where it cannot work.
  *
  * @since 0.1.0
  */
@@ -42,7 +42,7 @@ public class InvalidAnnotationException extends AtomixException {
 	 * Creates an exception with a cause.
 	 * @param message what is wrong and where
 	 * @param action what to do
-	 * @param cause how it was noticed
+	 * @param cause the underlying exception
 	 */
 	public InvalidAnnotationException(String message, String action, @Nullable Throwable cause) {
 		super(message, cause);
@@ -50,7 +50,7 @@ public class InvalidAnnotationException extends AtomixException {
 	}
 
 	/**
-	 * Returns what to do.
+	 * Returns what to do to correct the problem.
 	 * @return the remedy
 	 */
 	public String getAction() {

@@ -26,30 +26,34 @@ import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Lets a method, or all methods of a type, run only while this application is the leader.
+ * Runs a method, or all methods of a type, only on the instance that is currently the
+ * leader.
  * <p>
- * The application becomes a candidate of each election that is named so. At each call the
- * node looks whether it leads and can vouch for it by its own clock; it does not ask the
- * cluster. A call where it does not lead is skipped or rejected. A skipped method returns
- * null, or an empty {@code Optional}, collection, map, stream, future or reactive type; a
- * method with a primitive return type cannot be skipped and is refused at start-up. With
- * a reactive type the look is taken at each subscription, and the method is called by it.
+ * Each instance becomes a candidate in every election that such an annotation names. On
+ * each call, the instance checks locally that it is the leader and that its lease is
+ * still valid; it makes no call to the cluster. If it is not the leader, the call is
+ * {@linkplain #otherwise() skipped or rejected}. A skipped method returns null, or an
+ * empty {@code Optional}, collection, map, stream, future or reactive type. A method with
+ * a primitive return type cannot be skipped, and is rejected at startup. With a reactive
+ * return type, the check is made and the method is called on each subscription.
  * <p>
- * A run of a schedule that is due while nobody leads, as after the death of a leader, is
- * done by nobody.
+ * A {@code @Scheduled} run that is due while there is no leader, for example just after
+ * the leader has crashed, is skipped on all instances. For runs that must not be missed,
+ * use {@link io.github.atomixspring.spring.schedule.ClusterScheduled @ClusterScheduled}.
  * <p>
- * Leadership can end while the method runs. Long work takes a parameter of the type
- * {@link io.github.atomixspring.spring.election.Leadership Leadership}, which is filled
- * in, or {@link io.github.atomixspring.spring.election.Leadership#current() the current
- * one} where no parameter is possible, and calls
+ * The leadership can end while the method runs. A long-running method should call
  * {@link io.github.atomixspring.spring.election.Leadership#ensureLeader() ensureLeader()}
- * between its steps. When the application stops, no other is elected before running
- * methods have returned, for which {@code atomix.leader.shutdown-timeout} is the limit.
+ * between its steps. To get the {@link io.github.atomixspring.spring.election.Leadership
+ * Leadership}, declare a parameter of that type, which is supplied automatically, or call
+ * {@link io.github.atomixspring.spring.election.Leadership#current()
+ * Leadership.current()}. When the application shuts down, no other leader is elected
+ * until running methods have returned, for at most
+ * {@code atomix.leader.shutdown-timeout}.
  * <p>
- * The check happens inside of {@code @Async}, on the thread that does the work, and of
- * method security, and outside of {@code @Transactional}. As with all proxies, calls
- * within the same object are not seen. Without an Atomix node
- * ({@code atomix.enabled=false}) the annotation has no effect.
+ * The check runs after {@code @Async} has switched to the worker thread and after method
+ * security, but before {@code @Transactional} begins a transaction. As with all Spring
+ * proxies, calls from within the same object are not intercepted. With
+ * {@code atomix.enabled=false} the annotation has no effect.
  *
  * @since 0.1.0
  */
@@ -67,28 +71,29 @@ public @interface LeaderOnly {
 	String value() default "";
 
 	/**
-	 * Name of the election; may have placeholders <code>${...}</code> and SpEL
-	 * expressions <code>#{...}</code>. By default the value of
-	 * {@code atomix.leader.election}, or else the name of the application.
+	 * Name of the election. Supports placeholders <code>${...}</code> and SpEL
+	 * expressions <code>#{...}</code>. Defaults to {@code atomix.leader.election}, or
+	 * else to the name of the application.
 	 * @return the name of the election
 	 */
 	@AliasFor("value")
 	String election() default "";
 
 	/**
-	 * What happens to a call where this application does not lead. It is skipped, or it
-	 * fails with {@link io.github.atomixspring.spring.election.NotLeaderException}.
-	 * @return what happens
+	 * What to do with a call on an instance that is not the leader: skip it, or fail it
+	 * with {@link io.github.atomixspring.spring.election.NotLeaderException}.
+	 * @return whether to skip the call or to throw an exception
 	 */
 	Otherwise otherwise() default Otherwise.SKIP;
 
 	/**
-	 * Whether a call is interrupted when the leadership under which it runs ends. The
-	 * running thread is interrupted, and what the method throws thereupon reaches the
-	 * caller as {@link io.github.atomixspring.spring.election.LeadershipLostException}. A
-	 * future or a reactive type that the method has returned is cancelled and fails with
-	 * this exception.
-	 * @return whether it is interrupted
+	 * Whether to interrupt a call when the leadership under which it runs ends. The
+	 * running thread is interrupted, and an exception that the method then throws reaches
+	 * the caller as a
+	 * {@link io.github.atomixspring.spring.election.LeadershipLostException}. A future or
+	 * reactive type that the method has returned is canceled and fails with this
+	 * exception.
+	 * @return whether to interrupt the call
 	 */
 	boolean interruptOnRevocation() default false;
 

@@ -33,12 +33,12 @@ import org.springframework.core.Ordered;
 import org.springframework.util.StringValueResolver;
 
 /**
- * Applies {@link LeaderOnly @LeaderOnly} and makes the application a candidate of the
- * elections it names.
+ * Applies {@link LeaderOnly @LeaderOnly}, and makes this instance a candidate in the
+ * elections that the annotations name.
  * <p>
- * The order is one before the lowest, and the advice is put before existing ones other
- * than those of method security: then it is inside of {@code @Async} and outside of
- * {@code @Transactional}.
+ * This post-processor has the second-lowest precedence, and puts its advice before all
+ * existing advice except that of method security. The advice therefore runs inside
+ * {@code @Async} and outside {@code @Transactional}.
  *
  * @since 0.1.0
  */
@@ -54,9 +54,9 @@ public class LeaderOnlyBeanPostProcessor extends AbstractGuardBeanPostProcessor<
 
 	/**
 	 * Creates a post-processor.
-	 * @param elections the elections, asked for when the first method is called or all
-	 * singletons are there
-	 * @param defaultElection the name of the election of annotations without one
+	 * @param elections supplies the elections when the first method is called or all
+	 * singletons have been created
+	 * @param defaultElection the name of the election for annotations that name none
 	 */
 	public LeaderOnlyBeanPostProcessor(Supplier<LeaderElections> elections, Supplier<String> defaultElection) {
 		super(new GuardedMethods<>(LeaderOnly.class, LeaderOnly::otherwise, Leadership.class), ORDER);

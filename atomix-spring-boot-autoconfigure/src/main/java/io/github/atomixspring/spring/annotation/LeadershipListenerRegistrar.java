@@ -45,10 +45,10 @@ import org.springframework.util.Assert;
 import org.springframework.util.StringValueResolver;
 
 /**
- * Finds the methods with {@link OnLeadershipGranted @OnLeadershipGranted} and
- * {@link OnLeadershipRevoked @OnLeadershipRevoked} of all beans when all singletons are
- * there. The bean of a method is asked for at each call, so one that is lazy is made by
- * the first.
+ * Finds the {@link OnLeadershipGranted @OnLeadershipGranted} and
+ * {@link OnLeadershipRevoked @OnLeadershipRevoked} methods of all beans once all
+ * singletons have been created. The bean of a method is looked up on each call, so a lazy
+ * bean is created by the first call.
  *
  * @since 0.1.0
  */
@@ -65,8 +65,8 @@ public class LeadershipListenerRegistrar
 
 	/**
 	 * Creates a registrar.
-	 * @param elections the elections, asked for when there is a method
-	 * @param defaultElection the name of the election of annotations without one
+	 * @param elections supplies the elections if there is an annotated method
+	 * @param defaultElection the name of the election for annotations that name none
 	 */
 	public LeadershipListenerRegistrar(Supplier<LeaderElections> elections, Supplier<String> defaultElection) {
 		this.elections = elections;

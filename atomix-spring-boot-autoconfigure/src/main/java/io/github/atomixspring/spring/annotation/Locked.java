@@ -28,42 +28,43 @@ import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Lets a method, or all methods of a type, run only under a
- * {@link io.github.atomixspring.lock.DistributedLock lock} of the cluster.
+ * Runs a method, or all methods of a type, only while it holds a cluster-wide
+ * {@link io.github.atomixspring.lock.DistributedLock lock}.
  * <p>
- * The lock is acquired before the method is called and released when it has returned.
- * Where it returns a {@code CompletableFuture}, {@code CompletionStage} or a reactive
- * type, the lock is held until that has ended. A suspending function of Kotlin holds it
- * until its coroutine has ended. A lock that is not acquired in time makes the call fail,
- * or it is {@linkplain #otherwise() skipped}.
+ * The lock is acquired before the method is called, and released when the method has
+ * returned. If the method returns a {@code CompletableFuture}, a {@code CompletionStage}
+ * or a reactive type, the lock is held until that result has completed. A Kotlin
+ * suspending function holds the lock until its coroutine has ended. If the lock is not
+ * acquired in time, the call fails or is {@linkplain #otherwise() skipped}.
  * <p>
- * A method that takes part in a transaction of its caller keeps the lock until that
- * transaction has ended, since nobody else sees before that what was written under the
- * lock. If the lock is lost until then, the transaction is not committed.
+ * If the method joins a transaction of its caller, the lock is held until that
+ * transaction has ended, because others cannot see the writes made under the lock before
+ * the commit. If the lock is lost before then, the transaction is not committed.
  * <p>
- * With JPA, the entities that the request or the transaction of the caller has loaded
- * before are {@linkplain #refreshEntities() refreshed} when the lock is acquired.
+ * With JPA, entities that the request or the caller's transaction has already loaded are
+ * {@linkplain #refreshEntities() refreshed} when the lock is acquired.
  * <p>
- * The lock can be lost while the method runs; then the caller gets a
- * {@link io.github.atomixspring.lock.LockLostException} when the method has returned.
- * Long work takes a parameter of the type
- * {@link io.github.atomixspring.spring.lock.HeldLock HeldLock}, which is filled in, or
- * {@link io.github.atomixspring.spring.lock.HeldLock#current() the current one} where no
- * parameter is possible, and calls
+ * The lock can be lost while the method runs. The caller then gets a
+ * {@link io.github.atomixspring.lock.LockLostException} after the method has returned. A
+ * long-running method should call
  * {@link io.github.atomixspring.spring.lock.HeldLock#ensureHeld() ensureHeld()} between
- * its steps. If a release cannot be confirmed, a warning is logged and it is repeated in
- * the background; the caller gets the result.
+ * its steps. To get the {@link io.github.atomixspring.spring.lock.HeldLock HeldLock},
+ * declare a parameter of that type, which is supplied automatically, or call
+ * {@link io.github.atomixspring.spring.lock.HeldLock#current() HeldLock.current()}. If
+ * the cluster does not confirm the release, a warning is logged, the release is retried
+ * in the background, and the caller still gets the result.
  * <p>
- * A thread may call methods under the same lock from within each other, and use the lock
- * itself: it is reentrant for its thread. Methods with asynchronous results are not; the
- * inner call waits for the outer one. The thread of the caller waits, also with a future;
- * no thread waits with a reactive type, whose method is called at each subscription.
- * Interruption ends the wait.
+ * The lock is reentrant for its thread: the method may call other methods with the same
+ * lock, and may use the lock directly. Methods with asynchronous results are not
+ * reentrant: an inner call waits for the outer one. The calling thread blocks while it
+ * waits for the lock, even if the method returns a future, and an interrupt ends the
+ * wait. With a reactive return type no thread blocks, and the method is called on each
+ * subscription.
  * <p>
- * The lock is acquired inside of {@code @Async}, method security and {@code @LeaderOnly},
- * and outside of {@code @Transactional} and {@code @Cacheable}. As with all proxies,
- * calls within the same object are not seen. Without an Atomix node
- * ({@code atomix.enabled=false}) the annotation has no effect.
+ * The lock is acquired after {@code @Async}, method security and {@code @LeaderOnly} have
+ * been applied, but before {@code @Transactional} and {@code @Cacheable}. As with all
+ * Spring proxies, calls from within the same object are not intercepted. With
+ * {@code atomix.enabled=false} the annotation has no effect.
  *
  * @since 0.1.0
  */
@@ -81,45 +82,44 @@ public @interface Locked {
 	String value() default "";
 
 	/**
-	 * Name of the lock, which must not be missing; may have placeholders
-	 * <code>${...}</code> and SpEL expressions <code>#{...}</code>, in which
-	 * <code>#id</code> is the argument for the parameter {@code id} and <code>#p0</code>
-	 * the first argument, as in <code>order-#{#id}</code>.
+	 * Name of the lock (required). Supports placeholders <code>${...}</code> and SpEL
+	 * expressions <code>#{...}</code>, as in <code>order-#{#id}</code>. In an expression,
+	 * <code>#id</code> is the argument for the parameter {@code id}, and <code>#p0</code>
+	 * is the first argument.
 	 * @return the name of the lock
 	 */
 	@AliasFor("value")
 	String lock() default "";
 
 	/**
-	 * Longest wait for the lock, such as {@code 500ms} or {@code 5s}; may have
-	 * placeholders. Zero does not wait. By default the time that an operation may take,
+	 * Maximum time to wait for the lock, such as {@code 500ms} or {@code 5s}. Supports
+	 * placeholders. Zero does not wait. Defaults to
 	 * {@code atomix.session.operation-timeout}.
-	 * @return the longest wait
+	 * @return the maximum time to wait
 	 */
 	String maxWait() default "";
 
 	/**
-	 * Longest time the lock is held, such as {@code 10m}; may have placeholders. When it
-	 * has run out the lock is lost, whether the method still runs or not. By default it
-	 * is held as long as the method runs and the session of the node lasts.
+	 * Maximum time to hold the lock, such as {@code 10m}. Supports placeholders. When it
+	 * has elapsed the lock is lost, even if the method is still running. By default the
+	 * lock is held as long as the method runs and the session of this instance lasts.
 	 * @return the lease
 	 */
 	String lease() default "";
 
 	/**
-	 * What happens to a call for which the lock was not acquired in time. It fails with
-	 * {@link io.github.atomixspring.spring.lock.LockNotAcquiredException}, or it is
-	 * skipped.
-	 * @return what happens
+	 * What to do with a call that does not acquire the lock in time: fail it with
+	 * {@link io.github.atomixspring.spring.lock.LockNotAcquiredException}, or skip it.
+	 * @return whether to skip the call or to throw an exception
 	 */
 	Otherwise otherwise() default Otherwise.THROW;
 
 	/**
-	 * Whether the JPA entities of the calling thread are read again when the lock is
-	 * acquired, so that the method sees what former holders have written. Pending changes
-	 * are kept. The second-level cache is bypassed, and an {@code EntityManager} outside
-	 * of a transaction returns its connection to the pool for the wait. Turn this off if
-	 * the lock guards no entities.
+	 * Whether to reload the JPA entities of the calling thread when the lock is acquired,
+	 * so that the method sees what earlier holders have written. Pending changes are
+	 * kept, and the second-level cache is bypassed. Outside a transaction, the
+	 * {@code EntityManager} returns its connection to the pool while the call waits for
+	 * the lock. Turn this off if the lock protects no entities.
 	 * @return whether entities are refreshed
 	 */
 	boolean refreshEntities() default true;

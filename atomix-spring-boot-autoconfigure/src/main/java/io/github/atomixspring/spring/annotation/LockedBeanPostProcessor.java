@@ -42,9 +42,9 @@ import org.springframework.core.Ordered;
 /**
  * Applies {@link Locked @Locked}.
  * <p>
- * The order is before that of {@link LeaderOnlyBeanPostProcessor}, and the advice is put
- * before existing ones other than those of method security: then it is inside of
- * {@code @Async} and {@code @LeaderOnly}, and outside of {@code @Transactional}.
+ * This post-processor runs before {@link LeaderOnlyBeanPostProcessor}, and puts its
+ * advice before all existing advice except that of method security. The advice therefore
+ * runs inside {@code @Async} and {@code @LeaderOnly}, and outside {@code @Transactional}.
  *
  * @since 0.1.0
  */
@@ -61,9 +61,9 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 
 	/**
 	 * Creates a post-processor.
-	 * @param atomix the node, asked for when the first method is called
-	 * @param defaultMaxWait the longest wait of annotations without one, asked for when
-	 * the first method is called or all singletons are there
+	 * @param atomix supplies the Atomix node when the first method is called
+	 * @param defaultMaxWait supplies the maximum wait for annotations that set none, when
+	 * the first method is called or all singletons have been created
 	 */
 	public LockedBeanPostProcessor(Supplier<Atomix> atomix, Supplier<Duration> defaultMaxWait) {
 		super(new GuardedMethods<>(Locked.class, Locked::otherwise, HeldLock.class), ORDER);

@@ -26,15 +26,15 @@ import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Calls a method each time this application begins to lead an election, of which it
- * becomes a candidate.
+ * Calls a method each time this instance becomes the leader of an election. The
+ * annotation also makes the instance a candidate in that election.
  * <p>
- * The method returns void and may have one parameter, of the type
+ * The method must return void and may have one parameter of the type
  * {@link io.github.atomixspring.spring.election.Leadership Leadership}. It runs on the
- * one thread of all {@link io.github.atomixspring.spring.election.LeadershipListener
- * listeners}, in the order of its {@code @Order}, and should return soon; what it throws
- * is logged. A call of the methods with {@link OnLeadershipRevoked @OnLeadershipRevoked}
- * follows, for the same term.
+ * single thread that all {@link io.github.atomixspring.spring.election.LeadershipListener
+ * leadership listeners} share, in the order given by {@code @Order}, and should return
+ * quickly. An exception is logged. Each call is later followed by a call of the
+ * {@link OnLeadershipRevoked @OnLeadershipRevoked} methods for the same term.
  *
  * @since 0.1.0
  */

@@ -26,10 +26,11 @@ import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Calls a method each time a leadership of this application has ended: it resigned,
- * another was made leader, the session was suspended or lost, or the application stops.
+ * Calls a method each time this instance stops being the leader: because it resigned,
+ * another candidate was made the leader, its session was suspended or lost, or the
+ * application is shutting down.
  * <p>
- * The same rules hold as for {@link OnLeadershipGranted @OnLeadershipGranted}.
+ * The same rules apply as for {@link OnLeadershipGranted @OnLeadershipGranted}.
  *
  * @since 0.1.0
  */

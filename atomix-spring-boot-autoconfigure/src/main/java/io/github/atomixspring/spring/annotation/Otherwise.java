@@ -17,21 +17,22 @@
 package io.github.atomixspring.spring.annotation;
 
 /**
- * What happens to a call of a method that may not run now.
+ * What to do with a call that is not allowed to run, because it did not get its lock,
+ * leadership or permit.
  *
  * @since 0.1.0
  */
 public enum Otherwise {
 
 	/**
-	 * The method is not called and returns nothing: null, or an empty {@code Optional},
-	 * stream, future or reactive type.
+	 * Skip the method. The call returns null, or an empty {@code Optional}, stream,
+	 * future or reactive type.
 	 */
 	SKIP,
 
 	/**
-	 * The method is not called; the caller gets an exception, and where the method
-	 * returns a future or a reactive type, in there.
+	 * Do not call the method, and throw an exception. If the method returns a future or a
+	 * reactive type, that result fails with the exception instead.
 	 */
 	THROW
 

@@ -23,17 +23,18 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Injects the distributed primitive of a name. The type of the primitive and the types of
- * its elements come from the injection point, such as
+ * Injects a distributed primitive, such as a map or a lock, by name. The type of the
+ * primitive and the types of its elements come from the injection point, such as
  * <code>@Primitive("prices") DistributedMap&lt;String, Price&gt; prices</code>.
  * <p>
- * Works wherever Spring injects: on parameters of constructors (also of records), of
- * {@code @Autowired} and {@code @Bean} methods, and on {@code @Autowired} fields;
- * directly and through {@code ObjectProvider} or {@code Optional}.
+ * Works wherever Spring injects dependencies: on parameters of constructors (including
+ * those of records), {@code @Autowired} methods and {@code @Bean} methods, and on
+ * {@code @Autowired} fields. The primitive can be injected directly or through
+ * {@code ObjectProvider} or {@code Optional}.
  * <p>
- * A bean of the type of the injection point whose name or {@code @Qualifier} is the name
- * of the primitive takes its place, for instance a mock. In a test the annotation on the
- * field of the mock names the primitive.
+ * A bean takes the place of the primitive if it has the type of the injection point, and
+ * its name or {@code @Qualifier} is the name of the primitive. To replace a primitive
+ * with a mock in a test, put this annotation on the field of the mock.
  *
  * @since 0.1.0
  */
@@ -43,8 +44,8 @@ import java.lang.annotation.Target;
 public @interface Primitive {
 
 	/**
-	 * Name of the primitive; may have placeholders <code>${...}</code> and SpEL
-	 * expressions <code>#{...}</code>. By default the name of the parameter or field.
+	 * Name of the primitive. Supports placeholders <code>${...}</code> and SpEL
+	 * expressions <code>#{...}</code>. Defaults to the name of the parameter or field.
 	 * @return the name of the primitive
 	 */
 	String value() default "";

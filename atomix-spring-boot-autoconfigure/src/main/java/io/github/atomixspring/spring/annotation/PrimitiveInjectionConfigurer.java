@@ -27,10 +27,11 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProce
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 
 /**
- * Teaches a bean factory to resolve injection points with {@link Primitive @Primitive}.
+ * Configures a bean factory to resolve injection points that have
+ * {@link Primitive @Primitive}.
  * <p>
- * What is injected is no bean. It belongs to the node and is not destroyed with the bean
- * into which it was injected.
+ * An injected primitive is not a bean. It belongs to the Atomix node, and is not
+ * destroyed with the bean into which it was injected.
  *
  * @since 0.1.0
  */
@@ -47,8 +48,8 @@ public class PrimitiveInjectionConfigurer implements BeanDefinitionRegistryPostP
 	}
 
 	/**
-	 * Registers nothing. A post-processor of this kind comes before all others that may
-	 * make beans with such injection points.
+	 * Registers nothing. This interface is only implemented so that this post-processor
+	 * runs before any other that may create beans with such injection points.
 	 */
 	@Override
 	public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {

@@ -28,15 +28,16 @@ import io.github.atomixspring.internal.spring.aot.ReflectiveProcessors;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Limits how often all nodes together call a method, or the methods of a type.
+ * Limits how often a method, or the methods of a type, can be called across all
+ * instances.
  * <p>
- * In any span of one period, at most {@code limit + nodes * blockSize} calls are
- * permitted, whatever the clocks of the nodes say. With a reactive result, each
- * subscription is a call, and no thread waits. Without an Atomix node the annotation has
- * no effect.
+ * Within any time span of one period, at most {@code limit + instances * blockSize} calls
+ * are permitted, even if the clocks of the instances differ. With a reactive return type,
+ * each subscription counts as a call, and no thread blocks. With
+ * {@code atomix.enabled=false} the annotation has no effect.
  * <p>
- * The annotation can be repeated, and a call then needs a permit of each. Placeholders
- * are resolved again at a refresh of Spring Cloud.
+ * The annotation can be repeated; a call then needs a permit from each limit.
+ * Placeholders are resolved again on a Spring Cloud refresh.
  *
  * @since 0.1.0
  */
@@ -48,49 +49,50 @@ import org.springframework.aot.hint.annotation.Reflective;
 public @interface RateLimited {
 
 	/**
-	 * Name of the limit, which methods with the same period can share. May have
-	 * placeholders and expressions, as {@link Locked#lock()} may.
+	 * Name of the limit, which methods with the same period can share. Supports
+	 * placeholders and expressions, like {@link Locked#lock()}.
 	 * @return the name
 	 */
 	String name();
 
 	/**
-	 * Number of calls in one period.
+	 * Number of calls that are permitted in one period.
 	 * @return the limit
 	 */
 	int limit() default 0;
 
 	/**
-	 * The limit as a text that may have placeholders; wins over {@link #limit()}.
+	 * The limit as a string that supports placeholders. Takes precedence over
+	 * {@link #limit()}.
 	 * @return the limit
 	 */
 	String limitString() default "";
 
 	/**
-	 * The period, such as {@code 1m}; may have placeholders.
+	 * The period, such as {@code 1m}. Supports placeholders.
 	 * @return the period
 	 */
 	String period() default "1s";
 
 	/**
-	 * How many permits a node takes at once, at most a twentieth of the limit. By default
-	 * a twentieth of the permits of one second, and at least one.
+	 * Number of permits that an instance fetches from the cluster in one call, at most 5%
+	 * of the limit. The default is 5% of the rate per second, and at least 1.
 	 * @return the size of a block
 	 */
 	int blockSize() default 0;
 
 	/**
-	 * Longest wait while the limit is reached, such as {@code 5s}; may have placeholders.
-	 * The answer of the cluster is always awaited.
-	 * @return the longest wait
+	 * Maximum time to wait for a permit while the limit is reached, such as {@code 5s}.
+	 * Supports placeholders. Regardless of this setting, a call waits for the response of
+	 * the cluster.
+	 * @return the maximum time to wait
 	 */
 	String maxWait() default "0";
 
 	/**
-	 * What happens to a call without a permit. It fails with
-	 * {@link io.github.atomixspring.spring.limit.PermitNotAcquiredException}, or it is
-	 * skipped.
-	 * @return what happens
+	 * What to do with a call that gets no permit: fail it with
+	 * {@link io.github.atomixspring.spring.limit.PermitNotAcquiredException}, or skip it.
+	 * @return whether to skip the call or to throw an exception
 	 */
 	Otherwise otherwise() default Otherwise.THROW;
 

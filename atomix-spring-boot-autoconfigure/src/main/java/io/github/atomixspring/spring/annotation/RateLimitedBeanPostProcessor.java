@@ -39,8 +39,9 @@ import org.springframework.core.Ordered;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Applies {@link RateLimited @RateLimited}, inside of locks and concurrency limits: calls
- * that waited there with their permits would run in a burst.
+ * Applies {@link RateLimited @RateLimited}. The permit is acquired after locks and
+ * concurrency limits, because calls that already had their permits while they waited for
+ * those would then run in a burst.
  *
  * @since 0.1.0
  */
@@ -59,8 +60,8 @@ public class RateLimitedBeanPostProcessor extends AbstractLimitBeanPostProcessor
 
 	/**
 	 * Creates a post-processor.
-	 * @param atomix the node, asked for when a method is called
-	 * @param observer is told of each call
+	 * @param atomix supplies the Atomix node when a method is called
+	 * @param observer the observer to notify of each call
 	 */
 	public RateLimitedBeanPostProcessor(Supplier<Atomix> atomix, LimitObserver observer) {
 		super(new GuardedMethods<>(RateLimited.class, RateLimited::otherwise, void.class), ORDER);

@@ -29,21 +29,21 @@ import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Makes a method a consumer of a task queue. The method has a parameter for the task
- * itself, or one of the type {@link io.github.atomixspring.messaging.Task Task}, or both;
- * what is in the queue is taken from their types, parameters of types included.
+ * Makes a method a consumer of a task queue. The method takes the payload of the task, a
+ * {@link io.github.atomixspring.messaging.Task Task}, or both. The element type of the
+ * queue, including its type arguments, is derived from these parameters.
  * <p>
- * Each task is done <b>at least once</b>, by one consumer on any node. It comes again if
- * the method throws an exception, and if this application dies, loses its session or
- * stops before it is acknowledged; then another may be at it while this one still is.
+ * Each task is processed <b>at least once</b>, by one consumer on any instance. It is
+ * delivered again if the method throws an exception, or if this instance crashes, loses
+ * its session or stops before the task is acknowledged. Another consumer may then process
+ * the task while this one is still working on it.
  * <p>
- * The application becomes a consumer when it has started, without waiting for the
- * cluster. When it stops it begins no more tasks, waits for those that are being done,
- * and gives the others back.
+ * The instance starts consuming when the application has started, without waiting for the
+ * cluster. At shutdown it starts no more tasks, waits for those in progress, and returns
+ * the others to the queue.
  * <p>
- * The method is called through the proxy of its bean, so that other annotations hold. It
- * must belong to a singleton. Without an Atomix node ({@code atomix.enabled=false}) it is
- * never called.
+ * The method is called through the proxy of its bean, so other annotations apply. The
+ * bean must be a singleton. With {@code atomix.enabled=false} the method is never called.
  *
  * @since 0.1.0
  */
@@ -61,7 +61,7 @@ public @interface TaskListener {
 	String value() default "";
 
 	/**
-	 * Name of the task queue; may have placeholders <code>${...}</code> and SpEL
+	 * Name of the task queue. Supports placeholders <code>${...}</code> and SpEL
 	 * expressions <code>#{...}</code>.
 	 * @return the name of the task queue
 	 */
@@ -69,22 +69,22 @@ public @interface TaskListener {
 	String queue() default "";
 
 	/**
-	 * Id of the listener, by which its container is found. By default the name of the
-	 * bean, a dot and the name of the method.
+	 * Id of the listener, used to look up its container. Defaults to
+	 * {@code beanName.methodName}.
 	 * @return the id
 	 */
 	String id() default "";
 
 	/**
-	 * How many tasks this application does at a time, from 1 to 1,000; may have
-	 * placeholders.
+	 * Number of tasks that this instance processes at the same time, from 1 to 1,000.
+	 * Supports placeholders.
 	 * @return the number
 	 */
 	String concurrency() default "1";
 
 	/**
-	 * How the cluster learns that a task is done: when the method returns, or the
-	 * {@code CompletionStage} that it returns has completed; or explicitly by
+	 * How a task is acknowledged: automatically when the method returns or its
+	 * {@code CompletionStage} completes, or explicitly with
 	 * {@link io.github.atomixspring.messaging.Task#complete()}, which needs a parameter
 	 * of the type {@code Task}.
 	 * @return how a task is acknowledged
@@ -92,18 +92,19 @@ public @interface TaskListener {
 	Acknowledgement acknowledgement() default Acknowledgement.AUTOMATIC;
 
 	/**
-	 * How often a task is handed out at most, on all nodes together; may have
-	 * placeholders. A task that fails at the last of these deliveries, or comes again
-	 * after it, goes to the {@link #deadLetters()}, or is dropped and logged if there are
-	 * none. So does one that cannot be read as the type of the method. By default there
-	 * is no limit.
+	 * Maximum number of delivery attempts for a task, across all instances. Supports
+	 * placeholders. A task that fails on the last attempt, or is delivered again after
+	 * it, is moved to the {@linkplain #deadLetters() dead-letter queue}. If there is
+	 * none, the task is logged and dropped. The same applies to a task that cannot be
+	 * read as the parameter type of the method. By default there is no limit.
 	 * @return the number, at least 1
 	 */
 	String maxDeliveries() default "";
 
 	/**
-	 * Name of the task queue to which tasks go that were given up; may have placeholders
-	 * and SpEL expressions. It has the same type of tasks.
+	 * Name of the dead-letter queue, which receives the tasks that will not be retried.
+	 * Supports placeholders and SpEL expressions. It is a task queue with the same
+	 * element type.
 	 * @return the name of the task queue
 	 */
 	String deadLetters() default "";
@@ -111,14 +112,14 @@ public @interface TaskListener {
 	/**
 	 * Name of a bean of the type
 	 * {@link io.github.atomixspring.spring.messaging.TaskErrorHandler TaskErrorHandler},
-	 * which decides what happens to a task that has failed. By default it is delivered
-	 * again.
+	 * which decides what happens to a task that has failed. By default the task is
+	 * delivered again.
 	 * @return the name of the bean
 	 */
 	String errorHandler() default "";
 
 	/**
-	 * Whether the listener starts with the application; may have placeholders.
+	 * Whether the listener starts with the application. Supports placeholders.
 	 * @return {@code true} or {@code false}
 	 */
 	String autoStartup() default "true";

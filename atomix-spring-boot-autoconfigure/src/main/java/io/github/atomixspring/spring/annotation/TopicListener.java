@@ -28,19 +28,18 @@ import org.springframework.aot.hint.annotation.Reflective;
 import org.springframework.core.annotation.AliasFor;
 
 /**
- * Subscribes a method to a topic. The method has one parameter, whose type is that of the
- * messages, parameters of types included.
+ * Subscribes a method to a topic. The method has one parameter, whose type, including its
+ * type arguments, is the type of the messages.
  * <p>
- * The application subscribes when it has started, without waiting for the cluster, and
- * unsubscribes when it stops, after the method has returned. In between the method gets
- * every message once and in the order of the log, called by one thread at a time; where
- * messages may be missing, the method {@link #onResync()} is called. Messages from before
- * are not delivered. An exception goes to the {@link #errorHandler()}, or else to the
- * log, and the next message comes all the same.
+ * The instance subscribes when the application has started, without waiting for the
+ * cluster. At shutdown it unsubscribes after the method has returned. In between, the
+ * method receives every message once and in order, on one thread at a time. If messages
+ * may have been missed, the {@link #onResync()} method is called. Messages that were
+ * published before the subscription are not delivered. An exception is passed to the
+ * {@link #errorHandler()}, or logged if there is none, and does not stop later messages.
  * <p>
- * The method is called through the proxy of its bean, so that other annotations hold. It
- * must belong to a singleton. Without an Atomix node ({@code atomix.enabled=false}) it is
- * never called.
+ * The method is called through the proxy of its bean, so other annotations apply. The
+ * bean must be a singleton. With {@code atomix.enabled=false} the method is never called.
  *
  * @since 0.1.0
  */
@@ -58,7 +57,7 @@ public @interface TopicListener {
 	String value() default "";
 
 	/**
-	 * Name of the topic; may have placeholders <code>${...}</code> and SpEL expressions
+	 * Name of the topic. Supports placeholders <code>${...}</code> and SpEL expressions
 	 * <code>#{...}</code>.
 	 * @return the name of the topic
 	 */
@@ -66,17 +65,18 @@ public @interface TopicListener {
 	String topic() default "";
 
 	/**
-	 * Id of the listener, by which its container is found. By default the name of the
-	 * bean, a dot and the name of the method.
+	 * Id of the listener, used to look up its container. Defaults to
+	 * {@code beanName.methodName}.
 	 * @return the id
 	 */
 	String id() default "";
 
 	/**
-	 * Name of a method of the same type without parameters that is called where messages
-	 * may be missing between the one before and the one after: the session of the node
-	 * was lost, too many events waited for the node, the topic was destroyed, or the
-	 * listener was stopped and started again. By default the gap is logged.
+	 * Name of a method of the same class, without parameters, that is called when
+	 * messages may have been missed: because the session of this instance was lost, too
+	 * many events were queued for it, the topic was destroyed, or the listener was
+	 * stopped and restarted. The call comes after the last message before the gap and
+	 * before the first one after it. By default the gap is logged.
 	 * @return the name of the method
 	 */
 	String onResync() default "";
@@ -90,7 +90,7 @@ public @interface TopicListener {
 	String errorHandler() default "";
 
 	/**
-	 * Whether the listener starts with the application; may have placeholders.
+	 * Whether the listener starts with the application. Supports placeholders.
 	 * @return {@code true} or {@code false}
 	 */
 	String autoStartup() default "true";

@@ -52,11 +52,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Keeps the buckets of Bucket4j in a map of the cluster.
+ * Stores the buckets of Bucket4j in a map of the cluster.
  * <p>
- * Bucket4j refills by the clock of the caller. A node that finds a bucket written in its
- * future goes by that time from then on, so that a fast clock does not stop the refill
- * for the others.
+ * Bucket4j refills a bucket by the clock of the caller. If an instance finds a bucket
+ * whose timestamp is in its future, it continues from that timestamp, so that one fast
+ * clock does not stop the refill for the other instances.
  *
  * @since 0.1.0
  */
@@ -76,7 +76,8 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 	private final NameBudget budget;
 
 	/**
-	 * Creates a manager with the default budget, beyond which new buckets have no tokens.
+	 * Creates a manager with the default budget. When that is used up, new buckets have
+	 * no tokens.
 	 * @param atomix the node
 	 * @param map the name of the map
 	 * @param config the clock, the expiration and the request timeout

@@ -40,35 +40,39 @@ import org.springframework.cache.support.AbstractValueAdaptingCache;
 import org.springframework.util.Assert;
 
 /**
- * {@link Cache} over a {@link DistributedMap}, shared by all nodes of the cluster.
+ * A {@link Cache} that is backed by a {@link DistributedMap}, and shared by all
+ * instances.
  * <p>
- * All operations are atomic, and linearizable except for look-ups that are asked to be
+ * All operations are atomic and linearizable, except for lookups that are configured as
  * sequential. {@code put}, {@code evict} and {@code clear} are complete when they return:
- * no later look-up on any node sees what was there before.
+ * no later lookup on any instance sees the old value.
  * <p>
- * {@link #get(Object, Callable)} and {@link #retrieve(Object, Supplier)}, and with them
- * {@code @Cacheable(sync = true)}, load a value once in the whole cluster: the others
- * wait for it, on this node and on others. If the loader fails, those who wait on its
- * node get the same exception, and another node tries for itself; if its node dies, the
- * next one loads when the session of the dead one has expired. A value is not stored if
- * its key was put, evicted or cleared while it was loaded, or if this node lost its claim
- * to load. Then only the caller that has loaded it gets it, and those who wait look
- * again. So it is, with a warning in the log, if the cluster cannot be reached to store
- * it.
+ * {@link #get(Object, Callable)} and {@link #retrieve(Object, Supplier)}, and therefore
+ * {@code @Cacheable(sync = true)}, load a value only once in the whole cluster, while
+ * other callers on all instances wait for it. If the loader fails, the callers that wait
+ * on the same instance get the same exception, and another instance tries to load the
+ * value. If the loading instance crashes, another one takes over when the session of the
+ * crashed one has expired.
+ * <p>
+ * A loaded value is not stored if its key was put, evicted or cleared during the load, or
+ * if this instance lost its right to load it. In that case only the caller that loaded
+ * the value gets it, and the waiting callers look it up again. The same happens, with a
+ * warning in the log, if the cluster cannot be reached to store the value.
  * <p>
  * A cache that is {@linkplain AtomixCacheManager.Builder#maxSize full} stores no new
- * keys: loaders run for each call, {@code put} only replaces values, and
+ * keys: loaders run on each call, {@code put} only replaces existing values, and
  * {@code putIfAbsent} fails with {@link LimitExceededException}. A value that is too
- * large, or would not come back as it is, is not stored either, and {@code put} evicts
- * its key.
+ * large, or would not be read back unchanged, is not stored either, and {@code put} then
+ * evicts its key.
  * <p>
- * Where the cluster cannot be reached, operations fail with {@link UnavailableException}
- * or, if a write may have happened, with {@link UnknownOutcomeException}; those that load
- * a value return what the loader does, and do not store it. The first ones wait for the
- * operation timeout of the node. When the cluster has not answered for some seconds,
- * look-ups fail at once, and so does everything else if the session of the node is not
- * connected. A {@code CacheErrorHandler} decides what becomes of failures, and with
- * {@link AtomixCacheResolver} {@code @Cacheable} has none of them.
+ * If the cluster cannot be reached, operations fail with {@link UnavailableException} or,
+ * if a write may have taken effect, with {@link UnknownOutcomeException}. Operations with
+ * a loader return the loaded value without storing it. The first operations of an outage
+ * wait for the operation timeout. Once the cluster has not responded for some seconds,
+ * lookups fail immediately, and so do all other operations if the session is not
+ * connected. A {@code CacheErrorHandler} decides how failures are handled. With
+ * {@link AtomixCacheResolver}, {@code @Cacheable} methods do not fail, but run without
+ * the cache.
  *
  * @since 0.1.0
  */

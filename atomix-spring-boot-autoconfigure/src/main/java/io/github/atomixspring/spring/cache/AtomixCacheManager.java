@@ -42,8 +42,8 @@ import org.springframework.util.unit.DataSize;
 /**
  * {@link CacheManager} whose caches are {@link AtomixCache}s.
  * <p>
- * A node and a prefix have one cache manager. It makes caches of any name when they are
- * asked for, unless it was told that there are no others than those it knows.
+ * Use one cache manager per node and prefix. It creates caches of any name on demand,
+ * unless it is restricted to the configured ones.
  *
  * @since 0.1.0
  */
@@ -52,7 +52,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		implements SmartInitializingSingleton {
 
 	/**
-	 * What the names of the maps begin with unless another prefix is given.
+	 * The default prefix of the names of the maps.
 	 */
 	public static final String DEFAULT_PREFIX = "cache:";
 
@@ -169,8 +169,9 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		}
 
 		/**
-		 * Sets what the names of the maps begin with, before the name of the cache.
-		 * Applications that share a cluster and not their caches have different prefixes.
+		 * Sets the prefix of the names of the maps that store the caches. Give
+		 * applications different prefixes if they share a cluster but must not share
+		 * caches.
 		 * @param prefix the prefix
 		 * @return this builder
 		 */
@@ -181,7 +182,7 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		}
 
 		/**
-		 * Sets the options of caches that have none of their own.
+		 * Sets the options of caches that have no options of their own.
 		 * @param defaults the options
 		 * @return this builder
 		 */
@@ -216,9 +217,9 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		}
 
 		/**
-		 * Sets whether caches of other names are made when they are asked for; so it is
-		 * by default.
-		 * @param dynamic whether they are made
+		 * Sets whether caches with other names are created on demand. The default is
+		 * true.
+		 * @param dynamic whether to create them
 		 * @return this builder
 		 */
 		public Builder dynamic(boolean dynamic) {
@@ -227,9 +228,9 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		}
 
 		/**
-		 * Sets whether operations fail at once while the node has no session with the
-		 * cluster, instead of waiting for it; by default the first ones wait, and what
-		 * loads a value goes on without the cluster.
+		 * Sets whether operations fail immediately while the node has no session with the
+		 * cluster. By default the first operations wait for a session, and those with a
+		 * loader continue without the cluster.
 		 * @param failFast whether they fail at once
 		 * @return this builder
 		 */
@@ -239,10 +240,10 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		}
 
 		/**
-		 * Sets about how much heap all caches together may take on each member. Beyond
-		 * that, values of new keys are not cached. The default is a tenth of the heap on
-		 * a member, and a tenth of 128 MB on a client.
-		 * @param maxSize the size, positive
+		 * Sets the approximate maximum heap that all caches together may use on each
+		 * member. Beyond it, values of new keys are not cached. The default is 10% of the
+		 * heap on a member, and 10% of 128 MB on a client.
+		 * @param maxSize the size, which must be positive
 		 * @return this builder
 		 */
 		public Builder maxSize(DataSize maxSize) {
@@ -252,10 +253,10 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		}
 
 		/**
-		 * Sets where the types of values come from that the options of a cache do not
-		 * declare, such as {@link CachedReturnTypes}. They must be the same on all nodes.
-		 * @param valueTypes returns the type for the name of a cache, or null if only
-		 * values of simple types are to be kept
+		 * Sets the source of the value types of caches whose options declare none, such
+		 * as {@link CachedReturnTypes}. The types must be the same on all instances.
+		 * @param valueTypes returns the type for the name of a cache, or null if the
+		 * cache only stores values of simple types
 		 * @return this builder
 		 */
 		public Builder valueTypes(Function<String, @Nullable Type> valueTypes) {

@@ -23,8 +23,8 @@ import io.micrometer.core.instrument.binder.cache.CacheMeterBinder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link CacheMeterBinder} for {@link AtomixCache}. It counts what was done on this node,
- * and asks the cluster for nothing: a scrape must not wait.
+ * {@link CacheMeterBinder} for {@link AtomixCache}. It counts the operations of this
+ * instance and never calls the cluster, so that a scrape does not have to wait.
  *
  * @since 0.1.0
  */

@@ -28,18 +28,20 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * How a cache works on one node. All nodes must encode keys and values in the same way;
- * everything else is local.
+ * The options of a cache on one instance. All instances must encode keys and values in
+ * the same way; all other options are local.
  *
- * @param keyCodec the codec of the keys, or null for keys of the types that have a stable
- * form of their own
+ * @param keyCodec the codec of the keys, or null for keys of simple types such as
+ * strings, numbers and UUIDs
  * @param valueCodec the codec of the values, or null for values of such simple types
- * @param timeToLive the time to live of what is written from now on, or null for no limit
+ * @param timeToLive the time to live of entries that are written from now on, or null for
+ * no limit
  * @param allowNullValues whether null is cached
- * @param readConsistency the consistency of look-ups
- * @param nearCacheEntries the greatest number of entries that are kept in this process;
- * zero for no near cache
- * @param loadTimeout the longest wait for a value that another thread or node loads
+ * @param readConsistency the consistency of lookups
+ * @param nearCacheEntries the maximum number of entries that this instance caches
+ * locally; zero for no near cache
+ * @param loadTimeout the maximum time to wait for a value that another thread or instance
+ * is loading
  * @since 0.1.0
  */
 public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?> valueCodec,
@@ -47,7 +49,8 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 		Duration loadTimeout) {
 
 	/**
-	 * The longest wait for a value that is loaded elsewhere, unless another is given.
+	 * The default maximum time to wait for a value that another thread or instance is
+	 * loading.
 	 */
 	public static final Duration DEFAULT_LOAD_TIMEOUT = Duration.ofMinutes(1);
 
@@ -68,8 +71,8 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	}
 
 	/**
-	 * Returns options for keys and values of simple types that stay forever, with null
-	 * values, linearizable look-ups and no near cache.
+	 * Returns the default options: keys and values of simple types, no time to live, null
+	 * values allowed, linearizable lookups and no near cache.
 	 * @return the options
 	 */
 	public static AtomixCacheOptions defaults() {
@@ -77,8 +80,8 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	}
 
 	/**
-	 * Returns these options for keys of one type, in its {@linkplain Codecs#forType(Type)
-	 * natural} form.
+	 * Returns these options for keys of one type, with its
+	 * {@linkplain Codecs#forType(Type) default codec}.
 	 * @param type the type; equal keys must have equal JSON
 	 * @return the options
 	 */
@@ -97,8 +100,8 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	}
 
 	/**
-	 * Returns these options for values of one type, which may have parameters, in its
-	 * {@linkplain Codecs#forType(Type) natural} form.
+	 * Returns these options for values of one type, which may be generic, with its
+	 * {@linkplain Codecs#forType(Type) default codec}.
 	 * @param type the type
 	 * @return the options
 	 */
@@ -118,7 +121,8 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 
 	/**
 	 * Returns these options with another time to live.
-	 * @param newTimeToLive the time to live, positive: a lower bound in replicated time
+	 * @param newTimeToLive the time to live, which must be positive; an entry lives at
+	 * least this long
 	 * @return the options
 	 */
 	public AtomixCacheOptions withTimeToLive(Duration newTimeToLive) {
@@ -127,7 +131,8 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	}
 
 	/**
-	 * Returns these options with null values or without: then to put one is an error.
+	 * Returns these options with null values allowed or not. If they are not allowed,
+	 * putting null is an error.
 	 * @param allowed whether null is cached
 	 * @return the options
 	 */
@@ -137,7 +142,7 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	}
 
 	/**
-	 * Returns these options with another consistency of look-ups.
+	 * Returns these options with another consistency of lookups.
 	 * @param consistency the consistency
 	 * @return the options
 	 */
@@ -148,8 +153,8 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 
 	/**
 	 * Returns these options with a near cache and, as with
-	 * {@link MapOptions#withNearCache(int)}, {@link ReadConsistency#SEQUENTIAL} look-ups.
-	 * @param maxEntries the greatest number of entries, positive
+	 * {@link MapOptions#withNearCache(int)}, {@link ReadConsistency#SEQUENTIAL} lookups.
+	 * @param maxEntries the maximum number of entries, which must be positive
 	 * @return the options
 	 */
 	public AtomixCacheOptions withNearCache(int maxEntries) {
@@ -159,7 +164,7 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	}
 
 	/**
-	 * Returns these options without a near cache, and with linearizable look-ups.
+	 * Returns these options without a near cache, and with linearizable lookups.
 	 * @return the options
 	 */
 	public AtomixCacheOptions withoutNearCache() {
@@ -168,9 +173,9 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	}
 
 	/**
-	 * Returns these options with another longest wait for a value that is loaded
-	 * elsewhere.
-	 * @param timeout the longest wait, positive
+	 * Returns these options with another maximum time to wait for a value that another
+	 * thread or instance is loading.
+	 * @param timeout the maximum time to wait, which must be positive
 	 * @return the options
 	 */
 	public AtomixCacheOptions withLoadTimeout(Duration timeout) {

@@ -26,10 +26,10 @@ import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 
 /**
- * {@link CacheResolver} with which methods with {@code @Cacheable} go on without their
- * caches while the cluster does not answer. Other annotations say that a cache must be
- * changed: where it cannot be, their methods fail as without this resolver. No method
- * fails because of a key that cannot be stored.
+ * A {@link CacheResolver} that lets {@code @Cacheable} methods run without their caches
+ * while the cluster is unreachable. The other cache annotations have to change a cache,
+ * so their methods fail if that is not possible, as they would without this resolver. No
+ * method fails because its key cannot be stored.
  *
  * @since 0.1.0
  */
@@ -37,7 +37,7 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 
 	/**
 	 * Creates a resolver.
-	 * @param cacheManager has the caches
+	 * @param cacheManager the manager of the caches
 	 */
 	public AtomixCacheResolver(AtomixCacheManager cacheManager) {
 		super(cacheManager);

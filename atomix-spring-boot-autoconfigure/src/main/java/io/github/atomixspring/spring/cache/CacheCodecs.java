@@ -78,8 +78,8 @@ public final class CacheCodecs {
 	}
 
 	/**
-	 * Returns the codec bean of a type, or its natural codec if there is none.
-	 * @param type the type, without open parameters
+	 * Returns the codec bean of a type, or its default codec if there is none.
+	 * @param type the type, without unresolved type parameters
 	 * @return the codec
 	 */
 	public Codec<Object> forType(Type type) {

@@ -19,8 +19,8 @@ package io.github.atomixspring.spring.cache;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * A value is being loaded elsewhere, by another thread or node, and was waited for in
- * vain. This caller has loaded nothing.
+ * Thrown when the wait for a value that another thread or instance is loading has timed
+ * out. This caller has not loaded anything.
  *
  * @since 0.1.0
  * @see AtomixCacheOptions#loadTimeout()
@@ -29,7 +29,7 @@ public class CacheLoadTimeoutException extends AtomixException {
 
 	/**
 	 * Creates an exception.
-	 * @param message the cache and how long was waited
+	 * @param message the cache and how long the caller waited
 	 */
 	public CacheLoadTimeoutException(String message) {
 		super(message);

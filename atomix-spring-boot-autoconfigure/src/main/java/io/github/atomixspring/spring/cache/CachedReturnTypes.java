@@ -52,11 +52,11 @@ import org.springframework.core.ResolvableType;
 import org.springframework.util.ClassUtils;
 
 /**
- * The types of the values of caches as the methods with {@code @Cacheable} and
- * {@code @CachePut} declare what they return. A cache has one only if all its methods
- * return the same concrete type, and values of that type cannot do without a declaration.
- * An {@link AtomixCacheManager} with this function also stores the results of methods
- * that return abstract or different types.
+ * Derives the value type of each cache from the return types of its {@code @Cacheable}
+ * and {@code @CachePut} methods. A cache only gets a type if all its methods return the
+ * same concrete type, and values of that type need a declared type to be stored. An
+ * {@link AtomixCacheManager} with this function also stores the results of methods that
+ * return abstract or different types.
  *
  * @since 0.1.0
  */
@@ -76,7 +76,7 @@ public final class CachedReturnTypes implements Function<String, @Nullable Type>
 
 	/**
 	 * Creates an instance.
-	 * @param beanFactory knows the beans; none is made
+	 * @param beanFactory the bean factory, which is inspected without creating any bean
 	 */
 	public CachedReturnTypes(ConfigurableListableBeanFactory beanFactory) {
 		this.beanFactory = beanFactory;

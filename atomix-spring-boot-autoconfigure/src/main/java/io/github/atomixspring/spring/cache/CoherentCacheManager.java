@@ -34,10 +34,10 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
- * Wraps a {@link CacheManager} whose values are in this process, such as that of
- * Caffeine. Values stay there and evictions travel: when {@code evict}, {@code clear} or
- * {@code put} has returned, no node answers the old value. In a transaction, that is so
- * when it has committed.
+ * Wraps a local {@link CacheManager}, such as Caffeine's, and sends its evictions to all
+ * instances. Each instance keeps its own values, but once {@code evict}, {@code clear} or
+ * {@code put} has returned, no instance returns the old value. In a transaction, this
+ * applies once it has committed.
  * <p>
  * Annotations need a {@link CoherentCacheResolver} or a {@link CoherentCacheRouting},
  * which the auto-configuration gives them.
@@ -64,12 +64,12 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 	private final Evictions evictions;
 
 	/**
-	 * Creates a manager, whose caches find nothing until it is started.
+	 * Creates a manager. Until it is started, every lookup is a miss.
 	 * @param atomix the node
 	 * @param target the manager that keeps the values
 	 * @param topic the name of the topic of the evictions
-	 * @param timeout how long an eviction waits for the other nodes. One that is lost
-	 * takes its session timeout
+	 * @param timeout how long an eviction waits for the other instances. An instance that
+	 * has crashed delays it by its session timeout
 	 */
 	public CoherentCacheManager(Atomix atomix, CacheManager target, String topic, Duration timeout) {
 		Assert.notNull(atomix, "'atomix' must not be null");
@@ -118,7 +118,8 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 	}
 
 	/**
-	 * Returns the manager that keeps the values. Other nodes do not hear of its use.
+	 * Returns the wrapped manager. Changes that are made directly through it do not reach
+	 * the other instances.
 	 * @return the manager
 	 */
 	public CacheManager getTarget() {
@@ -126,8 +127,9 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 	}
 
 	/**
-	 * Returns whether this node has missed no eviction. If not, its caches find nothing.
-	 * @return whether they are in use
+	 * Returns whether this instance is sure that it has missed no eviction. While it is
+	 * not, every lookup is a miss.
+	 * @return whether the caches are in use
 	 */
 	public boolean isCurrent() {
 		return this.evictions.isCurrent();

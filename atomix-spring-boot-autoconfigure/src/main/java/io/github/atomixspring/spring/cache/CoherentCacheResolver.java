@@ -29,9 +29,9 @@ import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.util.Assert;
 
 /**
- * Tells the caches of a {@link CoherentCacheManager} what an annotation does. They see
- * the same {@code put} from {@code @Cacheable} as from {@code @CachePut}, and without
- * this resolver the other nodes hear of both.
+ * Tells the caches of a {@link CoherentCacheManager} which annotation is calling them.
+ * {@code @Cacheable} and {@code @CachePut} both call {@code put}, and without this
+ * resolver both would evict the key on the other instances.
  *
  * @since 0.1.0
  */

@@ -42,9 +42,9 @@ import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 
 /**
- * Leads the cache annotations through the {@link CoherentCacheManager}s, however they
- * find the wrapped caches: by default, by a {@code CachingConfigurer}, or by the
- * attributes {@code cacheManager} and {@code cacheResolver}.
+ * Routes the cache annotations through the {@link CoherentCacheManager}s, however the
+ * annotations find the wrapped caches: by default, through a {@code CachingConfigurer},
+ * or with the attributes {@code cacheManager} and {@code cacheResolver}.
  *
  * @since 0.1.0
  */
@@ -68,7 +68,7 @@ public final class CoherentCacheRouting {
 
 	/**
 	 * Creates an instance.
-	 * @param beanFactory has the beans that annotations name
+	 * @param beanFactory the factory of the beans that annotations name
 	 * @param managers the managers
 	 * @param warnOfOtherCaches whether all caches are expected to belong to these
 	 * managers

@@ -27,9 +27,10 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Registers the application as soon as its web server has a port, and takes it out before
- * anything else is stopped, so that nobody sends it requests it will not answer. An
- * application without a web server is registered if its port was configured.
+ * Registers this instance as soon as its web server has a port. At shutdown it
+ * deregisters the instance before anything else is stopped, so that it gets no requests
+ * that it would not answer. An application without a web server is registered if its port
+ * is configured.
  *
  * @since 0.1.0
  */
@@ -52,7 +53,7 @@ public class AtomixAutoServiceRegistration extends AbstractAutoServiceRegistrati
 	 * @param context the application
 	 * @param registry registers it
 	 * @param properties the properties of Spring Cloud
-	 * @param lifecycles are told of the registration
+	 * @param lifecycles the listeners to notify of the registration
 	 * @param registration what is registered
 	 */
 	public AtomixAutoServiceRegistration(ApplicationContext context, AtomixServiceRegistry registry,
@@ -92,7 +93,8 @@ public class AtomixAutoServiceRegistration extends AbstractAutoServiceRegistrati
 	}
 
 	/**
-	 * There is none: the management port, where it is another, is told by metadata.
+	 * There is no separate management registration. If the management port differs, it is
+	 * published in the metadata.
 	 */
 	@Override
 	protected AtomixRegistration getManagementRegistration() {

@@ -26,8 +26,8 @@ import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 
 /**
- * A {@link Registration} of an instance of a service. Its port may be known later than
- * the rest; it is registered as it is at that moment.
+ * A {@link Registration} of an instance of a service. Its port can be set later; it is
+ * registered with the values that it has at the time of the registration.
  *
  * @since 0.1.0
  */
@@ -62,7 +62,7 @@ public class AtomixRegistration implements Registration {
 	}
 
 	/**
-	 * Returns a builder of a registration that is up, speaks HTTP and has no metadata.
+	 * Returns a builder of a registration that is up, uses HTTP and has no metadata.
 	 * @param serviceId the name of the service
 	 * @param host the name or address of the host
 	 * @return the builder
@@ -72,7 +72,8 @@ public class AtomixRegistration implements Registration {
 	}
 
 	/**
-	 * Returns the id that was given, or else one of the name, the host and the port.
+	 * Returns the id that was set, or else one that consists of the name, the host and
+	 * the port.
 	 */
 	@Override
 	public String getInstanceId() {
@@ -99,7 +100,7 @@ public class AtomixRegistration implements Registration {
 	}
 
 	/**
-	 * Sets the port. What is registered already stays as it is.
+	 * Sets the port. This does not change a registration that has already been made.
 	 * @param port the port
 	 */
 	public void setPort(int port) {
@@ -195,8 +196,8 @@ public class AtomixRegistration implements Registration {
 		}
 
 		/**
-		 * Sets whether it speaks HTTPS.
-		 * @param newSecure whether it does
+		 * Sets whether the instance uses HTTPS.
+		 * @param newSecure whether it uses HTTPS
 		 * @return this builder
 		 */
 		public Builder secure(boolean newSecure) {
@@ -205,7 +206,7 @@ public class AtomixRegistration implements Registration {
 		}
 
 		/**
-		 * Sets what else it tells.
+		 * Sets the metadata.
 		 * @param newMetadata the metadata
 		 * @return this builder
 		 */

@@ -38,17 +38,17 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.Assert;
 
 /**
- * The instances of all services, as this node knows them by the events of their group. No
- * method waits for the cluster, and while the node is cut off the instances known last
- * stay. A {@link HeartbeatEvent} is published whenever an instance came, went or changed.
- * All methods may be called from any thread.
+ * The local view of the instances of all services, which the events of their group keep
+ * up to date. No method waits for the cluster, and while the cluster is unreachable the
+ * last known instances are returned. A {@link HeartbeatEvent} is published whenever an
+ * instance is added, removed or changed. All methods may be called from any thread.
  *
  * @since 0.1.0
  */
 public class AtomixServiceCatalog implements SmartLifecycle {
 
 	/**
-	 * The name of the group, unless another is given.
+	 * The default name of the group.
 	 */
 	public static final String DEFAULT_GROUP = "discovery";
 
@@ -73,7 +73,7 @@ public class AtomixServiceCatalog implements SmartLifecycle {
 	 * Creates a catalog that is empty until it is started.
 	 * @param atomix the node
 	 * @param group the name of the group whose members are the instances
-	 * @param publisher publishes the events
+	 * @param publisher the publisher of the events
 	 */
 	public AtomixServiceCatalog(Atomix atomix, String group, ApplicationEventPublisher publisher) {
 		Assert.notNull(atomix, "'atomix' must not be null");
@@ -112,10 +112,9 @@ public class AtomixServiceCatalog implements SmartLifecycle {
 	}
 
 	/**
-	 * Checks that what is known is what the cluster knows, apart from the time that
-	 * events take.
+	 * Checks that the local view is up to date, apart from the delay of events.
 	 * @throws IllegalStateException if the node has no session with the cluster, or has
-	 * not heard of the instances yet
+	 * not loaded the instances yet
 	 */
 	public void requireCurrent() {
 		SessionState state = this.atomix.session().state();

@@ -26,7 +26,8 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.util.Assert;
 
 /**
- * A {@link ServiceInstance} as it was registered. Two are equal if all they tell is.
+ * A {@link ServiceInstance} as it was registered. Two are equal if all their properties
+ * are equal.
  *
  * @since 0.1.0
  */
@@ -50,8 +51,8 @@ public final class AtomixServiceInstance implements ServiceInstance {
 	 * @param serviceId the name of the service
 	 * @param host the name or address of the host
 	 * @param port the port
-	 * @param secure whether it speaks HTTPS
-	 * @param metadata what else it tells
+	 * @param secure whether it uses HTTPS
+	 * @param metadata the metadata
 	 */
 	public AtomixServiceInstance(String instanceId, String serviceId, String host, int port, boolean secure,
 			Map<String, String> metadata) {

@@ -37,8 +37,8 @@ import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 import org.springframework.util.Assert;
 
 /**
- * {@link ServiceRegistry} whose registrations are ephemeral members of a group: they are
- * there as long as the session of this node is, and come back by themselves in its next
+ * A {@link ServiceRegistry} whose registrations are ephemeral members of a group: they
+ * last as long as the session of this node, and are made again automatically in its next
  * session. All methods may be called from any thread.
  *
  * @since 0.1.0
@@ -46,7 +46,7 @@ import org.springframework.util.Assert;
 public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration> {
 
 	/**
-	 * The status of a registration that nobody knows of.
+	 * The status of an unknown registration.
 	 */
 	public static final String UNKNOWN_STATUS = "UNKNOWN";
 
@@ -81,9 +81,9 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	}
 
 	/**
-	 * Registers an instance with its initial status, or tells what has changed of one
-	 * that is registered. Does not wait for the cluster: the registration is made as soon
-	 * as it can be.
+	 * Registers an instance with its initial status, or updates one that is already
+	 * registered. Does not wait for the cluster: the registration is made as soon as
+	 * possible.
 	 * @param registration the registration
 	 */
 	@Override
@@ -102,9 +102,9 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	}
 
 	/**
-	 * Takes a registration of this registry back and waits until the others know, though
-	 * not longer than five seconds, and not at all while the cluster cannot be reached.
-	 * Does nothing if there is none.
+	 * Removes a registration of this registry, and waits up to five seconds for the
+	 * cluster to confirm it. Does not wait while the cluster is unreachable. Has no
+	 * effect if there is no such registration.
 	 * @param registration the registration
 	 */
 	@Override
@@ -117,7 +117,7 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	}
 
 	/**
-	 * Takes all registrations back. Others can be made after it.
+	 * Removes all registrations. New ones can still be made afterwards.
 	 */
 	@Override
 	public void close() {
@@ -151,7 +151,7 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	/**
 	 * Sets the status of a registration of this registry. Does not wait for the cluster.
 	 * @param registration the registration
-	 * @param status the name of an {@link InstanceStatus}, in any case
+	 * @param status the name of an {@link InstanceStatus}, ignoring case
 	 * @throws IllegalArgumentException if there is no such status
 	 * @throws IllegalStateException if it is not registered here
 	 */
@@ -176,8 +176,8 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	}
 
 	/**
-	 * Returns the status of a registration, of this application or of another. Does not
-	 * ask the cluster.
+	 * Returns the status of a registration, of this application or of another. Makes no
+	 * call to the cluster.
 	 * @return the name of an {@link InstanceStatus}, or {@link #UNKNOWN_STATUS}
 	 */
 	@Override

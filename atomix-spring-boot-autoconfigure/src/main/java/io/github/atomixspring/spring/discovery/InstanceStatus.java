@@ -24,17 +24,17 @@ package io.github.atomixspring.spring.discovery;
 public enum InstanceStatus {
 
 	/**
-	 * It takes requests. Only such instances are discovered.
+	 * The instance accepts requests. Only such instances are discovered.
 	 */
 	UP,
 
 	/**
-	 * It was taken out, for maintenance for instance.
+	 * The instance was taken out of service, for example for maintenance.
 	 */
 	OUT_OF_SERVICE,
 
 	/**
-	 * It cannot take requests.
+	 * The instance cannot accept requests.
 	 */
 	DOWN
 

@@ -44,20 +44,21 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.Assert;
 
 /**
- * The leader elections in which this application is a candidate.
+ * The leader elections in which this instance is a candidate.
  * <p>
- * There is one candidacy for each election that was {@linkplain #enter(String) entered},
- * whatever the number of methods that ask for it. Candidates are put up when everything
- * else of the application has started and resign before anything of it stops. Neither
- * waits for a quorum. Before they resign the {@linkplain Leadership#beginWork() work} of
- * the leader is waited for.
+ * The instance has one candidacy for each election that was {@linkplain #enter(String)
+ * entered}, however many methods use that election. It enters the elections after
+ * everything else in the application has started, and resigns before anything else stops.
+ * Neither step waits for a majority of the cluster. Before it resigns, it waits for the
+ * running {@linkplain Leadership#beginWork() work} of the leader.
  *
  * @since 0.1.0
  */
 public class LeaderElections implements SmartLifecycle {
 
 	/**
-	 * The phase in which candidates are put up: after the web server accepts requests.
+	 * The lifecycle phase in which the elections are entered: after the web server has
+	 * started to accept requests.
 	 */
 	public static final int PHASE = Integer.MAX_VALUE - 1000;
 
@@ -88,11 +89,12 @@ public class LeaderElections implements SmartLifecycle {
 	private volatile @Nullable LeadershipEventPublisher events;
 
 	/**
-	 * Creates the elections of a node, in none of which it is a candidate yet.
+	 * Creates an instance that has not entered any election yet.
 	 * @param atomix the node
-	 * @param publisher publishes the events
-	 * @param threadFactory makes the threads
-	 * @param campaign whether to be a candidate at all; if not, this node never leads
+	 * @param publisher the publisher of the events
+	 * @param threadFactory the factory of the threads
+	 * @param campaign whether to be a candidate at all; if false, this instance is never
+	 * the leader
 	 */
 	public LeaderElections(Atomix atomix, ApplicationEventPublisher publisher, ThreadFactory threadFactory,
 			boolean campaign) {
@@ -100,13 +102,14 @@ public class LeaderElections implements SmartLifecycle {
 	}
 
 	/**
-	 * Creates the elections of a node, in none of which it is a candidate yet.
+	 * Creates an instance that has not entered any election yet.
 	 * @param atomix the node
-	 * @param publisher publishes the events
-	 * @param threadFactory makes the threads
-	 * @param campaign whether to be a candidate at all; if not, this node never leads
-	 * @param shutdownTimeout how long running work of the leader is waited for before
-	 * another can be elected, when this stops or steps down
+	 * @param publisher the publisher of the events
+	 * @param threadFactory the factory of the threads
+	 * @param campaign whether to be a candidate at all; if false, this instance is never
+	 * the leader
+	 * @param shutdownTimeout how long to wait for running work of the leader, when
+	 * stopping or stepping down, before another leader can be elected
 	 */
 	public LeaderElections(Atomix atomix, ApplicationEventPublisher publisher, ThreadFactory threadFactory,
 			boolean campaign, Duration shutdownTimeout) {
@@ -119,8 +122,8 @@ public class LeaderElections implements SmartLifecycle {
 	}
 
 	/**
-	 * Makes this application a candidate, now or as soon as it is started. Entering twice
-	 * does nothing.
+	 * Makes this instance a candidate, either now or as soon as this bean is started.
+	 * Entering twice has no effect.
 	 * @param election the name of the election
 	 */
 	public void enter(String election) {
@@ -145,8 +148,9 @@ public class LeaderElections implements SmartLifecycle {
 	/**
 	 * Enters an election and adds a listener for its leadership.
 	 * @param election the name of the election
-	 * @param listener the listener; if this application leads it is told so
-	 * @return the registration; no further call begins after it was closed
+	 * @param listener the listener, which is called at once if this instance is already
+	 * the leader
+	 * @return the registration; no further call begins after it has been closed
 	 */
 	public Registration addListener(String election, LeadershipListener listener) {
 		Assert.notNull(listener, "'listener' must not be null");
@@ -174,7 +178,7 @@ public class LeaderElections implements SmartLifecycle {
 	}
 
 	/**
-	 * Returns the names of the elections in which this application is a candidate.
+	 * Returns the names of the elections in which this instance is a candidate.
 	 * @return the names
 	 */
 	public Collection<String> elections() {
@@ -182,20 +186,20 @@ public class LeaderElections implements SmartLifecycle {
 	}
 
 	/**
-	 * Returns whether this application leads and can vouch for it now. Does not ask the
-	 * cluster.
+	 * Returns whether this instance is the leader and its lease is still valid. Makes no
+	 * call to the cluster.
 	 * @param election the name of the election
-	 * @return whether it leads; false if it is no candidate
+	 * @return whether this instance is the leader; false if it is not a candidate
 	 */
 	public boolean isLeader(String election) {
 		return leadership(election).isPresent();
 	}
 
 	/**
-	 * Returns the leadership if this application leads and can vouch for it now. Does not
-	 * ask the cluster.
+	 * Returns the leadership if this instance is the leader and its lease is still valid.
+	 * Makes no call to the cluster.
 	 * @param election the name of the election
-	 * @return the leadership, or empty if this application does not lead
+	 * @return the leadership, or empty if this instance is not the leader
 	 */
 	public Optional<Leadership> leadership(String election) {
 		Candidacy candidacy = this.candidacies.get(election);
@@ -203,10 +207,11 @@ public class LeaderElections implements SmartLifecycle {
 	}
 
 	/**
-	 * Gives up the leadership of an election, if this application has it. The leadership
-	 * ends here at once; another can be elected when the listeners of the event of its
-	 * end have returned and running work has ended. Does not wait for that. A second
-	 * later this application is a candidate again, behind all others.
+	 * Gives up the leadership of an election if this instance is its leader. On this
+	 * instance the leadership ends immediately. Another leader can be elected once the
+	 * listeners of the revocation event have returned and running work has ended; this
+	 * method does not wait for that. One second later this instance becomes a candidate
+	 * again, at the end of the queue.
 	 * @param election the name of the election
 	 */
 	public void stepDown(String election) {

@@ -41,17 +41,18 @@ import org.springframework.context.event.ContextStartedEvent;
 import org.springframework.util.Assert;
 
 /**
- * Runs others, such as listener containers and pollers, only while this application leads
- * an election, of which it becomes a candidate.
+ * Runs other lifecycles, such as listener containers and pollers, only while this
+ * instance is the leader of an election. It also makes the instance a candidate in that
+ * election.
  * <p>
- * They are started in the order of their phases when the leadership is granted, and
- * stopped in the opposite order when it has ended, each within ten seconds. They must not
- * start by themselves. One that fails to start is logged and left until the next term;
- * the others run.
+ * The lifecycles are started in the order of their phases when the leadership is granted,
+ * and stopped in reverse order when it ends, with a timeout of ten seconds each. They
+ * must not start automatically. If one fails to start, the failure is logged, the others
+ * still run, and it is tried again in the next term.
  * <p>
- * A leadership ends before everything it started has stopped, unless the application
- * shuts down gracefully: what must never run twice at once checks the
- * {@linkplain Leadership leadership} or a lock for each piece of work.
+ * Except in a graceful shutdown, a leadership ends before its lifecycles have stopped.
+ * Work that must never run on two instances at once should therefore check the
+ * {@linkplain Leadership leadership} or a lock at each step.
  *
  * @since 0.1.0
  */
@@ -80,9 +81,9 @@ public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<Cont
 
 	/**
 	 * Creates a lifecycle.
-	 * @param elections the elections of this application
+	 * @param elections the elections of this instance
 	 * @param election the name of the election
-	 * @param lifecycles what runs only while this application leads
+	 * @param lifecycles the lifecycles to run only while this instance is the leader
 	 */
 	public LeaderLifecycle(LeaderElections elections, String election, Lifecycle... lifecycles) {
 		Assert.notNull(elections, "'elections' must not be null");
@@ -173,8 +174,8 @@ public class LeaderLifecycle implements SmartLifecycle, ApplicationListener<Cont
 	}
 
 	/**
-	 * Stops what an explicit start of the context has started: that also starts what does
-	 * not start by itself.
+	 * Stops the lifecycles that an explicit {@code start()} of the application context
+	 * has started, since that call also starts those without auto-startup.
 	 */
 	@Override
 	public void onApplicationEvent(ContextStartedEvent event) {

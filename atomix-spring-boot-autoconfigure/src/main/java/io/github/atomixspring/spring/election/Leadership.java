@@ -25,14 +25,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * The leadership under which work runs: one term of one election.
+ * One term as the leader of one election. Code that runs as the leader uses it to check
+ * that it still is.
  * <p>
- * A parameter of this type of a method with
- * {@link io.github.atomixspring.spring.annotation.LeaderOnly @LeaderOnly} is filled in,
- * whatever the caller passes. Where a method cannot have parameters, as with
- * {@code @Scheduled}, {@link #current()} returns the same. Long work calls
- * {@link #ensureLeader()} between its steps and passes {@link #term()} on as fencing
- * token.
+ * If a {@link io.github.atomixspring.spring.annotation.LeaderOnly @LeaderOnly} method has
+ * a parameter of this type, the argument is supplied automatically, whatever the caller
+ * passes. A method that cannot have parameters, such as a {@code @Scheduled} one, calls
+ * {@link #current()} instead. A long-running method should call {@link #ensureLeader()}
+ * between its steps, and pass {@link #term()} as a fencing token to the resources that it
+ * writes to.
  *
  * @since 0.1.0
  */
@@ -51,7 +52,7 @@ public final class Leadership {
 
 	/**
 	 * Returns the leadership under which the calling thread runs.
-	 * @return the leadership, or empty outside of a call that was let through as leader
+	 * @return the leadership, or empty outside a call that runs as the leader
 	 */
 	public static Optional<Leadership> current() {
 		return Optional.ofNullable(current.get());
@@ -74,8 +75,8 @@ public final class Leadership {
 	}
 
 	/**
-	 * Returns the term, which only increases: a resource that must never see two leaders
-	 * rejects a smaller one.
+	 * Returns the term, a number that only increases. A resource that must never see two
+	 * leaders should reject a term that is smaller than the greatest it has seen.
 	 * @return the term
 	 */
 	public long term() {
@@ -83,17 +84,17 @@ public final class Leadership {
 	}
 
 	/**
-	 * Returns whether this term still lasts and this node can vouch for it now, by its
-	 * own clock. Does not ask the cluster.
-	 * @return whether this is still the leadership
+	 * Returns whether this instance is still the leader in this term and its lease is
+	 * still valid, measured with its own clock. Makes no call to the cluster.
+	 * @return whether this instance is still the leader in this term
 	 */
 	public boolean isLeader() {
 		return this.candidacy.leads(this.term);
 	}
 
 	/**
-	 * Checks that this term still lasts.
-	 * @throws LeadershipLostException if it has ended
+	 * Checks that this instance is still the leader in this term.
+	 * @throws LeadershipLostException if the term has ended
 	 */
 	public void ensureLeader() {
 		if (!isLeader()) {
@@ -102,13 +103,13 @@ public final class Leadership {
 	}
 
 	/**
-	 * Begins work that the next leader must not begin before this has ended it. When the
-	 * application stops or steps down, others are elected after that, or after
-	 * {@code atomix.leader.shutdown-timeout}. A leadership that ends by a loss does not
-	 * wait. Methods with
-	 * {@link io.github.atomixspring.spring.annotation.LeaderOnly @LeaderOnly} do this by
-	 * themselves.
-	 * @return ends the work when it is closed, by whichever thread
+	 * Marks the start of work that must finish before the next leader begins. When this
+	 * instance shuts down or steps down, the next leader is elected only after the work
+	 * has ended, or after {@code atomix.leader.shutdown-timeout}. If the leadership is
+	 * lost instead, the next leader does not wait.
+	 * {@link io.github.atomixspring.spring.annotation.LeaderOnly @LeaderOnly} methods do
+	 * this automatically.
+	 * @return a handle that any thread can close to mark the end of the work
 	 * @throws LeadershipLostException if this term has ended
 	 */
 	public Registration beginWork() {
@@ -125,11 +126,12 @@ public final class Leadership {
 	}
 
 	/**
-	 * Adds a listener for the end of this leadership. It is called once, when the node
-	 * has taken note of the end, and at once if it already has. It runs on a thread for
-	 * which others wait, so it must be short.
+	 * Adds a listener for the end of this leadership. It is called once, when this
+	 * instance notices the end, or immediately if it already has. It runs on a shared
+	 * thread, so it must return quickly.
 	 * @param listener the listener
-	 * @return the registration; the listener may be running when it is closed
+	 * @return the registration; the listener may still be running after it has been
+	 * closed
 	 */
 	public Registration addRevocationListener(Runnable listener) {
 		Assert.notNull(listener, "'listener' must not be null");
@@ -138,9 +140,9 @@ public final class Leadership {
 
 	/**
 	 * Makes this the {@linkplain #current() current} leadership of the calling thread,
-	 * for instance in a thread to which the work was handed on. It is the {@link Fence}
-	 * of the transactions that the thread then begins.
-	 * @return closes to restore what was current before; to be closed by the same thread
+	 * for example of a worker thread to which the work was handed. It also becomes the
+	 * {@link Fence} of the transactions that the thread begins afterwards.
+	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	public Registration bind() {
 		Leadership previous = current.get();

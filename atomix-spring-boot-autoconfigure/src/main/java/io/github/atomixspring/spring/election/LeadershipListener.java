@@ -17,13 +17,14 @@
 package io.github.atomixspring.spring.election;
 
 /**
- * Is told when this application starts and stops leading an election.
+ * A listener that is notified when this instance becomes the leader of an election, and
+ * when it stops being the leader.
  * <p>
- * The calls for all elections of an application come in order, on one thread of their
- * own, after the state has changed. A call that blocks delays the next ones, never the
- * state; an exception is logged and harms no other listener. Each grant is followed by a
- * revocation of the same term, also when the application stops: then the calls together
- * get up to ten seconds before the candidates resign.
+ * The calls for all elections of an instance are made in order, on one dedicated thread,
+ * after the leadership has changed. A call that blocks delays later calls, but never the
+ * change of leadership itself. An exception is logged and does not affect other
+ * listeners. Each grant is followed by a revocation of the same term, even at shutdown,
+ * when all calls together get up to ten seconds before the instance resigns.
  * <p>
  * Listeners that are {@link org.springframework.core.Ordered Ordered}, or have an
  * {@link org.springframework.core.annotation.Order @Order}, are called in this order.
@@ -33,16 +34,17 @@ package io.github.atomixspring.spring.election;
 public interface LeadershipListener {
 
 	/**
-	 * Called when this application was elected; for a listener that is added while it
-	 * leads, then.
-	 * @param leadership the leadership, which may have ended again by now
+	 * Called when this instance has been elected, or when the listener is added while the
+	 * instance is the leader.
+	 * @param leadership the leadership, which may already have ended
 	 */
 	default void onGranted(Leadership leadership) {
 	}
 
 	/**
-	 * Called when the leadership has ended: the application resigned, another was made
-	 * leader, the session was suspended or lost, or the application stops.
+	 * Called when the leadership has ended: because this instance resigned, another
+	 * candidate was made the leader, the session was suspended or lost, or the
+	 * application is shutting down.
 	 * @param leadership the leadership that has ended
 	 */
 	default void onRevoked(Leadership leadership) {

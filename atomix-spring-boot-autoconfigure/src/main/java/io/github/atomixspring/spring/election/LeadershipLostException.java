@@ -20,7 +20,7 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Work was begun as leader and the leadership has ended since.
+ * Thrown when the leadership under which some work was started has ended.
  *
  * @since 0.1.0
  */
@@ -37,7 +37,7 @@ public class LeadershipLostException extends AtomixException {
 	/**
 	 * Creates an exception with a cause.
 	 * @param message the election and the term
-	 * @param cause how the work ended
+	 * @param cause the exception with which the work ended
 	 */
 	public LeadershipLostException(String message, @Nullable Throwable cause) {
 		super(message, cause);

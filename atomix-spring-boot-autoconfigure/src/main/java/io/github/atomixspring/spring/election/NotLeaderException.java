@@ -19,7 +19,7 @@ package io.github.atomixspring.spring.election;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * A method that only the leader runs was called where this application does not lead.
+ * Thrown when a leader-only method is called on an instance that is not the leader.
  *
  * @since 0.1.0
  */

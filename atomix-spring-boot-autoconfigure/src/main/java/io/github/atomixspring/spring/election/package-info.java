@@ -15,7 +15,7 @@
  */
 
 /**
- * The candidacies of an application and the leadership they bring.
+ * Leader elections for Spring applications.
  */
 @NullMarked
 package io.github.atomixspring.spring.election;

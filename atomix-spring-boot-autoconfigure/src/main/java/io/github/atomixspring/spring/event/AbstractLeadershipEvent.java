@@ -19,11 +19,12 @@ package io.github.atomixspring.spring.event;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * A change of the leadership of a candidate of this application.
+ * Base class of the events that report that this instance has gained or lost a
+ * leadership.
  * <p>
- * The state changes first, then the event is published. The events of one application
- * come in order, on one thread of their own; a listener that blocks delays later events,
- * never the state.
+ * The leadership changes first, and then the event is published. The events of one
+ * instance are published in order, on one dedicated thread. A listener that blocks delays
+ * later events, but never the change of leadership itself.
  *
  * @since 0.1.0
  */
@@ -51,7 +52,7 @@ public abstract class AbstractLeadershipEvent extends ApplicationEvent {
 	}
 
 	/**
-	 * Returns the name of the candidate of this application.
+	 * Returns the candidate name of this instance.
 	 * @return the name
 	 */
 	public String getCandidate() {

@@ -19,9 +19,10 @@ package io.github.atomixspring.spring.event;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * Events of other nodes may be missing between those before and those after: this node
- * was cut off for longer than its session lasts, too many events waited for it, or it was
- * stopped and started again. Whatever was made of such events must be recreated.
+ * Published when events from other instances may have been missed: because this instance
+ * was disconnected for longer than its session timeout, too many events were queued for
+ * it, or it was stopped and restarted. Rebuild any state that you derive from such
+ * events.
  *
  * @since 0.1.0
  */
@@ -30,7 +31,7 @@ public class ClusterEventsResyncEvent extends ApplicationEvent {
 
 	/**
 	 * Creates an event.
-	 * @param source who tells
+	 * @param source the source of the event
 	 */
 	public ClusterEventsResyncEvent(Object source) {
 		super(source);

@@ -17,8 +17,8 @@
 package io.github.atomixspring.spring.event;
 
 /**
- * This application was elected. The next event of the same election is a
- * {@link LeadershipRevokedEvent} of the same term.
+ * Published when this instance has been elected leader. The next event of the same
+ * election is a {@link LeadershipRevokedEvent} with the same term.
  *
  * @since 0.1.0
  */
@@ -26,7 +26,7 @@ public class LeadershipGrantedEvent extends AbstractLeadershipEvent {
 
 	/**
 	 * Creates an event.
-	 * @param source who tells
+	 * @param source the source of the event
 	 * @param election the name of the election
 	 * @param candidate the name of the candidate
 	 * @param term the term of the leadership

@@ -17,9 +17,9 @@
 package io.github.atomixspring.spring.event;
 
 /**
- * This application no longer leads: it resigned, another was made leader, its session was
- * suspended or lost, or it shuts down. Always follows a {@link LeadershipGrantedEvent} of
- * the same term.
+ * Published when this instance is no longer the leader: because it resigned, another
+ * candidate was made the leader, its session was suspended or lost, or it is shutting
+ * down. Always follows a {@link LeadershipGrantedEvent} with the same term.
  *
  * @since 0.1.0
  */
@@ -27,7 +27,7 @@ public class LeadershipRevokedEvent extends AbstractLeadershipEvent {
 
 	/**
 	 * Creates an event.
-	 * @param source who tells
+	 * @param source the source of the event
 	 * @param election the name of the election
 	 * @param candidate the name of the candidate
 	 * @param term the term of the leadership

@@ -19,9 +19,9 @@ package io.github.atomixspring.spring.event;
 import org.springframework.context.PayloadApplicationEvent;
 
 /**
- * An event that another node has published, as it is published again on this one.
- * Listeners of the type of the payload receive it too; those that want to know where it
- * comes from, or want events of other nodes only, listen to this type.
+ * Wraps an event that another instance has published. Listeners of the payload type
+ * receive the payload as usual. Listen to this type instead to learn where an event comes
+ * from, or to receive only the events of other instances.
  *
  * @param <T> the type of the event
  * @since 0.1.0
@@ -33,9 +33,9 @@ public class RemoteEvent<T> extends PayloadApplicationEvent<T> {
 
 	/**
 	 * Creates an event.
-	 * @param source who publishes it on this node
+	 * @param source the object that publishes the event on this instance
 	 * @param payload the event
-	 * @param node the name of the node that published it first
+	 * @param node the id of the node that originally published the event
 	 */
 	public RemoteEvent(Object source, T payload, String node) {
 		super(source, payload);
@@ -43,7 +43,7 @@ public class RemoteEvent<T> extends PayloadApplicationEvent<T> {
 	}
 
 	/**
-	 * Returns the name of the node that published the event.
+	 * Returns the id of the node that originally published the event.
 	 * @return the name
 	 */
 	public String getNode() {

@@ -15,7 +15,7 @@
  */
 
 /**
- * Application events of leadership.
+ * Application events for leadership changes and from other instances.
  */
 @NullMarked
 package io.github.atomixspring.spring.event;

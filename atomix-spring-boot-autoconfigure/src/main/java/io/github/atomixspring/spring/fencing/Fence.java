@@ -27,20 +27,22 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * A fencing token under which a thread works. With {@code atomix.fencing.enabled}, each
- * transaction that the thread begins compares and stores it in the database. Annotated
- * methods bind their fences themselves.
+ * The fencing token of a lock or leadership under which a thread works. With
+ * {@code atomix.fencing.enabled}, each transaction that the thread begins stores the
+ * token in a table, and is rolled back if the table already has a greater one. Annotated
+ * methods bind their fences automatically.
  *
- * @param kind what the token is of, such as {@value #LOCK}
- * @param name the name, among those of its kind
+ * @param kind what the token belongs to, such as {@value #LOCK}
+ * @param name the name, which is unique within its kind
  * @param token the token, greater than those of all earlier holders
- * @param held tells, without blocking, whether there is certainly no successor yet
+ * @param held reports, without blocking, whether it is certain that there is no later
+ * holder yet
  * @since 0.1.0
  */
 public record Fence(String kind, String name, long token, BooleanSupplier held) {
 
 	/**
-	 * The kind of locks, whose rows are deleted when they are no longer used.
+	 * The kind for locks. Their rows are deleted when they are no longer used.
 	 */
 	public static final String LOCK = "lock";
 
@@ -48,7 +50,7 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 
 	/**
 	 * Fences the transactions that the calling thread begins from now on.
-	 * @return what the same thread closes to end that
+	 * @return a handle that the same thread must close to unbind the fence
 	 */
 	public Registration bind() {
 		List<Fence> outer = current();
@@ -64,9 +66,9 @@ public record Fence(String kind, String name, long token, BooleanSupplier held) 
 	}
 
 	/**
-	 * Fences the transactions that the calling thread is in already, with the fence that
-	 * was bound last.
-	 * @throws StaleTokenException if there may be a successor
+	 * Fences the transactions that the calling thread has already begun, with the fence
+	 * that was bound last.
+	 * @throws StaleTokenException if there may be a later holder
 	 */
 	public static void joinTransactions() {
 		List<Fence> fences = current();

@@ -44,7 +44,7 @@ import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The table with the greatest token of each fence, in the database of one data source.
+ * The database table that stores the greatest token of each fence, for one data source.
  *
  * @since 0.1.0
  */
@@ -84,9 +84,10 @@ public final class FenceTable {
 	 * Creates an instance, without connecting.
 	 * @param dataSource the data source
 	 * @param table the name of the table, with its schema if necessary
-	 * @param cluster the name of the cluster, since the tokens of two cannot be compared
-	 * @param create tells whether to create the table if it is missing
-	 * @throws IllegalArgumentException if that is no name of a table
+	 * @param cluster the name of the cluster, because tokens of different clusters cannot
+	 * be compared
+	 * @param create decides whether to create the table if it is missing
+	 * @throws IllegalArgumentException if the table name is not valid
 	 */
 	public FenceTable(DataSource dataSource, String table, String cluster, BooleanSupplier create) {
 		Assert.isTrue(TABLE.matcher(table).matches(), "'table' must be a name of letters, digits and underscores");
@@ -105,19 +106,20 @@ public final class FenceTable {
 	}
 
 	/**
-	 * Fences the transactions of a manager from now on, and reports the tokens of other
-	 * clusters that they meet.
+	 * Fences the transactions of a manager from now on, and reports tokens of other
+	 * clusters that they encounter.
 	 * @param manager a manager that uses the data source of this table
-	 * @param foreignTokens recognizes such tokens, or null to take each for that of a
-	 * successor
+	 * @param foreignTokens recognizes such tokens, or null to treat every greater token
+	 * as that of a later holder
 	 */
 	public void fence(AbstractPlatformTransactionManager manager, @Nullable ForeignTokens foreignTokens) {
 		manager.addListener(new FencingListener(manager, this, LazyRouting.install(this.dataSource), foreignTokens));
 	}
 
 	/**
-	 * Checks the table or creates it, unless that was done.
-	 * @throws IllegalStateException if it is missing, or the database is not supported
+	 * Checks or creates the table, unless that has already been done.
+	 * @throws IllegalStateException if the table is missing, or the database is not
+	 * supported
 	 */
 	public void prepare() {
 		this.dialect.obtain();
@@ -258,8 +260,8 @@ public final class FenceTable {
 	}
 
 	/**
-	 * Deletes the rows of locks that were not written for a time, by the clock of the
-	 * database. An interrupt ends it early.
+	 * Deletes the rows of locks that have not been written for the given time, measured
+	 * with the clock of the database. An interrupt ends the deletion early.
 	 * @param retention the time
 	 * @return how many rows were deleted
 	 */

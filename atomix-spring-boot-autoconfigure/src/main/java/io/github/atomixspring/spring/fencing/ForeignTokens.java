@@ -33,9 +33,9 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of fence tables whose tokens another cluster of the same name has written. A
- * younger cluster has greater tokens, so such a row rejects each transaction of this one
- * until it is deleted.
+ * Tracks the rows of fence tables that were written by another cluster with the same
+ * name. A newer cluster has greater tokens, so such a row rejects every transaction of
+ * this cluster under that lock or leadership until the row is deleted.
  *
  * @since 0.1.0
  */
@@ -53,14 +53,15 @@ public final class ForeignTokens {
 
 	/**
 	 * Creates an instance.
-	 * @param atomix the node, asked for when a transaction is rejected
+	 * @param atomix supplies the Atomix node when a transaction is rejected
 	 */
 	public ForeignTokens(Supplier<Atomix> atomix) {
 		this.atomix = atomix;
 	}
 
 	/**
-	 * Describes the rows that transactions of this node have met, and how to remove them.
+	 * Describes the rows that transactions of this instance have encountered, and how to
+	 * remove them.
 	 * @return the problem, or null if there is none
 	 */
 	public @Nullable String problem() {

@@ -19,8 +19,8 @@ package io.github.atomixspring.spring.fencing;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * A transaction is rolled back because the lock or leadership under which it runs has
- * ended. Nothing of it is committed.
+ * Thrown when a transaction is rolled back because the lock or leadership under which it
+ * runs has ended. Nothing is committed.
  *
  * @since 0.1.0
  */

@@ -15,7 +15,8 @@
  */
 
 /**
- * Lets the database reject the transactions of a holder that has a successor.
+ * Fencing: the database rejects the transactions of a former holder of a lock or
+ * leadership.
  */
 @NullMarked
 package io.github.atomixspring.spring.fencing;

@@ -34,28 +34,30 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 import org.springframework.util.Assert;
 
 /**
- * Puts a candidate of Spring Integration up for election, from its start to its stop.
+ * Enters a Spring Integration {@link Candidate} into a leader election while this bean is
+ * running.
  * <p>
- * The election of a role is the leader election whose name is the prefix of the initiator
- * and the role. Neither start nor stop waits for a quorum.
+ * The name of the election is the prefix of the initiator followed by the role. Neither
+ * start nor stop waits for a majority of the cluster.
  * <p>
- * {@link Candidate#onGranted(Context)} runs on a thread of its own. It may do the work of
- * the leader there: it is interrupted when the leadership ends. When it returns while the
- * leadership lasts the event of the grant is published. {@link Candidate#onRevoked} is
- * called when {@code onGranted} has ended, and after it the event of the revocation is
- * published if that of the grant was. A candidate whose {@code onGranted} throws gives
- * the leadership up for a while.
+ * {@link Candidate#onGranted(Context)} runs on its own thread, and may do the work of the
+ * leader there; the thread is interrupted when the leadership ends. If the method returns
+ * while the leadership lasts, the granted event is published. {@link Candidate#onRevoked}
+ * is called after {@code onGranted} has ended, and is followed by the revoked event if
+ * the granted event was published. A candidate whose {@code onGranted} throws an
+ * exception gives up the leadership for a while.
  * <p>
- * A {@link Context} tells the truth by the clock of this node at any time, whatever calls
- * and events are still to come. When the initiator is stopped the candidate and the
- * listeners get up to ten seconds to take note before another can be elected.
+ * A {@link Context} always reports the current state, measured with the clock of this
+ * instance, even if callbacks and events are still pending. When the initiator is
+ * stopped, the candidate and the listeners get up to ten seconds to react before another
+ * leader can be elected.
  *
  * @since 0.1.0
  */
 public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPublisherAware {
 
 	/**
-	 * The prefix of the names of elections, unless another is given.
+	 * The default prefix of the names of elections.
 	 */
 	public static final String DEFAULT_PREFIX = "integration:";
 
@@ -84,9 +86,9 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 	 * Creates an initiator.
 	 * @param atomix the node
 	 * @param candidate the candidate
-	 * @param prefix the prefix of the name of the election. Without any the election of a
-	 * role has the name of the role, and methods with {@code @LeaderOnly} of that name
-	 * are other candidates of it
+	 * @param prefix the prefix of the name of the election. With an empty prefix the
+	 * election has the name of the role, and {@code @LeaderOnly} methods with that name
+	 * are separate candidates in it
 	 */
 	public AtomixLeaderInitiator(Atomix atomix, Candidate candidate, String prefix) {
 		Assert.notNull(atomix, "'atomix' must not be null");
@@ -107,7 +109,7 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 	}
 
 	/**
-	 * Sets what publishes the events. By default they are published in the application
+	 * Sets the publisher of the events. By default they are published in the application
 	 * context.
 	 * @param leaderEventPublisher publishes the events
 	 */
@@ -124,7 +126,7 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 
 	/**
 	 * Returns the leadership of the candidate.
-	 * @return the context, also while this is not running
+	 * @return the context, even while this initiator is not running
 	 */
 	public Context getContext() {
 		return this.context;
@@ -167,8 +169,8 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 	}
 
 	/**
-	 * Sets whether the candidate is put up when the application starts.
-	 * @param autoStartup whether it is, true by default
+	 * Sets whether the candidate enters the election when the application starts.
+	 * @param autoStartup whether to start automatically, true by default
 	 */
 	public void setAutoStartup(boolean autoStartup) {
 		this.autoStartup = autoStartup;
@@ -180,7 +182,7 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 	}
 
 	/**
-	 * Sets the phase in which the candidate is put up.
+	 * Sets the lifecycle phase in which the candidate enters the election.
 	 * @param phase the phase, by default that of {@link LeaderElections}
 	 */
 	public void setPhase(int phase) {

@@ -22,20 +22,20 @@ import org.springframework.integration.support.locks.DistributedLock;
  * A lock of an {@link AtomixLockRegistry}: reentrant, owned by the thread that acquired
  * it, granted in the order of the requests of the whole cluster.
  * <p>
- * A hold can be lost: when the session of the node is suspended or ends, when its time to
- * live has run out, and when the lock is destroyed. Nobody else gets it before this node
- * counts it as lost. What is told then is
- * {@link java.util.ConcurrentModificationException}, by {@link #unlock()},
- * {@link #fencingToken()} and acquiring again: what was done under the lock may have
- * overlapped with the work of another holder unless the token was checked. The thread
- * holds the lock no more once it has called {@code unlock()} as often as it acquired it.
+ * A held lock can be lost: when the session of this instance is suspended or ends, when
+ * its time to live has expired, and when the lock is destroyed. Nobody else acquires it
+ * before this instance considers it lost. {@link #unlock()}, {@link #fencingToken()} and
+ * a reentrant acquisition then throw {@link java.util.ConcurrentModificationException}:
+ * unless the token was checked, the work done under the lock may have overlapped with
+ * that of another holder. The thread stops being the holder once it has called
+ * {@code unlock()} as often as it acquired the lock.
  * <p>
  * Acquiring throws {@link io.github.atomixspring.primitive.UnavailableException} if the
  * cluster cannot be reached within the operation timeout, and
- * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the answer was
- * lost. The lock is not held then; a grant that comes late is given back. If
- * {@code unlock()} throws one of them the thread counts as not holding the lock all the
- * same, and the release is repeated in the background.
+ * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the response was
+ * lost. The lock is then not held, and a late grant is released. If {@code unlock()}
+ * throws one of these exceptions, the thread no longer counts as the holder, and the
+ * release is retried in the background.
  * <p>
  * {@link #newCondition()} is not supported.
  *
@@ -44,8 +44,9 @@ import org.springframework.integration.support.locks.DistributedLock;
 public interface AtomixLock extends DistributedLock {
 
 	/**
-	 * Returns the token under which the calling thread holds the lock. A resource that
-	 * must never see two holders rejects a smaller one than it has seen.
+	 * Returns the fencing token under which the calling thread holds the lock. A resource
+	 * that must never see two holders should reject a token that is smaller than the
+	 * greatest it has seen.
 	 * @return the token, greater than that of every earlier grant of this lock
 	 * @throws IllegalMonitorStateException if the calling thread does not hold the lock
 	 * @throws java.util.ConcurrentModificationException if it held the lock and lost it
@@ -53,14 +54,14 @@ public interface AtomixLock extends DistributedLock {
 	long fencingToken();
 
 	/**
-	 * Returns whether the calling thread holds the lock and this node can vouch for it
-	 * now, by its own clock. Does not ask the cluster.
+	 * Returns whether the calling thread holds the lock; false as soon as this instance
+	 * can no longer be sure, measured with its own clock. Makes no call to the cluster.
 	 * @return whether the calling thread holds the lock
 	 */
 	boolean isHeldByCurrentThread();
 
 	/**
-	 * Releases the lock once; the last release of a reentrant holder frees it.
+	 * Releases one hold of the lock; the last release of a reentrant holder frees it.
 	 * @throws IllegalMonitorStateException if the calling thread does not hold the lock
 	 * @throws java.util.ConcurrentModificationException if it held the lock and lost it
 	 */

@@ -31,26 +31,26 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.Assert;
 
 /**
- * A registry of locks across the cluster.
+ * A Spring Integration lock registry whose locks are cluster-wide.
  * <p>
- * The lock of a key is the distributed lock whose name is the prefix of the registry and
- * the key, which must be a string. A key for which that name would be too long is
- * shortened by its digest. Locks whose names begin with the prefix should be used through
- * registries only.
+ * The lock for a key is the distributed lock whose name is the prefix of the registry
+ * followed by the key, which must be a string. If that name would be too long, the key is
+ * shortened with its hash. Locks whose names begin with the prefix should only be used
+ * through registries.
  * <p>
  * <b>Time to live.</b> By default a lock is held until it is released or the session of
- * the node ends. A time to live bounds how long a thread that is stuck keeps others out.
- * This node counts it from the moment at which it got the lock and gives the lock back
- * when it has run out; the holder is told when it unlocks. A node that has died needs no
- * time to live: the cluster gives its locks to others when its session has timed out, be
- * the time to live shorter or longer than that. Acquiring a lock again that the thread
- * holds prolongs its time to live if need be, and never shortens it.
+ * this instance ends. A time to live limits how long a stuck thread can block others.
+ * This instance measures it from the moment of the acquisition, and releases the lock
+ * when it has expired; the holder learns of that when it unlocks. An instance that has
+ * crashed needs no time to live: the cluster releases its locks when its session times
+ * out, whether the time to live is shorter or longer. A reentrant acquisition extends the
+ * time to live if necessary, and never shortens it.
  * <p>
  * The JPA entities of a thread are refreshed when it acquires a lock, as with
  * {@code @Locked}.
  * <p>
- * Nothing is kept of a lock that nobody on this node holds or waits for. Whoever kept the
- * lock that was obtained can go on using it.
+ * The registry keeps no state for a lock that no thread of this instance holds or waits
+ * for. A lock object that was obtained earlier remains usable.
  *
  * @since 0.1.0
  */
@@ -58,12 +58,12 @@ public class AtomixLockRegistry
 		implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock> {
 
 	/**
-	 * The prefix of the names of locks, unless another is given.
+	 * The default prefix of the names of locks.
 	 */
 	public static final String DEFAULT_PREFIX = "integration:";
 
 	/**
-	 * The greatest length of a prefix: it must leave room for keys.
+	 * The maximum length of a prefix, which must leave room for keys.
 	 */
 	public static final int MAX_PREFIX_LENGTH = 128;
 
@@ -93,8 +93,8 @@ public class AtomixLockRegistry
 	 * @param atomix the node
 	 * @param prefix the prefix of the names of the locks, at most
 	 * {@value #MAX_PREFIX_LENGTH} characters
-	 * @param timeToLive the longest time a lock is held that is acquired without one,
-	 * positive, or null for no limit
+	 * @param timeToLive the maximum time to hold a lock that is acquired without its own
+	 * time to live; positive, or null for no limit
 	 */
 	public AtomixLockRegistry(Atomix atomix, String prefix, @Nullable Duration timeToLive) {
 		Assert.notNull(atomix, "'atomix' must not be null");
@@ -107,8 +107,8 @@ public class AtomixLockRegistry
 	}
 
 	/**
-	 * Returns the lock of a key. Locks of the same key are equal, and what a thread holds
-	 * through one of them it holds through all.
+	 * Returns the lock of a key. Locks of the same key are equal and interchangeable: a
+	 * thread that holds one of them holds all.
 	 * @param lockKey the key, a string
 	 * @return the lock
 	 */
@@ -122,8 +122,8 @@ public class AtomixLockRegistry
 	}
 
 	/**
-	 * Restarts the time to live of a lock, that with which it was acquired or renewed
-	 * last. Does not ask the cluster.
+	 * Restarts the time to live with which a lock was acquired or last renewed. Makes no
+	 * call to the cluster.
 	 * @param lockKey the key
 	 * @throws IllegalMonitorStateException if the calling thread does not hold the lock
 	 * @throws java.util.ConcurrentModificationException if it held the lock and lost it
@@ -134,9 +134,9 @@ public class AtomixLockRegistry
 	}
 
 	/**
-	 * Gives a lock a time to live that begins now. Does not ask the cluster.
+	 * Gives a lock a time to live that begins now. Makes no call to the cluster.
 	 * @param lockKey the key
-	 * @param ttl the time to live, positive
+	 * @param ttl the time to live, which must be positive
 	 * @throws IllegalMonitorStateException if the calling thread does not hold the lock
 	 * @throws java.util.ConcurrentModificationException if it held the lock and lost it
 	 */
@@ -146,9 +146,9 @@ public class AtomixLockRegistry
 	}
 
 	/**
-	 * Sets what renews locks with a time to live, each three times within it, for as long
-	 * as its thread lives. Locks without one need no renewal. Concerns locks that are
-	 * acquired afterwards.
+	 * Sets the scheduler that renews locks that have a time to live, three times per time
+	 * to live, for as long as the holding thread is alive. Locks without a time to live
+	 * need no renewal. Only affects locks that are acquired afterwards.
 	 * @param renewalTaskScheduler the scheduler
 	 */
 	@Override
@@ -158,7 +158,7 @@ public class AtomixLockRegistry
 	}
 
 	/**
-	 * Does nothing: this registry keeps no locks that are not used, however young.
+	 * Does nothing, because this registry never keeps unused locks.
 	 * @param age the age in milliseconds
 	 */
 	@Override

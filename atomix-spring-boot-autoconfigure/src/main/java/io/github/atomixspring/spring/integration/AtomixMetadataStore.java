@@ -32,28 +32,31 @@ import org.springframework.integration.metadata.MetadataStoreListener;
 import org.springframework.util.Assert;
 
 /**
- * A metadata store of the whole cluster, in a distributed map of strings.
+ * A cluster-wide Spring Integration metadata store, backed by a distributed map of
+ * strings.
  * <p>
- * All operations are linearizable, so that of several nodes that put a key if it is
- * absent exactly one does. They throw
- * {@link io.github.atomixspring.primitive.UnavailableException} if nothing happened
+ * All operations are linearizable, so if several instances call {@code putIfAbsent} for
+ * the same key, exactly one succeeds. Operations throw
+ * {@link io.github.atomixspring.primitive.UnavailableException} if they had no effect
  * because the cluster could not be reached, and
- * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the answer was
- * lost. The interface has no way to say that a key was perhaps put: a filter or an
- * idempotent receiver whose {@code putIfAbsent} failed in this way has not let the file
- * or message through, and no other node will if the key was put all the same.
+ * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the response was
+ * lost. In the second case the key may have been stored, which the interface cannot
+ * express. A filter or idempotent receiver whose {@code putIfAbsent} fails in this way
+ * does not let the file or message through and, if the key was stored, neither does any
+ * other instance.
  * <p>
- * Listeners are told of the changes of all nodes in their order, each independently of
- * the others, and may block. A listener that is added while this node is connected sees
- * all later changes; one that is added before, as soon as the node is connected. When
- * changes may have been missed, as after the end of the session, this is logged at WARN.
+ * Listeners are notified of the changes made by all instances, in order and independently
+ * of each other, and may block. A listener that is added while this instance is connected
+ * sees all later changes; one that is added earlier sees them from the moment it
+ * connects. If changes may have been missed, for example after the session has ended, a
+ * warning is logged.
  *
  * @since 0.1.0
  */
 public class AtomixMetadataStore implements ListenableMetadataStore {
 
 	/**
-	 * The name of the map, unless another is given.
+	 * The default name of the map.
 	 */
 	public static final String DEFAULT_MAP = "integration-metadata";
 
@@ -66,7 +69,7 @@ public class AtomixMetadataStore implements ListenableMetadataStore {
 	private final Map<MetadataStoreListener, MetadataSubscription> subscriptions = new ConcurrentHashMap<>();
 
 	/**
-	 * Creates a store in the default map whose entries stay.
+	 * Creates a store in the default map, whose entries never expire.
 	 * @param atomix the node
 	 */
 	public AtomixMetadataStore(Atomix atomix) {
@@ -77,8 +80,8 @@ public class AtomixMetadataStore implements ListenableMetadataStore {
 	 * Creates a store.
 	 * @param atomix the node
 	 * @param map the name of the map
-	 * @param timeToLive the time after which an entry is removed that was not written
-	 * again, positive, or null for never; the same on all nodes
+	 * @param timeToLive the time after its last write at which an entry is removed;
+	 * positive, or null for never. Must be the same on all instances
 	 */
 	public AtomixMetadataStore(Atomix atomix, String map, @Nullable Duration timeToLive) {
 		Assert.notNull(atomix, "'atomix' must not be null");
@@ -113,7 +116,7 @@ public class AtomixMetadataStore implements ListenableMetadataStore {
 	}
 
 	/**
-	 * Adds a listener. Adding it twice does nothing.
+	 * Adds a listener. Adding it twice has no effect.
 	 * @param listener the listener
 	 */
 	@Override

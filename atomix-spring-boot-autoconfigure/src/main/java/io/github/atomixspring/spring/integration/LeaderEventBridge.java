@@ -25,10 +25,11 @@ import org.springframework.integration.leader.event.LeaderEventPublisher;
 import org.springframework.util.Assert;
 
 /**
- * Publishes the leadership of this application as Spring Integration does: each election
- * in which it is a candidate is a role of the same name. Endpoints with that role are
- * started when this application is elected and stopped when its leadership has ended; if
- * it stops or steps down, before another can be elected.
+ * Publishes the leadership of this instance as Spring Integration events: each election
+ * in which it is a candidate acts as a role of the same name. Endpoints with that role
+ * are started when this instance is elected, and stopped when its leadership ends. If the
+ * instance shuts down or steps down, they are stopped before another leader can be
+ * elected.
  *
  * @since 0.1.0
  */
@@ -41,7 +42,7 @@ public class LeaderEventBridge implements ApplicationListener<AbstractLeadership
 	/**
 	 * Creates a bridge.
 	 * @param elections the elections whose events are published
-	 * @param publisher publishes the events
+	 * @param publisher the publisher of the events
 	 */
 	public LeaderEventBridge(LeaderElections elections, LeaderEventPublisher publisher) {
 		Assert.notNull(elections, "'elections' must not be null");

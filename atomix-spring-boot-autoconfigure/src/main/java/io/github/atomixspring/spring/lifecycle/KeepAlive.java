@@ -19,9 +19,9 @@ package io.github.atomixspring.spring.lifecycle;
 import io.github.atomixspring.internal.spring.KeepAliveThread;
 
 /**
- * Keeps the process alive until it is closed. All threads of a node are daemons, so that
- * none of them holds up an application that has come to its end; one that waits for work
- * from the cluster has not, even if nothing else of it runs.
+ * Keeps the process alive until it is closed. All threads of a node are daemon threads,
+ * so that they never keep a finished application alive. An application that waits for
+ * work from the cluster therefore needs a non-daemon thread.
  *
  * @since 0.1.0
  * @deprecated since 0.1.0: set {@code spring.main.keep-alive} instead
@@ -37,8 +37,8 @@ public final class KeepAlive implements AutoCloseable {
 
 	/**
 	 * Keeps the process alive from now on.
-	 * @param name the name of the thread that does it, which tells why the process lives
-	 * @return what ends it
+	 * @param name the name of the thread, which shows why the process stays alive
+	 * @return a handle that ends the thread when it is closed
 	 */
 	public static KeepAlive start(String name) {
 		return new KeepAlive(KeepAliveThread.start(name));

@@ -17,8 +17,8 @@
 package io.github.atomixspring.spring.limit;
 
 /**
- * A bean that is told of each call that a limit has permitted or rejected. It must
- * neither block nor throw.
+ * A bean that is notified of each call that a limit permits or rejects. It must neither
+ * block nor throw exceptions.
  *
  * @since 0.1.0
  */
@@ -26,9 +26,9 @@ package io.github.atomixspring.spring.limit;
 public interface LimitObserver {
 
 	/**
-	 * Takes note of a call.
+	 * Called for each call that was permitted or rejected.
 	 * @param type {@code rate} or {@code concurrency}
-	 * @param name the name of the limit, whose expressions are not evaluated
+	 * @param name the name of the limit as declared, with its expressions unevaluated
 	 * @param permitted whether the call got a permit
 	 */
 	void onCall(String type, String name, boolean permitted);

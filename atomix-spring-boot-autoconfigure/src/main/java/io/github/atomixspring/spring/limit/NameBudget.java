@@ -36,12 +36,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Limits how many names the cluster keeps state for. Callers often choose the names of
- * limits, and without a budget they could fill the heap of the members, which would then
- * refuse locks and jobs too. Names that the cluster already has are never affected.
+ * Limits the number of limit names that the cluster tracks. Names often come from
+ * callers, such as a user id. Without a budget, they could fill the heap of the members,
+ * which would then reject locks and jobs too. Names that the cluster already tracks are
+ * never affected.
  * <p>
- * The budget counts the entries of one map. Nodes that add names at the same moment can
- * exceed it by the writes that they have in flight.
+ * The budget counts the entries of one map. Instances that add names at the same moment
+ * can exceed it by the number of their writes in flight.
  *
  * @since 0.1.0
  */
@@ -98,8 +99,10 @@ public final class NameBudget {
 	/**
 	 * Creates a budget for {@link RateLimiter rate limiters}, which all share one map.
 	 * @param atomix the node
-	 * @param maxNames the most names, or null for as many as fit in a tenth of the heap
-	 * @param whenFull what happens to calls with other names
+	 * @param maxNames the maximum number of names, or null for as many as fit in 10% of
+	 * the heap
+	 * @param whenFull what to do with calls that have a new name while the budget is used
+	 * up
 	 * @return the budget
 	 */
 	public static NameBudget forRateLimits(Atomix atomix, @Nullable Integer maxNames, WhenFull whenFull) {
@@ -110,9 +113,10 @@ public final class NameBudget {
 	/**
 	 * Creates a budget for one map with buckets of Bucket4j.
 	 * @param atomix the node
-	 * @param maxBuckets the most buckets, or null for as many as fit in a tenth of the
-	 * heap
-	 * @param whenFull what happens to requests for other buckets
+	 * @param maxBuckets the maximum number of buckets, or null for as many as fit in 10%
+	 * of the heap
+	 * @param whenFull what to do with requests for a new bucket while the budget is used
+	 * up
 	 * @return the budget
 	 */
 	public static NameBudget forBuckets(Atomix atomix, @Nullable Integer maxBuckets, WhenFull whenFull) {
@@ -121,7 +125,7 @@ public final class NameBudget {
 	}
 
 	/**
-	 * Creates a budget that admits each name, for names that callers cannot choose.
+	 * Creates a budget without a maximum, for names that callers cannot choose.
 	 * @return the budget
 	 */
 	public static NameBudget unlimited() {
@@ -138,7 +142,7 @@ public final class NameBudget {
 	 * @param map the map that gets the entry
 	 * @param keyLength the length of its key; a long key needs more room
 	 * @param write writes the entry
-	 * @param otherwise gives the result if there is no room
+	 * @param otherwise supplies the result if the budget is used up
 	 * @return the result
 	 */
 	public <T> CompletableFuture<T> admit(AsyncDistributedMap<?, ?> map, int keyLength,

@@ -22,8 +22,8 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method was not called because its rate limit or concurrency limit had no permit in
- * time.
+ * Thrown when a method was not called because its rate limit or concurrency limit gave it
+ * no permit in time.
  *
  * @since 0.1.0
  */
@@ -44,7 +44,7 @@ public class PermitNotAcquiredException extends AtomixException {
 	 * Creates an exception that tells when to try again.
 	 * @param message the message
 	 * @param cause the interrupt that ended the wait, or null
-	 * @param retryAfter an estimate of the time until there is a permit, or null
+	 * @param retryAfter the estimated time until a permit is available, or null
 	 */
 	public PermitNotAcquiredException(String message, @Nullable Throwable cause, @Nullable Duration retryAfter) {
 		super(message, cause);
@@ -52,7 +52,7 @@ public class PermitNotAcquiredException extends AtomixException {
 	}
 
 	/**
-	 * Returns an estimate of the time until there is a permit.
+	 * Returns the estimated time until a permit is available.
 	 * @return the time, or null if it is not known, as with a concurrency limit
 	 */
 	public @Nullable Duration getRetryAfter() {

@@ -21,13 +21,14 @@ import java.time.Duration;
 import org.springframework.util.Assert;
 
 /**
- * How many calls all nodes together may make. In any span of one period there are at most
- * {@code limit + nodes * blockSize}.
+ * The number of calls that all instances together may make in a period. Within any time
+ * span of one period, there are at most {@code limit + instances * blockSize} calls.
  *
- * @param limit the permits that the cluster hands out in any span of one period
+ * @param limit the number of permits that the cluster hands out within any time span of
+ * one period
  * @param period the period, from a millisecond to 366 days
- * @param blockSize how many permits a node takes at once, at most a twentieth of the
- * limit, rounded up
+ * @param blockSize the number of permits that an instance fetches in one call, at most 5%
+ * of the limit, rounded up
  * @since 0.1.0
  */
 public record Rate(int limit, Duration period, int blockSize) {
@@ -44,9 +45,9 @@ public record Rate(int limit, Duration period, int blockSize) {
 	}
 
 	/**
-	 * Returns a rate whose blocks have a twentieth of the permits of a second, or of a
-	 * shorter period, and at least one.
-	 * @param limit the permits of a period
+	 * Returns a rate with the default block size: 5% of the permits per second (or per
+	 * period, if that is shorter), and at least 1.
+	 * @param limit the number of permits per period
 	 * @param period the period
 	 * @return the rate
 	 */

@@ -21,8 +21,9 @@ import java.time.Duration;
 /**
  * The answer of a {@link RateLimiter} to a request for a permit.
  *
- * @param outcome whether there is a permit, or why not
- * @param retryAfter an estimate of the time until there is one; zero if there is one now
+ * @param outcome whether a permit was acquired, or why not
+ * @param retryAfter the estimated time until a permit is available; zero if one was
+ * acquired
  * @since 0.1.0
  */
 public record RateDecision(Outcome outcome, Duration retryAfter) {
@@ -30,7 +31,7 @@ public record RateDecision(Outcome outcome, Duration retryAfter) {
 	static final RateDecision PERMITTED = new RateDecision(Outcome.PERMITTED, Duration.ZERO);
 
 	/**
-	 * Returns whether there is a permit.
+	 * Returns whether a permit was acquired.
 	 * @return whether the call may be made
 	 */
 	public boolean isPermitted() {
@@ -38,22 +39,22 @@ public record RateDecision(Outcome outcome, Duration retryAfter) {
 	}
 
 	/**
-	 * Whether there is a permit, or why not.
+	 * Whether a permit was acquired, or why not.
 	 */
 	public enum Outcome {
 
 		/**
-		 * There is a permit.
+		 * A permit was acquired.
 		 */
 		PERMITTED,
 
 		/**
-		 * The name has used all permits of the period.
+		 * All permits of the period have been used for this name.
 		 */
 		LIMIT_REACHED,
 
 		/**
-		 * The name is new, and the {@link NameBudget} has no room for it.
+		 * The name is new, and the {@link NameBudget} is used up.
 		 */
 		TOO_MANY_NAMES
 

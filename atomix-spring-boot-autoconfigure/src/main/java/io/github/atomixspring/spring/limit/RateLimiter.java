@@ -36,9 +36,9 @@ import io.github.atomixspring.primitive.Registration;
 import org.springframework.util.Assert;
 
 /**
- * Limits the rate of calls in the whole cluster, for each name by itself. An instance
- * takes a block of permits only when it has none left, so it adds at most one block to
- * the {@link Rate}. Keep it, and share it between threads.
+ * Limits the rate of calls across the whole cluster, separately for each name. A limiter
+ * fetches a block of permits only when it has none left, so each limiter adds at most one
+ * block to the {@link Rate}. Create it once, and share it between threads.
  *
  * @since 0.1.0
  */
@@ -73,9 +73,10 @@ public final class RateLimiter {
 	private long swept;
 
 	/**
-	 * Creates a limiter with the default budget, which rejects new names when it is full.
+	 * Creates a limiter with the default budget, which rejects new names when it is used
+	 * up.
 	 * @param atomix the node
-	 * @param rate the rate, the same on all nodes
+	 * @param rate the rate, which must be the same on all instances
 	 */
 	public RateLimiter(Atomix atomix, Rate rate) {
 		this(atomix, rate, NameBudget.forRateLimits(atomix, null, NameBudget.WhenFull.REJECT));
@@ -84,7 +85,7 @@ public final class RateLimiter {
 	/**
 	 * Creates a limiter.
 	 * @param atomix the node
-	 * @param rate the rate, the same on all nodes
+	 * @param rate the rate, which must be the same on all instances
 	 * @param budget limits the number of names
 	 */
 	public RateLimiter(Atomix atomix, Rate rate, NameBudget budget) {
@@ -97,12 +98,12 @@ public final class RateLimiter {
 	}
 
 	/**
-	 * Asks for a permit. What depends on the result must not block.
+	 * Tries to acquire a permit. Callbacks on the returned future must not block.
 	 * @param name the name of the limit
-	 * @param maxWait the longest wait while the limit is reached; the answer of the
-	 * cluster is always awaited
-	 * @return whether there is one; fails if the cluster cannot be asked. To cancel it
-	 * ends the wait
+	 * @param maxWait the maximum time to wait while the limit is reached; regardless of
+	 * it, the call waits for the response of the cluster
+	 * @return a future of whether a permit was acquired, which fails if the cluster is
+	 * unreachable. Canceling it ends the wait
 	 */
 	public CompletableFuture<Boolean> tryAcquire(String name, Duration maxWait) {
 		CompletableFuture<RateDecision> decision = decide(name, maxWait);
@@ -112,12 +113,12 @@ public final class RateLimiter {
 	}
 
 	/**
-	 * Asks for a permit as {@link #tryAcquire} does, and tells why there is none and when
-	 * to try again.
+	 * Tries to acquire a permit like {@link #tryAcquire}, and also reports why none was
+	 * acquired and when to retry.
 	 * @param name the name of the limit
-	 * @param maxWait the longest wait while the limit is reached
-	 * @return the decision; fails if the cluster cannot be asked. To cancel it ends the
-	 * wait
+	 * @param maxWait the maximum time to wait while the limit is reached
+	 * @return a future of the decision, which fails if the cluster is unreachable.
+	 * Canceling it ends the wait
 	 */
 	public CompletableFuture<RateDecision> decide(String name, Duration maxWait) {
 		Assert.hasText(name, "'name' must not be blank");
@@ -151,9 +152,9 @@ public final class RateLimiter {
 	}
 
 	/**
-	 * Takes back a permit that was not used, for the next call with that name on this
-	 * node. It is dropped if the node has a whole block or is asking for one.
-	 * @param name the name of the limit that has given the permit
+	 * Returns an unused permit, so that the next call with that name on this instance can
+	 * use it. The permit is dropped if the instance has a full block or is fetching one.
+	 * @param name the name of the limit that granted the permit
 	 */
 	public void giveBack(String name) {
 		long key = this.window.key(name);

@@ -15,7 +15,7 @@
  */
 
 /**
- * Limits that all nodes share.
+ * Rate and concurrency limits that all instances share.
  */
 @NullMarked
 package io.github.atomixspring.spring.limit;

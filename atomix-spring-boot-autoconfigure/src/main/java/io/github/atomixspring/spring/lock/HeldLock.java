@@ -28,13 +28,15 @@ import io.github.atomixspring.spring.fencing.Fence;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock under which work runs: one grant of one lock.
+ * One acquisition of one lock. Code that runs under the lock uses it to check that the
+ * lock is still held.
  * <p>
- * A parameter of this type of a method with
- * {@link io.github.atomixspring.spring.annotation.Locked @Locked} is filled in, whatever
- * the caller passes. Where a method cannot have parameters, as with {@code @Scheduled},
- * {@link #current()} returns the same. Long work calls {@link #ensureHeld()} between its
- * steps and passes {@link #fencingToken()} on. All methods may be called by any thread.
+ * If a {@link io.github.atomixspring.spring.annotation.Locked @Locked} method has a
+ * parameter of this type, the argument is supplied automatically, whatever the caller
+ * passes. A method that cannot have parameters, such as a {@code @Scheduled} one, calls
+ * {@link #current()} instead. A long-running method should call {@link #ensureHeld()}
+ * between its steps, and pass {@link #fencingToken()} to the resources that it writes to.
+ * All methods may be called from any thread.
  *
  * @since 0.1.0
  */
@@ -56,7 +58,7 @@ public final class HeldLock {
 	}
 
 	/**
-	 * Returns what the calling thread holds.
+	 * Returns the acquisition of a lock that the calling thread holds.
 	 * @param lock a lock that the calling thread holds
 	 * @return the held lock
 	 * @throws LockLostException if it was lost in the meantime
@@ -66,7 +68,7 @@ public final class HeldLock {
 	}
 
 	/**
-	 * Returns what is held through a handle.
+	 * Returns the acquisition that a handle represents.
 	 * @param name the name of the lock
 	 * @param handle the handle
 	 * @return the held lock
@@ -81,7 +83,7 @@ public final class HeldLock {
 	/**
 	 * Returns the lock under which the calling thread runs, the innermost if there are
 	 * several.
-	 * @return the lock, or empty outside of a call that was let through under one
+	 * @return the lock, or empty outside a call that runs under a lock
 	 */
 	public static Optional<HeldLock> current() {
 		return Optional.ofNullable(current.get());
@@ -97,7 +99,8 @@ public final class HeldLock {
 
 	/**
 	 * Returns the fencing token, which is greater than that of every earlier grant of
-	 * this name: a resource that must never see two holders rejects a smaller one.
+	 * this lock. A resource that must never see two holders should reject a token that is
+	 * smaller than the greatest it has seen.
 	 * @return the token
 	 */
 	public long fencingToken() {
@@ -105,8 +108,8 @@ public final class HeldLock {
 	}
 
 	/**
-	 * Returns whether the lock is still held and this node can vouch for it now, by its
-	 * own clock. Does not ask the cluster.
+	 * Returns whether the lock is still held; false as soon as this instance can no
+	 * longer be sure, measured with its own clock. Makes no call to the cluster.
 	 * @return whether it is held
 	 */
 	public boolean isHeld() {
@@ -126,9 +129,10 @@ public final class HeldLock {
 
 	/**
 	 * Makes this the {@linkplain #current() current} lock of the calling thread, for
-	 * instance in a thread to which the work was handed on. This does not prolong the
-	 * hold. It is the {@link Fence} of the transactions that the thread then begins.
-	 * @return closes to restore what was current before; to be closed by the same thread
+	 * example of a worker thread to which the work was handed. This does not extend how
+	 * long the lock is held. It also becomes the {@link Fence} of the transactions that
+	 * the thread begins afterwards.
+	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	public Registration bind() {
 		HeldLock previous = current.get();

@@ -20,8 +20,7 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A method that runs only under a lock was called and the lock was not acquired in time.
- * The method was not called.
+ * Thrown when a locked method was not called because its lock was not acquired in time.
  *
  * @since 0.1.0
  */

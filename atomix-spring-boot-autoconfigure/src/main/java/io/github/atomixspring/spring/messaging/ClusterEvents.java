@@ -45,12 +45,12 @@ import org.springframework.core.Ordered;
 import org.springframework.util.ClassUtils;
 
 /**
- * Brings application events with {@link Clustered @Clustered} to the other nodes, through
- * a topic, and publishes those of the others here.
+ * Sends application events with {@link Clustered @Clustered} to the other instances
+ * through a topic, and publishes their events on this instance.
  * <p>
- * What is published here is never published here again: the message of this application
- * is known by its origin. What comes from others is published as a {@link RemoteEvent},
- * which never goes to the cluster.
+ * An event of this instance is never published here a second time, because each message
+ * carries its origin. An event from another instance is published as a
+ * {@link RemoteEvent}, which is never sent to the cluster.
  *
  * @since 0.1.0
  */
@@ -85,8 +85,8 @@ public class ClusterEvents implements ApplicationListener<ApplicationEvent>, Ord
 	 * Creates an instance.
 	 * @param atomix the node
 	 * @param topicName the name of the topic
-	 * @param context publishes the events of other nodes
-	 * @param listeners receives them
+	 * @param context publishes the events of other instances
+	 * @param listeners receives the events of other instances
 	 */
 	public ClusterEvents(Atomix atomix, String topicName, ConfigurableApplicationContext context,
 			MessageListeners listeners) {
@@ -95,12 +95,12 @@ public class ClusterEvents implements ApplicationListener<ApplicationEvent>, Ord
 
 	/**
 	 * Creates an instance.
-	 * @param atomix the node, asked for when there is an event for other nodes, or a
-	 * listener for theirs: this is a listener of all events, also of those from before
-	 * there is a node
+	 * @param atomix supplies the node, but only once there is an event for other
+	 * instances or a listener for their events, because this object also receives the
+	 * events from before the node exists
 	 * @param topicName the name of the topic
-	 * @param context publishes the events of other nodes
-	 * @param listeners receives them
+	 * @param context publishes the events of other instances
+	 * @param listeners receives the events of other instances
 	 */
 	public ClusterEvents(Supplier<Atomix> atomix, String topicName, ConfigurableApplicationContext context,
 			MessageListeners listeners) {
@@ -133,7 +133,8 @@ public class ClusterEvents implements ApplicationListener<ApplicationEvent>, Ord
 	}
 
 	/**
-	 * Before other listeners: if the event cannot go to the other nodes, nobody gets it.
+	 * Runs before other listeners, so that no listener gets an event that could not be
+	 * sent to the other instances.
 	 */
 	@Override
 	public int getOrder() {
@@ -141,8 +142,8 @@ public class ClusterEvents implements ApplicationListener<ApplicationEvent>, Ord
 	}
 
 	/**
-	 * On the thread that publishes, so that it gets the exception and events keep their
-	 * order.
+	 * Runs on the publishing thread, so that the publisher gets any exception and events
+	 * keep their order.
 	 */
 	@Override
 	public boolean supportsAsyncExecution() {

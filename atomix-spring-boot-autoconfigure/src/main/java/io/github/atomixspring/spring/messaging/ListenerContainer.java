@@ -19,12 +19,13 @@ package io.github.atomixspring.spring.messaging;
 import org.springframework.context.Lifecycle;
 
 /**
- * What keeps a listener registered with the cluster between a start and a stop. It is
- * found by its id in the {@link MessageListeners}.
+ * Keeps a listener registered with the cluster between a start and a stop. Look it up by
+ * its id in {@link MessageListeners}.
  * <p>
- * A start does not wait for the cluster: the listener is registered as soon as there is a
- * quorum, and again by itself in each new session. A container that was stopped by a call
- * of its own stays stopped when the application is paused and goes on.
+ * Starting does not wait for the cluster: the listener is registered as soon as a
+ * majority of the cluster is available, and again automatically in each new session. A
+ * container that was stopped explicitly stays stopped when the application context is
+ * paused and resumed.
  *
  * @since 0.1.0
  */
@@ -44,23 +45,24 @@ public interface ListenerContainer extends Lifecycle {
 	boolean isRegistered();
 
 	/**
-	 * Starts to listen. Does nothing if it does already.
+	 * Starts listening. Has no effect if the container is already started.
 	 */
 	@Override
 	void start();
 
 	/**
-	 * Begins no more calls, and waits for those that are running as long as
-	 * {@code atomix.listeners.shutdown-timeout} says. A listener that stops its own
-	 * container is not waited for. Does nothing if it was not started.
+	 * Starts no more calls of the listener, and waits up to
+	 * {@code atomix.listeners.shutdown-timeout} for the running ones. A listener that
+	 * stops its own container is not waited for. Has no effect if the container is not
+	 * started.
 	 */
 	@Override
 	void stop();
 
 	/**
-	 * Begins no more calls, and does not wait.
-	 * @param callback called when the running calls have ended, or the time for that is
-	 * over
+	 * Starts no more calls of the listener, and returns without waiting.
+	 * @param callback called when the running calls have ended, or the timeout has
+	 * elapsed
 	 */
 	void stop(Runnable callback);
 

@@ -19,10 +19,10 @@ package io.github.atomixspring.spring.messaging;
 import io.github.atomixspring.spring.annotation.InjectablePrimitive;
 
 /**
- * Makes the topics and task queues to which annotated methods listen.
+ * Creates the topics and task queues to which annotated methods listen.
  *
- * @param topics makes topics
- * @param taskQueues makes task queues
+ * @param topics creates topics
+ * @param taskQueues creates task queues
  * @since 0.1.0
  */
 public record ListenerPrimitives(InjectablePrimitive topics, InjectablePrimitive taskQueues) {

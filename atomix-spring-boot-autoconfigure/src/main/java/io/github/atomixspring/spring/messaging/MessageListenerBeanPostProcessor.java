@@ -52,8 +52,8 @@ import org.springframework.util.ClassUtils;
  * Finds methods with {@link TopicListener @TopicListener} and
  * {@link TaskListener @TaskListener} and adds them to the {@link MessageListeners}.
  * <p>
- * It handles merged bean definitions, although it does nothing with them, because such
- * post-processors come last: beans have their proxies by then.
+ * It implements the interface for merged bean definitions only because such
+ * post-processors run last, when beans already have their proxies.
  *
  * @since 0.1.0
  */
@@ -77,9 +77,9 @@ public class MessageListenerBeanPostProcessor
 
 	/**
 	 * Creates a post-processor.
-	 * @param listeners the listeners, asked for when all singletons are there
-	 * @param atomix the node, likewise
-	 * @param primitives makes topics and task queues
+	 * @param listeners supplies the listeners once all singletons have been created
+	 * @param atomix supplies the node once all singletons have been created
+	 * @param primitives creates topics and task queues
 	 */
 	public MessageListenerBeanPostProcessor(Supplier<MessageListeners> listeners, Supplier<Atomix> atomix,
 			ListenerPrimitives primitives) {
@@ -156,9 +156,9 @@ public class MessageListenerBeanPostProcessor
 	}
 
 	/**
-	 * Returns whether beans of a type have methods that listen.
+	 * Returns whether beans of a type have listener methods.
 	 * @param type the type
-	 * @return whether they have
+	 * @return whether the type has listener methods
 	 */
 	public static boolean hasListeners(Class<?> type) {
 		return isCandidate(type) && !(select(ClassUtils.getUserClass(type), TopicListener.class).isEmpty()

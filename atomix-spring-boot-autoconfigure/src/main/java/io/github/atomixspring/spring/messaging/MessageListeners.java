@@ -36,22 +36,23 @@ import org.springframework.context.SmartLifecycle;
 import org.springframework.util.Assert;
 
 /**
- * The listeners of this application: those of annotated methods and those that were added
- * here.
+ * The topic and task listeners of this instance: both annotated methods and listeners
+ * that were added programmatically.
  * <p>
- * They start when everything else has started and stop before anything they may use does:
- * before the leaderships of the application end and before its web server. Neither waits
- * for a quorum. A stop waits for the calls that are running.
+ * They start after everything else has started. They stop before anything that they may
+ * use, including the leaderships of this instance and its web server. Neither step waits
+ * for a majority of the cluster, but stopping waits for running calls.
  * <p>
- * As long as this runs and has listeners, the process stays alive, like that of other
- * applications which listen: the threads of the node are daemons.
+ * While this bean is running and has listeners, it keeps the process alive, since the
+ * threads of the node are daemon threads.
  *
  * @since 0.1.0
  */
 public class MessageListeners implements SmartLifecycle {
 
 	/**
-	 * The phase in which listeners start: after candidates were put up for elections.
+	 * The lifecycle phase in which listeners start: after this instance has entered its
+	 * elections.
 	 */
 	public static final int PHASE = Integer.MAX_VALUE - 900;
 
@@ -74,7 +75,7 @@ public class MessageListeners implements SmartLifecycle {
 
 	/**
 	 * Creates an empty instance.
-	 * @param shutdownTimeout how long a stop waits for running calls
+	 * @param shutdownTimeout how long to wait at shutdown for running calls
 	 * @param autoStartup whether to start with the application
 	 */
 	public MessageListeners(Duration shutdownTimeout, boolean autoStartup) {
@@ -84,12 +85,13 @@ public class MessageListeners implements SmartLifecycle {
 	}
 
 	/**
-	 * Adds a listener of a topic. It starts with the others, at once if they have.
+	 * Adds a listener for a topic. It starts with the other listeners, or immediately if
+	 * they have already started.
 	 * @param <T> the type of the messages
 	 * @param id the id, unique in the application
 	 * @param topic the topic
-	 * @param listener the listener. Other than with the topic itself it is also told of a
-	 * gap after it was stopped and started again
+	 * @param listener the listener. Unlike a listener that is added to the topic
+	 * directly, it is also notified of missed messages after it was stopped and restarted
 	 * @return its container
 	 * @throws IllegalStateException if there is a listener with this id
 	 */
@@ -110,12 +112,14 @@ public class MessageListeners implements SmartLifecycle {
 	}
 
 	/**
-	 * Adds a listener of a task queue. It starts with the others, at once if they have.
+	 * Adds a listener for a task queue. It starts with the other listeners, or
+	 * immediately if they have already started.
 	 * @param <T> the type of the tasks
 	 * @param id the id, unique in the application
 	 * @param queue the task queue
-	 * @param options how it does tasks, and what becomes of those that it cannot read
-	 * @param handler does the tasks
+	 * @param options how the listener processes tasks, and what happens to those that it
+	 * cannot decode
+	 * @param handler processes the tasks
 	 * @return its container
 	 * @throws IllegalStateException if there is a listener with this id
 	 */

@@ -27,19 +27,19 @@ import io.github.atomixspring.messaging.Task;
 public interface TaskErrorHandler {
 
 	/**
-	 * Called instead of the log when a listener has failed at a task, on the thread on
-	 * which it failed. It must not settle the task itself. If it throws an exception,
-	 * that is logged and the task is delivered again.
+	 * Called when a listener has failed on a task, on the same thread, instead of logging
+	 * the failure. It must not complete or fail the task itself. If it throws an
+	 * exception, that is logged and the task is delivered again.
 	 * <p>
-	 * Also called for a task that cannot be read as one of the type of the listener, for
-	 * instance since a newer release has submitted it. Its {@link Task#value()} throws
-	 * the failure then.
-	 * @param task the task; {@link Task#deliveryCount()} tells how often it was handed
-	 * out
+	 * Also called for a task that cannot be decoded as the type of the listener, for
+	 * example because a newer release has submitted it. {@link Task#value()} then throws
+	 * the failure.
+	 * @param task the task; {@link Task#deliveryCount()} returns how often it has been
+	 * delivered
 	 * @param failure what the listener has thrown, or a
 	 * {@link io.github.atomixspring.codec.CodecException} if the task cannot be read
-	 * @return what happens to the task. {@link Decision#RETRY} holds up to the greatest
-	 * number of deliveries
+	 * @return what to do with the task. {@link Decision#RETRY} only applies until the
+	 * maximum number of deliveries is reached
 	 */
 	Decision handle(Task<?> task, Throwable failure);
 
@@ -49,18 +49,18 @@ public interface TaskErrorHandler {
 	enum Decision {
 
 		/**
-		 * It goes to the end of the queue and is delivered again.
+		 * Move the task to the end of the queue, and deliver it again.
 		 */
 		RETRY,
 
 		/**
-		 * It goes to the dead letters. Where there are none, that is logged and the task
-		 * is delivered again.
+		 * Move the task to the dead-letter queue. If there is none, that is logged and
+		 * the task is delivered again.
 		 */
 		DEAD_LETTER,
 
 		/**
-		 * It counts as done.
+		 * Drop the task, as if it were done.
 		 */
 		DROP
 

@@ -24,12 +24,14 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * How a listener does tasks.
+ * The options of a task listener.
  *
  * @param <T> the type of the tasks
- * @param consumer how many tasks at a time, and how they are acknowledged
- * @param maxDeliveries how often a task is handed out at most, or 0 for no limit
- * @param deadLetters where tasks go that were given up, or null to drop and log them
+ * @param consumer how many tasks are processed at the same time, and how they are
+ * acknowledged
+ * @param maxDeliveries the maximum number of delivery attempts, or 0 for no limit
+ * @param deadLetters the dead-letter queue for tasks that will not be retried, or null to
+ * log and drop them
  * @param errorHandler decides what happens to tasks that have failed, or null to have
  * them delivered again
  * @since 0.1.0
@@ -45,7 +47,8 @@ public record TaskListenerOptions<T>(ConsumerOptions consumer, int maxDeliveries
 	/**
 	 * Returns options without a limit of deliveries.
 	 * @param <T> the type of the tasks
-	 * @param consumer how many tasks at a time, and how they are acknowledged
+	 * @param consumer how many tasks are processed at the same time, and how they are
+	 * acknowledged
 	 * @return the options
 	 */
 	public static <T> TaskListenerOptions<T> of(ConsumerOptions consumer) {
@@ -54,8 +57,9 @@ public record TaskListenerOptions<T>(ConsumerOptions consumer, int maxDeliveries
 
 	/**
 	 * Returns these options with a limit of deliveries.
-	 * @param newMaxDeliveries how often a task is handed out at most, at least 1
-	 * @param newDeadLetters where tasks go after that, or null to drop and log them
+	 * @param newMaxDeliveries the maximum number of delivery attempts, at least 1
+	 * @param newDeadLetters the dead-letter queue for tasks that have used up their
+	 * attempts, or null to log and drop them
 	 * @return the options
 	 */
 	public TaskListenerOptions<T> withMaxDeliveries(int newMaxDeliveries,

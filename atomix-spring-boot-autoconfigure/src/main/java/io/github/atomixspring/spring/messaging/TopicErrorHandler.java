@@ -17,9 +17,9 @@
 package io.github.atomixspring.spring.messaging;
 
 /**
- * Is told of messages at which a
- * {@link io.github.atomixspring.spring.annotation.TopicListener @TopicListener} has
- * failed. They are not delivered again.
+ * Handles the messages on which a
+ * {@link io.github.atomixspring.spring.annotation.TopicListener @TopicListener} method
+ * has failed. They are not delivered again.
  *
  * @since 0.1.0
  */
@@ -27,7 +27,8 @@ package io.github.atomixspring.spring.messaging;
 public interface TopicErrorHandler {
 
 	/**
-	 * Called instead of the log, on the thread of the listener. An exception is logged.
+	 * Called on the thread of the listener, instead of logging the failure. An exception
+	 * from this method is logged.
 	 * @param message the message
 	 * @param failure what the method has thrown
 	 */

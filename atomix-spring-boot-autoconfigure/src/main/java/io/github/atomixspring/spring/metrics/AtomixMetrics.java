@@ -27,9 +27,9 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link MeterBinder} for a node: its operations and waits by the type of the primitive
- * and the outcome, its session, and, if it is a member, consensus, log, snapshots,
- * gateway and what the Raft server itself measures.
+ * {@link MeterBinder} for a node. It measures operations and waits, tagged by the type of
+ * the primitive and the outcome, and the session. On a member it also measures Raft, the
+ * log, snapshots and the gateway, and publishes the metrics of the Raft server itself.
  * <p>
  * Neither names of primitives nor ids of sessions are tags, so the number of meters is
  * bounded. Nothing is measured before this is bound to a registry.
@@ -47,7 +47,8 @@ public class AtomixMetrics implements MeterBinder, AutoCloseable {
 	/**
 	 * Creates a binder.
 	 * @param atomix the node
-	 * @param raftServer whether to have the Raft server of a member measure as well
+	 * @param raftServer whether to also publish the metrics of the Raft server of a
+	 * member
 	 */
 	public AtomixMetrics(Atomix atomix, boolean raftServer) {
 		this.atomix = atomix;
@@ -82,7 +83,7 @@ public class AtomixMetrics implements MeterBinder, AutoCloseable {
 	}
 
 	/**
-	 * Measures nothing more.
+	 * Stops measuring.
 	 */
 	@Override
 	public void close() {

@@ -29,8 +29,8 @@ import io.micrometer.observation.docs.ObservationDocumentation;
 public enum AtomixCallDocumentation implements ObservationDocumentation {
 
 	/**
-	 * An operation of the application on a primitive, from its call to its answer,
-	 * blocking or not; or a wait for what others have to give.
+	 * A blocking or async operation of the application on a primitive, from the call to
+	 * the response; or a wait for a lock, permits, an element or a reply.
 	 */
 	CALL {
 
@@ -52,12 +52,12 @@ public enum AtomixCallDocumentation implements ObservationDocumentation {
 	};
 
 	/**
-	 * Key names with few values.
+	 * The low-cardinality key names.
 	 */
 	public enum LowCardinalityKeyNames implements KeyName {
 
 		/**
-		 * What it is: {@code command}, {@code query} or {@code wait}.
+		 * The kind of operation: {@code command}, {@code query} or {@code wait}.
 		 */
 		KIND {
 
@@ -96,7 +96,7 @@ public enum AtomixCallDocumentation implements ObservationDocumentation {
 	}
 
 	/**
-	 * Key names with any number of values.
+	 * The high-cardinality key names.
 	 */
 	public enum HighCardinalityKeyNames implements KeyName {
 

@@ -25,8 +25,9 @@ import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Observes the operations that the application begins, on its own threads: what is
- * current there is the parent. What the library does by itself is not observed.
+ * Observes the operations that the application starts on its own threads. The current
+ * observation of that thread becomes the parent. Internal operations of the library are
+ * not observed.
  *
  * @since 0.1.0
  */

@@ -25,8 +25,8 @@ import io.micrometer.common.KeyValues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link AtomixCallConvention} unless there is another. Names of primitives have a
- * high cardinality: they are in traces, not in meters.
+ * The default {@link AtomixCallConvention}. Names of primitives have a high cardinality,
+ * so they appear in traces, but not in meters.
  *
  * @since 0.1.0
  */

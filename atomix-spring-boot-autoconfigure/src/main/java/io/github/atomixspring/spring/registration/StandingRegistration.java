@@ -27,9 +27,9 @@ import io.github.atomixspring.primitive.Registration;
 import org.springframework.util.Assert;
 
 /**
- * Something the cluster is to know of this node for a while, such as a listener or a
- * member of a group: it is registered as often as it takes, without waiting, and taken
- * back at the end. All methods may be called from any thread.
+ * A registration with the cluster, such as of a listener or a member of a group, that is
+ * retried in the background until it succeeds, and canceled when it is closed. All
+ * methods may be called from any thread.
  *
  * @param <T> the type of what is registered
  * @since 0.1.0
@@ -44,7 +44,7 @@ public final class StandingRegistration<T> {
 	 * Creates a registration that is not made yet.
 	 * @param description what is registered, for the log
 	 * @param registrar asks the cluster to register it
-	 * @param release takes it back
+	 * @param release cancels the registration
 	 */
 	public StandingRegistration(String description, Supplier<CompletableFuture<T>> registrar,
 			Function<T, CompletableFuture<Void>> release) {
@@ -77,7 +77,8 @@ public final class StandingRegistration<T> {
 
 	/**
 	 * Returns what is registered, as soon as it is.
-	 * @return completes when it is registered; never, if it is closed before
+	 * @return a future that completes when it is registered, or never if it is closed
+	 * before that
 	 */
 	public CompletableFuture<T> registered() {
 		return this.delegate.registered();
@@ -85,17 +86,17 @@ public final class StandingRegistration<T> {
 
 	/**
 	 * Returns whether it was registered.
-	 * @return whether it was, also if it is closed by now
+	 * @return whether it was registered, even if it has been closed since
 	 */
 	public boolean isRegistered() {
 		return this.delegate.isRegistered();
 	}
 
 	/**
-	 * Takes it back, also if it is only about to be registered. Closing twice does
-	 * nothing.
-	 * @return completes when the cluster knows, or never knew of it; exceptionally if it
-	 * could not be told
+	 * Cancels the registration, even if it is still in progress. Closing twice has no
+	 * effect.
+	 * @return a future that completes when the cluster no longer has the registration,
+	 * and fails if the cluster could not be reached
 	 */
 	public CompletableFuture<Void> close() {
 		return this.delegate.close();

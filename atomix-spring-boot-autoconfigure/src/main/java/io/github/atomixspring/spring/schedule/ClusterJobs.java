@@ -48,11 +48,12 @@ import org.springframework.context.event.ContextStoppedEvent;
 import org.springframework.util.Assert;
 
 /**
- * Runs the {@link ClusterScheduled} methods of this application, and shows and operates
- * the jobs of the whole cluster.
+ * Runs the {@link ClusterScheduled} methods of this instance, and lets you inspect and
+ * control the jobs of the whole cluster.
  * <p>
- * Those methods ask the cluster, and fail as operations of primitives do. For a name that
- * the cluster does not know they throw {@link NoSuchJobException}.
+ * The methods that inspect and control jobs call the cluster, and can fail like any
+ * operation on a primitive. They throw {@link NoSuchJobException} if the cluster has no
+ * job with the given name.
  * <p>
  * As with Spring's own scheduling, no run begins before the application context is
  * refreshed, or after it has begun to close.
@@ -99,9 +100,9 @@ public class ClusterJobs
 	 * Creates an instance without jobs.
 	 * @param atomix the node
 	 * @param clock the wall clock of this node
-	 * @param threads makes a thread for each job, and one for each run
-	 * @param historySize how many entries are kept for each job
-	 * @param shutdownTimeout how long a stop waits before it interrupts runs
+	 * @param threads creates a thread for each job, and one for each run
+	 * @param historySize the number of history entries to keep for each job
+	 * @param shutdownTimeout how long to wait at shutdown before runs are interrupted
 	 */
 	public ClusterJobs(Atomix atomix, Clock clock, ThreadFactory threads, int historySize, Duration shutdownTimeout) {
 		Assert.isTrue(historySize > 0, "'historySize' must be positive");
@@ -113,8 +114,8 @@ public class ClusterJobs
 	}
 
 	/**
-	 * Returns all jobs of the cluster, including those that no running node has.
-	 * @return the jobs, by name
+	 * Returns all jobs of the cluster, including those that no running instance declares.
+	 * @return the jobs, sorted by name
 	 */
 	public List<JobInfo> jobs() {
 		return this.store.states()
@@ -134,7 +135,8 @@ public class ClusterJobs
 	}
 
 	/**
-	 * Returns the last runs of a job, and the ticks that were left out between them.
+	 * Returns the latest runs of a job, and the scheduled runs that were missed or
+	 * skipped between them.
 	 * @param name its name
 	 * @return the entries, the newest first
 	 */
@@ -143,7 +145,8 @@ public class ClusterJobs
 	}
 
 	/**
-	 * Pauses a job: when this returns, no node claims a run. One that is claimed goes on.
+	 * Pauses a job. Once this method has returned, no instance starts a new run. A run
+	 * that an instance has already claimed continues.
 	 * @param name its name
 	 */
 	public void pause(String name) {
@@ -152,7 +155,8 @@ public class ClusterJobs
 	}
 
 	/**
-	 * Lets a paused job go on with its next tick. Those that have passed are left out.
+	 * Resumes a paused job with its next scheduled run. Runs that were due during the
+	 * pause are skipped.
 	 * @param name its name
 	 */
 	public void resume(String name) {
@@ -161,8 +165,9 @@ public class ClusterJobs
 	}
 
 	/**
-	 * Asks for an extra run on any node that has the job, after the one in progress. Does
-	 * not wait for it. Requests before its start count as one.
+	 * Triggers an extra run on any instance that declares the job, after any run in
+	 * progress. Does not wait for the run. Several requests before the run starts count
+	 * as one.
 	 * @param name the name of the job
 	 * @throws IllegalStateException if the job is paused
 	 */
@@ -175,8 +180,9 @@ public class ClusterJobs
 	}
 
 	/**
-	 * Deletes what the cluster knows of a job, including its history and a pause. Nodes
-	 * that still have the job start it over.
+	 * Deletes everything that the cluster has stored about a job, including its history
+	 * and paused state. Instances that still declare the job register it again as a new
+	 * job.
 	 * @param name its name
 	 */
 	public void forget(String name) {
@@ -333,7 +339,7 @@ public class ClusterJobs
 	}
 
 	/**
-	 * Sets whether this node runs its jobs from the start of the application on.
+	 * Sets whether this instance starts running its jobs when the application starts.
 	 * @param autoStartup false to wait for {@link #start()}
 	 */
 	public void setAutoStartup(boolean autoStartup) {

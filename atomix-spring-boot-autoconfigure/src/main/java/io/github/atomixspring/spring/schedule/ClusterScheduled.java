@@ -28,16 +28,18 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.CronExpression;
 
 /**
- * Makes a method a job of the cluster: each tick of its schedule is claimed by one node,
- * and a tick that finds no node is made up for.
+ * Makes a method a cluster-wide scheduled job: each scheduled run happens on only one
+ * instance, and a run that was {@linkplain #missed() missed}, for example during an
+ * outage, is caught up.
  * <p>
- * The schedule is that of {@link Scheduled} on the same method, or else one of
- * {@link #cron()}, {@link #fixedRate()} and {@link #fixedDelay()}. In the second case the
- * method may take a {@link JobRun}. If it returns a future or a reactive type, the run
- * lasts until that completes. Calls by the application are not affected.
+ * The schedule comes either from {@link Scheduled @Scheduled} on the same method, or from
+ * one of {@link #cron()}, {@link #fixedRate()} and {@link #fixedDelay()}. Without
+ * {@code @Scheduled}, the method may take a {@link JobRun} parameter. If the method
+ * returns a future or a reactive type, the run lasts until that result completes. The
+ * annotation does not affect calls that the application makes itself.
  * <p>
- * Texts may contain placeholders and expressions. Durations are written as {@code 5m} or
- * {@code PT5M}.
+ * String attributes support placeholders and expressions. Durations are written as
+ * {@code 5m} or {@code PT5M}.
  *
  * @since 0.1.0
  * @see ClusterJobs
@@ -56,73 +58,78 @@ public @interface ClusterScheduled {
 	String value() default "";
 
 	/**
-	 * The name of the job in the whole cluster: up to 200 letters, digits and characters
-	 * of {@code _$.:-}, of which the last three must not come first.
+	 * The name of the job, which is unique in the cluster: up to 200 letters, digits and
+	 * the characters {@code _$.:-}. It must not begin with {@code .}, {@code :} or
+	 * {@code -}.
 	 * @return the name, by default the qualified name of the method
 	 */
 	@AliasFor("value")
 	String name() default "";
 
 	/**
-	 * A {@link CronExpression}, or {@code -} if this node is not to run the job. A time
-	 * of day has one tick on each day, also when daylight saving time begins or ends.
+	 * A {@link CronExpression}, or {@code -} to disable the job on this instance. A job
+	 * with a fixed time of day runs exactly once a day, even when daylight saving time
+	 * begins or ends.
 	 * @return the expression
 	 */
 	String cron() default "";
 
 	/**
-	 * The time zone of the cron expression.
-	 * @return the zone, by default that of the node that started last
+	 * The time zone of the cron expression. Set it if the default time zones of your
+	 * instances may differ.
+	 * @return the zone, by default that of the JVM of the instance that started last
 	 */
 	String zone() default "";
 
 	/**
-	 * The time from one tick to the next.
+	 * The time from one scheduled start to the next.
 	 * @return the duration
 	 */
 	String fixedRate() default "";
 
 	/**
-	 * The time from the end of a run to the next tick.
+	 * The time from the end of a run to the start of the next.
 	 * @return the duration
 	 */
 	String fixedDelay() default "";
 
 	/**
-	 * The time from when the cluster learns of the job to its first tick, for a fixed
-	 * rate or delay. Without any other schedule, the job runs once in the cluster.
+	 * The time from when the job is first registered in the cluster to its first run, for
+	 * a fixed rate or delay. If no other schedule is set, the job runs only once in the
+	 * cluster.
 	 * @return the duration
 	 */
 	String initialDelay() default "";
 
 	/**
-	 * What becomes of ticks that no node could claim in time.
+	 * What to do about runs that were missed (misfires), for example during an outage.
 	 * @return the policy
 	 */
 	MissedTicks missed() default MissedTicks.RUN_LAST;
 
 	/**
-	 * How late a tick may be before {@link MissedTicks#SKIP} leaves it out, and before
-	 * the health tells of it.
+	 * How late a run may start before {@link MissedTicks#SKIP} drops it and health
+	 * reports it as overdue.
 	 * @return the duration
 	 */
 	String missedAfter() default "1m";
 
 	/**
-	 * What becomes of ticks that come during a run.
+	 * What to do about runs that become due while the previous run is still in progress.
 	 * @return the policy
 	 */
 	Overrun overrun() default Overrun.WAIT;
 
 	/**
-	 * How often a run is repeated if its node dies, is cut off or stops before its end. A
-	 * run that fails or times out is not repeated.
+	 * How often to repeat a run whose instance crashes, becomes unreachable or shuts down
+	 * before the run has ended. A run that fails or times out is not repeated.
 	 * @return the number of repetitions
 	 */
 	int reruns() default 0;
 
 	/**
-	 * After which time a run is interrupted and loses its claim.
+	 * Maximum duration of a run. After this time the run is interrupted and loses the
+	 * lock of the job, so the next run can start.
 	 * @return the duration, by default none
 	 */
 	String timeout() default "";

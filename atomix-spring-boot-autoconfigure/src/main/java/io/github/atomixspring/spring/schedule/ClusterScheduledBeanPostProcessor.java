@@ -50,14 +50,14 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Adds {@link ClusterScheduled} methods to the {@link ClusterJobs}, and takes those that
- * also have {@link Scheduled} away from the local scheduler.
+ * Registers {@link ClusterScheduled} methods with {@link ClusterJobs}, and removes those
+ * that also have {@link Scheduled} from the local scheduler.
  * <p>
- * It handles merged bean definitions only because such post-processors come last, when
- * beans have their proxies.
+ * It implements the interface for merged bean definitions only because such
+ * post-processors run last, when beans already have their proxies.
  * <p>
- * When a refresh by Spring Cloud initializes a bean again or replaces it, its jobs go on
- * with the values that their annotations have then.
+ * When a Spring Cloud refresh reinitializes or replaces a bean, its jobs continue with
+ * the newly resolved values of their annotations.
  *
  * @since 0.1.0
  */
@@ -88,7 +88,7 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 
 	/**
 	 * Creates a post-processor.
-	 * @param jobs the jobs, asked for when all singletons are there
+	 * @param jobs supplies the jobs once all singletons have been created
 	 * @param beanFactory the factory of the beans
 	 */
 	public ClusterScheduledBeanPostProcessor(Supplier<ClusterJobs> jobs, ConfigurableBeanFactory beanFactory) {

@@ -24,19 +24,20 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * An entry in the history of a job: one attempt of a run, or consecutive ticks without a
- * run.
+ * An entry in the history of a job: either one attempt of a run, or consecutive scheduled
+ * runs that were missed or skipped.
  *
- * @param number the number of the run, or 0 without one
- * @param attempt the attempt, from 1, or 0 without a run
- * @param manual whether the run was asked for by hand
- * @param ticks how many ticks this stands for; those of cron are counted up to 10,000
- * @param planned the tick, or the first of them
- * @param started when the run was claimed
- * @param ended when it ended, or was found abandoned
- * @param node the node that ran it, or that left the ticks out
- * @param fencingToken the token of the run, or 0 without one
- * @param outcome what has become of it
+ * @param number the number of the run, or 0 if nothing ran
+ * @param attempt the attempt, starting at 1, or 0 if nothing ran
+ * @param manual whether the run was triggered manually
+ * @param ticks the number of scheduled runs that this entry covers; those of a cron
+ * schedule are counted up to 10,000
+ * @param planned the scheduled time, or the first of them
+ * @param started when an instance claimed the run
+ * @param ended when the run ended, or was found to be abandoned
+ * @param node the node that ran it, or that recorded the runs as missed or skipped
+ * @param fencingToken the fencing token of the run, or 0 if nothing ran
+ * @param outcome the outcome
  * @param message why it did not succeed
  * @since 0.1.0
  */

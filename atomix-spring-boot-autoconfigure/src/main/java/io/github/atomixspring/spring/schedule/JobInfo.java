@@ -21,14 +21,14 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job as the cluster knew it at some moment.
+ * A snapshot of the state of a job in the cluster.
  *
  * @param name the name
- * @param schedule the schedule in force, for people to read
+ * @param schedule the current schedule, in human-readable form
  * @param paused whether it is paused
- * @param requested whether a run was asked for by hand and has not begun
- * @param next the first tick that is not claimed; null during a pause, and during a run
- * with a fixed delay
+ * @param requested whether a run was triggered manually and has not started yet
+ * @param next the time of the next scheduled run that no instance has claimed; null while
+ * the job is paused, and during a run of a job with a fixed delay
  * @param running the run in progress
  * @param last the last run that has ended
  * @param lastSuccess when a run last succeeded

@@ -17,14 +17,14 @@
 package io.github.atomixspring.spring.schedule;
 
 /**
- * What has become of a run, or of ticks without one.
+ * The outcome of a run, or the reason why a scheduled run did not happen.
  *
  * @since 0.1.0
  */
 public enum JobOutcome {
 
 	/**
-	 * The run is claimed, and its end is not known yet.
+	 * An instance has claimed the run, and its end has not been recorded yet.
 	 */
 	RUNNING,
 
@@ -44,18 +44,19 @@ public enum JobOutcome {
 	TIMED_OUT,
 
 	/**
-	 * The node died, was cut off or stopped. It may have done all, some or none of the
-	 * work.
+	 * The instance crashed, became unreachable or shut down. It may have done all, some
+	 * or none of the work.
 	 */
 	ABANDONED,
 
 	/**
-	 * No node claimed the ticks in time.
+	 * No instance started the scheduled runs in time.
 	 */
 	MISSED,
 
 	/**
-	 * The ticks were left out on purpose: during a pause, or by {@link Overrun#SKIP}.
+	 * The scheduled runs were skipped on purpose: because the job was paused, or because
+	 * of {@link Overrun#SKIP}.
 	 */
 	SKIPPED
 

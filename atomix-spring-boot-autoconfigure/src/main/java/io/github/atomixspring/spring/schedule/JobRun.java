@@ -38,7 +38,7 @@ public interface JobRun {
 	String job();
 
 	/**
-	 * Returns the number of the run, which a rerun keeps.
+	 * Returns the number of the run. A repeated run keeps its number.
 	 * @return the number, from 1
 	 */
 	long number();
@@ -50,8 +50,10 @@ public interface JobRun {
 	int attempt();
 
 	/**
-	 * Returns the tick that this run is for, however late it is. A rerun keeps it.
-	 * @return the tick, or the first start of a run that was asked for by hand
+	 * Returns the time for which this run was scheduled, however late it started. A
+	 * repeated run keeps this time.
+	 * @return the scheduled time or, for a run that was triggered manually, the time of
+	 * its first start
 	 */
 	Instant planned();
 
@@ -62,13 +64,15 @@ public interface JobRun {
 	long fencingToken();
 
 	/**
-	 * Returns whether the run still has its claim. Does not ask the cluster.
-	 * @return false once it has ended or timed out, or its node was cut off
+	 * Returns whether the run still holds the lock of the job. Makes no call to the
+	 * cluster.
+	 * @return false once the run has ended or timed out, or this instance has lost
+	 * contact with the cluster
 	 */
 	boolean isHeld();
 
 	/**
-	 * Checks that the run still has its claim.
+	 * Checks that the run still holds the lock of the job.
 	 * @throws LockLostException if another run may have begun
 	 */
 	default void ensureHeld() {
@@ -79,10 +83,10 @@ public interface JobRun {
 	}
 
 	/**
-	 * Makes this the {@linkplain #current() current} run of the calling thread: in a unit
-	 * test, or in a thread to which a run hands its work. A run of the cluster also
-	 * fences the transactions that the thread then begins.
-	 * @return closes to restore what was current before; to be closed by the same thread
+	 * Makes this the {@linkplain #current() current} run of the calling thread, for
+	 * example in a unit test or in a worker thread to which a run hands its work. A real
+	 * run in a cluster also fences the transactions that the thread begins afterwards.
+	 * @return a handle that the same thread must close to restore the previous value
 	 */
 	default Registration bind() {
 		return CurrentRun.bind(this);
@@ -97,8 +101,9 @@ public interface JobRun {
 	}
 
 	/**
-	 * Creates a run without a cluster, to call the method of a job in a unit test. It is
-	 * the first attempt of run 1, has the fencing token 1, and never loses its claim.
+	 * Creates a run without a cluster, so that a unit test can call the method of a job.
+	 * It is the first attempt of run 1, has the fencing token 1, and never loses its
+	 * lock.
 	 * @param job the name of the job
 	 * @param planned the tick
 	 * @return a run to pass to the method, or to {@link #bind()}

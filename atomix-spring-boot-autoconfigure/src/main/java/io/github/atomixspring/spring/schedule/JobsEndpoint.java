@@ -28,7 +28,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 
 /**
  * {@link Endpoint @Endpoint} that shows the jobs of the cluster. With unrestricted
- * access, which it does not have by default, it also operates them.
+ * access, which is not the default, it can also pause, resume, trigger and forget them.
  *
  * @since 0.1.0
  */
@@ -65,7 +65,7 @@ public class JobsEndpoint {
 	}
 
 	/**
-	 * Operates a job.
+	 * Performs an operation on a job.
 	 * @param name its name
 	 * @param operation what to do
 	 * @return what was done
@@ -77,7 +77,7 @@ public class JobsEndpoint {
 	}
 
 	/**
-	 * What can be done with a job.
+	 * An operation on a job.
 	 */
 	public enum Operation {
 
@@ -132,7 +132,7 @@ public class JobsEndpoint {
 	}
 
 	/**
-	 * What has become of a request.
+	 * The result of an operation.
 	 *
 	 * @param message what was done, or why not
 	 */

@@ -30,8 +30,8 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 
 /**
- * {@link EndpointWebExtension @EndpointWebExtension} of {@link JobsEndpoint}: tells
- * failures by the status of the response.
+ * {@link EndpointWebExtension @EndpointWebExtension} of {@link JobsEndpoint}: reports
+ * failures with HTTP status codes.
  *
  * @since 0.1.0
  */
@@ -68,7 +68,7 @@ public class JobsEndpointWebExtension {
 	}
 
 	/**
-	 * Operates a job.
+	 * Performs an operation on a job.
 	 * @param name its name
 	 * @param operation what to do
 	 * @return the response

@@ -25,9 +25,9 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * {@link HealthIndicator} for the jobs of this application, from what this node has last
- * seen. It is always up, and names problems in its details: a failed run is the same on
- * all nodes, and would take all of them out of service.
+ * {@link HealthIndicator} for the jobs of this application, based on the last state that
+ * this instance has seen. It is always {@code UP}, and reports problems in its details.
+ * Otherwise a failed run, which all instances see, would take all of them out of service.
  *
  * @since 0.1.0
  */
@@ -44,7 +44,7 @@ public class JobsHealthIndicator implements HealthIndicator {
 	}
 
 	/**
-	 * Returns whether there is anything to tell.
+	 * Returns whether there is anything to report.
 	 * @return whether this application has jobs
 	 */
 	public boolean hasJobs() {

@@ -17,26 +17,26 @@
 package io.github.atomixspring.spring.schedule;
 
 /**
- * What becomes of ticks that no node could claim in time. Those that are left out are in
- * the history as {@link JobOutcome#MISSED}.
+ * What to do about runs that were missed (misfires), for example during an outage. Runs
+ * that are dropped appear in the history as {@link JobOutcome#MISSED}.
  *
  * @since 0.1.0
  */
 public enum MissedTicks {
 
 	/**
-	 * Run the last one only if it is no later than
-	 * {@link ClusterScheduled#missedAfter()}.
+	 * Drop the missed runs. Only the latest one still runs, if it is at most
+	 * {@link ClusterScheduled#missedAfter()} late.
 	 */
 	SKIP,
 
 	/**
-	 * Run the last one, however late it is.
+	 * Run once to catch up, for the latest missed time, however late that is.
 	 */
 	RUN_LAST,
 
 	/**
-	 * Run all of them, in order.
+	 * Run each missed run, oldest first.
 	 */
 	RUN_ALL
 

@@ -19,7 +19,7 @@ package io.github.atomixspring.spring.schedule;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * The cluster knows no job of a name.
+ * Thrown when the cluster has no job with the given name.
  *
  * @since 0.1.0
  */

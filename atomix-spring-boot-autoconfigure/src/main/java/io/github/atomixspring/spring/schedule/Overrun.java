@@ -17,19 +17,20 @@
 package io.github.atomixspring.spring.schedule;
 
 /**
- * What becomes of ticks that come during a run of their job.
+ * What to do about runs that become due while the previous run of the job is still in
+ * progress.
  *
  * @since 0.1.0
  */
 public enum Overrun {
 
 	/**
-	 * They wait for its end, and are then treated as {@link MissedTicks} says.
+	 * Wait until the previous run has ended, and then apply {@link MissedTicks}.
 	 */
 	WAIT,
 
 	/**
-	 * They are left out.
+	 * Skip them.
 	 */
 	SKIP
 

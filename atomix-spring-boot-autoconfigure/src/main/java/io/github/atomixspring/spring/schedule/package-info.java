@@ -15,7 +15,7 @@
  */
 
 /**
- * Scheduled jobs of which each tick is claimed by one node of the cluster.
+ * Scheduled jobs that run on only one instance of the cluster each time they are due.
  */
 @NullMarked
 package io.github.atomixspring.spring.schedule;

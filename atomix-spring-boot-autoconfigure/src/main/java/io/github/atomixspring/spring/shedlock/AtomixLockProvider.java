@@ -39,28 +39,29 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.util.Assert;
 
 /**
- * {@link LockProvider} of ShedLock that keeps its locks in a {@link DistributedMap}: an
- * entry for each lock that is held, whose time to live is {@code lockAtMostFor}.
+ * A ShedLock {@link LockProvider} that stores its locks in a {@link DistributedMap}. Each
+ * held lock is an entry whose time to live is {@code lockAtMostFor}.
  * <p>
- * All times are measured by the replicated time of the cluster and by monotonic clocks:
- * the clocks of the machines need not agree. A lock ends {@code lockAtMostFor} after it
- * was taken at the earliest, and where the cluster has no leader for a while, later. It
- * does not end with the session of its node: that is what {@code lockAtLeastFor} is for.
- * Locks are not reentrant: who asks again is refused like anybody else.
+ * All times are measured by the clock of the cluster and by monotonic clocks, so the
+ * clocks of the machines need not agree. A lock expires no earlier than
+ * {@code lockAtMostFor} after it was acquired, and later if the cluster has no Raft
+ * leader for a while. It does not end with the session of its instance, so that
+ * {@code lockAtLeastFor} still holds after the instance has stopped. Locks are not
+ * reentrant: a second request by the holder is refused like any other.
  * <p>
  * {@link #lock} throws {@link io.github.atomixspring.primitive.UnavailableException} if
- * the cluster cannot be reached; nothing is locked then. If the answer was lost it throws
- * {@link UnknownOutcomeException} and gives the lock back when the cluster can be reached
- * again. An {@code unlock} that is not confirmed does not fail: it is repeated in the
- * background, with a warning. If the node is closed before it arrives, the lock stays
- * until {@code lockAtMostFor} has passed.
+ * the cluster cannot be reached; nothing is locked then. If the response was lost, it
+ * throws {@link UnknownOutcomeException} and releases the lock when the cluster can be
+ * reached again. An {@code unlock} that is not confirmed does not fail, but logs a
+ * warning and is retried in the background. If the node is closed before that succeeds,
+ * the lock stays until {@code lockAtMostFor} has passed.
  *
  * @since 0.1.0
  */
 public class AtomixLockProvider implements ExtensibleLockProvider {
 
 	/**
-	 * The name of the map unless another is given.
+	 * The default name of the map.
 	 */
 	public static final String DEFAULT_MAP = "shedlock";
 
@@ -85,8 +86,8 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 	/**
 	 * Creates a lock provider.
 	 * @param atomix the node
-	 * @param map the name of the map that keeps the locks. Applications that share a
-	 * cluster and not their locks have different maps
+	 * @param map the name of the map that stores the locks. Give applications different
+	 * maps if they share a cluster but must not share locks
 	 */
 	public AtomixLockProvider(Atomix atomix, String map) {
 		Assert.notNull(atomix, "'atomix' must not be null");

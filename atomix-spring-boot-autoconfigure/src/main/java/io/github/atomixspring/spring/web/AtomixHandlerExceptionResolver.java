@@ -28,8 +28,9 @@ import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
 
 /**
- * Gives a rejected call, a lock that was not acquired and an unavailable cluster their
- * HTTP statuses in Spring MVC. It comes last, so each handler of the application wins.
+ * Maps the exceptions for a rejected call, a lock that was not acquired and an
+ * unavailable cluster to HTTP statuses in Spring MVC. It has the lowest precedence, so
+ * any exception handler of the application overrides it.
  *
  * @since 0.1.0
  */

@@ -25,9 +25,9 @@ import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebExceptionHandler;
 
 /**
- * Gives a rejected call, a lock that was not acquired and an unavailable cluster their
- * HTTP statuses in Spring WebFlux. It passes on a {@link ResponseStatusException}, so
- * that the usual handler renders the error.
+ * Maps the exceptions for a rejected call, a lock that was not acquired and an
+ * unavailable cluster to HTTP statuses in Spring WebFlux. It passes on a
+ * {@link ResponseStatusException}, so that the usual handler renders the error.
  *
  * @since 0.1.0
  */

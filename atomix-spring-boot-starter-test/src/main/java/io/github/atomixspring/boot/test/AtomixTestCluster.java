@@ -38,18 +38,20 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.util.Assert;
 
 /**
- * A cluster of several members in this process, {@code n1}, {@code n2} and so on, that a
- * test can stop, kill and cut off from each other. Each has real storage in a temporary
- * directory and talks to the others over the loopback interface.
+ * A cluster of several members in this process, named {@code n1}, {@code n2} and so on,
+ * which a test can stop, kill and disconnect from each other. Each member has real
+ * storage in a temporary directory, and talks to the others over the loopback interface.
  * <p>
- * Registered with {@code @RegisterExtension} it is started before the tests and closed
- * after them: in a static field once for the class, otherwise for each test. A cluster of
- * the class is restored after each test, so that all members run and reach each other;
- * its data stays. Tests may have it as a parameter. {@link WithAtomixCluster} needs no
- * field. Without JUnit, {@link #start()} and {@link #close()} do the same.
+ * When it is registered with {@code @RegisterExtension}, the cluster is started before
+ * the tests and closed after them: once for the class if the field is static, otherwise
+ * for each test. A cluster in a static field is {@linkplain #restore() restored} after
+ * each test, so that all members are running and connected; its data is kept. Test
+ * methods can also declare it as a parameter. {@link WithAtomixCluster} does the same
+ * without a field. Without JUnit, call {@link #start()} and {@link #close()}.
  * <p>
- * What a test does with it takes effect at once, but the members need time to notice:
- * wait for what they do, for instance with {@link #awaitLeader()}. Not thread-safe.
+ * Operations such as {@code kill} and {@code isolate} take effect immediately, but the
+ * members need time to notice them. Wait for their reaction, for example with
+ * {@link #awaitLeader()}. This class is not thread-safe.
  *
  * @since 0.1.0
  */
@@ -86,8 +88,8 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Starts all members and waits until one leads. Does nothing if the cluster was
-	 * started.
+	 * Starts all members and waits until one of them is the Raft leader. Has no effect if
+	 * the cluster is already started.
 	 */
 	public void start() {
 		if (this.nodes != null) {
@@ -109,7 +111,8 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Heals the network, starts all members that do not run, and waits until one leads.
+	 * Heals the network, starts all stopped members, and waits until one member is the
+	 * Raft leader.
 	 */
 	public void restore() {
 		running().restore();
@@ -117,8 +120,8 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Closes all members and clients and deletes their data. Started again, the cluster
-	 * is a new one.
+	 * Closes all members and clients and deletes their data. If the cluster is started
+	 * again, it is a new cluster.
 	 */
 	@Override
 	public void close() {
@@ -131,7 +134,7 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Returns the ids of the members, also of those that are stopped.
+	 * Returns the ids of all members, including stopped ones.
 	 * @return the ids
 	 */
 	public List<String> ids() {
@@ -139,7 +142,7 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Returns the members with their addresses, also those that are stopped.
+	 * Returns all members with their addresses, including stopped ones.
 	 * @return the members
 	 */
 	public List<Member> members() {
@@ -147,8 +150,8 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Returns a member, always the same instance: stopped and started again, it goes on
-	 * in a new session.
+	 * Returns a member. The same object is returned every time; after a restart it
+	 * continues with a new session.
 	 * @param id its id
 	 * @return the member
 	 */
@@ -157,7 +160,8 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Returns a client with the name {@code client}, always the same.
+	 * Returns the client with the name {@code client}. The same object is returned every
+	 * time.
 	 * @return the client, started
 	 */
 	public AtomixClient client() {
@@ -171,7 +175,7 @@ public final class AtomixTestCluster
 
 	/**
 	 * Returns a new client. It is closed with the cluster.
-	 * @param name its name, which no other node has
+	 * @param name its name, which must differ from those of all other nodes
 	 * @return the client, started
 	 */
 	public AtomixClient newClient(String name) {
@@ -179,7 +183,7 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Starts a member. Does nothing if it runs.
+	 * Starts a member. Has no effect if it is already running.
 	 * @param id its id
 	 */
 	public void start(String id) {
@@ -187,8 +191,8 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Stops a member in order, as the end of an application does: it gives up what it
-	 * holds and hands over its leadership.
+	 * Stops a member gracefully, like an application that shuts down: it releases its
+	 * locks and hands over its leadership.
 	 * @param id its id
 	 */
 	public void stop(String id) {
@@ -196,8 +200,8 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Stops a member without a word to anyone, as {@code kill -9} does: what it holds is
-	 * given to others when its session has timed out. Its data stays.
+	 * Stops a member abruptly, like {@code kill -9}. Its locks and leaderships are
+	 * released when its session times out. Its data is kept.
 	 * @param id its id
 	 */
 	public void kill(String id) {
@@ -205,7 +209,7 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Stops a member in order and starts it again.
+	 * Stops a member gracefully and starts it again.
 	 * @param id its id
 	 */
 	public void restart(String id) {
@@ -214,8 +218,8 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Cuts a node off from all others. Messages from and to it vanish, as they do when a
-	 * cable is pulled or a process is frozen; itself it goes on.
+	 * Disconnects a node from all others. Messages from and to it are dropped, as if a
+	 * cable were pulled or a process frozen, but the node itself keeps running.
 	 * @param node the id of a member or the name of a client
 	 */
 	public void isolate(String node) {
@@ -223,10 +227,10 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Cuts two nodes off from each other, in both directions. Two clients never talk to
-	 * each other.
+	 * Disconnects two nodes from each other, in both directions. Note that clients never
+	 * talk to each other anyway.
 	 * @param node the id of a member or the name of a client
-	 * @param other another one
+	 * @param other the id or name of the other node
 	 */
 	public void disconnect(String node, String other) {
 		Assert.isTrue(!node.equals(other), () -> "'" + node + "' cannot be cut off from itself: use isolate");
@@ -234,11 +238,11 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Delays each message of Raft from and to a member by a random time, so that they
-	 * overtake each other, and repeats some of them, until the member is healed. The
-	 * messages of sessions are not delayed.
+	 * Delays each Raft message from and to a member by a random time, so that messages
+	 * are reordered, and duplicates some of them. This lasts until the member is healed.
+	 * Messages of sessions are not delayed.
 	 * @param member the id of the member
-	 * @param maxDelay the longest delay
+	 * @param maxDelay the maximum delay
 	 */
 	public void delay(String member, Duration maxDelay) {
 		Assert.isTrue(maxDelay.compareTo(Duration.ZERO) > 0, () -> "'maxDelay' must be positive, not " + maxDelay);
@@ -262,21 +266,21 @@ public final class AtomixTestCluster
 	}
 
 	/**
-	 * Waits until one of the members that run and are not isolated leads the consensus,
-	 * and the others of them follow it.
+	 * Waits until the members that are running and not isolated agree on one of them as
+	 * the Raft leader.
 	 * @return the id of the leader
 	 * @throws IllegalStateException if that does not happen within a minute; the message
-	 * says how the members are
+	 * describes the state of each member
 	 */
 	public String awaitLeader() {
 		return running().awaitLeader();
 	}
 
 	/**
-	 * Makes the application of a test a client of this cluster. To be called by a
+	 * Makes the application under test a client of this cluster. Call it from a
 	 * {@code @DynamicPropertySource} method. The application's TLS is switched off,
 	 * unless the members of this cluster are customized.
-	 * @param registry takes the properties
+	 * @param registry the registry to add the properties to
 	 */
 	public void connect(DynamicPropertyRegistry registry) {
 		registry.add("atomix.mode", () -> "client");
@@ -385,8 +389,9 @@ public final class AtomixTestCluster
 		}
 
 		/**
-		 * Sets the session timeout of members and clients. By default three seconds; a
-		 * shorter one makes a failover faster, and more likely on a busy machine.
+		 * Sets the session timeout of members and clients. The default is three seconds.
+		 * A shorter timeout makes failovers faster, but also makes unintended ones more
+		 * likely on a busy machine.
 		 * @param newSessionTimeout the timeout
 		 * @return this builder
 		 */
@@ -397,8 +402,8 @@ public final class AtomixTestCluster
 		}
 
 		/**
-		 * Sets what changes the builder of each member.
-		 * @param customizer changes it
+		 * Sets a customizer for the builder of each member.
+		 * @param customizer the customizer
 		 * @return this builder
 		 */
 		public Builder replica(AtomixReplicaCustomizer customizer) {
@@ -408,8 +413,8 @@ public final class AtomixTestCluster
 		}
 
 		/**
-		 * Sets what changes the builder of each client.
-		 * @param customizer changes it
+		 * Sets a customizer for the builder of each client.
+		 * @param customizer the customizer
 		 * @return this builder
 		 */
 		public Builder client(AtomixClientCustomizer customizer) {

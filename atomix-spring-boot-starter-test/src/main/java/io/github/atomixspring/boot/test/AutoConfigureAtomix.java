@@ -26,20 +26,18 @@ import java.lang.annotation.Target;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 
 /**
- * Gives a test an Atomix node that is a cluster of its own: real consensus on a free port
- * of the loopback interface, with its data in a temporary directory. Works with
- * {@code @SpringBootTest} and with all test slices, to which it adds the
- * auto-configuration.
+ * Gives a test its own single-node Atomix cluster: a real Raft server on a free loopback
+ * port, with its data in a temporary directory. Works with {@code @SpringBootTest} and
+ * with all test slices, to which it adds the auto-configuration.
  * <p>
- * Each application context has a node, a cluster name, a port and a directory of its own,
- * also contexts of parallel tests. Tests whose contexts are the same share one from the
- * context cache, and with it the state of the cluster. The directory is deleted when the
- * context is closed.
+ * Each application context has its own node, cluster name, port and directory, even when
+ * tests run in parallel. Tests that share a cached context also share the state of its
+ * cluster. The directory is deleted when the context is closed.
  * <p>
- * Mode, cluster name, registry, members, address and directory of the application's
- * configuration do not count, and TLS is off. Everything else does;
- * {@code atomix.raft.election-timeout} is short unless it is configured.
- * {@code atomix.enabled} is true.
+ * The mode, cluster name, registry, members, address and directory that the application
+ * configures are ignored, TLS is off, and {@code atomix.enabled} is true. All other
+ * properties apply. {@code atomix.raft.election-timeout} is short unless it is
+ * configured.
  *
  * @since 0.1.0
  */

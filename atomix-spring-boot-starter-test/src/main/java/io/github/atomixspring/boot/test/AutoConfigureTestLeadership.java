@@ -26,9 +26,9 @@ import java.lang.annotation.Target;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 
 /**
- * Lets a test decide when the application leads, by a bean of the type
- * {@link TestLeadership} or by {@link WithLeadership @WithLeadership}. At the beginning
- * of each test method it leads nothing.
+ * Lets a test decide when the application is the leader, through a {@link TestLeadership}
+ * bean or with {@link WithLeadership @WithLeadership}. At the beginning of each test
+ * method, the application is not the leader of any election.
  * <p>
  * There is no cluster unless the test also has {@link AutoConfigureAtomix}: primitives
  * can be injected, and fail when they are used. With both annotations the cluster is

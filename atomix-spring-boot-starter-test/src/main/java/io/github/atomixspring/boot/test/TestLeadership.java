@@ -28,11 +28,12 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.util.Assert;
 
 /**
- * Decides in a test when the application leads, without a cluster.
+ * Lets a test decide when the application is the leader, without a cluster.
  * <p>
  * With {@link AutoConfigureTestLeadership} it is a bean: {@code @LeaderOnly} methods run
- * while their election is granted, and listeners get the events of the leadership. A test
- * without an application context creates an instance of its own, which has no listeners.
+ * while the leadership of their election is granted, and listeners receive the leadership
+ * events. A test without an application context creates its own {@code TestLeadership},
+ * which has no listeners.
  * <p>
  * {@code grant} and {@code revoke} return when the state has changed and all listeners of
  * the event have returned, except if a listener calls them. All methods may be called
@@ -86,7 +87,7 @@ public final class TestLeadership implements AutoCloseable {
 
 	/**
 	 * Grants the leadership of all elections in which the application is a candidate.
-	 * @throws IllegalStateException if it is a candidate of none
+	 * @throws IllegalStateException if the application is not a candidate in any election
 	 */
 	public void grant() {
 		Collection<String> known = this.elections.elections();
@@ -97,8 +98,9 @@ public final class TestLeadership implements AutoCloseable {
 	}
 
 	/**
-	 * Grants the leadership of an election, in a new term. Does nothing if the
-	 * application leads it already. It becomes a candidate if it is none.
+	 * Grants the leadership of an election, in a new term. Has no effect if the
+	 * application is already its leader. The application becomes a candidate if it is not
+	 * one yet.
 	 * @param election the name of the election
 	 * @return the leadership
 	 * @throws IllegalStateException if the application context is not running, or if a
@@ -126,8 +128,8 @@ public final class TestLeadership implements AutoCloseable {
 	}
 
 	/**
-	 * Revokes the leadership of an election. Does nothing if the application does not
-	 * lead it.
+	 * Revokes the leadership of an election. Has no effect if the application is not its
+	 * leader.
 	 * @param election the name of the election
 	 * @throws IllegalStateException if a listener of the event does not return within ten
 	 * seconds

@@ -29,7 +29,7 @@ import org.springframework.context.annotation.Conditional;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for tests that decide when the
- * application leads.
+ * application is the leader.
  *
  * @since 0.1.0
  */

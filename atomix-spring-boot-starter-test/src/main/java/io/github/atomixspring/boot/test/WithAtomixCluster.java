@@ -26,9 +26,10 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Starts a cluster of several members in this process for the tests of a class, which may
- * have it as a parameter of the type {@link AtomixTestCluster}. It is restored after each
- * test and closed after the last one.
+ * Starts a cluster of several members in this process for the tests of a class. Test
+ * methods can declare it as a parameter of the type {@link AtomixTestCluster}. After each
+ * test all members are started and connected again, and after the last test the cluster
+ * is closed.
  *
  * @since 0.1.0
  */

@@ -24,8 +24,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Grants leadership to the application before a test method, or before each one of a
- * class. An annotation on the method wins over that of its class. Needs
+ * Makes the application the leader before a test method, or before each test method of a
+ * class. An annotation on the method takes precedence over one on its class. Requires
  * {@link AutoConfigureTestLeadership} on the class.
  *
  * @since 0.1.0
@@ -37,8 +37,8 @@ import java.lang.annotation.Target;
 public @interface WithLeadership {
 
 	/**
-	 * Names of the elections to lead; may have placeholders <code>${...}</code>. By
-	 * default all in which the application is a candidate.
+	 * Names of the elections to lead. Supports placeholders <code>${...}</code>. Defaults
+	 * to all elections in which the application is a candidate.
 	 * @return the names
 	 */
 	String[] value() default {};

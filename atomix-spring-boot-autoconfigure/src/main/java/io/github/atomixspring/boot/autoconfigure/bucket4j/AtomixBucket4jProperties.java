@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * Configuration properties of the buckets of Bucket4j.
+ * Configuration properties of the Bucket4j support.
  *
  * @since 0.1.0
  */
@@ -32,13 +32,13 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixBucket4jProperties {
 
 	/**
-	 * Whether Bucket4j keeps its buckets in the cluster, unless there is another proxy
-	 * manager.
+	 * Whether to store the buckets of Bucket4j in the cluster, unless the application has
+	 * another proxy manager.
 	 */
 	private boolean enabled = true;
 
 	/**
-	 * Name of the map that keeps the buckets.
+	 * Name of the map that stores the buckets.
 	 */
 	private String map = "bucket4j";
 
@@ -48,13 +48,14 @@ public class AtomixBucket4jProperties {
 	private Duration keepAfterRefill = Duration.ofMinutes(1);
 
 	/**
-	 * Most buckets that the cluster keeps. By default as many as fit in a tenth of the
+	 * Maximum number of buckets in the cluster. Defaults to as many as fit in 10% of the
 	 * heap of this member, at 500 bytes each. A client assumes a heap of 128 MB.
 	 */
 	private @Nullable Integer maxBuckets;
 
 	/**
-	 * What happens to requests for a new bucket while there are that many.
+	 * What to do with requests for a new bucket while the maximum number of buckets is
+	 * reached.
 	 */
 	private NameBudget.WhenFull whenFull = NameBudget.WhenFull.REJECT;
 

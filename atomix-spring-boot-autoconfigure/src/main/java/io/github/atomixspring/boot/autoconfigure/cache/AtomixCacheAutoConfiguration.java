@@ -52,10 +52,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for {@link AtomixCacheManager},
- * where {@code atomix.cache.enabled} asks for it and {@code @EnableCaching} is used. It
- * takes the place of that of Spring Boot, as {@code spring.cache.type} cannot name it;
- * where that property is set it wins.
+ * {@link EnableAutoConfiguration Auto-configuration} for {@link AtomixCacheManager}, if
+ * {@code atomix.cache.enabled} is true and {@code @EnableCaching} is used. It replaces
+ * Spring Boot's cache manager, because {@code spring.cache.type} has no value for Atomix.
+ * If that property is set, it takes precedence.
  *
  * @since 0.1.0
  */

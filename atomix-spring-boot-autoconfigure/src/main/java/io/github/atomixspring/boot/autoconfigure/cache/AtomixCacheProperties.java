@@ -36,50 +36,53 @@ import org.springframework.util.unit.DataSize;
 public class AtomixCacheProperties {
 
 	/**
-	 * Whether caches are kept in the cluster, unless spring.cache.type chooses otherwise.
+	 * Whether to store caches in the cluster, unless spring.cache.type selects another
+	 * provider.
 	 */
 	private boolean enabled = false;
 
 	/**
-	 * What the names of the maps begin with, before the name of the cache. Applications
-	 * that share a cluster and not their caches have different ones.
+	 * Prefix of the names of the maps that store the caches. Give applications different
+	 * prefixes if they share a cluster but must not share caches.
 	 */
 	private String prefix = "cache:";
 
 	/**
-	 * Time to live of entries. By default they stay.
+	 * Time to live of entries. By default they never expire.
 	 */
 	private @Nullable Duration timeToLive;
 
 	/**
-	 * Heap that all caches together may take on each member, beyond which new keys are
-	 * not cached. By default a tenth of the heap, and on a client a tenth of 128 MB.
+	 * Maximum heap that all caches together may use on each member. Beyond it, new keys
+	 * are not cached. Defaults to 10% of the heap, and on a client to 10% of 128 MB.
 	 */
 	private @Nullable DataSize maxSize;
 
 	/**
-	 * Whether null is cached. If not, a method that returns null fails.
+	 * Whether to cache null values. If false, a cached method that returns null fails.
 	 */
 	private boolean cacheNullValues = true;
 
 	/**
-	 * Consistency of look-ups. By default linearizable, with a near cache sequential.
+	 * Consistency of lookups. Defaults to linearizable, or to sequential with a near
+	 * cache.
 	 */
 	private @Nullable ReadConsistency readConsistency;
 
 	/**
-	 * Greatest number of entries of a near cache. By default there is none.
+	 * Maximum number of entries in the near cache, a local copy on each instance. By
+	 * default there is no near cache.
 	 */
 	private @Nullable Integer nearCacheEntries;
 
 	/**
-	 * Longest wait for a value that another thread or node loads.
+	 * Maximum time to wait for a value that another thread or instance is loading.
 	 */
 	private Duration loadTimeout = Duration.ofMinutes(1);
 
 	/**
-	 * Whether all operations fail at once while the node has no session with the cluster,
-	 * also those that could go on without a cache.
+	 * Whether all cache operations fail immediately while this instance has no session
+	 * with the cluster, including those that could continue without the cache.
 	 */
 	private boolean failFast = false;
 
@@ -89,7 +92,7 @@ public class AtomixCacheProperties {
 	private boolean transactionAware = false;
 
 	/**
-	 * Caches with settings of their own, by name.
+	 * Settings of individual caches, by cache name.
 	 */
 	private final Map<String, Cache> caches = new LinkedHashMap<>();
 
@@ -184,25 +187,25 @@ public class AtomixCacheProperties {
 	}
 
 	/**
-	 * Caches whose values stay in each application.
+	 * Local caches, whose values stay in each instance.
 	 */
 	public static class Local {
 
 		/**
-		 * Whether evictions from the cache manager of the application, such as that of
-		 * Caffeine, reach all nodes.
+		 * Whether to send evictions from the application's own cache manager, such as
+		 * Caffeine's, to all instances.
 		 */
 		private boolean enabled = false;
 
 		/**
-		 * Topic of the evictions. Applications that share a cluster and not their data
-		 * have different ones.
+		 * Name of the topic that carries the evictions. Give applications different
+		 * topics if they share a cluster but not their data.
 		 */
 		private String topic = "cache-evictions";
 
 		/**
-		 * Longest wait of an eviction for the other nodes. One that is lost takes its
-		 * session timeout.
+		 * Maximum time that an eviction waits for the other instances to confirm it. An
+		 * instance that has crashed delays it by its session timeout.
 		 */
 		private Duration timeout = Duration.ofSeconds(30);
 
@@ -233,51 +236,52 @@ public class AtomixCacheProperties {
 	}
 
 	/**
-	 * A cache with settings of its own. What is not set is that of all caches.
+	 * The settings of one cache. Those that are not set default to the settings of all
+	 * caches.
 	 */
 	public static class Cache {
 
 		/**
-		 * Type of the keys, by default any of those that need no declaration.
+		 * Type of the keys. By default any type that needs no declaration is accepted.
 		 */
 		private @Nullable String keyType;
 
 		/**
 		 * Type of the values, such as com.example.Price or
-		 * java.util.List&lt;com.example.Price&gt;. By default what the methods of the
-		 * cache return, or any simple type.
+		 * java.util.List&lt;com.example.Price&gt;. Defaults to the return types of the
+		 * methods that use the cache, or to any simple type.
 		 */
 		private @Nullable String valueType;
 
 		/**
-		 * Time to live of entries. By default that of all caches.
+		 * Time to live of entries. Defaults to the setting for all caches.
 		 */
 		private @Nullable Duration timeToLive;
 
 		/**
-		 * Whether null is cached. By default as for all caches.
+		 * Whether to cache null values. Defaults to the setting for all caches.
 		 */
 		private @Nullable Boolean cacheNullValues;
 
 		/**
-		 * Consistency of look-ups. By default that of all caches.
+		 * Consistency of lookups. Defaults to the setting for all caches.
 		 */
 		private @Nullable ReadConsistency readConsistency;
 
 		/**
-		 * Greatest number of entries of a near cache, zero for none. By default that of
-		 * all caches.
+		 * Maximum number of entries in the near cache, or zero for none. Defaults to the
+		 * setting for all caches.
 		 */
 		private @Nullable Integer nearCacheEntries;
 
 		/**
-		 * Longest wait for a value that another thread or node loads. By default that of
-		 * all caches.
+		 * Maximum time to wait for a value that another thread or instance is loading.
+		 * Defaults to the setting for all caches.
 		 */
 		private @Nullable Duration loadTimeout;
 
 		/**
-		 * Makes properties of which none is set.
+		 * Creates settings of which none is set.
 		 * @param text the empty text
 		 * @return the properties
 		 */

@@ -43,7 +43,8 @@ import org.springframework.context.annotation.Primary;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a {@link CoherentCacheManager}
- * in front of the cache manager of the application, which stays a bean with its meters.
+ * that wraps the cache manager of the application. The wrapped manager remains a bean and
+ * keeps its meters.
  *
  * @since 0.1.0
  */

@@ -36,8 +36,8 @@ import org.springframework.context.annotation.Bean;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the refresh of configuration
- * that was imported by {@code spring.config.import=atomix:}, where Spring Cloud is there
- * to do it.
+ * that was imported with {@code spring.config.import=atomix:}, if Spring Cloud is on the
+ * class path.
  *
  * @since 0.1.0
  */

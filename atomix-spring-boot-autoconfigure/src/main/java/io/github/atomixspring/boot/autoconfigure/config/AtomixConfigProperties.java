@@ -21,7 +21,7 @@ import java.time.Duration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * Configuration properties of the import of configuration by
+ * Configuration properties for importing configuration with
  * {@code spring.config.import=atomix:}.
  *
  * @since 0.1.0
@@ -30,12 +30,12 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixConfigProperties {
 
 	/**
-	 * Whether spring.config.import=atomix: imports anything.
+	 * Whether to import configuration for spring.config.import=atomix: locations.
 	 */
 	private boolean enabled = true;
 
 	/**
-	 * Longest wait of an import for an answer of the cluster.
+	 * Maximum time that an import waits for a response from the cluster.
 	 */
 	private Duration timeout = Duration.ofSeconds(10);
 
@@ -67,14 +67,14 @@ public class AtomixConfigProperties {
 	public static class Refresh {
 
 		/**
-		 * Whether the application takes over changes of imported configuration, if Spring
-		 * Cloud can do that.
+		 * Whether to refresh the application when imported configuration changes.
+		 * Requires Spring Cloud.
 		 */
 		private boolean enabled = true;
 
 		/**
-		 * Time from a change to the refresh. Further changes within it are part of the
-		 * same refresh.
+		 * Time from a change to the refresh. Further changes within this time are part of
+		 * the same refresh.
 		 */
 		private Duration delay = Duration.ofMillis(500);
 

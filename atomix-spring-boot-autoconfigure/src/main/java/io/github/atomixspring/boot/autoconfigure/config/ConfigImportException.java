@@ -21,7 +21,7 @@ import java.time.Duration;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * Configuration could not be imported because the cluster gave no answer.
+ * Thrown when configuration could not be imported because the cluster did not respond.
  *
  * @since 0.1.0
  */

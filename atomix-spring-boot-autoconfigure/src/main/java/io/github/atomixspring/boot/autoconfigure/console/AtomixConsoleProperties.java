@@ -29,7 +29,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixConsoleProperties {
 
 	/**
-	 * Whether the application serves the console. It has no login of its own.
+	 * Whether to serve the console. It has no login of its own, so protect its path.
 	 */
 	private boolean enabled;
 

@@ -15,7 +15,7 @@
  */
 
 /**
- * Explanations of why an application with an Atomix node did not start.
+ * Failure analyzers that explain why an application with Atomix did not start.
  */
 @NullMarked
 package io.github.atomixspring.boot.autoconfigure.diagnostics;

@@ -33,53 +33,55 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixDiscoveryProperties {
 
 	/**
-	 * Whether services are discovered in the cluster, and this one is registered there.
+	 * Whether to discover services through the cluster, and to register this instance
+	 * there.
 	 */
 	private boolean enabled = true;
 
 	/**
-	 * Name of the group whose members are the instances of services, the same on all
-	 * nodes. Applications that share a cluster and must not see each other have different
-	 * ones.
+	 * Name of the group in which service instances are registered. Must be the same on
+	 * all instances. Give applications different groups if they share a cluster but must
+	 * not discover each other.
 	 */
 	private String group = "discovery";
 
 	/**
-	 * Whether this application is registered as an instance of its service.
+	 * Whether to register this instance with its service.
 	 */
 	private boolean register = true;
 
 	/**
-	 * Name of the service of which this application is an instance. By default the name
-	 * of the application.
+	 * Name of the service to which this instance belongs. Defaults to the name of the
+	 * application.
 	 */
 	private @Nullable String serviceName;
 
 	/**
-	 * Id of the instance, unique in the cluster. By default the service name, the host
-	 * and the port.
+	 * Id of this service instance, unique in the cluster. Defaults to the service name,
+	 * the host and the port.
 	 */
 	private @Nullable String instanceId;
 
 	/**
-	 * Name or address of the host by which others reach this application. By default
-	 * server.address, or else that of the first network interface that is not loopback.
+	 * Host name or address at which others reach this instance. Defaults to
+	 * server.address, or else to the host of the first network interface that is not
+	 * loopback.
 	 */
 	private @Nullable String host;
 
 	/**
-	 * Port by which others reach this application. By default that of the web server.
+	 * Port at which others reach this instance. Defaults to the port of the web server.
 	 */
 	private @Nullable Integer port;
 
 	/**
-	 * Whether the address of the network interface is registered instead of the name of
-	 * the host.
+	 * Whether to register the IP address of the network interface instead of the host
+	 * name.
 	 */
 	private boolean preferIpAddress = false;
 
 	/**
-	 * Whether others use HTTPS. By default whether server.ssl is configured.
+	 * Whether others must use HTTPS. Defaults to true if server.ssl is configured.
 	 */
 	private @Nullable Boolean secure;
 
@@ -89,7 +91,7 @@ public class AtomixDiscoveryProperties {
 	private Map<String, String> metadata = new LinkedHashMap<>();
 
 	/**
-	 * Status with which the application is registered.
+	 * Status with which this instance is first registered.
 	 */
 	private InstanceStatus initialStatus = InstanceStatus.UP;
 

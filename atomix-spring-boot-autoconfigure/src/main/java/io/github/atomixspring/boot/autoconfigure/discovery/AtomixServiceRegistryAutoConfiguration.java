@@ -42,9 +42,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for the service registry of Spring
- * Cloud over the members of a group, and for the registration of the application. Spring
- * Cloud allows one registry only, so it stands back behind any other.
+ * {@link EnableAutoConfiguration Auto-configuration} for a Spring Cloud service registry
+ * that is backed by a group, and for the registration of this instance. Spring Cloud
+ * allows only one registry, so this one backs off if there is another.
  *
  * @since 0.1.0
  */

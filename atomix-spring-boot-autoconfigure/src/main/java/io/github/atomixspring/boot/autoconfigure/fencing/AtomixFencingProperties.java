@@ -32,8 +32,8 @@ import org.springframework.boot.sql.init.DatabaseInitializationMode;
 public class AtomixFencingProperties {
 
 	/**
-	 * Whether transactions under a lock, a leadership or a run of a job compare and store
-	 * its token in the database.
+	 * Whether transactions under a lock, a leadership or a job run store their fencing
+	 * token in the database, and are rolled back if a greater one is already there.
 	 */
 	private boolean enabled;
 
@@ -48,7 +48,7 @@ public class AtomixFencingProperties {
 	private DatabaseInitializationMode initializeSchema = DatabaseInitializationMode.EMBEDDED;
 
 	/**
-	 * Bean names of the transaction managers that are fenced. By default all that have a
+	 * Bean names of the transaction managers to fence. Defaults to all that have a
 	 * DataSource.
 	 */
 	private List<String> transactionManagers = new ArrayList<>();

@@ -46,8 +46,9 @@ import org.springframework.integration.support.locks.LockRegistry;
  * {@link EnableAutoConfiguration Auto-configuration} for Spring Integration: a lock
  * registry, a metadata store and the events of leadership.
  * <p>
- * The metadata store has the name by which Spring Integration finds it. The registry and
- * the store stand back behind beans of the application of these types.
+ * The metadata store has the bean name under which Spring Integration looks for it. The
+ * lock registry and the metadata store back off if the application has its own beans of
+ * these types.
  *
  * @since 0.1.0
  */

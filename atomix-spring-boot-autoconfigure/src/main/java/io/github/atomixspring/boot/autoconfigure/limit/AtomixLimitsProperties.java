@@ -30,14 +30,15 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixLimitsProperties {
 
 	/**
-	 * Most names that the cluster keeps for all rate limits together. By default as many
-	 * as fit in a tenth of the heap of this member, at 300 bytes each. A client assumes a
-	 * heap of 128 MB.
+	 * Maximum number of names that the cluster tracks for all rate limits together.
+	 * Defaults to as many as fit in 10% of the heap of this member, at 300 bytes each. A
+	 * client assumes a heap of 128 MB.
 	 */
 	private @Nullable Integer maxNames;
 
 	/**
-	 * What happens to calls with a new name while there are that many.
+	 * What to do with calls that have a new name while the maximum number of names is
+	 * reached.
 	 */
 	private NameBudget.WhenFull whenFull = NameBudget.WhenFull.REJECT;
 

@@ -30,8 +30,8 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.context.annotation.Bean;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for the meters of leader elections,
- * which a node of the application's own need not have.
+ * {@link EnableAutoConfiguration Auto-configuration} for the meters of leader elections.
+ * It is separate because an application that defines its own node may have no elections.
  *
  * @since 0.1.0
  */

@@ -29,7 +29,7 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixJobsProperties {
 
 	/**
-	 * Whether this node runs its jobs. If not, it can still show and operate them.
+	 * Whether this instance runs its jobs. If false, it can still show and control them.
 	 */
 	private boolean autoStartup = true;
 
@@ -39,7 +39,7 @@ public class AtomixJobsProperties {
 	private int historySize = 100;
 
 	/**
-	 * How long a shutdown waits for runs before it interrupts them.
+	 * Maximum time to wait at shutdown for running jobs before they are interrupted.
 	 */
 	private Duration shutdownTimeout = Duration.ofSeconds(20);
 

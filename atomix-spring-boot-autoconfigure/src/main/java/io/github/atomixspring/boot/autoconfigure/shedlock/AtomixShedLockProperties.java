@@ -19,7 +19,7 @@ package io.github.atomixspring.boot.autoconfigure.shedlock;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
 /**
- * Configuration properties of the locks of ShedLock.
+ * Configuration properties of the ShedLock support.
  *
  * @since 0.1.0
  */
@@ -27,14 +27,14 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 public class AtomixShedLockProperties {
 
 	/**
-	 * Whether ShedLock keeps its locks in the cluster, unless there is another lock
-	 * provider.
+	 * Whether to store the locks of ShedLock in the cluster, unless the application has
+	 * another lock provider.
 	 */
 	private boolean enabled = true;
 
 	/**
-	 * Name of the map that keeps the locks. Applications that share a cluster and not
-	 * their locks have different ones.
+	 * Name of the map that stores the locks. Give applications different maps if they
+	 * share a cluster but must not share locks.
 	 */
 	private String map = "shedlock";
 
