@@ -24,6 +24,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.StateDigest;
+import io.github.atomixspring.internal.gateway.ArchiveGate;
 import io.github.atomixspring.internal.gateway.PartitionBackups;
 import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.link.LinkAcceptor;
@@ -124,6 +125,11 @@ final class CountingEngine implements ReplicaEngine {
 
 	@Override
 	public void limitBy(ServingLease mandate) {
+		throw new UnsupportedOperationException();
+	}
+
+	@Override
+	public ArchiveGate archiveGate() {
 		throw new UnsupportedOperationException();
 	}
 
