@@ -99,6 +99,17 @@ class PersistenceScenarioTests extends AbstractScenarioTests {
 		assertThat(this.world.trace.lines()).noneMatch((line) -> line.matches(".*(suspended|gets no answers).*"));
 	}
 
+	// PostgreSQL shows a row that its synchronous standby has not confirmed.
+	@Test
+	void aPieceThatIsListedButWasNeverConfirmedReleasesNoAnswer() {
+		ServerInstance node = formIdle(1, SHORT_LEASE).get(0);
+		this.cluster.registry.fail(RegistryModel.Mode.LOSING_ANSWERS, node::equals, Duration.ofSeconds(4));
+		CompletableFuture<Long> write = node.workload.counter.addAndGet(0);
+		this.world.time.runFor(Duration.ofSeconds(3));
+		assertThat(write).isNotDone();
+		assertThat(this.world.time.join(write, TIMEOUT)).isPositive();
+	}
+
 	@Test
 	void aLeaderThatAloneCannotWriteTheArchiveTransfersItsLeadership() {
 		List<ServerInstance> nodes = form(2, SHORT_LEASE);

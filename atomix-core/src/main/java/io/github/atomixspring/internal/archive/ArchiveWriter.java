@@ -88,6 +88,15 @@ final class ArchiveWriter {
 
 	private @Nullable Long surveyedAt;
 
+	/**
+	 * How far the archive is known to reach. A listing can show a piece that the store
+	 * has not confirmed, such as a row that a synchronous standby lacks. Answers
+	 * therefore wait until a later write has succeeded.
+	 */
+	private long listed = -1;
+
+	private long lastSnapshot = -1;
+
 	private boolean needsSnapshot;
 
 	private boolean logHasRun = true;
@@ -160,7 +169,7 @@ final class ArchiveWriter {
 	 * Returns in how many nanoseconds a run is due, or {@link Long#MAX_VALUE}.
 	 */
 	long timeUntilRun() {
-		return (this.logHasRun && this.progress.stored() >= 0) ? this.progress.timeUntilWrite() : Long.MAX_VALUE;
+		return (this.logHasRun && this.listed >= 0) ? this.progress.timeUntilWrite() : Long.MAX_VALUE;
 	}
 
 	/**
@@ -197,14 +206,15 @@ final class ArchiveWriter {
 		this.size = listing.bytes();
 		this.logHasRun = true;
 		this.surveyedAt = this.scheduler.nanoTime();
-		stored(chain.end());
+		this.listed = chain.end();
+		stored(Math.min(this.listed, Math.max(this.progress.stored(), this.lastSnapshot)));
 	}
 
 	private CompletableFuture<?> beginRun() {
 		long now = this.scheduler.nanoTime();
 		long applied = this.progress.applied();
-		Upload upload = Upload.ofRun(this.progress.history(), this.progress.log()::read, this.progress.stored() + 1,
-				applied, attempt());
+		Upload upload = Upload.ofRun(this.progress.history(), this.progress.log()::read,
+				Math.min(this.listed + 1, applied), applied, attempt());
 		if (upload == null) {
 			this.logHasRun = false;
 			return CompletableFuture.completedFuture(null);
@@ -224,7 +234,8 @@ final class ArchiveWriter {
 				if (this.runCompleteAt != null) {
 					this.progress.caughtUp(this.runCompleteAt);
 				}
-				stored(upload.item().last());
+				this.listed = Math.max(this.listed, upload.item().last());
+				stored(this.listed);
 			}
 		}, this.loop);
 	}
@@ -260,6 +271,7 @@ final class ArchiveWriter {
 		return this.archive.put(piece.key(), piece.bytes()).thenRunAsync(() -> {
 			if (upload.isDone()) {
 				// The next survey finds the snapshot, and what it covers.
+				this.lastSnapshot = upload.item().last();
 				this.snapshot = null;
 				this.surveyedAt = null;
 			}
