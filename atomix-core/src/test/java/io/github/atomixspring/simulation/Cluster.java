@@ -125,6 +125,12 @@ final class Cluster {
 		return server;
 	}
 
+	ServerInstance startServerBeside(ServerInstance other) {
+		ServerInstance server = startServer();
+		server.machine = other.machine;
+		return server;
+	}
+
 	ClientInstance startClient() {
 		ClientInstance client = new ClientInstance(this, this.name + "-client-" + ++this.started);
 		this.running.add(client);

@@ -18,6 +18,7 @@ package io.github.atomixspring.simulation;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 
@@ -58,7 +59,7 @@ final class Deployment {
 		List<ServerInstance> staying = this.cluster.stayingServers();
 		int wanted = this.replicas + ((this.outdated.isEmpty()) ? 0 : this.surge);
 		if (staying.size() < wanted) {
-			this.cluster.startServer(address());
+			place(this.cluster.startServer(address()));
 		}
 		else if (!this.outdated.isEmpty()) {
 			if (staying.stream().allMatch(ServerInstance::isReady)
@@ -71,6 +72,17 @@ final class Deployment {
 			scale(this.replicas);
 		}
 		this.world.time.schedule(this.world.dice.nanosOfMillis(50, this.maxStartDelayMillis), this::reconcile);
+	}
+
+	// A container that is restarted finds the directory of its predecessor.
+	private void place(ServerInstance started) {
+		if (this.world.dice.chance(0.6)) {
+			this.cluster.allServers.values()
+				.stream()
+				.filter((server) -> server.killedAt != Instance.NEVER)
+				.max(Comparator.comparingLong((server) -> server.killedAt))
+				.ifPresent((killed) -> started.machine = killed.machine);
+		}
 	}
 
 	private String address() {

@@ -16,24 +16,30 @@
 
 package io.github.atomixspring.simulation;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.raft.AppliedState;
+import io.github.atomixspring.internal.raft.Leftovers;
 import io.github.atomixspring.internal.raft.LogPosition;
 import io.github.atomixspring.internal.raft.LogStorage;
 import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
+import io.github.atomixspring.internal.storage.InheritanceNote;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The model of the temporary directory of an instance. It tells the {@link LossChecker}
  * what an epoch begins with, and what is deleted.
  */
-final class DiskModel implements LogStorage {
+final class DiskModel implements LogStorage, Leftovers {
 
 	private final ServerInstance host;
 
@@ -47,12 +53,20 @@ final class DiskModel implements LogStorage {
 
 	private @Nullable RaftLog seed;
 
+	private @Nullable RaftLog adopted;
+
+	private List<String> predecessors = List.of();
+
+	private InheritanceNote note = new InheritanceNote(0, null, List.of(), 0, 0, 0);
+
+	private boolean removed;
+
 	DiskModel(ServerInstance host) {
 		this.host = host;
 	}
 
 	Stream<RaftLog> logs() {
-		return Stream.of(this.current, this.setAside).filter(Objects::nonNull);
+		return Stream.of(this.current, this.setAside, this.adopted).filter(Objects::nonNull);
 	}
 
 	RaftLog open(RaftGroups group) {
@@ -142,6 +156,90 @@ final class DiskModel implements LogStorage {
 		return Path.of(this.host.name + ".backup");
 	}
 
+	@Override
+	public Leftovers leftovers() {
+		return this;
+	}
+
+	@Override
+	public void note(long history, long epoch, long clock) {
+		this.note = new InheritanceNote(0, null,
+				Stream.concat(Stream.of(peerId()), this.predecessors.stream()).toList(), history, epoch, clock);
+	}
+
+	@Override
+	public void visit(Consumer<Leftover> visitor) {
+		for (ServerInstance other : this.host.cluster.allServers.values()) {
+			if (other.machine.equals(this.host.machine) && other.killedAt != Instance.NEVER && !other.disk.removed) {
+				visitor.accept(new Directory(other));
+			}
+		}
+	}
+
+	boolean isRemoved() {
+		return this.removed;
+	}
+
+	boolean hasAdoptedLog() {
+		return this.adopted != null;
+	}
+
+	/**
+	 * The directory of a killed instance. The model never damages files.
+	 */
+	private final class Directory implements Leftover {
+
+		private final ServerInstance owner;
+
+		Directory(ServerInstance owner) {
+			this.owner = owner;
+		}
+
+		@Override
+		public InheritanceNote note() {
+			return this.owner.disk.note;
+		}
+
+		@Override
+		public Duration age() {
+			return Duration.ofNanos(this.owner.world.now() - this.owner.killedAt);
+		}
+
+		@Override
+		public @Nullable String doubt() {
+			return (this.owner.vanished) ? "it was written before a reboot" : null;
+		}
+
+		@Override
+		public AdoptedLog adopt(String voter, String group, long minIndex) throws IOException {
+			DiskModel from = this.owner.disk;
+			boolean opened = voter.equals(from.peerId()) && from.current != null && from.current.group.equals(group);
+			RaftLog log = (opened) ? from.current : from.adopted;
+			if (log == null || log.lastIndex() < minIndex || log.configuration().all().size() != 1
+					|| !note().peers().contains(log.configuration().all().get(0).id())) {
+				throw new IOException("it has no such log");
+			}
+			from.current = null;
+			from.adopted = null;
+			DiskModel.this.adopted = log;
+			DiskModel.this.predecessors = note().peers();
+			InheritanceNote own = DiskModel.this.note;
+			DiskModel.this.note(own.history(), own.epoch(), own.clock());
+			return new AdoptedLog(new Closed(log), log.lastIndex());
+		}
+
+		@Override
+		public void delete() {
+			this.owner.disk.removed = true;
+		}
+
+		@Override
+		public String toString() {
+			return "the directory of " + this.owner;
+		}
+
+	}
+
 	private final class Closed implements ClosedLog {
 
 		private final RaftLog log;
@@ -158,6 +256,7 @@ final class DiskModel implements LogStorage {
 		@Override
 		public void setAside() {
 			DiskModel.this.setAside = this.log;
+			DiskModel.this.adopted = null;
 			DiskModel.this.current = null;
 		}
 
@@ -180,6 +279,7 @@ final class DiskModel implements LogStorage {
 		@Override
 		public void inherit(String group, PeerInfo founder) {
 			DiskModel.this.current = this.log.inheritedBy(group, founder);
+			DiskModel.this.adopted = null;
 		}
 
 		@Override

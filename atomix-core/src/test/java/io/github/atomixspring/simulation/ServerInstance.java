@@ -59,6 +59,11 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 
 	final String address;
 
+	/**
+	 * Instances on one machine see each other's directories.
+	 */
+	String machine;
+
 	final VirtualEventLoop applyLoop = this.process.newEventLoop("apply");
 
 	final List<NetworkLink> inbound = new ArrayList<>();
@@ -90,6 +95,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 	ServerInstance(Cluster cluster, String name, String address) {
 		super(cluster, name);
 		this.address = address;
+		this.machine = name;
 		this.world.network.bind(this);
 		Member self = Member.parse(name + "=" + address);
 		// The node uses neither the directory nor the blocking stores of its

@@ -82,6 +82,8 @@ public final class ElasticNode implements AutoCloseable {
 
 	private final PersistenceReporter persistenceReporter;
 
+	private final FastReturn fastReturn;
+
 	private final ElasticStatusReporter statusReporter;
 
 	private final GracefulShutdown shutdown;
@@ -120,6 +122,7 @@ public final class ElasticNode implements AutoCloseable {
 		this.takeover = new Takeover(this.context, this.founding);
 		this.persistenceReporter = new PersistenceReporter(this.context, this.founding);
 		this.statusReporter = new ElasticStatusReporter(this.context, this.persistenceReporter);
+		this.fastReturn = new FastReturn(this.context, storage.leftovers());
 		this.shutdown = new GracefulShutdown(this.context);
 		this.finder = new LeaderFinder(this.context);
 		this.gossipLoop = member.scheduler().newEventLoop("atomix-" + member.self().id() + "-gossip");
@@ -269,7 +272,11 @@ public final class ElasticNode implements AutoCloseable {
 		ClusterRecord record = (view != null) ? view.record() : null;
 		boolean named = record != null && record.names(this.log.peer().id());
 		this.context.servingLease().setVoter(named);
-		if (record != null && named && !record.epoch().equals(this.log.epoch())) {
+		if (view != null) {
+			this.fastReturn.observe(view);
+		}
+		if (record != null && named && !record.epoch().equals(this.log.epoch())
+				&& !this.fastReturn.begin(node, record.epoch())) {
 			this.takeover.begin(node, record.epoch());
 		}
 		if (view != null) {
@@ -301,6 +308,9 @@ public final class ElasticNode implements AutoCloseable {
 		if (this.context.servingLease().isSurrendered()) {
 			this.shutdown.dissolve(view);
 			return null;
+		}
+		if (this.fastReturn.advance(view, self, leader != null)) {
+			return TakeoverPolicy.Decision.TAKE_OVER;
 		}
 		if (leader == null) {
 			return this.takeover.advance(node, view, self);

@@ -204,8 +204,13 @@ final class ElasticStatusReporter {
 		if (this.silence == null || !this.silence.epoch().equals(text.cluster().epoch())) {
 			this.silence = new Silence(text.cluster().epoch(), this.context.scheduler().nanoTime());
 		}
+		// A voter that refuses this node was reached, and its reason says more.
+		boolean refused = text.cluster()
+			.named()
+			.stream()
+			.anyMatch((voter) -> this.context.peers().problem(voter.peer()) != null);
 		// A living cluster renews its lease at the latest when half of it is left.
-		return view.writtenAt() - this.silence.since() >= UNREACHABLE_TIMEOUT
+		return !refused && view.writtenAt() - this.silence.since() >= UNREACHABLE_TIMEOUT
 				&& view.leaseLeft(this.context.scheduler()) > text.lease() / 3;
 	}
 

@@ -131,7 +131,7 @@ final class LocalLog {
 		if (fromSuperseded) {
 			this.superseded.inherit(epoch.group(), peer());
 		}
-		open(node, new State(epoch, List.of(peer()), null));
+		openAsFounder(node, epoch);
 		return fromSealed || fromSuperseded;
 	}
 
@@ -142,7 +142,7 @@ final class LocalLog {
 		close(node);
 		this.storage.delete();
 		this.storage.inheritSeed(epoch.group(), peer());
-		open(node, new State(epoch, List.of(peer()), null));
+		openAsFounder(node, epoch);
 	}
 
 	/**
@@ -169,6 +169,13 @@ final class LocalLog {
 			closed.discard();
 			this.applied = null;
 		}
+	}
+
+	/**
+	 * Begins an epoch as its only voter, with the log that is in its directory already.
+	 */
+	void openAsFounder(Consensus node, ClusterRecord.Epoch epoch) throws IOException {
+		open(node, new State(epoch, List.of(peer()), null));
 	}
 
 	private boolean isSupersededLogNewer() {

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.function.LongConsumer;
 
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.peer.PeerInfo;
@@ -52,6 +53,8 @@ public final class Carryover {
 
 	private volatile boolean requested;
 
+	private volatile @Nullable LongConsumer applyListener;
+
 	private volatile @Nullable RetainedLog retained;
 
 	/**
@@ -71,6 +74,21 @@ public final class Carryover {
 	 */
 	public void enable() {
 		this.enabled = true;
+	}
+
+	/**
+	 * Sets who learns of each index before it can be answered, whichever division applies
+	 * it.
+	 */
+	void onApply(LongConsumer listener) {
+		this.applyListener = listener;
+	}
+
+	void applying(long index) {
+		LongConsumer listener = this.applyListener;
+		if (listener != null) {
+			listener.accept(index);
+		}
 	}
 
 	public boolean isEnabled() {

@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.DurableFiles;
+import io.github.atomixspring.internal.storage.InheritanceFile;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +39,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link LogStorage} in a temporary directory. No other process ever opens that
- * directory, so its metadata only follows what the caller has in memory.
+ * The {@link LogStorage} in a temporary directory. Its metadata only follows what the
+ * caller has in memory: another process reads the directory only as one of its
+ * {@link Leftovers}, and goes by the {@link InheritanceFile}.
  */
-public final class DirectoryLogStorage implements LogStorage {
+public final class DirectoryLogStorage implements LogStorage, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(DirectoryLogStorage.class);
 
@@ -53,6 +55,10 @@ public final class DirectoryLogStorage implements LogStorage {
 
 	private final AutomaticBackups backups;
 
+	private final InheritanceFile inheritance;
+
+	private final Leftovers leftovers;
+
 	/**
 	 * Creates the storage of one run of a member.
 	 * @param backupDirectory where automatic backups are written, or null for a directory
@@ -63,10 +69,14 @@ public final class DirectoryLogStorage implements LogStorage {
 		this.member = member;
 		this.storage = storage;
 		this.backups = new AutomaticBackups(backupDirectory, storage.path(), member.cluster(), member.self().id());
+		this.inheritance = new InheritanceFile(storage);
+		this.leftovers = new DirectoryLeftovers(storage.path(), this.inheritance, (log) -> new LogDirectory(log, null),
+				member.scheduler());
 		this.carryover = carryover;
 		// The engine outlives a stop of the member, and the directory does not.
 		this.carryover.drop();
 		this.carryover.enable();
+		this.carryover.onApply(this.inheritance::raise);
 	}
 
 	@Override
@@ -97,7 +107,10 @@ public final class DirectoryLogStorage implements LogStorage {
 
 	@Override
 	public LogPosition seal(String group) throws IOException {
-		return this.carryover.seal(this.storage.groupDirectory(group), sealedDirectory());
+		LogPosition end = this.carryover.seal(this.storage.groupDirectory(group), sealedDirectory());
+		// Another leader may have answered the entries that this node has not applied.
+		this.inheritance.raise(end.index());
+		return end;
 	}
 
 	@Override
@@ -142,6 +155,7 @@ public final class DirectoryLogStorage implements LogStorage {
 		this.carryover.drop();
 		TemporaryDirectories.delete(sealedDirectory());
 		TemporaryDirectories.delete(this.storage.path().resolve(StorageDirectory.RAFT_DIRECTORY));
+		this.inheritance.reset();
 	}
 
 	@Override
@@ -152,6 +166,16 @@ public final class DirectoryLogStorage implements LogStorage {
 	@Override
 	public Path writeBackup(ReplicatedState state, Instant time) throws IOException {
 		return this.backups.write(state, time);
+	}
+
+	@Override
+	public Leftovers leftovers() {
+		return this.leftovers;
+	}
+
+	@Override
+	public void close() {
+		this.inheritance.close();
 	}
 
 	private Path sealedDirectory() {
@@ -184,6 +208,7 @@ public final class DirectoryLogStorage implements LogStorage {
 			catch (IOException ex) {
 				throw new StorageException(this.directory, "cannot be moved (" + ex + ")", "Check its disk", ex);
 			}
+			DirectoryLogStorage.this.inheritance.reset();
 		}
 
 		@Override

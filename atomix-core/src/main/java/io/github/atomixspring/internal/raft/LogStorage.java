@@ -112,6 +112,8 @@ public interface LogStorage {
 	 */
 	Path writeBackup(ReplicatedState state, Instant time) throws IOException;
 
+	Leftovers leftovers();
+
 	/**
 	 * A log that no server has open.
 	 */

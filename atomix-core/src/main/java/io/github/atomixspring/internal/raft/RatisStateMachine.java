@@ -228,6 +228,7 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	private void continueWith(ReplicatedState next, TermIndex termIndex) {
 		this.lock.lock();
 		try {
+			this.carryover.applying(termIndex.getIndex());
 			this.state = next;
 			publish();
 			setLastAppliedTermIndex(termIndex);
@@ -277,6 +278,7 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 		RaftClientRequest request = transaction.getClientRequest();
 		this.lock.lock();
 		try {
+			this.carryover.applying(termIndex.getIndex());
 			ApplyResult applied = this.state.apply(bytes);
 			publish();
 			updateLastAppliedTermIndex(termIndex.getTerm(), termIndex.getIndex());

@@ -81,6 +81,8 @@ final class ElasticMembership implements Membership {
 
 	private final String self;
 
+	private final DirectoryLogStorage logStorage;
+
 	private final ElasticNode elasticNode;
 
 	private final PeerReconnector reconnector;
@@ -96,10 +98,10 @@ final class ElasticMembership implements Membership {
 	ElasticMembership(MemberContext context, ElasticConfig elastic, FeatureLevelUpgrader levels) {
 		this.context = context;
 		this.self = context.config().self().id();
+		this.logStorage = new DirectoryLogStorage(context.config(), context.storage(),
+				context.engines().get(0).carryover(), elastic.backupDirectory());
 		ClusterArchive archive = elastic.archive();
-		this.elasticNode = new ElasticNode(context.config(), elastic, context.engines().get(0),
-				new DirectoryLogStorage(context.config(), context.storage(), context.engines().get(0).carryover(),
-						elastic.backupDirectory()),
+		this.elasticNode = new ElasticNode(context.config(), elastic, context.engines().get(0), this.logStorage,
 				AsyncRegistry.of(elastic.registry(), this.self, context.scheduler()), (archive != null)
 						? AsyncArchive.of(archive, context.config().cluster(), this.self, context.scheduler()) : null,
 				context.client(), levels::exclusively);
@@ -113,7 +115,6 @@ final class ElasticMembership implements Membership {
 
 	@Override
 	public void start() {
-		TemporaryDirectories.deleteLeftovers(this.context.storage().path());
 		Startup.await(this.elasticNode.start());
 	}
 
@@ -192,6 +193,7 @@ final class ElasticMembership implements Membership {
 
 	@Override
 	public void closed() {
+		this.logStorage.close();
 		try {
 			this.elasticNode.saveLastCopy();
 			TemporaryDirectories.delete(this.context.storage().path());

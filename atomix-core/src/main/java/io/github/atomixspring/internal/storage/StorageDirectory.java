@@ -91,6 +91,8 @@ public final class StorageDirectory implements AutoCloseable {
 
 	private FileChannel lockChannel;
 
+	private @Nullable Object lockInode;
+
 	private volatile NodeMetadata metadata;
 
 	private StorageDirectory(Path path, FileChannel lockChannel, NodeMetadata metadata, Supplier<UUID> uuids) {
@@ -126,6 +128,7 @@ public final class StorageDirectory implements AutoCloseable {
 			}
 			check(directory, metadata, partitions);
 			StorageDirectory result = new StorageDirectory(directory, channel, metadata, uuids);
+			result.lockInode = LockIdentity.inodeOf(directory.resolve(LOCK_FILE));
 			channel = null;
 			return result;
 		}
@@ -227,9 +230,21 @@ public final class StorageDirectory implements AutoCloseable {
 			FileChannel deleted = this.lockChannel;
 			this.lockChannel = lock(this.path);
 			closeQuietly(deleted);
+			this.lockInode = LockIdentity.inodeOf(this.path.resolve(LOCK_FILE));
 		}
 		write(this.path, this.metadata);
 		return missing;
+	}
+
+	/**
+	 * Returns the {@link LockIdentity} of the lock file.
+	 * @return the identity, or null if there is none, or if the file is no longer the one
+	 * that this process has locked
+	 */
+	synchronized @Nullable String lockIdentity() throws IOException {
+		Path file = this.path.resolve(LOCK_FILE);
+		String identity = LockIdentity.of(file);
+		return (Objects.equals(this.lockInode, LockIdentity.inodeOf(file))) ? identity : null;
 	}
 
 	/**
@@ -273,7 +288,7 @@ public final class StorageDirectory implements AutoCloseable {
 		return (pid.matches("\\d+")) ? pid : "of another node";
 	}
 
-	private static @Nullable NodeMetadata read(Path directory) throws IOException {
+	static @Nullable NodeMetadata read(Path directory) throws IOException {
 		Path file = directory.resolve(METADATA_FILE);
 		byte[] bytes;
 		try {

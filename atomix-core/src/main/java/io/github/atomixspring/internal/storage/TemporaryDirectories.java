@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -31,6 +32,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.StorageException;
@@ -46,12 +49,9 @@ public final class TemporaryDirectories {
 
 	private static final String PREFIX = "atomix-temporary-";
 
-	/**
-	 * Includes the start time, since a process in a container has the same pid as its
-	 * predecessor.
-	 */
-	private static final String OWN_PREFIX = PREFIX + ProcessHandle.current().pid() + "-"
-			+ ProcessHandle.current().info().startInstant().map(Instant::toEpochMilli).orElse(0L) + "-";
+	private static final String OWN_PREFIX = prefixOf(ProcessHandle.current());
+
+	private static final Pattern PROCESS_ID = Pattern.compile(PREFIX + "(\\d{1,18})-");
 
 	private TemporaryDirectories() {
 	}
@@ -64,26 +64,42 @@ public final class TemporaryDirectories {
 		return parent.resolve(OWN_PREFIX + random);
 	}
 
+	// Includes the start time, since a process in a container has the same pid as its
+	// predecessor.
+	private static String prefixOf(ProcessHandle process) {
+		return PREFIX + process.pid() + "-" + process.info().startInstant().map(Instant::toEpochMilli).orElse(0L) + "-";
+	}
+
 	/**
-	 * Deletes the directories that killed processes of this user have left behind.
+	 * Visits the directories that killed processes of this user have left behind, and
+	 * holds the lock of each during its visit. Only one thread visits at a time, since
+	 * closing a lock file releases the locks of all threads.
 	 * @param own the directory of this member, whose siblings are checked
 	 */
-	public static void deleteLeftovers(Path own) {
+	public static synchronized void visitLeftovers(Path own, Visitor visitor) {
 		try (DirectoryStream<Path> all = Files.newDirectoryStream(Objects.requireNonNull(own.getParent()),
 				PREFIX + "*")) {
+			UserPrincipal user = Files.getOwner(own);
 			for (Path other : all) {
-				// Opening and closing a lock file of this process would release its lock.
-				if (!other.getFileName().toString().startsWith(OWN_PREFIX)) {
-					deleteIfUnused(other, Files.getOwner(own));
+				if (!isOfRunningProcess(other.getFileName().toString())) {
+					visitIfUnused(other, user, visitor);
 				}
 			}
 		}
-		catch (IOException | StorageException ex) {
-			logger.warn("Directories that killed processes left next to {} cannot be deleted: {}", own, ex.toString());
+		catch (IOException | DirectoryIteratorException ex) {
+			logger.warn("Directories that killed processes left next to {} cannot be listed: {}", own, ex.toString());
 		}
 	}
 
-	private static void deleteIfUnused(Path directory, UserPrincipal user) throws IOException {
+	// A process loses its lock as soon as any of its code opens and closes the lock file.
+	private static boolean isOfRunningProcess(String name) {
+		Matcher id = PROCESS_ID.matcher(name);
+		return name.startsWith(OWN_PREFIX) || (id.lookingAt() && ProcessHandle.of(Long.parseLong(id.group(1)))
+			.filter((process) -> name.startsWith(prefixOf(process)))
+			.isPresent());
+	}
+
+	private static void visitIfUnused(Path directory, UserPrincipal user, Visitor visitor) {
 		try {
 			// The metadata is written after the lock is taken.
 			if (!Files.getOwner(directory, LinkOption.NOFOLLOW_LINKS).equals(user)
@@ -93,12 +109,15 @@ public final class TemporaryDirectories {
 			try (FileChannel channel = FileChannel.open(directory.resolve(StorageDirectory.LOCK_FILE),
 					StandardOpenOption.WRITE)) {
 				if (channel.tryLock() != null) {
-					delete(directory);
+					visitor.visit(directory);
 				}
 			}
 		}
 		catch (NoSuchFileException | OverlappingFileLockException ex) {
 			logger.debug("Another node is deleting {}", directory, ex);
+		}
+		catch (IOException | StorageException ex) {
+			logger.warn("What a killed process has left in {} cannot be read or deleted: {}", directory, ex.toString());
 		}
 	}
 
@@ -118,6 +137,15 @@ public final class TemporaryDirectories {
 		catch (IOException | UncheckedIOException ex) {
 			throw new StorageException(directory, "cannot be deleted (" + ex + ")", "Check its disk", ex);
 		}
+	}
+
+	/**
+	 * Examines the directory of a killed process, and may delete it.
+	 */
+	public interface Visitor {
+
+		void visit(Path directory) throws IOException;
+
 	}
 
 }

@@ -43,7 +43,7 @@ class TemporaryDirectoriesTests {
 			.forEach((directory) -> StorageDirectory.open(directory, "shop", "a", 1, UUID::randomUUID).close());
 		try (StorageDirectory running = StorageDirectory.open(parent.resolve("atomix-temporary-1-1-running"), "shop",
 				"b", 1, UUID::randomUUID)) {
-			TemporaryDirectories.deleteLeftovers(own);
+			TemporaryDirectories.visitLeftovers(own, TemporaryDirectories::delete);
 			assertThat(killed).doesNotExist();
 			assertThat(List.of(own, fixed, starting, running.path())).allMatch(Files::exists);
 		}
