@@ -22,57 +22,62 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the messages on the page about troubleshooting are those of the code.
+ * Tests that the messages that the manual quotes in its tables occur in the sources.
  */
 class TroubleshootingPageTests {
 
 	private static final List<String> MODULES = List.of("atomix-core", "atomix-spring-boot-autoconfigure");
 
-	/** Messages of others. */
+	/** The messages of Spring Boot and Ratis. */
 	private static final List<String> FOREIGN = List.of("were left unbound", "Lost leadership on term",
 			"Failed to recognize … as leader", "Failed to start (state=STARTING)", "Unexpected long sleep",
 			"Detected pause in JVM", "JVM pause detected");
 
-	/** What is quoted in the first column of a table. */
-	private static final Pattern MESSAGES = Pattern.compile("(?m)^\\| ((?:`[^`]+`(?:, )?)+) \\|");
+	/** The rows of a table whose first column has messages. */
+	private static final Pattern TABLE = Pattern.compile("(?m)^\\| Message[^|]*\\|.*\\n\\|-.*\\n((?:\\|.*\\n)++)");
 
-	private static final Pattern MESSAGE = Pattern.compile("`([^`]+)`");
+	private static final Pattern QUOTE = Pattern.compile("`([^`]+)`");
 
-	private static final Pattern JOINT = Pattern.compile("\"\\s*\\+\\s*\"");
+	private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*(?:/\\*|\\*|//).*$");
 
-	@Test
-	void messagesAreThoseOfTheCode() {
-		String code = code();
-		List<String> messages = MESSAGES.matcher(Pages.read(Pages.root().resolve("docs/production/troubleshooting.md")))
+	private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");
+
+	private static final List<String> SOURCES = MODULES.stream()
+		.flatMap((module) -> javaFiles(Pages.root().resolve(module).resolve("src/main/java")))
+		.map((file) -> CONCATENATION.matcher(COMMENT.matcher(Pages.read(file)).replaceAll("")).replaceAll(""))
+		.toList();
+
+	@ParameterizedTest
+	@CsvSource({ "troubleshooting.md,100", "persistence.md,4" })
+	void eachRowQuotesMessagesThatOccurInTheSources(String page, int minRows) {
+		List<String> cells = TABLE.matcher(Pages.read(Pages.root().resolve("docs/production").resolve(page)))
 			.results()
-			.flatMap((cell) -> MESSAGE.matcher(cell.group(1)).results())
-			.map((message) -> message.group(1))
-			.filter((message) -> message.contains(" ") && !FOREIGN.contains(message))
+			.flatMap((table) -> table.group(1).lines())
+			.map((row) -> row.split("\\|")[1])
 			.toList();
-		assertThat(messages).hasSizeGreaterThan(50)
-			.allSatisfy((message) -> assertThat(message.split("…")).allMatch(code::contains));
+		assertThat(cells).hasSizeGreaterThanOrEqualTo(minRows).allMatch(QUOTE.asPredicate(), "quote a message");
+		List<String> unknown = cells.stream()
+			.flatMap((cell) -> QUOTE.matcher(cell).results())
+			.map((quote) -> quote.group(1))
+			.filter((message) -> !FOREIGN.contains(message) && !occursInOneSource(message))
+			.toList();
+		assertThat(unknown).as("messages in %s that no source file has", page).isEmpty();
 	}
 
-	/**
-	 * Returns the sources, with the literals that are joined there.
-	 */
-	private static String code() {
-		return MODULES.stream()
-			.map((module) -> Pages.root().resolve(module).resolve("src/main/java"))
-			.flatMap(TroubleshootingPageTests::sources)
-			.map((source) -> JOINT.matcher(Pages.read(source)).replaceAll(""))
-			.collect(Collectors.joining());
+	private static boolean occursInOneSource(String message) {
+		List<String> fragments = List.of(message.split("…"));
+		return SOURCES.stream().anyMatch((source) -> fragments.stream().allMatch(source::contains));
 	}
 
-	private static Stream<Path> sources(Path root) {
+	private static Stream<Path> javaFiles(Path root) {
 		try (Stream<Path> files = Files.walk(root)) {
 			return files.filter((file) -> file.toString().endsWith(".java")).toList().stream();
 		}
