@@ -1,4 +1,4 @@
-# Three members of an Atomix cluster. See docs/production/platforms.md.
+# Three members of an Atomix cluster. See docs/production/fixed-members.md.
 
 # Gives each member a name: atomix-0.atomix and so on.
 apiVersion: v1
