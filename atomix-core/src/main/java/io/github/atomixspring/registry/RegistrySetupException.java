@@ -19,8 +19,10 @@ package io.github.atomixspring.registry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a {@link ClusterRegistry} cannot work until somebody corrects it, since its
- * table or a permission is missing. A node that meets this when it starts does not start.
+ * Thrown when a {@link ClusterRegistry} or a {@link ClusterArchive} cannot work until
+ * somebody corrects it, for example because its table or a permission is missing. A node
+ * that meets this when it starts does not start, unless its cluster can do without the
+ * archive.
  *
  * @since 0.1.0
  */

@@ -19,6 +19,7 @@ package io.github.atomixspring.sample;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Profile;
@@ -29,7 +30,8 @@ import org.springframework.scheduling.annotation.EnableScheduling;
  * with the profile {@code server} the member alone.
  */
 @SpringBootConfiguration(proxyBeanMethods = false)
-@EnableAutoConfiguration
+// Only the registry needs a database, and it has its own URL.
+@EnableAutoConfiguration(exclude = DataSourceAutoConfiguration.class)
 public class SampleApplication {
 
 	public static void main(String[] args) throws InterruptedException {
@@ -49,6 +51,8 @@ public class SampleApplication {
 			System.exit(1);
 			return;
 		}
+		// H2 would serve the database of the profile "persistent" on all interfaces.
+		System.getProperties().putIfAbsent("h2.bindAddress", "127.0.0.1");
 		SpringApplication application = new SpringApplication(SampleApplication.class);
 		application.setDefaultProperties(arguments.defaults());
 		application.run(arguments.options());

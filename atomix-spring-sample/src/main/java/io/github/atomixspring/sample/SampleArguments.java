@@ -41,6 +41,8 @@ final class SampleArguments {
 			    java -jar atomix-spring-sample.jar [--property=value ...]
 			- a member of a cluster: its directory, its own address, those of the other members
 			    java -jar atomix-spring-sample.jar logs/server1 localhost:5000 localhost:5001 localhost:5002
+			- an instance that finds the others in a database, and keeps the data there
+			    java -jar atomix-spring-sample.jar --spring.profiles.active=persistent
 			- a client of a cluster
 			    java -jar atomix-spring-sample.jar --atomix.mode=client --atomix.cluster.members=localhost:5000,...
 

@@ -142,8 +142,6 @@ public final class SampleProcess implements AutoCloseable {
 			.of(URI.create(SampleApplication.class.getProtectionDomain().getCodeSource().getLocation().toString()));
 		return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
 			.filter((entry) -> !Path.of(entry).toAbsolutePath().equals(sample))
-			// The sample has no database, and starts sooner without one.
-			.filter((entry) -> !entry.contains("spring-boot-jdbc"))
 			.collect(Collectors.joining(File.pathSeparator));
 	}
 

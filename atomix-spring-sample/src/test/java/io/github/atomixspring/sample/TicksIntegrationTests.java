@@ -78,7 +78,7 @@ class TicksIntegrationTests {
 		try {
 			run((node) -> List.of("--atomix.cluster.registry=jdbc", "--atomix.registry.host=127.0.0.1",
 					"--atomix.registry.jdbc.initialize-schema=always",
-					"--spring.datasource.url=jdbc:h2:tcp://127.0.0.1:" + database.getPort() + "/./ticks"));
+					"--atomix.registry.jdbc.url=jdbc:h2:tcp://127.0.0.1:" + database.getPort() + "/./ticks"));
 		}
 		finally {
 			database.stop();

@@ -65,7 +65,6 @@ class AtomixLifecycle
 			this.stopsWhenDestroyed = true;
 			if (!endsWithRefresh()) {
 				startOrClose(node);
-				awaitCluster(node);
 			}
 		}
 		return bean;
@@ -93,10 +92,11 @@ class AtomixLifecycle
 	}
 
 	// A bean whose initialization fails is not destroyed.
-	private static void startOrClose(Atomix node) {
+	private void startOrClose(Atomix node) {
 		boolean started = false;
 		try {
 			node.start();
+			awaitCluster(node);
 			started = true;
 		}
 		finally {

@@ -24,6 +24,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
+import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterRegistry;
 import org.jspecify.annotations.Nullable;
 
@@ -46,15 +47,19 @@ class ReplicaConfiguration {
 
 	@Bean(destroyMethod = "close")
 	AtomixReplica atomix(AtomixProperties properties, AtomixConnectionDetails connectionDetails, NodeTls nodeTls,
-			AtomixThreads threads, @Nullable ClusterRegistry registryBean, Environment environment,
-			ObjectProvider<AtomixReplicaCustomizer> customizers) {
+			AtomixThreads threads, @Nullable ClusterRegistry registryBean, @Nullable ClusterArchive archive,
+			Environment environment, ObjectProvider<AtomixReplicaCustomizer> customizers) {
 		TlsConfig tls = nodeTls.create(connectionDetails);
 		ClusterRegistry registry = RegistrySettings.choose(properties, connectionDetails, registryBean);
 		if (registry == null) {
 			RegistrySettings.warnIfForgotten(properties, environment);
+			PersistenceSettings.checkUnused(properties, connectionDetails);
 		}
 		AtomixReplica.Builder builder = (registry != null) ? withRegistry(properties, registry, tls != null)
 				: withMembers(properties, connectionDetails.getMembers(), tls != null);
+		if (registry != null) {
+			PersistenceSettings.apply(properties.getPersistence(), archive, builder);
+		}
 		builder.clusterName(properties.getCluster().getName().strip())
 			.partitions(properties.getPartitions())
 			.minFreeSpace(properties.getStorage().getMinFreeSpace().toBytes())

@@ -24,6 +24,8 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.registry.PersistenceStatus;
+import io.github.atomixspring.registry.RegistrySetupException;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
@@ -52,9 +54,11 @@ final class StartupWait {
 
 	/**
 	 * Waits until the session is connected, the time is over, the registry fails or the
-	 * thread is interrupted.
+	 * thread is interrupted. The time begins anew after the archive was read, which takes
+	 * as long as its size demands.
 	 * @param replica a replica with a registry that was started
 	 * @param properties say for how long
+	 * @throws RegistrySetupException if the archive is refused
 	 */
 	static void await(AtomixReplica replica, RegistryProperties properties) {
 		Duration timeout = Objects.requireNonNullElse(properties.getStartupTimeout(),
@@ -62,6 +66,11 @@ final class StartupWait {
 		Scheduler scheduler = Schedulers.of(replica);
 		long start = scheduler.nanoTime();
 		while (!timeout.isZero() && replica.session().state() != SessionState.CONNECTED) {
+			PersistenceStatus persistence = replica.persistenceStatus().orElseThrow();
+			failIfRefused(persistence);
+			if (persistence.state() == PersistenceStatus.State.RESTORING && persistence.problem() == null) {
+				start = scheduler.nanoTime();
+			}
 			if (timeout.minusNanos(scheduler.nanoTime() - start).isNegative()
 					|| replica.registryStatus().filter(RegistryStatus::reachable).isEmpty()
 					|| Thread.currentThread().isInterrupted()) {
@@ -71,6 +80,13 @@ final class StartupWait {
 				return;
 			}
 			LockSupport.parkNanos(INTERVAL.toNanos());
+		}
+	}
+
+	private static void failIfRefused(PersistenceStatus status) {
+		if (status.state() == PersistenceStatus.State.REFUSED) {
+			throw new RegistrySetupException(Objects.requireNonNullElse(status.problem(), "The archive was refused"),
+					Objects.requireNonNullElse(status.action(), "Repair the archive"), null);
 		}
 	}
 

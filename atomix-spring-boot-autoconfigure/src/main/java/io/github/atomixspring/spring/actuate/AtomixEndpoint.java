@@ -32,6 +32,7 @@ import io.github.atomixspring.SessionInfo;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.NodePersistence;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.PrimitiveInfo;
@@ -108,6 +109,10 @@ public class AtomixEndpoint {
 			.map(RegistryStatus::problem)
 			.filter((problem) -> problems.stream().noneMatch((known) -> known.contains(problem)))
 			.ifPresent(problems::add);
+		NodePersistence.statusOf(this.atomix)
+			.map(NodePersistence::describeProblem)
+			.filter((problem) -> problems.stream().noneMatch((known) -> known.contains(problem)))
+			.ifPresent(problems::add);
 		if (this.atomix instanceof AtomixReplica replica) {
 			replica.lastAutomaticBackup()
 				.ifPresent((file) -> problems.add("The cluster may have lost data that is only in the backup " + file
@@ -163,6 +168,10 @@ public class AtomixEndpoint {
 			@Nullable Long token, @Nullable String member, @Nullable Boolean force, @Nullable Integer partition) {
 		return this.operations.perform(operation,
 				new OperationArguments(name, token, member, Boolean.TRUE.equals(force), partition));
+	}
+
+	@Nullable AtomixPersistenceDescriptor persistence() {
+		return NodePersistence.statusOf(this.atomix).map(AtomixPersistenceDescriptor::of).orElse(null);
 	}
 
 	private <T> CompletableFuture<T> ask(Supplier<T> question) {

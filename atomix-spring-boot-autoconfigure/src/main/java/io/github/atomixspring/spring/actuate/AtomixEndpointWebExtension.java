@@ -18,6 +18,9 @@ package io.github.atomixspring.spring.actuate;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -40,6 +43,17 @@ public class AtomixEndpointWebExtension {
 	 */
 	public AtomixEndpointWebExtension(AtomixEndpoint endpoint) {
 		this.endpoint = endpoint;
+	}
+
+	/**
+	 * Returns what this node knows about its registry or its archive. Never waits.
+	 * @param part the word {@code registry} or {@code persistence}
+	 * @return the description, or null if the node has no such part
+	 */
+	@ReadOperation
+	@RegisterReflectionForBinding(AtomixPersistenceDescriptor.class)
+	public @Nullable OperationResponseBody part(@Selector String part) {
+		return ("persistence".equals(part)) ? this.endpoint.persistence() : this.endpoint.registry(part);
 	}
 
 	/**

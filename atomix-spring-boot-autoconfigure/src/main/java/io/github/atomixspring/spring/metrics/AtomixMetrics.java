@@ -75,6 +75,9 @@ public class AtomixMetrics implements MeterBinder, AutoCloseable {
 		if (this.atomix instanceof AtomixReplica replica) {
 			replicaMeters = new ReplicaMeters(replica::status, replica::statistics);
 			replicaMeters.bindTo(registry);
+			if (replica.persistenceStatus().isPresent()) {
+				new PersistenceMeters(replica).bindTo(registry);
+			}
 			if (this.raftServer) {
 				registrations.add(replica.raftMetrics().addListener(new RaftMeters(registry)));
 			}

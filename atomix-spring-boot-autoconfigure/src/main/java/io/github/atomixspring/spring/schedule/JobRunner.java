@@ -122,7 +122,7 @@ final class JobRunner extends AbstractLoop {
 				logger.warn("Job '" + this.job.name() + "' is new to a cluster that has lost its data, and starts "
 						+ "with " + this.job.schedule() + ". If the job existed before, its history and paused "
 						+ "state are gone, missed runs are not caught up, and a fixed rate or delay starts over. "
-						+ "With a registry, keep one instance running at all times, or use fixed members");
+						+ "To keep the data when all instances stop, set atomix.persistence.enabled=true");
 			}
 			else {
 				logger.info("Job '" + this.job.name() + "' is new to the cluster, with " + this.job.schedule());

@@ -85,7 +85,7 @@ class RegistryStartTests {
 	void noTable(String mode, CapturedOutput output) {
 		assertThat(analysis(output, JDBC, LOOPBACK, "--atomix.mode=" + mode,
 				"--atomix.registry.jdbc.initialize-schema=never"))
-			.contains("cannot use its registry", "ATOMIX_CLUSTER", "initialize-schema=always");
+			.contains("Cannot read the registry", "ATOMIX_CLUSTER", "initialize-schema=always");
 	}
 
 	@ParameterizedTest

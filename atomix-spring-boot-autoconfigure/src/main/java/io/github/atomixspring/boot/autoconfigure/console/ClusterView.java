@@ -21,6 +21,7 @@ import java.util.List;
 
 import io.github.atomixspring.Inventory;
 import io.github.atomixspring.cluster.MemberReport;
+import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.spring.schedule.JobInfo;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +35,14 @@ import org.jspecify.annotations.Nullable;
  * @param consensus how the cluster is
  * @param members what the members said
  * @param registry what is known of the registry, or null with fixed members
+ * @param persistence what is known of the archive, or null on a client or with fixed
+ * members
  * @param inventory the primitives and sessions
  * @param events the recent events, newest first
  */
 record ClusterView(Instant time, String node, boolean client, boolean operations, Consensus consensus,
-		List<MemberReport> members, @Nullable RegistryStatus registry, Part<Inventory> inventory,
-		Part<List<JobInfo>> jobs, List<RecentEvents.Entry> events) {
+		List<MemberReport> members, @Nullable RegistryStatus registry, @Nullable PersistenceStatus persistence,
+		Part<Inventory> inventory, Part<List<JobInfo>> jobs, List<RecentEvents.Entry> events) {
 
 	/**
 	 * A part that may be missing.

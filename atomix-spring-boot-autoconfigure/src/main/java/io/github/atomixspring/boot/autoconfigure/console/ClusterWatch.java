@@ -32,8 +32,10 @@ import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.NodePersistence;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
@@ -120,7 +122,8 @@ final class ClusterWatch implements SmartLifecycle {
 		NodeStatus own = observeNode();
 		Session session = this.atomix.session();
 		RegistryStatus registry = this.atomix.registryStatus().orElse(null);
-		Consensus consensus = Consensus.of(own, report, session.state(), registry);
+		PersistenceStatus persistence = NodePersistence.statusOf(this.atomix).orElse(null);
+		Consensus consensus = Consensus.of(own, report, session.state(), registry, persistence);
 		if (own == null) {
 			this.events.observe("leader", began, Facts.ofLeader(consensus.leader(), consensus.term()));
 		}
@@ -132,7 +135,7 @@ final class ClusterWatch implements SmartLifecycle {
 			}
 		}
 		return new ClusterView(Instant.ofEpochMilli(this.scheduler.wallMillis()), session.node(), own == null,
-				operations, consensus, report.members(), registry, inventory.join(), jobs.join(),
+				operations, consensus, report.members(), registry, persistence, inventory.join(), jobs.join(),
 				this.events.newestFirst());
 	}
 

@@ -27,6 +27,9 @@ import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.internal.spring.NodePersistence;
+import io.github.atomixspring.registry.PersistenceStatus;
+import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
@@ -51,14 +54,16 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 	 * @param report what the members said
 	 * @param session the state of the session of this node
 	 * @param registry what is known of the registry, or null
+	 * @param persistence what is known of the archive, or null
 	 */
 	static Consensus of(@Nullable NodeStatus own, ClusterReport report, SessionState session,
-			@Nullable RegistryStatus registry) {
+			@Nullable RegistryStatus registry, @Nullable PersistenceStatus persistence) {
 		NodeStatus witness = (own != null && own.role() != Role.NONE) ? own : latest(report).orElse(own);
 		List<MemberReport> voters = report.members().stream().filter((member) -> !member.member().listener()).toList();
 		int answering = (int) voters.stream().filter(Consensus::runs).count();
 		List<String> problems = Stream
 			.of((own != null) ? own.problem() : null, (registry != null) ? registry.problem() : null,
+					(persistence != null) ? NodePersistence.describeProblem(persistence) : null,
 					(session != SessionState.CONNECTED) ? "The session of this node is " + session : null)
 			.filter(Objects::nonNull)
 			.distinct()
@@ -68,7 +73,7 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 		Verdict outage = (witness == null && session == SessionState.CONNECTED)
 				? new Verdict(Severity.WARNING, "Waiting for members",
 						"This node is connected, but no member has reported its status in time.")
-				: outage(witness, report, reserve, registry);
+				: outage(witness, report, reserve, registry, (persistence != null) ? persistence.state() : State.OFF);
 		return new Consensus((witness != null) ? witness.cluster() : null, (witness != null) ? witness.leader() : null,
 				(witness != null) ? witness.term() : 0, voters.size(), answering,
 				outage == null && session == SessionState.CONNECTED,
@@ -83,11 +88,20 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 	}
 
 	private static @Nullable Verdict outage(@Nullable NodeStatus witness, ClusterReport report, int reserve,
-			@Nullable RegistryStatus registry) {
+			@Nullable RegistryStatus registry, State persistence) {
+		if (persistence == State.REFUSED) {
+			return new Verdict(Severity.CRITICAL, "Archive refused",
+					"The cluster does not start until its archive is repaired or the loss is accepted.");
+		}
+		if (persistence == State.RESTORING) {
+			return new Verdict(Severity.WARNING, "Restoring",
+					"This node is reading the archive. Operations wait until it has finished.");
+		}
 		if (registry != null && registry.paused()) {
 			return new Verdict(Severity.CRITICAL, "Paused",
-					"The lease of the cluster has expired. Make the registry reachable again, and do not restart "
-							+ "the instances: they hold the data.");
+					"The lease of the cluster has expired. Make the registry reachable again"
+							+ ((persistence == State.ON) ? "."
+									: ", and do not restart the instances: they hold the data."));
 		}
 		if (witness != null && witness.state() == NodeState.FORMING && registry == null) {
 			return new Verdict(Severity.WARNING, "Forming",

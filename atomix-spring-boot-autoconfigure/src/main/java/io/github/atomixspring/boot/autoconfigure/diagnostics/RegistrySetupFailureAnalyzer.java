@@ -22,14 +22,15 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /**
- * Explains that the registry lacks its table, a permission or the like.
+ * Explains that the registry or the archive lacks its table or a permission, or that the
+ * archive is damaged.
  */
 class RegistrySetupFailureAnalyzer extends AbstractFailureAnalyzer<RegistrySetupException> {
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, RegistrySetupException cause) {
-		return new FailureAnalysis("The Atomix node cannot use its registry. " + cause.problem() + ".",
-				cause.action() + ".", cause);
+		return new FailureAnalysis("The Atomix node cannot start. " + cause.problem() + ".", cause.action() + ".",
+				cause);
 	}
 
 }

@@ -85,6 +85,10 @@ public final class AtomixHealthContributorAutoConfiguration {
 							() -> (atomix instanceof AtomixReplica replica) ? replica.lastAutomaticBackup()
 									: Optional.empty()));
 		}
+		if (atomix instanceof AtomixReplica replica && replica.persistenceStatus().isPresent()) {
+			contributors.put("persistence",
+					new PersistenceHealthIndicator(() -> replica.persistenceStatus().orElseThrow()));
+		}
 		contributors.put("session", new AtomixSessionHealthIndicator(atomix));
 		if (atomix.registryStatus().isPresent()) {
 			RegistryOutageTolerance tolerance = new RegistryOutageTolerance(atomix);

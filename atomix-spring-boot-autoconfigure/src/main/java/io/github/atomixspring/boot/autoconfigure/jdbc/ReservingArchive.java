@@ -26,8 +26,8 @@ import java.util.function.Function;
 
 import javax.sql.DataSource;
 
-import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.JdbcClusterArchive;
@@ -48,9 +48,6 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 final class ReservingArchive implements ClusterArchive, AutoCloseable {
 
 	static final Duration IDLE_TIMEOUT = Duration.ofSeconds(150);
-
-	// The archive is created before the node that uses it.
-	private static final Scheduler SCHEDULER = Scheduler.system("archive");
 
 	private final AtomicReference<@Nullable Reservation> idle = new AtomicReference<>();
 
@@ -157,7 +154,7 @@ final class ReservingArchive implements ClusterArchive, AutoCloseable {
 
 		boolean keep() {
 			cancelTimer();
-			this.timer = DelayedTasks.schedule(SCHEDULER, ReservingArchive.this.idleTimeout, () -> {
+			this.timer = DelayedTasks.schedule(Schedulers.fallback(), ReservingArchive.this.idleTimeout, () -> {
 				if (ReservingArchive.this.idle.compareAndSet(this, null)) {
 					release();
 				}

@@ -85,7 +85,7 @@ export function regions(page) {
 		problems: consensus.problems.map((problem) => h('li', problem)),
 		members: members.map((report) => memberCard(page, report)),
 		panels: [inventoryNotice(page), elections(page), jobs(page), locks(page), tasks(page), queues(page), others(page)],
-		side: [events(page), registry(page.state.registry), sessions(page)],
+		side: [events(page), registry(page.state.registry), persistence(page.state.persistence), sessions(page)],
 	};
 }
 
@@ -347,6 +347,27 @@ function registry(status) {
 		figure('Epoch', [number(status.epoch), status.lossy && [' ', badge('WARNING', 'Data may have been lost')]]),
 		status.voter && figure('Lease', `${number(seconds(status.lease))} s`),
 		status.spares.length > 0 && figure('Spares', status.spares.join(', '))));
+}
+
+const PERSISTENCE = {
+	OFF: ['WARNING', 'Not persistent', 'The data is lost when the last instance stops.'],
+	ENABLING: ['WARNING', 'Not yet persistent', 'Persistence is being turned on. Keep an instance running until it is.'],
+	RESTORING: ['WARNING', 'Restoring', 'The data is being read from the archive.'],
+	ON: ['GOOD', 'Persistent', 'The data survives the loss of all instances.'],
+	REFUSED: ['CRITICAL', 'Refused', 'The cluster cannot start from its archive.'],
+};
+
+function persistence(status) {
+	if (!status) {
+		return null;
+	}
+	const [severity, title, meaning] = PERSISTENCE[status.state];
+	return panel('persistence', 'Persistence', null,
+		h('dl', figure('Data', badge(severity, title), 'persistent'),
+			status.state === 'ON' && [
+				figure(status.archive ?? 'Archive', `${number(Math.ceil(status.size / 1024))} KiB`),
+				figure('Behind by', `${seconds(status.lag).toFixed(1)} s`)]),
+		h('p.empty', meaning));
 }
 
 function events(page) {

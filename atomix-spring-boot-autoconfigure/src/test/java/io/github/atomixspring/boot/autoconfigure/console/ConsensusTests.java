@@ -16,11 +16,14 @@
 
 package io.github.atomixspring.boot.autoconfigure.console;
 
+import java.time.Duration;
 import java.util.List;
 
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MemberReport;
+import io.github.atomixspring.registry.PersistenceStatus;
+import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.session.SessionState;
 import org.junit.jupiter.api.Test;
 
@@ -35,9 +38,23 @@ class ConsensusTests {
 	void clientThatIsConnectedDoesNotTakeLateAnswersForALostMajority() {
 		ClusterReport late = new ClusterReport(
 				List.of(new MemberReport(new Member("a", "127.0.0.1", 1), null, "too late")));
-		assertThat(Consensus.of(null, late, SessionState.CONNECTED, null).verdict().title())
+		assertThat(Consensus.of(null, late, SessionState.CONNECTED, null, null).verdict().title())
 			.isEqualTo("Waiting for members");
-		assertThat(Consensus.of(null, late, SessionState.SUSPENDED, null).verdict().title()).isEqualTo("No majority");
+		assertThat(Consensus.of(null, late, SessionState.SUSPENDED, null, null).verdict().title())
+			.isEqualTo("No majority");
+	}
+
+	@Test
+	void archiveIsAProblemOnlyForAClusterThatUsesIt() {
+		Consensus refused = withArchive(State.REFUSED);
+		assertThat(refused.verdict().title()).isEqualTo("Archive refused");
+		assertThat(refused.problems()).contains("No table. Create it");
+		assertThat(withArchive(State.OFF).problems()).doesNotContain("No table. Create it");
+	}
+
+	private static Consensus withArchive(State state) {
+		return Consensus.of(null, new ClusterReport(List.of()), SessionState.SUSPENDED, null,
+				new PersistenceStatus("table", state, "No table", "Create it", Duration.ZERO, 0, 1, 1));
 	}
 
 }
