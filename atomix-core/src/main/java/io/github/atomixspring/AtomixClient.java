@@ -183,9 +183,10 @@ public final class AtomixClient extends AbstractNode {
 		}
 
 		/**
-		 * Lets this client find the members by their registry instead of a list. It only
-		 * reads it, unless the members use {@linkplain #tls automatic TLS}: it then
-		 * publishes the fingerprint of its key there.
+		 * Makes this client discover the members through their registry instead of a
+		 * list. The client only reads the registry, unless the members use
+		 * {@linkplain #tls automatic TLS}: then it publishes the fingerprint of its key
+		 * there.
 		 * @param newRegistry the registry
 		 * @return this builder
 		 */

@@ -57,16 +57,18 @@ import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node that is a member of its cluster: it keeps the state on disk and in memory and
- * has a vote, unless it is a {@linkplain Member#listener() listener}.
+ * A node that is a member of its cluster. It stores the data of the cluster on disk and
+ * in memory, and votes in elections of the Raft leader unless it is a
+ * {@linkplain Member#listener() listener}.
  * <p>
- * All members have the same cluster name and the same list of members, start in any order
- * and find each other. A replica without a list of members is a cluster of its own, on
- * the loopback interface.
+ * All members have the same cluster name and the same list of members. They can start in
+ * any order, and find each other. A replica without a list of members is a single-node
+ * cluster on the loopback interface.
  * <p>
- * With a {@linkplain Builder#registry(ClusterRegistry) registry} there is no list, and
- * nothing stays on disk: replicas come and go, a few of them vote, and the others are
- * spares.
+ * With a {@linkplain Builder#registry(ClusterRegistry) registry}, there is no list of
+ * members, and nothing is kept on the local disk between runs. Replicas can be added and
+ * removed at any time. A few of them, the <em>voters</em>, store the data; the others are
+ * <em>spares</em> that can replace a voter.
  *
  * @since 0.1.0
  */
@@ -149,18 +151,18 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Stops the node as if its process had been killed: it hands nothing over and does
-	 * not close its session, so that the cluster gives what it holds to others only when
-	 * the session has timed out. What it has sent takes effect. Does nothing if it does
-	 * not run; it can be started again. Meant for tests; an application uses
-	 * {@link #stop()}.
+	 * Stops the node as if its process had been killed. It hands nothing over and does
+	 * not close its session, so its locks and leaderships are only released when the
+	 * session times out. Commands that it has already sent still take effect. Has no
+	 * effect if the node is not running, and the node can be started again. This is meant
+	 * for tests; an application uses {@link #stop()}.
 	 */
 	public void terminate() {
 		terminate(() -> stopServer(this.member::terminate));
 	}
 
 	/**
-	 * Returns what this node knows of itself and its cluster, without asking anyone.
+	 * Returns this node's local view of itself and its cluster, without any network call.
 	 * @return the status
 	 */
 	public NodeStatus status() {
@@ -175,40 +177,41 @@ public final class AtomixReplica extends AbstractNode {
 
 	/**
 	 * Returns whether the data of the cluster is persistent, and how far the archive is
-	 * behind, without asking anyone.
-	 * @return the status, or none if this replica has no registry
+	 * behind, without any network call.
+	 * @return the status, or empty if this replica has no registry
 	 */
 	public Optional<PersistenceStatus> persistenceStatus() {
 		return this.member.persistenceStatus();
 	}
 
 	/**
-	 * Returns the last backup that this node wrote because it had to give up data that
-	 * its cluster may lack. Only a node with a registry does that.
-	 * @return the file, or none if there is none or it has been moved away
+	 * Returns the last backup that this node wrote before it discarded data that its
+	 * cluster may lack. Only a node with a registry writes such backups.
+	 * @return the file, or empty if there is none or it has been moved
 	 */
 	public Optional<Path> lastAutomaticBackup() {
 		return this.member.lastAutomaticBackup();
 	}
 
 	/**
-	 * Confirms that the processes of the voters who do not answer are gone, which a
-	 * cluster with {@link io.github.atomixspring.registry.OutagePolicy#CONTINUE} waits
-	 * for when more than half of them are missing. One lease later the nodes that are
-	 * left go on with what they have. If those voters still run and do not reach the
-	 * registry, there are two clusters then.
-	 * @return completes when the registry has the confirmation; fails with
-	 * {@link io.github.atomixspring.cluster.MembershipException} if there is a leader or
-	 * no registry, and with
+	 * Confirms that the processes of the unreachable voters are gone. A cluster with
+	 * {@link io.github.atomixspring.registry.OutagePolicy#CONTINUE} waits for this
+	 * confirmation when more than half of its voters are missing. One lease later, the
+	 * remaining nodes continue with the data that they have. If the missing voters are in
+	 * fact still running, and cannot reach the registry, the result is two separate
+	 * clusters.
+	 * @return a future that completes when the confirmation is stored in the registry. It
+	 * fails with {@link io.github.atomixspring.cluster.MembershipException} if the
+	 * cluster has a leader or no registry, and with
 	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the registry
-	 * does not answer
+	 * does not respond
 	 */
 	public CompletableFuture<Void> forceTakeover() {
 		return this.member.forceTakeover();
 	}
 
 	/**
-	 * Returns what this member has counted since it was built, and what it has at hand.
+	 * Returns the counters of this member since it was built, and its current gauges.
 	 * @return the figures
 	 */
 	public ReplicaStatistics statistics() {
@@ -216,7 +219,8 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Returns the metrics of the Raft server of this member. They come and go with it.
+	 * Returns the metrics of the Raft server of this member. They only exist while the
+	 * server is running.
 	 * @return the metrics
 	 */
 	public RaftMetrics raftMetrics() {
@@ -232,19 +236,20 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Hands the leadership of the consensus to another member, with several partitions
-	 * those of all that this member leads. That is not the leadership of any election.
-	 * Sessions go on; operations wait for a moment.
+	 * Transfers the Raft leadership to another member. With several partitions, it
+	 * transfers all those that this member leads. The leaders of application elections
+	 * are not affected. Sessions continue, and operations pause briefly.
 	 * <p>
-	 * Leaders of partitions but the first are spread over the members by themselves, and
-	 * do not all stay where they were put: to keep a member from leading, stop it.
+	 * The leaders of all partitions except the first are balanced across the members
+	 * automatically, so they may move again. To keep a member from becoming a leader,
+	 * stop it.
 	 * @param member the id of the member
-	 * @param timeout how long that may take
-	 * @return completes when that member leads. Fails with
-	 * {@link io.github.atomixspring.cluster.NotLeadingException} if this member does not
-	 * lead, with {@link IllegalArgumentException} if there is no such member, and with
-	 * another exception if that member does not lead in time; of several partitions some
-	 * may have been handed over then
+	 * @param timeout the maximum time for the transfer
+	 * @return a future that completes when the other member is the leader. It fails with
+	 * {@link io.github.atomixspring.cluster.NotLeadingException} if this member is not
+	 * the leader, with {@link IllegalArgumentException} if there is no such member, and
+	 * with another exception if the other member does not become the leader in time. With
+	 * several partitions, some may have been transferred by then
 	 */
 	public CompletableFuture<Void> transferLeadership(String member, Duration timeout) {
 		Objects.requireNonNull(member, "'member' must not be null");
@@ -252,12 +257,12 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Hands the leadership of one partition to another member.
+	 * Transfers the Raft leadership of one partition to another member.
 	 * @param member the id of the member
-	 * @param partition the number of the partition, from 0 on
-	 * @param timeout how long that may take
-	 * @return as for all; fails with {@link IllegalArgumentException} also if there is no
-	 * such partition
+	 * @param partition the number of the partition, starting at 0
+	 * @param timeout the maximum time for the transfer
+	 * @return a future as for the transfer of all partitions, which also fails with
+	 * {@link IllegalArgumentException} if there is no such partition
 	 */
 	public CompletableFuture<Void> transferLeadership(String member, int partition, Duration timeout) {
 		Objects.requireNonNull(member, "'member' must not be null");
@@ -265,23 +270,23 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Adds a member to the cluster. May be asked of any replica, which goes to the one
-	 * that leads.
+	 * Adds a member to the cluster. Can be called on any replica, which forwards the
+	 * request to the Raft leader.
 	 * <p>
-	 * The new member must have been started with an empty directory and a configuration
-	 * that lists the members and itself: it then waits to be added. It is brought up to
-	 * date before it gets its vote, or takes part without one if it is a
-	 * {@linkplain Member#listener() listener}. The configurations of the other members
-	 * should list it from their next start on; until then they know it from the cluster.
-	 * To add a member that is one already, at the same address, changes nothing.
+	 * First start the new member with an empty directory, and a configuration that lists
+	 * the existing members and itself; it then waits to be added. It catches up with the
+	 * data before it becomes a voter, or joins without a vote if it is a
+	 * {@linkplain Member#listener() listener}. Add it to the configuration of the other
+	 * members before their next start; until then they know it from the cluster. Adding
+	 * an existing member with the same address changes nothing.
 	 * @param member the member
 	 * @param timeout how long to try
-	 * @return completes when the member takes part. Fails with
-	 * {@link io.github.atomixspring.cluster.MembershipException} if it cannot be added,
-	 * with {@link io.github.atomixspring.primitive.UnavailableException} if nothing was
-	 * done in time, and with
-	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if that is not
-	 * known
+	 * @return a future that completes when the member has joined. It fails with
+	 * {@link io.github.atomixspring.cluster.MembershipException} if the member cannot be
+	 * added, with {@link io.github.atomixspring.primitive.UnavailableException} if the
+	 * time elapsed without any change, and with
+	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the outcome is
+	 * unknown
 	 */
 	public CompletableFuture<Void> addMember(Member member, Duration timeout) {
 		Objects.requireNonNull(member, "'member' must not be null");
@@ -289,20 +294,21 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Removes a member from the cluster, which may be this one or the one that leads: it
-	 * hands its leadership over first. May be asked of any replica.
+	 * Removes a member from the cluster. That may be this member, or the Raft leader,
+	 * which first transfers its leadership. Can be called on any replica.
 	 * <p>
-	 * It is refused if most of those who would be left do not run. The member that was
-	 * removed takes no part any more, and says so, until it is stopped; to come back it
-	 * needs an empty directory. No configuration should list it from the next start on.
+	 * The removal is rejected unless a majority of the remaining members is running. The
+	 * removed member no longer takes part, and reports that in its status until it is
+	 * stopped. To rejoin, it needs an empty directory. Remove it from the configuration
+	 * of all nodes before their next start.
 	 * @param node the id of its node
 	 * @param timeout how long to try
-	 * @return completes when the member takes no part any more. Fails with
-	 * {@link io.github.atomixspring.cluster.MembershipException} if it must not be
-	 * removed, with {@link io.github.atomixspring.primitive.UnavailableException} if
-	 * nothing was done in time, and with
-	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if that is not
-	 * known
+	 * @return a future that completes when the member has been removed. It fails with
+	 * {@link io.github.atomixspring.cluster.MembershipException} if the member must not
+	 * be removed, with {@link io.github.atomixspring.primitive.UnavailableException} if
+	 * the time elapsed without any change, and with
+	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the outcome is
+	 * unknown
 	 */
 	public CompletableFuture<Void> removeMember(String node, Duration timeout) {
 		Objects.requireNonNull(node, "'node' must not be null");
@@ -310,8 +316,8 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Removes a member even if most of those who would be left do not run: nothing can be
-	 * written then until enough of them do.
+	 * Removes a member even if no majority of the remaining members is running. The
+	 * cluster then accepts no writes until a majority is running.
 	 * @param node the id of its node
 	 * @param timeout how long to try
 	 * @return as for {@link #removeMember}
@@ -322,17 +328,17 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Gives a listener a vote: it counts for majorities from then on and may lead. May be
-	 * asked of any replica.
+	 * Promotes a listener to a voting member, which counts toward majorities and can
+	 * become the Raft leader. Can be called on any replica.
 	 * <p>
-	 * It must run and have all but the latest entries of the log. It starts its server
-	 * again and comes back with the vote, which takes some seconds; its session goes on.
-	 * No configuration should call the member a listener from the next start on; until
-	 * then the cluster knows better.
+	 * The listener must be running and nearly up to date with the log. It restarts its
+	 * Raft server and rejoins as a voter, which takes some seconds; its session
+	 * continues. List it as a voting member in the configuration of all nodes before
+	 * their next start; until then they know its role from the cluster.
 	 * @param node the id of its node
 	 * @param timeout how long to try
-	 * @return completes when the member has its vote, also if it had one before; fails as
-	 * for {@link #addMember}
+	 * @return a future that completes when the member is a voter, even if it already was
+	 * one; it fails as for {@link #addMember}
 	 */
 	public CompletableFuture<Void> promoteMember(String node, Duration timeout) {
 		Objects.requireNonNull(node, "'node' must not be null");
@@ -340,18 +346,17 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Takes the vote of a member, which goes on as a listener. That may be this one or
-	 * the one that leads: it hands its leadership over first. May be asked of any
-	 * replica.
+	 * Demotes a voting member to a listener. That may be this member, or the Raft leader,
+	 * which first transfers its leadership. Can be called on any replica.
 	 * <p>
-	 * It must run, and is refused if most of the voters that would be left do not. It
-	 * starts its server again and comes back without the vote, which takes some seconds;
-	 * its session goes on. All configurations should call it a listener from the next
-	 * start on.
+	 * The member must be running, and so must a majority of the remaining voters. It
+	 * restarts its Raft server and rejoins as a listener, which takes some seconds; its
+	 * session continues. List it as a listener in the configuration of all nodes before
+	 * their next start.
 	 * @param node the id of its node
 	 * @param timeout how long to try
-	 * @return completes when the member is a listener, also if it was one before; fails
-	 * as for {@link #removeMember}
+	 * @return a future that completes when the member is a listener, even if it already
+	 * was one; it fails as for {@link #removeMember}
 	 */
 	public CompletableFuture<Void> demoteMember(String node, Duration timeout) {
 		Objects.requireNonNull(node, "'node' must not be null");
@@ -359,8 +364,8 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Takes a snapshot of the state of this member, which it also does by itself whenever
-	 * the log has grown enough.
+	 * Takes a snapshot of the state of this member. The member also does this
+	 * automatically whenever its log has grown enough.
 	 * @return the log index of the snapshot, once it is on disk; fails with
 	 * {@link io.github.atomixspring.primitive.AtomixException} if it cannot be written
 	 */
@@ -369,13 +374,15 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Makes all members compute the digest of their state at one log index, which the
-	 * leader also does by itself every minute. The digests appear in the
-	 * {@linkplain #clusterReport() report}. With several partitions it is done for the
-	 * first one and for those others that this member leads.
+	 * Makes all members compute the digest (hash) of their state at the same log index,
+	 * so that the states can be compared. The Raft leader also does this automatically
+	 * every minute. The digests appear in the {@linkplain #clusterReport() report}. With
+	 * several partitions, this covers the first partition and any others that this member
+	 * leads.
 	 * @return the log index of the first partition. Fails with
-	 * {@link io.github.atomixspring.cluster.NotLeadingException} if this member does not
-	 * lead, and with another exception if that is not known to be committed
+	 * {@link io.github.atomixspring.cluster.NotLeadingException} if this member is not
+	 * the Raft leader, and with another exception if the request is not known to be
+	 * committed
 	 */
 	public CompletableFuture<Long> verifyDigests() {
 		NodeStatus status = status();
@@ -384,23 +391,22 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Writes the state of the cluster to a file, while it goes on: all primitives with
-	 * what they hold, as of one log index that is not before that of the last command
-	 * answered until now. To be asked of the member that leads, with several partitions
-	 * the first of them; the file is written by this member.
+	 * Writes a backup of the cluster to a file on this member, while the cluster keeps
+	 * running. The backup contains all primitives as of one log index, and includes every
+	 * write that completed before this call. Call it on the Raft leader or, with several
+	 * partitions, on the leader of the first one.
 	 * <p>
-	 * With several partitions the file has all of them, each as of one index of its own
-	 * log, but not all as of one moment: nothing that is kept together by a transaction
-	 * lives in two of them.
+	 * With several partitions, the file contains all of them. Each is consistent in
+	 * itself, but they are not from exactly the same moment. No transaction is split by
+	 * this, because a transaction stays within one partition.
 	 * <p>
-	 * The file is readable by its owner only, is there as a whole or not at all, and
-	 * carries its version, the number of partitions and checksums.
-	 * @param target the file, which must not be there, in a directory that is made if it
-	 * is not there
-	 * @return the log index, that of the first partition, once the file is on disk. Fails
-	 * with {@link io.github.atomixspring.cluster.BackupException} if it cannot be
+	 * The file is readable only by its owner, is written atomically, and contains its
+	 * format version, the number of partitions and checksums.
+	 * @param target the file, which must not exist; its directory is created if necessary
+	 * @return the log index of the first partition, once the file is on disk. Fails with
+	 * {@link io.github.atomixspring.cluster.BackupException} if the file cannot be
 	 * written, with {@link io.github.atomixspring.cluster.NotLeadingException} if this
-	 * member does not lead, and with
+	 * member is not the Raft leader, and with
 	 * {@link io.github.atomixspring.primitive.UnavailableException} if the leader of
 	 * another partition is not found
 	 */
@@ -410,28 +416,30 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Makes the state in a {@linkplain #backup backup} that of the cluster, which must
-	 * have no primitives and as many partitions as the one of the backup. To be asked of
-	 * the member that leads, with several partitions the first of them; the file is
-	 * needed only there.
+	 * Restores a {@linkplain #backup backup} into the cluster. The cluster must have no
+	 * primitives, and the same number of partitions as the backup. Call it on the Raft
+	 * leader or, with several partitions, on the leader of the first one. Only that
+	 * member needs the file.
 	 * <p>
-	 * All sessions end with that, those in the backup too, and with them what they held:
-	 * locks, leaderships, permits, ephemeral members. The nodes open new sessions by
-	 * themselves. Tokens, terms, ids and versions go on from the greater of what the
-	 * cluster and the backup had, and times to live from what was left of them.
+	 * A restore ends all sessions, including those in the backup, and with them their
+	 * locks, leaderships, permits and ephemeral group members. The nodes open new
+	 * sessions automatically. Tokens, terms, ids and versions continue from the greater
+	 * of the values in the cluster and in the backup. Entries keep the time to live that
+	 * they had left in the backup.
 	 * <p>
-	 * With several partitions the leader of each first gets all of its part, and only
-	 * then makes it the state, one after the other within moments. A failure in between
-	 * leaves some of them with the state of the backup: it says so, and to do it again by
-	 * force is the way out.
+	 * With several partitions, the leader of each one first receives all its data, and
+	 * then the partitions switch to it in quick succession. A failure between two
+	 * switches leaves only some partitions restored. The exception then says so; repeat
+	 * the restore with {@link #forceRestore}.
 	 * @param source the file
-	 * @return completes when all of that is committed. Fails with
+	 * @return a future that completes when the restore is committed. It fails with
 	 * {@link io.github.atomixspring.cluster.BackupException} if the file cannot be used
 	 * or the cluster has primitives, with
-	 * {@link io.github.atomixspring.cluster.NotLeadingException} if this member does not
-	 * lead, with {@link io.github.atomixspring.primitive.UnavailableException} if nothing
-	 * was done, and with {@link io.github.atomixspring.primitive.UnknownOutcomeException}
-	 * if that is not known
+	 * {@link io.github.atomixspring.cluster.NotLeadingException} if this member is not
+	 * the Raft leader, with {@link io.github.atomixspring.primitive.UnavailableException}
+	 * if nothing was changed, and with
+	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the outcome is
+	 * unknown
 	 */
 	public CompletableFuture<Void> restore(Path source) {
 		Objects.requireNonNull(source, "'source' must not be null");
@@ -439,7 +447,7 @@ public final class AtomixReplica extends AbstractNode {
 	}
 
 	/**
-	 * Makes the state in a backup that of the cluster, in the place of all that is there.
+	 * Restores a backup into the cluster, and replaces all data that the cluster has.
 	 * @param source the file
 	 * @return as for {@link #restore}
 	 */
@@ -507,9 +515,9 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets the id of this node, that of one of the members. Needed if there are
-		 * several members. With a registry it must differ between nodes that run, and is
-		 * the name of the machine with a random suffix by default.
+		 * Sets the id of this node, which must be the id of one of the members. It is
+		 * required if there are several members. With a registry, it must be unique among
+		 * the running nodes, and defaults to the host name with a random suffix.
 		 * @param newNodeId the id
 		 * @return this builder
 		 */
@@ -519,8 +527,9 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets all members, listeners among them, the same on all of them. By default
-		 * this node alone, with the address {@code 127.0.0.1:5679}.
+		 * Sets all members, including listeners. The list must be the same on all of
+		 * them. By default this node is the only member, with the address
+		 * {@code 127.0.0.1:5679}.
 		 * @param newMembers the members
 		 * @return this builder
 		 */
@@ -530,8 +539,8 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Lets this node find its cluster by a registry instead of a list of members,
-		 * with the {@linkplain RegistryOptions#defaults() default options}.
+		 * Makes this node find its cluster through a registry instead of a list of
+		 * members, with the {@linkplain RegistryOptions#defaults() default options}.
 		 * @param registry the registry, the same for all nodes
 		 * @return this builder
 		 */
@@ -540,11 +549,12 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Lets this node find its cluster by a registry instead of a list of members. The
-		 * data then lives for as long as a voter runs. The registry must be usable until
-		 * the node has stopped.
+		 * Makes this node find its cluster through a registry instead of a list of
+		 * members. Without an {@linkplain #archive(ClusterArchive) archive}, the data
+		 * then lasts only as long as a voter is running. The registry must stay usable
+		 * until the node has stopped.
 		 * @param registry the registry, the same for all nodes
-		 * @param options how this node takes part
+		 * @param options the address of this node, the number of voters and the lease
 		 * @return this builder
 		 */
 		public Builder registry(ClusterRegistry registry, RegistryOptions options) {
@@ -635,9 +645,9 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets where a node with a registry writes its state before it discards what may
-		 * be the only copy.
-		 * @param newBackupDirectory the directory, or null for one beside the temporary
+		 * Sets the directory to which a node with a registry writes a backup before it
+		 * discards what may be the only copy of the data.
+		 * @param newBackupDirectory the directory, or null for one next to the temporary
 		 * directory of the node
 		 * @return this builder
 		 */
@@ -647,10 +657,10 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets whether a node without other members is meant to be a cluster of its own.
-		 * By default that is not certain: while another node counts it among several
-		 * members it makes none, and says why.
-		 * @param newSingle whether it is
+		 * Sets whether a node without other members is meant to be a single-node cluster.
+		 * If this is not set, and another node lists this one among its members, this
+		 * node does not create a cluster, and reports why.
+		 * @param newSingle whether the node is meant to run alone
 		 * @return this builder
 		 */
 		public Builder single(boolean newSingle) {
@@ -659,8 +669,8 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets the host or address on which the server listens, if it is not the one
-		 * under which the others reach this member.
+		 * Sets the host or address on which the server listens, if it differs from the
+		 * one at which other nodes reach this member.
 		 * @param newBindHost the host
 		 * @return this builder
 		 */
@@ -670,10 +680,10 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets the directory of log and snapshots, of this node alone. By default
-		 * {@code data/atomix} under the working directory. With a registry, the node
-		 * makes a directory in it and deletes that when it stops; by default among the
-		 * temporary files of the system.
+		 * Sets the directory for the log and the snapshots, which no other node may use.
+		 * By default it is {@code data/atomix} under the working directory. With a
+		 * registry, the node creates a subdirectory in it and deletes that when it stops,
+		 * and the default is the temporary directory of the system.
 		 * @param newStorageDirectory the directory
 		 * @return this builder
 		 */
@@ -683,8 +693,8 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets after which time without a sign of the leader of the consensus this node
-		 * stands for election. By default derived from the session timeout.
+		 * Sets the time without contact with the Raft leader after which this node starts
+		 * an election. By default it is derived from the session timeout.
 		 * @param newElectionTimeout the timeout, at most half of the session timeout, or
 		 * null for the default
 		 * @return this builder
@@ -695,8 +705,8 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets the number of log entries after which a snapshot is taken and the log
-		 * behind it is let go. By default 100,000.
+		 * Sets the number of log entries after which a snapshot is taken and the log that
+		 * it covers is deleted. By default 100,000.
 		 * @param newSnapshotThreshold the number
 		 * @return this builder
 		 */
@@ -706,9 +716,9 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets how much must be free on the disk of the storage directory for this node
-		 * to take writes. When a majority of the members has less, the cluster refuses
-		 * writes until there is more. By default 64 MB.
+		 * Sets the free space on the disk of the storage directory below which this node
+		 * rejects writes. While a majority of the members has less, the cluster rejects
+		 * writes. By default 64 MB.
 		 * @param bytes the number of bytes, zero for no limit
 		 * @return this builder
 		 */
@@ -718,9 +728,9 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets how much of the heap may be in use for this node to take writes, garbage
-		 * not counted. When there is more, the cluster refuses writes but removals until
-		 * there is less. By default 80 percent.
+		 * Sets the heap use, not counting garbage, above which this node rejects writes.
+		 * While it is exceeded, the cluster rejects all writes except removals. By
+		 * default 80 percent.
 		 * @param percent the percentage, 0 or 100 for no limit
 		 * @return this builder
 		 */
@@ -730,7 +740,7 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets properties of Ratis. They win over those that this library sets.
+		 * Sets Apache Ratis properties. They override the settings of this library.
 		 * @param newRaftProperties the properties, with names that begin with
 		 * {@code raft.}
 		 * @return this builder
@@ -741,10 +751,10 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets whether the server may listen on other interfaces than loopback without
+		 * Sets whether the server may listen on an interface other than loopback without
 		 * {@linkplain #tls TLS}. By default it may not: with a registry it then uses
 		 * automatic TLS, and with fixed members it does not start.
-		 * @param newInsecure whether it may
+		 * @param newInsecure whether to allow it
 		 * @return this builder
 		 */
 		public Builder insecure(boolean newInsecure) {
@@ -753,8 +763,8 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets what decides which messages of other nodes reach this one, to break the
-		 * network in tests. By default all do.
+		 * Sets a filter that decides which messages from other nodes reach this one, to
+		 * simulate network failures in tests. By default all messages do.
 		 * @param newNetworkFilter the filter
 		 * @return this builder
 		 */

@@ -113,16 +113,16 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 	}
 
 	/**
-	 * Sets the protection of all connections. All nodes of a cluster have it or none has.
-	 * With a registry it needs the {@linkplain TlsConfig#withMembers(List) names of
-	 * members}.
+	 * Sets the TLS configuration of all connections. Either all nodes of a cluster have
+	 * one, or none has. With a registry, the configuration needs the
+	 * {@linkplain TlsConfig#withMembers(List) names of members}.
 	 * <p>
-	 * By default there is none, except for <em>automatic TLS</em>: a replica with a
-	 * registry that listens on another address than loopback, and is not
-	 * {@linkplain AtomixReplica.Builder#insecure insecure}, generates a key, publishes
-	 * its fingerprint in the registry, and trusts the fingerprints that it finds there.
-	 * The clients of such replicas do the same.
-	 * @param newTls the protection, or null for the default
+	 * By default TLS is not used, except for <em>automatic TLS</em>. That applies to a
+	 * replica with a registry that listens on an address other than loopback and is not
+	 * {@linkplain AtomixReplica.Builder#insecure insecure}. Such a replica generates a
+	 * key, publishes its fingerprint in the registry, and trusts the fingerprints that it
+	 * finds there. Its clients do the same.
+	 * @param newTls the TLS configuration, or null for the default
 	 * @return this builder
 	 */
 	public S tls(@Nullable TlsConfig newTls) {

@@ -21,25 +21,27 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Mutual TLS of a node, for all that it sends and receives.
+ * The mutual TLS (mTLS) configuration of a node, for all its connections.
  * <p>
- * A node shows its certificate on each connection and demands that of the other end. It
- * looks whether the certificate of a member is for the host at which the member is
- * configured or, with a registry, has one of the names of members. A member asks further
- * what the certificate allows: those of members, which names tell, may do everything;
- * those of clients may use sessions, and ask a member to describe itself.
+ * On each connection, a node presents its certificate and requires one from the other
+ * side. It checks that the certificate of a member is valid for the configured host of
+ * that member or, with a registry, has one of the member names. A member also checks what
+ * the certificate of its caller allows. A member certificate, recognized by its names,
+ * allows everything. A client certificate only allows opening sessions and asking a
+ * member for its status.
  * <p>
- * Names are the alternative names of a certificate: host names, addresses and URIs. A
- * configured name that begins with {@code CN=} is the common name of the subject instead.
- * {@code *} in a configured name stands for any characters but {@code .} and {@code /}.
+ * The names of a certificate are its subject alternative names (SAN): host names, IP
+ * addresses and URIs. A configured name that begins with {@code CN=} matches the common
+ * name of the subject instead. In a configured name, {@code *} matches any characters
+ * except {@code .} and {@code /}.
  * <p>
- * The credentials can be replaced while the node runs: those of the
- * {@linkplain #replace(TlsCredentials) replacement} are used for each new connection. No
- * connection takes over the session of an earlier one, so that each is checked by what is
- * valid then. Connections that are open stay so.
+ * The credentials can be {@linkplain #replace(TlsCredentials) replaced} while the node is
+ * running, and then apply to each new connection. TLS sessions are never resumed, so each
+ * connection is checked with the current credentials. Connections that are already open
+ * stay open.
  * <p>
- * Instances may be used by several nodes and threads. Those that the {@code with} methods
- * return share their credentials with the one they come from.
+ * A {@code TlsConfig} may be shared by several nodes and threads. The copies that the
+ * {@code with} methods return share their credentials with the original.
  *
  * @since 0.1.0
  */
@@ -66,16 +68,17 @@ public final class TlsConfig {
 		this.clients = List.copyOf(clients);
 		this.anyHost = anyHost;
 		if (anyHost && members.isEmpty()) {
-			throw new ClusterConfigurationException("TLS with a registry needs the names of members, as their hosts"
-					+ " change, and there are none: set atomix.security.members (TlsConfig.withMembers), on members"
-					+ " and clients, to a name that only the certificates of members have");
+			throw new ClusterConfigurationException("TLS with a registry needs the certificate names of the "
+					+ "members, because their hosts change, but none is configured: set atomix.security.members "
+					+ "(TlsConfig.withMembers), on members and clients, to a name that only the certificates of "
+					+ "members have");
 		}
 	}
 
 	/**
-	 * Returns TLS with default protocols and ciphers, where the hosts of the configured
-	 * members tell the certificates of members, and all others that are trusted are those
-	 * of clients.
+	 * Returns a configuration with the default protocols and ciphers. A trusted
+	 * certificate that is valid for the host of a configured member counts as a member
+	 * certificate, and any other trusted one as a client certificate.
 	 * @param credentials the credentials of the node
 	 * @return the configuration
 	 */
@@ -86,7 +89,7 @@ public final class TlsConfig {
 
 	/**
 	 * Returns a copy with other protocols.
-	 * @param newProtocols the names of the protocols; none for TLS 1.3 and 1.2
+	 * @param newProtocols the names of the protocols; empty for TLS 1.3 and 1.2
 	 * @return the copy
 	 */
 	public TlsConfig withProtocols(List<String> newProtocols) {
@@ -95,7 +98,8 @@ public final class TlsConfig {
 
 	/**
 	 * Returns a copy with other cipher suites.
-	 * @param newCiphers the names of the cipher suites; none for those that HTTP/2 allows
+	 * @param newCiphers the names of the cipher suites; empty for those that HTTP/2
+	 * allows
 	 * @return the copy
 	 */
 	public TlsConfig withCiphers(List<String> newCiphers) {
@@ -104,8 +108,8 @@ public final class TlsConfig {
 
 	/**
 	 * Returns a copy with other names of members.
-	 * @param newMembers the names of which the certificate of a member has at least one;
-	 * none for the hosts of the configured members
+	 * @param newMembers the names that identify a member certificate, which must have at
+	 * least one of them; empty for the hosts of the configured members
 	 * @return the copy
 	 */
 	public TlsConfig withMembers(List<String> newMembers) {
@@ -114,8 +118,8 @@ public final class TlsConfig {
 
 	/**
 	 * Returns a copy with other names of clients.
-	 * @param newClients the names of which the certificate of a client has at least one;
-	 * none if every trusted certificate is that of a client
+	 * @param newClients the names that identify a client certificate, which must have at
+	 * least one of them; empty to accept every trusted certificate as a client
 	 * @return the copy
 	 */
 	public TlsConfig withClients(List<String> newClients) {
@@ -123,9 +127,9 @@ public final class TlsConfig {
 	}
 
 	/**
-	 * Returns a copy by which a member is known by the {@linkplain #withMembers(List)
-	 * names of members} alone, whatever its host is. Nodes with a registry do this by
-	 * themselves.
+	 * Returns a copy that identifies a member only by the {@linkplain #withMembers(List)
+	 * member names}, and does not check its host. Nodes with a registry do this
+	 * automatically.
 	 * @return the copy
 	 * @throws ClusterConfigurationException if there are no names of members
 	 */
@@ -151,7 +155,7 @@ public final class TlsConfig {
 
 	/**
 	 * Returns the protocols.
-	 * @return their names; none for the default
+	 * @return their names; empty for the default
 	 */
 	public List<String> protocols() {
 		return this.protocols;
@@ -159,23 +163,23 @@ public final class TlsConfig {
 
 	/**
 	 * Returns the cipher suites.
-	 * @return their names; none for the default
+	 * @return their names; empty for the default
 	 */
 	public List<String> ciphers() {
 		return this.ciphers;
 	}
 
 	/**
-	 * Returns the names that tell the certificate of a member.
-	 * @return the names; none for the hosts of the configured members
+	 * Returns the names that identify a member certificate.
+	 * @return the names; empty for the hosts of the configured members
 	 */
 	public List<String> members() {
 		return this.members;
 	}
 
 	/**
-	 * Returns the names that tell the certificate of a client.
-	 * @return the names; none if every trusted certificate is that of a client
+	 * Returns the names that identify a client certificate.
+	 * @return the names; empty if every trusted certificate is accepted as a client
 	 */
 	public List<String> clients() {
 		return this.clients;
@@ -183,7 +187,7 @@ public final class TlsConfig {
 
 	/**
 	 * Returns whether the names of members are checked instead of their hosts.
-	 * @return whether they are
+	 * @return whether hosts are not checked
 	 */
 	public boolean anyHost() {
 		return this.anyHost;

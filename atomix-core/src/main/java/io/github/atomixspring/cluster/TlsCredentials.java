@@ -31,8 +31,8 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * What a node proves itself with and whom it believes: its key with its certificate, and
- * the authorities whose certificates it accepts.
+ * The TLS credentials of a node: its private key and certificate, and the certificate
+ * authorities (CAs) that it trusts.
  *
  * @since 0.1.0
  */
@@ -50,25 +50,25 @@ public final class TlsCredentials {
 	}
 
 	/**
-	 * Returns the credentials of factories that were initialized.
+	 * Returns credentials from initialized factories.
 	 * @param keys holds the key of the node
-	 * @param trust holds the authorities; one that was initialized without a key store
-	 * would accept all that the virtual machine trusts on the web
+	 * @param trust holds the trusted CAs. A factory that was initialized without a key
+	 * store would trust all the public CAs that the JVM trusts
 	 * @return the credentials
 	 * @throws ClusterConfigurationException if there is no key, or if the managers are
-	 * not those of X.509 certificates
+	 * not X.509 managers
 	 */
 	public static TlsCredentials of(KeyManagerFactory keys, TrustManagerFactory trust) {
 		return of(keys.getKeyManagers(), trust.getTrustManagers());
 	}
 
 	/**
-	 * Returns the credentials of managers.
+	 * Returns credentials from key managers and trust managers.
 	 * @param keys hold the key of the node
-	 * @param trust hold the authorities
+	 * @param trust hold the trusted CAs
 	 * @return the credentials
 	 * @throws ClusterConfigurationException if there is no key, or if none of the
-	 * managers is one of X.509 certificates
+	 * managers is an X.509 manager
 	 */
 	public static TlsCredentials of(KeyManager[] keys, TrustManager[] trust) {
 		X509ExtendedKeyManager keyManager = find(keys, X509ExtendedKeyManager.class);
@@ -76,8 +76,8 @@ public final class TlsCredentials {
 		TlsCredentials credentials = new TlsCredentials(keyManager, trustManager);
 		if (credentials.certificates().isEmpty()) {
 			throw new ClusterConfigurationException(
-					"TLS needs a key with a certificate, which a node shows to the others"
-							+ " whether it is a member or a client, and there is none: add one to the key store");
+					"TLS needs a private key with a certificate, on members and on clients, but there is none: add "
+							+ "one to the key store");
 		}
 		return credentials;
 	}
@@ -88,12 +88,12 @@ public final class TlsCredentials {
 			.map(type::cast)
 			.findFirst()
 			.orElseThrow(() -> new ClusterConfigurationException("TLS needs a " + type.getSimpleName()
-					+ ", which checks a certificate together with its connection, and there is none among "
+					+ ", which checks a certificate together with its connection, but there is none among "
 					+ Arrays.stream(managers).map((manager) -> manager.getClass().getSimpleName()).toList()));
 	}
 
 	/**
-	 * Returns what chooses the key of the node.
+	 * Returns the key manager, which selects the key of the node.
 	 * @return the manager
 	 */
 	public X509ExtendedKeyManager keyManager() {
@@ -101,7 +101,7 @@ public final class TlsCredentials {
 	}
 
 	/**
-	 * Returns what checks the certificates of others.
+	 * Returns the trust manager, which checks the certificates of other nodes.
 	 * @return the manager
 	 */
 	public X509ExtendedTrustManager trustManager() {
@@ -109,8 +109,8 @@ public final class TlsCredentials {
 	}
 
 	/**
-	 * Returns the certificates that the node may show, one for each of its keys.
-	 * @return the certificates, without those of their authorities
+	 * Returns the certificates that the node may present, one for each of its keys.
+	 * @return the certificates, without those of their CAs
 	 */
 	public List<X509Certificate> certificates() {
 		List<X509Certificate> certificates = new ArrayList<>();
@@ -136,7 +136,8 @@ public final class TlsCredentials {
 	}
 
 	/**
-	 * Returns who the node says it is, and nothing of its key.
+	 * Returns the identity in the certificates of the node, and nothing about its private
+	 * key.
 	 */
 	@Override
 	public String toString() {

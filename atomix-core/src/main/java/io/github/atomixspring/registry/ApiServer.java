@@ -79,8 +79,8 @@ final class ApiServer {
 		String host = environment.getOrDefault("KUBERNETES_SERVICE_HOST", "");
 		if (host.isBlank()) {
 			throw new RegistrySetupException(
-					"The Kubernetes registry (atomix.cluster.registry=kubernetes) works in a pod, and this process"
-							+ " is in none: KUBERNETES_SERVICE_HOST is not set",
+					"The Kubernetes registry (atomix.cluster.registry=kubernetes) only works in a pod, and this "
+							+ "process is not in one: KUBERNETES_SERVICE_HOST is not set",
 					"Choose that registry only where the application runs in Kubernetes, and jdbc or none elsewhere",
 					null);
 		}

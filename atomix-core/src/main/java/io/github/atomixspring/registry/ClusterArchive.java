@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * A store outside of a cluster that keeps its state, so that the data survives the loss
- * of all instances. The leader writes snapshots and log entries to it in pieces, and a
+ * A store outside a cluster that keeps its state, so that the data survives the loss of
+ * all instances. The leader writes snapshots and log entries to it in pieces, and a
  * cluster that starts again reads them.
  * <p>
  * A piece never changes, and no key is written twice. The store needs neither
@@ -43,18 +43,18 @@ import java.util.Objects;
 public interface ClusterArchive {
 
 	/**
-	 * The greatest size of a piece, in bytes.
+	 * The maximum size of a piece, in bytes.
 	 */
 	int MAX_PIECE_SIZE = 256 << 10;
 
 	/**
-	 * The greatest length of a key. Keys consist of lowercase ASCII letters, digits and
+	 * The maximum length of a key. Keys consist of lowercase ASCII letters, digits and
 	 * hyphens.
 	 */
 	int MAX_KEY_LENGTH = 100;
 
 	/**
-	 * The greatest number of keys in one call.
+	 * The maximum number of keys in one call.
 	 */
 	int MAX_KEYS = 200;
 
@@ -94,8 +94,8 @@ public interface ClusterArchive {
 	 * @param key the key
 	 * @param size the size of the content in bytes
 	 * @param age how long ago the piece was written at least, by the clock of the store;
-	 * zero if the store has no clock. A restored cluster counts this time toward the times
-	 * to live of its entries
+	 * zero if the store has no clock. A restored cluster counts this time toward the
+	 * times to live of its entries
 	 */
 	record Piece(String key, int size, Duration age) {
 

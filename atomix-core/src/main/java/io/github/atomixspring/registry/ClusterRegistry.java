@@ -19,28 +19,29 @@ package io.github.atomixspring.registry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A place outside of a cluster that keeps one small text for it. Nodes that come and go
- * find each other by it, and it decides who makes a cluster or takes one over.
+ * An external store, such as a database table, that keeps one small text for each
+ * cluster. Instances that are added and removed dynamically use it to find each other,
+ * and to decide which of them creates the cluster or takes it over after a failure.
  * <p>
  * With automatic TLS, a cluster has two more entries for the fingerprints of its keys.
  * They are read and written like those of clusters whose names end in
  * {@code .member-keys} and {@code .client-keys}.
  * <p>
- * The operations must be linearizable and durable: a read sees each write that has ended
+ * The operations must be linearizable and durable: a read sees each write that completed
  * before it began, and of all writes that expect the same version at most one succeeds. A
  * cache or a read replica is not good enough.
  * <p>
  * Several threads call the methods. They may block, but must end within about a minute. A
- * write that throws may have taken effect, or take effect later.
- * {@link Object#toString()} names the registry in health and log, and must have no secret
- * in it.
+ * write that throws an exception may have taken effect, or may take effect later.
+ * {@link Object#toString()} names the registry in health details and in the log, and must
+ * not contain a secret.
  *
  * @since 0.1.0
  */
 public interface ClusterRegistry {
 
 	/**
-	 * The greatest number of characters of a text. All of them are ASCII.
+	 * The maximum number of characters of a text. All characters are ASCII.
 	 */
 	int MAX_CONTENT = 4000;
 
@@ -53,15 +54,15 @@ public interface ClusterRegistry {
 	@Nullable RegistryEntry read(String cluster);
 
 	/**
-	 * Writes the entry of a cluster, unless it has changed. It gets a new version and its
-	 * age starts over, even if the text stays the same.
+	 * Writes the entry of a cluster if it has the expected version. The entry gets a new
+	 * version and its age is reset, even if the text stays the same.
 	 * @param cluster the name of the cluster
 	 * @param expectedVersion the version that the entry must have, or null if there must
 	 * be no entry
 	 * @param content the new text
 	 * @return the new version, or null if the expectation is not met and nothing was
 	 * written
-	 * @throws RegistryException if it is not known to be written
+	 * @throws RegistryException if the write failed or its outcome is unknown
 	 */
 	@Nullable String compareAndSet(String cluster, @Nullable String expectedVersion, String content);
 

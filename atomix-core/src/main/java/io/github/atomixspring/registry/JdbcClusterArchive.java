@@ -32,8 +32,8 @@ import javax.sql.DataSource;
  * {@code DELETE} on it. Until one call has confirmed these rights, each call first checks
  * them with two statements that change no row.
  * <p>
- * Each call borrows a connection for one statement, which commits by itself and is given
- * up after five seconds, or after 45 for {@link #get}. The demands on the data source,
+ * Each call borrows a connection for one statement, which auto-commits and times out
+ * after five seconds, or after 45 for {@link #get}. The requirements for the data source,
  * and the handling of standbys and of failed connections, are those of
  * {@link JdbcClusterRegistry}. Do not share a pool with transactions that use the
  * cluster: they could hold all connections while they wait for this archive.
@@ -76,7 +76,7 @@ public final class JdbcClusterArchive implements ClusterArchive {
 	/**
 	 * Creates an archive, without connecting.
 	 * @param dataSource the source of connections
-	 * @param table the name of the table without quotes, after that of its schema if
+	 * @param table the name of the table without quotes, qualified with its schema if
 	 * necessary
 	 * @throws IllegalArgumentException if that is not a valid name
 	 */

@@ -30,15 +30,16 @@ import org.jspecify.annotations.Nullable;
  * creates the table. The user needs {@code SELECT}, {@code INSERT} and {@code UPDATE} on
  * it.
  * <p>
- * Each call borrows a connection for one statement, which commits by itself and is given
- * up after five seconds, with a network timeout of ten. The data source must lead to the
- * primary, limit the wait for a connection, and not hand out one that is part of a
- * transaction of the application.
+ * Each call borrows a connection for one statement, which auto-commits and times out
+ * after five seconds, with a network timeout of ten seconds. The data source must connect
+ * to the primary, limit the wait for a connection, and not hand out a connection that is
+ * part of a transaction of the application.
  * <p>
  * A read fails on a standby, whose data may be stale. A write fails if the database
- * confirms it after the timeout, or PostgreSQL with a warning, since a synchronous
- * standby may not have it. After a failed statement the connection is evicted from its
- * pool, so that the next call finds the new primary after a switchover.
+ * confirms it only after the timeout, or if PostgreSQL confirms it with a warning,
+ * because a synchronous standby may then not have it. After a failed statement the
+ * connection is evicted from its pool, so that the next call finds the new primary after
+ * a switchover.
  *
  * @since 0.1.0
  */
@@ -70,9 +71,9 @@ public final class JdbcClusterRegistry implements ClusterRegistry {
 	/**
 	 * Creates a registry, without connecting.
 	 * @param dataSource the source of connections
-	 * @param table the name of the table without quotes, after that of its schema if
+	 * @param table the name of the table without quotes, qualified with its schema if
 	 * necessary
-	 * @throws IllegalArgumentException if that is no such name
+	 * @throws IllegalArgumentException if the table name is not valid
 	 */
 	public JdbcClusterRegistry(DataSource dataSource, String table) {
 		this.table = new JdbcTable(DEFINITION, dataSource, table);

@@ -31,14 +31,14 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * A registry with one Lease of Kubernetes for each cluster. That of the cluster
- * {@code shop} is {@code atomix-shop}; a name that Kubernetes would refuse is simplified
- * and gets a digest. The service account of the pod needs {@code get}, {@code create} and
+ * A registry with one Kubernetes Lease for each cluster. The Lease of the cluster
+ * {@code shop} is {@code atomix-shop}; a name that Kubernetes would reject is simplified
+ * and gets a hash. The service account of the pod needs {@code get}, {@code create} and
  * {@code patch} on it. It needs no {@code create} if an administrator has created an
  * empty Lease of that name.
  * <p>
- * Each request is given up after five seconds. The API server does not tell the age of an
- * entry, which is therefore always zero.
+ * Each request times out after five seconds. The API server does not report the age of an
+ * entry, so the age is always zero.
  *
  * @since 0.1.0
  */
@@ -197,7 +197,7 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 		 * Sets the namespace of the Lease, instead of that of the pod.
 		 * @param namespace the namespace
 		 * @return this builder
-		 * @throws IllegalArgumentException if no namespace can have that name
+		 * @throws IllegalArgumentException if that is not a valid namespace name
 		 */
 		public Builder namespace(String namespace) {
 			this.namespace = checked(Objects.requireNonNull(namespace, "'namespace' must not be null"));
@@ -207,16 +207,17 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 		private static String checked(String namespace) {
 			if (!NAMESPACE.matcher(namespace).matches()) {
 				throw new IllegalArgumentException(
-						"'namespace' must have 1 to 63 small letters, digits and inner hyphens, not '" + namespace
+						"'namespace' must have 1 to 63 lowercase letters, digits and inner hyphens, not '" + namespace
 								+ "'");
 			}
 			return namespace;
 		}
 
 		/**
-		 * Sets the address of the API server, instead of the one that a pod is told.
-		 * @param apiServer an address with {@code https}; or one with {@code http} on
-		 * loopback, as that of {@code kubectl proxy}, which needs no token
+		 * Sets the address of the API server, instead of the one from the environment of
+		 * the pod.
+		 * @param apiServer an {@code https} address; or an {@code http} address on
+		 * loopback, such as that of {@code kubectl proxy}, which needs no token
 		 * @return this builder
 		 * @throws IllegalArgumentException if it is neither
 		 */
@@ -235,8 +236,9 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 		}
 
 		/**
-		 * Sets where the service account is, instead of where a pod has it.
-		 * @param directory has the files {@code token}, {@code ca.crt} and
+		 * Sets the directory of the service account, instead of the one that is mounted
+		 * in the pod.
+		 * @param directory the directory with the files {@code token}, {@code ca.crt} and
 		 * {@code namespace}, of which the first two may be replaced at any time
 		 * @return this builder
 		 */
@@ -248,8 +250,8 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 		/**
 		 * Builds the registry, without connecting.
 		 * @return the registry
-		 * @throws RegistrySetupException if address or namespace are neither set nor told
-		 * by a pod
+		 * @throws RegistrySetupException if the address or the namespace is neither set
+		 * nor available from the pod
 		 */
 		public KubernetesClusterRegistry build() {
 			URI address = (this.apiServer != null) ? this.apiServer : ApiServer.addressIn(System.getenv());

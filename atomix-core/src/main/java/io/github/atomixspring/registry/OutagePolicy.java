@@ -17,22 +17,25 @@
 package io.github.atomixspring.registry;
 
 /**
- * What a cluster does when none of its members has reached the registry for as long as
- * its lease lasts. Other nodes cannot tell such a cluster from one that is gone.
+ * What a cluster does when none of its members has reached the registry for the duration
+ * of its lease. To other instances, such a cluster looks the same as one that has
+ * crashed.
  *
  * @since 0.1.0
  */
 public enum OutagePolicy {
 
 	/**
-	 * The cluster pauses until the registry is back. In return, when more than half of
-	 * its voters are lost at once, other nodes go on by themselves after the lease.
+	 * The cluster pauses until the registry is reachable again. In return, if more than
+	 * half of its voters are lost at once, other instances take over automatically after
+	 * the lease has expired.
 	 */
 	PAUSE,
 
 	/**
-	 * The cluster goes on. In return, when more than half of its voters are lost at once,
-	 * other nodes wait until a person has confirmed that they are gone.
+	 * The cluster keeps running. In return, if more than half of its voters are lost at
+	 * once, other instances wait until an operator has confirmed that those voters are
+	 * gone.
 	 */
 	CONTINUE
 

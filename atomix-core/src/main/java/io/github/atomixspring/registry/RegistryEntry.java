@@ -20,12 +20,14 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * What a {@link ClusterRegistry} keeps for a cluster.
+ * The entry that a {@link ClusterRegistry} stores for a cluster.
  *
- * @param version differs after each write; only ever compared for equality
+ * @param version the version, which changes with each write and is only ever compared for
+ * equality
  * @param content the text that was written
- * @param age how long ago it was written at least, by the clock of the registry; zero if
- * the registry has no clock, and nodes then count for how long they have seen the version
+ * @param age the minimum time since the entry was written, by the clock of the registry.
+ * If the registry has no clock it is zero, and nodes measure how long they have seen the
+ * version
  * @since 0.1.0
  */
 public record RegistryEntry(String version, String content, Duration age) {

@@ -20,8 +20,8 @@ import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a {@link ClusterRegistry} cannot be read or written. Nodes try again, and
- * show the message in their status meanwhile.
+ * Thrown when a {@link ClusterRegistry} cannot be read or written. Nodes retry, and show
+ * the message in their status in the meantime.
  *
  * @since 0.1.0
  */

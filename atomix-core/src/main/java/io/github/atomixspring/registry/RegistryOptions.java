@@ -22,15 +22,15 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a replica takes part in a cluster that it finds by a {@link ClusterRegistry}.
+ * The options of a replica that finds its cluster through a {@link ClusterRegistry}.
  *
- * @param host the host under which other nodes reach this one, or null for the address of
- * this machine on its network
+ * @param host the host at which other nodes reach this one, or null for the network
+ * address of this machine
  * @param port the port of this node, or 0 for a free one
- * @param voters how many nodes keep the state and vote at most, 3 or 5; all others are
- * spares
- * @param lease for how long after its last word to the registry a cluster counts as
- * alive, from 2 seconds to an hour
+ * @param voters the maximum number of nodes that store the data and vote, 3 or 5; all
+ * other nodes are spares
+ * @param lease how long a cluster counts as alive after its last write to the registry,
+ * from 2 seconds to an hour
  * @param onOutage what the cluster does when it cannot renew its lease
  * @since 0.1.0
  */

@@ -19,9 +19,9 @@ package io.github.atomixspring.registry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a {@link ClusterRegistry} or a {@link ClusterArchive} cannot work until
- * somebody corrects it, for example because its table or a permission is missing. A node
- * that meets this when it starts does not start, unless its cluster can do without the
+ * Thrown when a {@link ClusterRegistry} or a {@link ClusterArchive} cannot work until its
+ * setup is corrected, for example because its table or a permission is missing. If this
+ * happens at startup, the node does not start, unless its cluster can do without the
  * archive.
  *
  * @since 0.1.0
@@ -35,7 +35,7 @@ public class RegistrySetupException extends RegistryException {
 	/**
 	 * Creates an exception.
 	 * @param problem what is wrong, as a sentence without a period
-	 * @param action what to do, likewise
+	 * @param action what to do, as a sentence without a period
 	 * @param cause the cause, if any
 	 */
 	public RegistrySetupException(String problem, String action, @Nullable Throwable cause) {

@@ -23,23 +23,26 @@ import io.github.atomixspring.cluster.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node knows of its registry and of the cluster in it, without asking anyone.
+ * A node's local view of its registry and of the cluster in it, obtained without any
+ * network call.
  *
- * @param registry what the registry calls itself
- * @param problem why the last call of the registry has failed, or a write after which
- * none has succeeded, or that the leader cannot use the registry; null if there is no
- * such problem
- * @param epoch 1 for the first cluster, and one more for each takeover and each new
- * cluster after it; 0 if none is known
- * @param history the same for all epochs between which nothing was lost, and greater
- * after each possible loss; 0 if no cluster is known
- * @param lossy whether this epoch began without all that the one before may have answered
- * @param voters the nodes that keep the state and vote
- * @param spares the ids of the nodes that would take a vote; clients know none
+ * @param registry the description of the registry
+ * @param problem the reason why the last call to the registry failed, why a write failed
+ * if none has succeeded since, or that the Raft leader cannot use the registry; null if
+ * there is no such problem
+ * @param epoch a number that is 1 for the first cluster, and grows by one with each
+ * takeover and each new cluster after it; 0 if none is known
+ * @param history a number that stays the same as long as no data is lost, and grows after
+ * each possible loss; 0 if no cluster is known
+ * @param lossy whether this epoch may lack writes that the previous epoch had
+ * acknowledged
+ * @param voters the nodes that store the data and vote
+ * @param spares the ids of the nodes that can replace a voter; always empty on clients
  * @param voter whether this node is one of the voters
- * @param lease what is left of the lease of the cluster; zero on nodes that do not vote
- * @param paused whether the cluster serves nothing since its lease has ended; clients do
- * not know
+ * @param lease the remaining time of the lease of the cluster; zero on nodes that do not
+ * vote
+ * @param paused whether the cluster is paused because its lease has expired; not known on
+ * clients
  * @param calls how often this node has called the registry
  * @param failures how many of these calls have failed
  * @since 0.1.0

@@ -45,7 +45,7 @@ enum SqlDialect {
 				return dialect;
 			}
 		}
-		throw new RegistrySetupException("The JDBC registry and archive do not know the database '" + product + "'",
+		throw new RegistrySetupException("The JDBC registry and archive do not support the database '" + product + "'",
 				"Use a DataSource of PostgreSQL, MySQL, MariaDB, Oracle, SQL Server or H2, or implement ClusterRegistry and ClusterArchive",
 				null);
 	}

@@ -15,7 +15,8 @@
  */
 
 /**
- * Where nodes that come and go find their cluster.
+ * Registries, through which instances find their cluster without a fixed list of members,
+ * and archives, in which such a cluster keeps its data.
  */
 @NullMarked
 package io.github.atomixspring.registry;

@@ -87,7 +87,7 @@ class ScenarioTests extends AbstractScenarioTests {
 		List<ServerInstance> old = form(3);
 		ServerInstance spare = this.cluster.startServer();
 		this.world.network.blockConnections(old::contains, spare::equals, Duration.ofSeconds(35));
-		awaitProblem(spare, "has yet to reach it");
+		awaitProblem(spare, "has not reached it yet");
 		old.forEach(ServerInstance::stop);
 		assertRecoversWithoutLoss();
 		assertThat(this.cluster.backups).isEmpty();

@@ -127,9 +127,9 @@ class MissingMembersIntegrationTests {
 		start(1);
 		start(2);
 		awaitReadiness(first, Status.UP);
-		int waits = lines(output, 0, "Waits").size();
+		int waits = lines(output, 0, "Waiting").size();
 		Awaitility.await().pollDelay(INTERVAL.plusSeconds(1)).atMost(INTERVAL.plus(Limits.TIMEOUT)).until(() -> true);
-		assertThat(lines(output, 0, "Waits")).hasSize(waits);
+		assertThat(lines(output, 0, "Waiting")).hasSize(waits);
 
 		this.contexts.forEach(ConfigurableApplicationContext::close);
 		ConfigurableApplicationContext again = start(0);
@@ -146,7 +146,7 @@ class MissingMembersIntegrationTests {
 	void memberThatWaitsIsClosedAtOnceAndLeavesNoThread(CapturedOutput output) {
 		Set<Thread> before = new HashSet<>(Thread.getAllStackTraces().keySet());
 		ConfigurableApplicationContext context = start(0);
-		Awaitility.await("line").atMost(Limits.TIMEOUT).until(() -> !lines(output, 0, "Waits").isEmpty());
+		Awaitility.await("line").atMost(Limits.TIMEOUT).until(() -> !lines(output, 0, "Waiting").isEmpty());
 		close(context);
 		Awaitility.await("end of all threads").atMost(Limits.TIMEOUT).untilAsserted(() -> {
 			Set<Thread> left = new HashSet<>(Thread.getAllStackTraces().keySet());

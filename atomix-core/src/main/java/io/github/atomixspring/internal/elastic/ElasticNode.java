@@ -164,7 +164,8 @@ public final class ElasticNode implements AutoCloseable {
 		catch (RuntimeException | Error ex) {
 			// Includes OutOfMemoryError: the lease ends unless the next round runs.
 			if (this.warnings.isDue("round")) {
-				logger.error("Node '{}' could not look at its cluster, and tries again", this.context.node(), ex);
+				logger.error("Node '{}' could not check the state of its cluster, and will retry", this.context.node(),
+						ex);
 			}
 		}
 	}
@@ -372,7 +373,7 @@ public final class ElasticNode implements AutoCloseable {
 		logger.warn("Node '{}' was told that the missing voters are gone", this.context.node());
 		return this.context.lease().write(view, record.withAbandoned(true)).handle((written, failure) -> {
 			if (failure != null) {
-				throw new UnknownOutcomeException("forced takeover", "The registry has not answered: ask again",
+				throw new UnknownOutcomeException("forced takeover", "The registry has not answered: try again",
 						failure);
 			}
 			if (!written) {

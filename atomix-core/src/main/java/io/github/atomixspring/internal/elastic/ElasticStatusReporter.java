@@ -100,18 +100,18 @@ final class ElasticStatusReporter {
 		}
 		boolean running = self.peer().equals(this.accepted);
 		String problem = (running) ? this.context.superseded().problem()
-				: "Waits to take part: " + ((leader.connected()) ? whyNotAdmitted(record, self, lead)
+				: "Waiting to join: " + ((leader.connected()) ? whyNotAdmitted(record, self, lead)
 						: "the leader '" + leader.peer().node() + "' cannot use the registry");
 		if (!running && obstacle != null) {
 			problem = obstacle;
 		}
 		boolean loading = self.lead() != null && raft != null && !raft.leaderReady();
 		if (loading) {
-			problem = "Leads, and serves once it has applied its log";
+			problem = "This node is the Raft leader, and serves requests once it has applied its log";
 		}
 		if (isPaused(leader)) {
-			problem = "The cluster pauses until a node has renewed its lease in the registry"
-					+ " (atomix.registry.on-outage); do not restart the nodes, which have its data";
+			problem = "The cluster is paused until a node has renewed its lease in the registry "
+					+ "(atomix.registry.on-outage); do not restart the nodes, because they hold its data";
 		}
 		return report((running) ? NodeState.RUNNING : NodeState.JOINING, problem, "", voter,
 				(loading) ? null : leader.peer().node());
@@ -134,16 +134,16 @@ final class ElasticStatusReporter {
 			return "it " + RegistryProof.lack(claim);
 		}
 		if (self.level() < lead.level()) {
-			return "the cluster has the feature level " + lead.level() + ", and this release knows " + self.level()
-					+ "; run a newer one";
+			return "the cluster has the feature level " + lead.level() + ", but this release supports " + self.level()
+					+ "; upgrade this instance";
 		}
 		if (record.named().stream().anyMatch((voter) -> voter.node().equals(this.context.node()))) {
-			return "a voter has the id '" + this.context.node() + "' (atomix.node.id). Unless that was this node before"
-					+ " a restart, give each node an id of its own, or leave the id out";
+			return "a voter has the id '" + this.context.node() + "' (atomix.node.id). Unless that was this node "
+					+ "before a restart, give each node a unique id, or leave the id out";
 		}
-		return (lead.spares().contains(self.peer().id())) ? "the leader has yet to give it a vote"
-				: "the leader has yet to reach it at " + self.peer().address()
-						+ " (atomix.registry.host, atomix.registry.port)";
+		return (lead.spares().contains(self.peer().id())) ? "the leader has not made it a voter yet"
+				: "the leader has not reached it yet at " + self.peer().address() + " (atomix.registry.host, "
+						+ "atomix.registry.port)";
 	}
 
 	/**
@@ -155,7 +155,7 @@ final class ElasticStatusReporter {
 	ElasticStatus withoutLeader(@Nullable ClusterRecord record, Gossip self,
 			TakeoverPolicy.@Nullable Decision decision) {
 		boolean running = self.peer().equals(this.accepted);
-		String problem = (running) ? null : "Looks for cluster '" + self.cluster() + "'";
+		String problem = (running) ? null : "Looking for cluster '" + self.cluster() + "'";
 		RegistryClaim claim = self.claim();
 		boolean unreachable = isAliveButUnreachable(self);
 		String countdown = "";
@@ -176,15 +176,15 @@ final class ElasticStatusReporter {
 		}
 		else if (record != null && decision != null) {
 			problem = "There is no leader" + missing(record, self) + ". " + switch (decision) {
-				case AWAIT_LEASE -> "Waits until the lease of the cluster has ended (atomix.registry.lease)."
+				case AWAIT_LEASE -> "Waiting until the lease of the cluster has expired (atomix.registry.lease)."
 						+ ((record.voters().isEmpty())
 								? " Its last voter has shut down, and sessions may still hold locks"
-								: " If it does not end, the cluster runs and this node cannot reach it");
+								: " If it does not expire, the cluster is running and this node cannot reach it");
 				case AWAIT_OPERATOR ->
-					"The missing voters may still serve (atomix.registry.on-outage). Only if you know"
-							+ " that their processes are gone, use the operation force-takeover, which gives up what they"
-							+ " alone had";
-				default -> "The nodes that are left elect one, or take over" + disconnected();
+					"The missing voters may still be serving requests (atomix.registry.on-outage). Only if you "
+							+ "know that their processes are gone, use the operation force-takeover, which gives up the "
+							+ "data that only they had";
+				default -> "The remaining nodes will elect one, or take over" + disconnected();
 			};
 			countdown = (decision == TakeoverPolicy.Decision.AWAIT_LEASE) ? leaseCountdown() : "";
 		}
@@ -221,11 +221,10 @@ final class ElasticStatusReporter {
 	}
 
 	private String describeCopy(ClusterRecord record, RegistryClaim claim) {
-		String problem = "Its registry (" + claim.registry()
-				+ ") is a copy, such as a restored dump: the cluster with the id " + claim.clusterId()
-				+ " and the voters " + record.members() + " runs, and writes to another one. This node"
-				+ " stays out of that cluster, and forms one of its own "
-				+ ((record.endsWithLease()) ? "when the lease in the copy has ended"
+		String problem = "Its registry (" + claim.registry() + ") is a copy, such as a restored dump: the cluster "
+				+ "with the id " + claim.clusterId() + " and the voters " + record.members()
+				+ " is running, and writes to another registry. This node stays out of that cluster, and forms its "
+				+ "own " + ((record.endsWithLease()) ? "when the lease in the copy has ended"
 						: "after the operation force-takeover (atomix.registry.on-outage), which only changes the copy");
 		if (this.warnings.isDue(problem)) {
 			logger.warn("Node '{}': {}", this.context.node(), problem);
@@ -269,7 +268,7 @@ final class ElasticStatusReporter {
 		if (problem == null) {
 			if (this.warned && leader != null) {
 				this.warned = false;
-				logger.info("Node '{}' waits no more: '{}' leads", this.context.node(), leader);
+				logger.info("Node '{}' has stopped waiting: '{}' is the Raft leader", this.context.node(), leader);
 			}
 			return new ElasticStatus(state, null, voter, leader);
 		}

@@ -275,9 +275,9 @@ final class KeyEntry {
 	// Clients of other clusters only read the registry, so they may well lack the right.
 	private String alternatives() {
 		return (this.owner.role() == KeyRole.CLIENT && this.role == KeyRole.CLIENT && !this.ready)
-				? ". A client that may only read the registry cannot use automatic TLS: let it write that entry, or"
-						+ " give all nodes an SSL bundle (atomix.ssl.bundle), or set atomix.security.insecure=true on all"
-						+ " members if the network is protected otherwise"
+				? ". A client that may only read the registry cannot use automatic TLS: let it write that entry, "
+						+ "or give all nodes an SSL bundle (atomix.ssl.bundle), or set "
+						+ "atomix.security.insecure=true on all members if the network is protected in another way"
 				: "";
 	}
 

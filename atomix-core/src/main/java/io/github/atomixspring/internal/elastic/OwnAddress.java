@@ -82,17 +82,17 @@ public final class OwnAddress {
 			return new Member(node, host, (port != 0) ? port : freePort(scheduler));
 		}
 		catch (IllegalArgumentException ex) {
-			throw new ClusterConfigurationException("There can be no node '" + node + "' (atomix.node.id) at '" + host
-					+ "' (atomix.registry.host): " + ex.getMessage(), ex);
+			throw new ClusterConfigurationException("The node id '" + node + "' (atomix.node.id) or the host '" + host
+					+ "' (atomix.registry.host) is invalid: " + ex.getMessage(), ex);
 		}
 	}
 
 	private static void warnOfIsolatingPlatform() {
 		String platform = IsolatingPlatforms.detect(System.getenv());
 		if (platform != null) {
-			logger.warn(
-					"This process seems to run on {}, where instances cannot rely on reaching each other. The first instance works, but no further one gets ready, not even during a deployment. {}",
-					platform, IsolatingPlatforms.REMEDY);
+			logger.warn("This process seems to run on {}, where instances cannot rely on reaching each other. The "
+					+ "first instance works, but no further instance becomes ready, not even during a deployment. "
+					+ "{}", platform, IsolatingPlatforms.REMEDY);
 		}
 	}
 

@@ -110,7 +110,7 @@ final class PersistenceReporter {
 			return (refusal != null) ? refusal.getMessage() : null;
 		}
 		String problem = this.founding.problem();
-		return "Reads the data of the cluster from the archive"
+		return "Reading the data of the cluster from the archive"
 				+ ((problem != null) ? ", which has failed: " + problem : "");
 	}
 

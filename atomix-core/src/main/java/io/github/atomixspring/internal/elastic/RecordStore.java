@@ -206,9 +206,9 @@ final class RecordStore {
 			return new RegistryView(known.text(), known.version(), found.askedAt(), known.writtenAt());
 		}
 		if (lost) {
-			logger.warn("The registry has lost the latest entry of cluster '{}', which its voters write again. A node"
-					+ " that starts meanwhile may replace the cluster: never delete or restore the entry while"
-					+ " nodes run", this.cluster);
+			logger.warn("The registry has lost the latest entry of cluster '{}', and its voters are writing it "
+					+ "again. A node that starts in the meantime may replace the cluster: never delete or restore "
+					+ "the entry while nodes are running", this.cluster);
 			return new RegistryView(known.text(), found.version(), found.askedAt(), this.scheduler.nanoTime());
 		}
 		// If the new version seems older than the previous read, the clock of the

@@ -84,7 +84,7 @@ record RecordText(int format, long clock, long lease, ClusterRecord cluster,
 			int format = tree.required("format").asInt();
 			if (format > PERSISTENT_FORMAT) {
 				throw new RegistrySetupException(
-						entry + " has the format " + format + "; this release knows " + PERSISTENT_FORMAT,
+						entry + " has the format " + format + "; this release supports " + PERSISTENT_FORMAT,
 						"Use the newer release", null);
 			}
 			RecordText text = MAPPER.treeToValue(tree, RecordText.class);
@@ -94,7 +94,7 @@ record RecordText(int format, long clock, long lease, ClusterRecord cluster,
 		}
 		catch (JacksonException | IllegalArgumentException | NullPointerException ex) {
 			throw new RegistrySetupException(entry + " is damaged",
-					"Delete it while no node is starting: a cluster that runs writes it again", ex);
+					"Delete it while no node is starting: a running cluster writes it again", ex);
 		}
 	}
 

@@ -218,10 +218,9 @@ final class RegistryProof {
 	 * @return the rest of a sentence whose subject is the node
 	 */
 	static String lack(RegistryClaim claim) {
-		return "has yet to see the cluster with the id " + claim.clusterId() + " write to the registry that it reads ("
-				+ claim.registry()
-				+ "). If this lasts, the node reads a copy of the registry of that cluster, such as a"
-				+ " restored dump, and needs members of its own";
+		return "has not yet seen the cluster with the id " + claim.clusterId() + " write to the registry that it "
+				+ "reads (" + claim.registry() + "). If this persists, the node reads a copy of the registry of "
+				+ "that cluster, such as a restored dump, and needs its own members";
 	}
 
 }

@@ -46,7 +46,7 @@ final class SupersededLog {
 
 	private static final Logger logger = LoggerFactory.getLogger(SupersededLog.class);
 
-	private static final String NEW_HISTORY = "the cluster has begun again, and may lack some or all of its data";
+	private static final String NEW_HISTORY = "the cluster has started a new history, and may lack some or all of its data";
 
 	private final MemberConfig member;
 
@@ -104,7 +104,7 @@ final class SupersededLog {
 			return Gossip.Position.of(history, last.term(), last.index());
 		}
 		catch (IOException | StorageException ex) {
-			logger.warn("Node '{}' cannot go on from its former log: {}", this.member.self().id(), ex.toString());
+			logger.warn("Node '{}' cannot continue from its former log: {}", this.member.self().id(), ex.toString());
 			return null;
 		}
 	}
@@ -144,10 +144,10 @@ final class SupersededLog {
 			save(current, NEW_HISTORY);
 		}
 		else if (current != null && !waiting.isEmpty()) {
-			save(current, "it has to exit, and no node that stays is known to have all of its data. The nodes "
-					+ waiting
-					+ " have not announced a shutdown, and may be cut off or still need the data; if they are gone"
-					+ " for good and the cluster was meant to end, the backup can be deleted");
+			save(current,
+					"it has to exit, and no remaining node is known to have all of its data. The nodes " + waiting
+							+ " have not announced a shutdown, and may be unreachable or still need the data; if "
+							+ "they are gone permanently and the cluster was meant to end, the backup can be deleted");
 		}
 	}
 
@@ -171,17 +171,18 @@ final class SupersededLog {
 			if (state.primitiveCount() > 0) {
 				Path file = this.storage.writeBackup(state, Instant.ofEpochMilli(this.member.scheduler().wallMillis()));
 				this.lastBackup = file;
-				logger.error("Node '{}' of cluster '{}' has written its state to {}, since {}. Copy this file to a"
-						+ " safe place before this node is stopped. If data is missing, restore it by force"
-						+ " (see 'Automatic backups' in the manual), which replaces what the cluster has by then", node,
-						this.member.cluster(), file, reason);
+				logger.error("Node '{}' of cluster '{}' has written its state to {}, since {}. Copy this file to a "
+						+ "safe place before this node is stopped. If data is missing, restore it by force (see "
+						+ "'Automatic backups' in the manual), which replaces all data that the cluster has by then",
+						node, this.member.cluster(), file, reason);
 			}
 			this.saved = true;
 			this.problem = null;
 		}
 		catch (IOException | RuntimeException ex) {
-			this.problem = "The node cannot write its former state as a backup (atomix.storage.backup-directory),"
-					+ " though " + reason + ": " + ex + ". Make room for it; the state is lost when the node exits";
+			this.problem = "The node cannot write its former state as a backup (atomix.storage.backup-directory), "
+					+ "which is needed because " + reason + ": " + ex + ". Free up disk space; the state is lost "
+					+ "when the node exits";
 			logger.error("Node '{}': {}", node, this.problem, ex);
 		}
 	}

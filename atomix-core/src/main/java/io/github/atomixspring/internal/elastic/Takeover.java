@@ -256,7 +256,7 @@ final class Takeover {
 			logger.info("{} with the data from its archive", text);
 		}
 		else if (!begun.lossy()) {
-			logger.info("{}{}", text, (inherits) ? " with all that the one before has answered" : "");
+			logger.info("{}{}", text, (inherits) ? " with all writes that the previous epoch acknowledged" : "");
 		}
 		else if (this.followsShutdown && !inherits) {
 			logger.info("{} without data, since all its nodes had shut down", text);
@@ -266,7 +266,7 @@ final class Takeover {
 					(inherits)
 							? " after more than half of the voters were lost: the last writes may be missing,"
 									+ " and all sessions end"
-							: " without data, since no voter of the one before is left");
+							: " without data, since no voter of the previous epoch is left");
 		}
 	}
 

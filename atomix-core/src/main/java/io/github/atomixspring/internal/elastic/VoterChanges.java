@@ -240,9 +240,9 @@ final class VoterChanges {
 		BooleanSupplier fit = () -> spares(attempt.record).containsKey(spare.peer());
 		track(attempt.change(attempt.record.adding(spare), this.persistenceSwitch.markWithVoter(attempt.view, node),
 				fit, () -> {
-					logger.info("Node '{}' gives a vote to {}", this.context.node(), spare.toMember());
+					logger.info("Node '{}' makes {} a voter", this.context.node(), spare.toMember());
 					return attempt.node.addPeer(0, spare.toPeer());
-				}), "give a vote to '" + spare.node() + "'", spare.peer());
+				}), "make '" + spare.node() + "' a voter", spare.peer());
 	}
 
 	private void remove(Attempt attempt, String peer, boolean dead) {
@@ -250,13 +250,14 @@ final class VoterChanges {
 		ClusterRecord announcement = (dead) ? attempt.record.removingSilent(peer) : attempt.record.removing(peer);
 		track(attempt.change(announcement, attempt.view.mark(), () -> true, () -> {
 			if (dead) {
-				logger.warn("Node '{}' takes the vote of '{}', which does not answer", this.context.node(), name);
+				logger.warn("Node '{}' removes '{}' from the voters, because it is unreachable", this.context.node(),
+						name);
 			}
 			else {
-				logger.info("Node '{}' takes the vote of '{}' back", this.context.node(), name);
+				logger.info("Node '{}' removes '{}' from the voters", this.context.node(), name);
 			}
 			return attempt.node.removePeer(0, name);
-		}), "take the vote of '" + name + "'", peer);
+		}), "remove '" + name + "' from the voters", peer);
 	}
 
 	private void handOver(Consensus node, String peer) {

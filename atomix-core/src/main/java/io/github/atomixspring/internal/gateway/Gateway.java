@@ -279,7 +279,8 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 					new ReadRounds(log, this::readThroughLog), this.nanoClock));
 		}
 		this.dispatcher.leaderChanged();
-		logger.info("Member '{}' leads cluster '{}' and serves its sessions", this.info.node(), this.info.cluster());
+		logger.info("Member '{}' is the Raft leader of cluster '{}' and serves its sessions", this.info.node(),
+				this.info.cluster());
 	}
 
 	@Override
@@ -303,8 +304,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 			}
 			dropped = this.batcher.stop();
 		}
-		logger.info("Member '{}' does not serve the sessions of cluster '{}' any more", this.info.node(),
-				this.info.cluster());
+		logger.info("Member '{}' no longer serves the sessions of cluster '{}'", this.info.node(), this.info.cluster());
 		dropped.forEach(Submission::abandon);
 		ended.abandonPending();
 		this.dispatcher.redirectAll();

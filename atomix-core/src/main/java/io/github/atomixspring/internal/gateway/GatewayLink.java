@@ -75,7 +75,7 @@ class GatewayLink implements Link {
 	private static final String TOO_MUCH_QUEUED = "Too much is queued at the leader";
 
 	private static final ServerFrame PAUSED = new ServerFrame.Busy(
-			"The cluster pauses until it has renewed its lease in the registry");
+			"The cluster is paused until it has renewed its lease in the registry");
 
 	private static final ServerFrame ARCHIVE_BEHIND = new ServerFrame.Busy(
 			"Too many answers wait until the archive has their data");
@@ -188,8 +188,8 @@ class GatewayLink implements Link {
 	private void answerHello(ClientFrame.Hello hello) {
 		GatewayInfo info = this.gateway.info();
 		if (hello.version() > VERSION) {
-			refuse(new ServerFrame.Rejected("This member speaks version " + VERSION + " of the protocol, node '"
-					+ hello.node() + "' version " + hello.version() + ": upgrade the members first"));
+			refuse(new ServerFrame.Rejected("This member uses protocol version " + VERSION + ", but node '"
+					+ hello.node() + "' uses version " + hello.version() + ": upgrade the members first"));
 			return;
 		}
 		if (!ClusterNames.areSame(hello.cluster(), info.cluster())) {
@@ -213,8 +213,8 @@ class GatewayLink implements Link {
 		if (info.servingLease().history() != 0 && !hello.leases()) {
 			// That release ignores the lease of the cluster, so it would keep its locks
 			// after another cluster has replaced this one.
-			refuse(new ServerFrame.Rejected("The cluster '" + info.cluster()
-					+ "' has a registry, which the release of node '" + hello.node() + "' does not know: upgrade it"));
+			refuse(new ServerFrame.Rejected("The cluster '" + info.cluster() + "' has a registry, which the "
+					+ "release of node '" + hello.node() + "' does not support: upgrade it"));
 			return;
 		}
 		if (info.isPaused()) {

@@ -193,7 +193,7 @@ class ElasticClusterIntegrationTests {
 		long session = node.session().id();
 		this.fleet.registry.away = true;
 		Fleet.eventually(() -> {
-			assertThat(node.status().problem()).contains("pauses", "Connection refused");
+			assertThat(node.status().problem()).contains("is paused", "Connection refused");
 			assertThat(node.session().state()).isEqualTo(SessionState.SUSPENDED);
 		});
 		String leader = String.valueOf(node.status().leader());
@@ -235,7 +235,7 @@ class ElasticClusterIntegrationTests {
 		this.fleet.registry.entry = new RegistryEntry(entry.version(), entry.content(), Duration.ofHours(1));
 		this.fleet.firewall.block("eb", "ea");
 		AtomixReplica newcomer = this.fleet.start("eb");
-		Fleet.eventually(() -> assertThat(newcomer.status().problem()).contains("Waits until the lease"));
+		Fleet.eventually(() -> assertThat(newcomer.status().problem()).contains("Waiting until the lease"));
 		this.fleet.firewall.heal();
 		Fleet.eventually(() -> assertThat(newcomer.status().leader()).isEqualTo("ea"));
 	}

@@ -188,7 +188,7 @@ class LastCopyIntegrationTests {
 		AtomixReplica voter = formWithStock("ea").get(0);
 		this.fleet.firewall.block("ea", "eb");
 		AtomixReplica spare = this.fleet.start("eb");
-		Fleet.eventually(() -> assertThat(spare.status().problem()).contains("has yet to reach it"));
+		Fleet.eventually(() -> assertThat(spare.status().problem()).contains("has not reached it yet"));
 		voter.stop();
 		assertThat(onlyBackup()).isNotEmptyFile();
 	}

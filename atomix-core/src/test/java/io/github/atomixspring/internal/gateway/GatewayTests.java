@@ -582,7 +582,7 @@ class GatewayTests {
 		TestLink younger = new TestLink(this.member);
 		younger.send(new ClientFrame.Hello(GatewayLink.VERSION + 1, "test", null, "young", 1, true));
 		assertThat(younger.next(ServerFrame.Rejected.class).reason()).isEqualTo(
-				"This member speaks version 1 of the protocol, node 'young' version 2: upgrade the members first");
+				"This member uses protocol version 1, but node 'young' uses version 2: upgrade the members first");
 		TestLink stranger = new TestLink(this.member);
 		stranger.hello("test", "another-id");
 		assertThat(stranger.next(ServerFrame.Rejected.class).reason()).contains("another-id", MemoryMember.CLUSTER_ID);

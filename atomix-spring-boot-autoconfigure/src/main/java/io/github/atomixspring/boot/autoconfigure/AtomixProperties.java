@@ -275,8 +275,9 @@ public class AtomixProperties extends PrimitivesProperties {
 		private String name = "atomix";
 
 		/**
-		 * Where nodes that come and go find their cluster, instead of a list of members.
-		 * A ClusterRegistry bean is used in its place, unless this is none.
+		 * Registry through which the instances find each other, instead of a fixed list
+		 * of members. A ClusterRegistry bean takes precedence, unless this is set to
+		 * none.
 		 */
 		private RegistryProperties.@Nullable Type registry;
 
@@ -375,25 +376,24 @@ public class AtomixProperties extends PrimitivesProperties {
 	public static class Node {
 
 		/**
-		 * Id of this node. For a replica that of one of the members, n1 without members;
-		 * may be left out if there is only one member, or if the address tells which one
-		 * this is. For a client any name, unique among the nodes, which others see as the
-		 * holder of locks; by default that of the application, or else client, and a
-		 * random suffix. For a replica with a registry likewise any unique name; by
-		 * default that of the host and a random suffix.
+		 * Id of this instance, which others see as the holder of locks. With a registry,
+		 * any unique name; defaults to the host name with a random suffix. With fixed
+		 * members, the id of one of them; optional if there is only one member, or if the
+		 * address identifies it. Without members, defaults to n1. On a client, any unique
+		 * name; defaults to the application name (or client) with a random suffix.
 		 */
 		private @Nullable String id;
 
 		/**
-		 * Address of this replica as host:port, by which the other members reach it. By
-		 * default that of the member with the id of this node, or 127.0.0.1:5679 without
-		 * members.
+		 * Address of this replica as host:port, at which the other members reach it.
+		 * Defaults to the address of the member with the id of this instance, or to
+		 * 127.0.0.1:5679 without members.
 		 */
 		private @Nullable String address;
 
 		/**
-		 * Address on which the server of this replica listens, if it is not the one by
-		 * which others reach it; 0.0.0.0 for all.
+		 * Address on which this replica listens, if it differs from the one at which
+		 * others reach it. Use 0.0.0.0 for all interfaces.
 		 */
 		private @Nullable String bindHost;
 
@@ -452,20 +452,21 @@ public class AtomixProperties extends PrimitivesProperties {
 	public static class Storage {
 
 		/**
-		 * Directory of log and snapshots, on a local disk, of this replica alone;
-		 * relative to the working directory. It is made if it does not exist, and only
-		 * its user can read it. With a registry, the parent of a temporary directory, and
-		 * by default that of the system.
+		 * Directory for the log and the snapshots, relative to the working directory.
+		 * Must be on a local disk, and not shared with another replica. It is created if
+		 * it does not exist, readable only by its owner. With a registry, the replica
+		 * creates a temporary subdirectory in it, and the default is the temporary
+		 * directory of the system.
 		 */
 		private Path directory = Path.of("data", "atomix");
 
 		private boolean directorySet;
 
 		/**
-		 * Directory in which the endpoint writes and looks for backups, relative to the
-		 * working directory. It is made if it does not exist, and only its user can read
-		 * it. With a registry, a replica also writes its state there before it discards
-		 * what may be the only copy.
+		 * Directory in which the actuator endpoint writes and reads backups, relative to
+		 * the working directory. It is created if it does not exist, readable only by its
+		 * owner. With a registry, a replica also writes a backup there before it discards
+		 * what may be the only copy of the data.
 		 */
 		private Path backupDirectory = Path.of("data", "backups");
 
@@ -632,17 +633,18 @@ public class AtomixProperties extends PrimitivesProperties {
 		private boolean insecure = false;
 
 		/**
-		 * Comma-separated list of names of which the certificate of a member has at least
-		 * one: host names, addresses or URIs, in which * stands for any characters but
-		 * dots and slashes, or common names after CN=. By default the hosts of the
-		 * members. Required for an SSL bundle with a registry, on clients too.
+		 * Comma-separated names that identify the certificate of a member, which must
+		 * have at least one of them. Each is a subject alternative name (SAN), which is a
+		 * host name, IP address or URI, or a common name written as CN=name. A * matches
+		 * any characters except dots and slashes. Defaults to the hosts of the members.
+		 * Required for an SSL bundle with a registry, also on clients.
 		 */
 		private List<String> members = new ArrayList<>();
 
 		/**
-		 * Comma-separated list of names of which the certificate of a client has at least
-		 * one, written as those of members. By default any certificate that is trusted is
-		 * that of a client.
+		 * Comma-separated names that identify the certificate of a client, in the same
+		 * form as those of members. By default any trusted certificate is accepted as a
+		 * client.
 		 */
 		private List<String> clients = new ArrayList<>();
 
@@ -678,13 +680,14 @@ public class AtomixProperties extends PrimitivesProperties {
 	public static class Ssl {
 
 		/**
-		 * Whether to use TLS with the SSL bundle. By default if there is a bundle. If
+		 * Whether to use TLS with the SSL bundle. Defaults to true if a bundle is set. If
 		 * false, a replica with a registry does not use automatic TLS either.
 		 */
 		private @Nullable Boolean enabled;
 
 		/**
-		 * Name of the SSL bundle with the key of this node and the authorities it trusts.
+		 * Name of the SSL bundle with the key and certificate of this instance, and the
+		 * certificate authorities (CAs) that it trusts.
 		 */
 		private @Nullable String bundle;
 

@@ -86,7 +86,7 @@ final class NodeTls {
 		}
 		if (!StringUtils.hasText(this.properties.getSsl().getBundle())) {
 			throw new InvalidConfigurationException(BUNDLE, null,
-					"'atomix.ssl.enabled' is set, and a node needs a key and a certificate to speak TLS",
+					"'atomix.ssl.enabled' is set, and a node needs a key and a certificate for TLS",
 					"Set atomix.ssl.bundle to the name of an SSL bundle under spring.ssl.bundle");
 		}
 		try {
@@ -127,8 +127,8 @@ final class NodeTls {
 	private TlsCredentials namedCredentials(SslBundle bundle) {
 		TlsCredentials credentials = credentials(bundle);
 		if (bundle.getStores().getTrustStore() == null) {
-			throw invalid("it has no trust store, so that each authority of the web would do",
-					"Add the certificate of the authority of your nodes to the bundle as its trust store", null);
+			throw invalid("it has no trust store, so certificates from any public CA would be accepted",
+					"Add the certificate of the CA of your nodes to the bundle as its trust store", null);
 		}
 		return credentials;
 	}
@@ -153,7 +153,7 @@ final class NodeTls {
 				.info("SSL bundle '" + name() + "' was replaced: new connections of the node use " + tls.credentials());
 		}
 		catch (InvalidConfigurationException ex) {
-			logger.error("SSL bundle '" + name() + "' was replaced by one that cannot be used, so that the node keeps "
+			logger.error("SSL bundle '" + name() + "' was replaced by one that cannot be used, so the node keeps "
 					+ tls.credentials() + ": " + ex.getMessage());
 		}
 	}

@@ -44,9 +44,9 @@ public class PersistenceProperties {
 	private List<String> async = new ArrayList<>();
 
 	/**
-	 * Number of the history whose damaged archive may be given up, as named by the start
-	 * that failed. The cluster then starts with what can still be read, which may be
-	 * nothing.
+	 * Number that allows a cluster to start from a damaged archive, as given in the error
+	 * of the failed startup. The cluster then starts with what can still be read, which
+	 * may be nothing.
 	 */
 	private @Nullable Long acceptLoss;
 

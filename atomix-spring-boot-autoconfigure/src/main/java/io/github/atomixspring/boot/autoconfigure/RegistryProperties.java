@@ -24,15 +24,15 @@ import io.github.atomixspring.registry.OutagePolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Properties of a node that finds its cluster by a registry.
+ * Properties of an instance that finds its cluster through a registry.
  *
  * @since 0.1.0
  */
 public class RegistryProperties {
 
 	/**
-	 * Host name or address by which other nodes reach this replica. By default the
-	 * address of this machine on its network.
+	 * Host name or address at which other instances reach this one. Defaults to the
+	 * network address of this machine.
 	 */
 	private @Nullable String host;
 
@@ -43,7 +43,8 @@ public class RegistryProperties {
 	private @Nullable String subnet;
 
 	/**
-	 * Port of this replica, or 0 for a random free one from 20000 to 29999.
+	 * Port on which this instance listens for other instances, or 0 for a random free one
+	 * from 20000 to 29999.
 	 */
 	private int port = 0;
 
@@ -54,38 +55,41 @@ public class RegistryProperties {
 	private @Nullable Integer announcedPort;
 
 	/**
-	 * Greatest number of replicas that keep the state and vote, 3 or 5; the same on all.
-	 * The others are spares, which take a vote when one is free.
+	 * Maximum number of instances that store the data and vote, 3 or 5. Must be the same
+	 * on all instances. The other instances are spares, which replace a voter that leaves
+	 * or fails.
 	 */
 	private int voters = 3;
 
 	/**
-	 * Time for which a cluster counts as alive after it last reached the registry, from 2
-	 * seconds to an hour; the same on all replicas. Long endures outages of the registry;
-	 * short goes on sooner after most or all voters were killed.
+	 * Time for which the cluster counts as alive after it last reached the registry, from
+	 * 2 seconds to an hour. Must be the same on all instances. A long lease tolerates
+	 * longer outages of the registry; a short one gives a faster recovery after most or
+	 * all voters have crashed.
 	 */
 	private Duration lease = Duration.ofSeconds(30);
 
 	/**
-	 * What the cluster does when the registry is away for longer than the lease; the same
-	 * on all replicas. With pause it serves nothing until the registry is back. With
-	 * continue it goes on, but after the loss of more than half of the voters at once a
-	 * person has to confirm that they are gone.
+	 * What the cluster does when the registry is unreachable for longer than the lease.
+	 * Must be the same on all instances. With pause, it serves no requests until the
+	 * registry is reachable again. With continue, it keeps running, but if more than half
+	 * of the voters are lost at once, an operator has to confirm that they are gone.
 	 */
 	private OutagePolicy onOutage = OutagePolicy.PAUSE;
 
 	/**
-	 * Longest time for which the start of a replica waits for its cluster, so that beans
-	 * can use it while they are initialized. After that the application starts without
-	 * it; 0 does not wait. By default 10 seconds more than the lease.
+	 * Maximum time that the startup waits for the cluster, so that beans can use it while
+	 * they are initialized. After that, the application starts without it; 0 does not
+	 * wait. Defaults to 10 seconds more than the lease.
 	 */
 	private @Nullable Duration startupTimeout;
 
 	/**
-	 * Longest time for which a voter that shuts down waits until another replica has its
-	 * data and its vote, from 1 second to an hour. It waits for more than 20 seconds only
-	 * while a replica that stays still needs the data. This follows the shutdown phases
-	 * of Spring and is not limited by their timeout: the grace period must cover both.
+	 * Maximum time that a voter waits at shutdown until another instance has taken over
+	 * its data and its vote, from 1 second to an hour. It waits for more than 20 seconds
+	 * only while a remaining instance still needs the data. The wait comes after Spring's
+	 * shutdown phases and is not limited by their timeout, so the termination grace
+	 * period must cover both.
 	 */
 	private Duration leaveTimeout = Duration.ofSeconds(50);
 
@@ -174,22 +178,22 @@ public class RegistryProperties {
 	}
 
 	/**
-	 * Where nodes find their cluster.
+	 * The kinds of registries.
 	 */
 	public enum Type {
 
 		/**
-		 * In a table of the database of the application.
+		 * A table in the database of the application.
 		 */
 		JDBC,
 
 		/**
-		 * In a Lease of Kubernetes.
+		 * A Kubernetes Lease.
 		 */
 		KUBERNETES,
 
 		/**
-		 * In no registry, even if there is a bean of one.
+		 * No registry, even if there is a ClusterRegistry bean.
 		 */
 		NONE
 
@@ -202,17 +206,17 @@ public class RegistryProperties {
 	public enum SchemaInitialization {
 
 		/**
-		 * Only in a database in the memory of the application.
+		 * Only in an in-memory database.
 		 */
 		EMBEDDED,
 
 		/**
-		 * In any database.
+		 * In every database.
 		 */
 		ALWAYS,
 
 		/**
-		 * In no database.
+		 * Never.
 		 */
 		NEVER
 
@@ -253,8 +257,8 @@ public class RegistryProperties {
 		private String schema = "classpath:io/github/atomixspring/registry/schema-@@platform@@.sql";
 
 		/**
-		 * Platform in the location of the script: postgresql, mysql, mariadb, oracle,
-		 * sqlserver or h2. By default that of the database.
+		 * Database platform in the location of the script: postgresql, mysql, mariadb,
+		 * oracle, sqlserver or h2. Detected from the database by default.
 		 */
 		private @Nullable String platform;
 
@@ -328,18 +332,19 @@ public class RegistryProperties {
 	public static class Kubernetes {
 
 		/**
-		 * Namespace of the Lease. By default that of the pod.
+		 * Namespace of the Lease. Defaults to the namespace of the pod.
 		 */
 		private @Nullable String namespace;
 
 		/**
-		 * URL of the API server. By default the one that Kubernetes tells the pod.
+		 * URL of the Kubernetes API server. Defaults to the one from the environment of
+		 * the pod.
 		 */
 		private @Nullable URI apiServer;
 
 		/**
-		 * Directory with the files token, ca.crt and namespace of the service account. By
-		 * default the one that Kubernetes mounts in the pod.
+		 * Directory with the files token, ca.crt and namespace of the service account.
+		 * Defaults to the one that Kubernetes mounts in the pod.
 		 */
 		private @Nullable Path serviceAccount;
 

@@ -87,7 +87,7 @@ public record AtomixDescriptor(String node, SessionDescriptor session, @Nullable
 	 *
 	 * @param id the node id
 	 * @param address the address
-	 * @param listener whether it has no vote in the cluster
+	 * @param listener whether it is a non-voting member
 	 * @param status its status, or null if it did not answer
 	 * @param error why there is no status, or null
 	 */
@@ -103,7 +103,7 @@ public record AtomixDescriptor(String node, SessionDescriptor session, @Nullable
 	}
 
 	/**
-	 * Description of what a member said of itself.
+	 * Description of the status that a member reported.
 	 *
 	 * @param state the state of its Raft server
 	 * @param role the role
@@ -117,8 +117,8 @@ public record AtomixDescriptor(String node, SessionDescriptor session, @Nullable
 	 * @param problem what is wrong, or null
 	 * @param partitions role, leader, term, indexes and digest in each partition, or null
 	 * if there is one only. Those above are of the first one
-	 * @param storage the room on its disk, or null if it did not tell
-	 * @param memory the use of its heap, or null if it did not tell
+	 * @param storage its free disk space, or null if it did not report that
+	 * @param memory its heap use, or null if it did not report that
 	 */
 	public record MemberStatus(NodeState state, Role role, @Nullable String leader, long term, long lastIndex,
 			long commitIndex, long appliedIndex, long snapshotIndex, @Nullable StateDigest digest,
@@ -140,8 +140,9 @@ public record AtomixDescriptor(String node, SessionDescriptor session, @Nullable
 	 * @param id the id
 	 * @param node the name of its node
 	 * @param timeout the timeout
-	 * @param remaining the time until it expires unless its node is heard of
-	 * @param partition the number of the partition that it is with
+	 * @param remaining the time until the session expires unless its node contacts the
+	 * cluster
+	 * @param partition the number of its partition
 	 */
 	public record OpenSessionDescriptor(long id, String node, Duration timeout, Duration remaining, int partition) {
 

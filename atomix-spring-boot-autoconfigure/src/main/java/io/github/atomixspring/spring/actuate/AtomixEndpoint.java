@@ -50,11 +50,11 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 /**
  * {@link Endpoint @Endpoint} that shows the cluster as seen from this node: the members
  * with their roles, log positions and digests, the sessions and the primitives. With
- * unrestricted access, which it does not have by default, it also carries out
+ * unrestricted access, which is not the default, it can also perform
  * {@linkplain AtomixOperation operations}.
  * <p>
- * What has to be asked for is waited for only so long; what is not known then is left out
- * and named among the problems.
+ * The endpoint waits only a limited time for other nodes. Information that does not
+ * arrive in time is left out, and listed under the problems.
  *
  * @since 0.1.0
  */
@@ -78,10 +78,10 @@ public class AtomixEndpoint {
 	/**
 	 * Creates an endpoint.
 	 * @param atomix the node
-	 * @param status tells the state of its replica, or null for a client
+	 * @param status supplies the status of the replica, or null for a client
 	 * @param report asks all members for their state, or null for a client
 	 * @param backups the directory of backups
-	 * @param timeout the longest wait for an answer
+	 * @param timeout the maximum time to wait for an answer
 	 */
 	public AtomixEndpoint(Atomix atomix, @Nullable Supplier<NodeStatus> status,
 			@Nullable Supplier<ClusterReport> report, Path backups, Duration timeout) {
@@ -140,7 +140,7 @@ public class AtomixEndpoint {
 	}
 
 	/**
-	 * Returns what this node knows of its registry. Never waits.
+	 * Returns the last known status of the registry, without calling it.
 	 * @param part the word {@code registry}
 	 * @return the registry, or null if the node has none or another part is asked for
 	 */
@@ -151,17 +151,17 @@ public class AtomixEndpoint {
 	}
 
 	/**
-	 * Carries out an operation. Waits for ten seconds at most.
+	 * Performs an operation. Waits for ten seconds at most.
 	 * @param operation the operation
 	 * @param name the name of a lock, an election or a backup, or null
 	 * @param token the fencing token of the holder of the lock, or null
 	 * @param member the node id of a member, or {@code id=host:port} of one to add, or
 	 * null
-	 * @param force whether to remove a member although there may be no majority without
-	 * it, or to bring a backup back in the place of what is there; null for no
+	 * @param force whether to remove a member even if there may be no majority without
+	 * it, or to restore a backup over existing data; null means false
 	 * @param partition the number of the partition whose leadership is handed over, or
 	 * null for all that this member leads
-	 * @return what came of it; the message says what to do if it was not done
+	 * @return the result; if the operation was not performed, the message says what to do
 	 */
 	@WriteOperation
 	public AtomixOperationDescriptor perform(@Selector AtomixOperation operation, @Nullable String name,

@@ -27,8 +27,8 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
 
 /**
- * {@link EndpointWebExtension @EndpointWebExtension} of {@link AtomixEndpoint}: tells the
- * outcome of an operation by the status of the response, too.
+ * {@link EndpointWebExtension @EndpointWebExtension} of {@link AtomixEndpoint}: also
+ * reports the outcome of an operation with the HTTP status code.
  *
  * @since 0.1.0
  */
@@ -57,17 +57,17 @@ public class AtomixEndpointWebExtension {
 	}
 
 	/**
-	 * Carries out an operation.
+	 * Performs an operation.
 	 * @param operation the operation
 	 * @param name the name of a lock, an election or a backup, or null
 	 * @param token the fencing token of the holder of the lock, or null
 	 * @param member the node id of a member, or {@code id=host:port} of one to add, or
 	 * null
-	 * @param force whether to remove a member although there may be no majority without
-	 * it, or to bring a backup back in the place of what is there; null for no
+	 * @param force whether to remove a member even if there may be no majority without
+	 * it, or to restore a backup over existing data; null means false
 	 * @param partition the number of the partition whose leadership is handed over, or
 	 * null for all that this member leads
-	 * @return what came of it
+	 * @return the result
 	 */
 	@WriteOperation
 	public WebEndpointResponse<AtomixOperationDescriptor> perform(@Selector AtomixOperation operation,

@@ -29,7 +29,8 @@ import org.springframework.boot.actuate.info.Info;
 import org.springframework.boot.actuate.info.InfoContributor;
 
 /**
- * {@link InfoContributor} that says which node of which cluster this is. Never waits.
+ * {@link InfoContributor} that reports the node and the cluster of this instance. Never
+ * blocks.
  *
  * @since 0.1.0
  */
@@ -42,7 +43,7 @@ public class AtomixInfoContributor implements InfoContributor {
 	/**
 	 * Creates a contributor.
 	 * @param atomix the node
-	 * @param status tells the state of its replica, or null for a client
+	 * @param status supplies the status of the replica, or null for a client
 	 */
 	public AtomixInfoContributor(Atomix atomix, @Nullable Supplier<NodeStatus> status) {
 		this.atomix = atomix;

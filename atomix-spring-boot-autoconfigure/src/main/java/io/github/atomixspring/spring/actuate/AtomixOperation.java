@@ -17,19 +17,19 @@
 package io.github.atomixspring.spring.actuate;
 
 /**
- * What an operator can have {@link AtomixEndpoint} do.
+ * The operations that {@link AtomixEndpoint} can perform.
  *
  * @since 0.1.0
  */
 public enum AtomixOperation {
 
 	/**
-	 * Takes a lock from its holder.
+	 * Releases a lock by force.
 	 */
 	RELEASE_LOCK,
 
 	/**
-	 * Hands the leadership of the consensus to another member.
+	 * Transfers the Raft leadership to another member.
 	 */
 	TRANSFER_LEADERSHIP,
 
@@ -39,7 +39,7 @@ public enum AtomixOperation {
 	ADD_MEMBER,
 
 	/**
-	 * Adds a member without a vote to the cluster.
+	 * Adds a non-voting member to the cluster.
 	 */
 	ADD_LISTENER,
 
@@ -49,12 +49,12 @@ public enum AtomixOperation {
 	REMOVE_MEMBER,
 
 	/**
-	 * Gives a listener a vote.
+	 * Promotes a listener to a voting member.
 	 */
 	PROMOTE_MEMBER,
 
 	/**
-	 * Takes the vote of a member.
+	 * Demotes a voting member to a listener.
 	 */
 	DEMOTE_MEMBER,
 
@@ -69,12 +69,12 @@ public enum AtomixOperation {
 	VERIFY_DIGESTS,
 
 	/**
-	 * Writes the state of the cluster to a file.
+	 * Writes a backup of the cluster to a file.
 	 */
 	BACKUP,
 
 	/**
-	 * Makes the state in a file that of the cluster.
+	 * Restores a backup into the cluster.
 	 */
 	RESTORE,
 

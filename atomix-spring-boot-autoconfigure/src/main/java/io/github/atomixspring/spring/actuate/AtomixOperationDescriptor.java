@@ -24,12 +24,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 
 /**
- * Description of what came of an operation.
+ * Description of the result of an operation.
  *
  * @param operation the operation
  * @param outcome how it ended
  * @param message what was done, or why not and what to do
- * @param digests the digests of the members by node, or null if it was not about them
+ * @param digests the digests of the members by node, or null for operations without
+ * digests
  * @since 0.1.0
  */
 public record AtomixOperationDescriptor(AtomixOperation operation, Outcome outcome, String message,
@@ -45,32 +46,33 @@ public record AtomixOperationDescriptor(AtomixOperation operation, Outcome outco
 	public enum Outcome {
 
 		/**
-		 * It was done.
+		 * The operation succeeded.
 		 */
 		DONE,
 
 		/**
-		 * It was not done because something is missing or wrong in the request.
+		 * The operation was not performed, because the request is incomplete or invalid.
 		 */
 		INVALID,
 
 		/**
-		 * It was not done because it does not fit the state of the cluster, or this node.
+		 * The operation was not performed, because the state of the cluster or of this
+		 * node does not allow it.
 		 */
 		REFUSED,
 
 		/**
-		 * It was not done because the cluster cannot be reached.
+		 * The operation was not performed, because the cluster is unreachable.
 		 */
 		UNAVAILABLE,
 
 		/**
-		 * It may have been done, or may be done later.
+		 * The operation may have taken effect, or may take effect later.
 		 */
 		UNKNOWN,
 
 		/**
-		 * It failed, or what it found is wrong.
+		 * The operation failed, or the check that it performed found a problem.
 		 */
 		FAILED
 

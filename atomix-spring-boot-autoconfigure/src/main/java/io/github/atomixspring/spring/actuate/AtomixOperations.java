@@ -91,12 +91,13 @@ class AtomixOperations {
 		}
 		catch (TimeoutException ex) {
 			return AtomixOperationDescriptor.of(operation, Outcome.UNKNOWN,
-					"It was not done within " + timeoutOf(operation).toMillis()
-							+ " ms, but may be done later: look at the cluster before you repeat it");
+					"The operation did not complete within " + timeoutOf(operation).toMillis()
+							+ " ms, but may still take effect: check the cluster before you repeat it");
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			return AtomixOperationDescriptor.of(operation, Outcome.UNKNOWN, "Interrupted while waiting for it");
+			return AtomixOperationDescriptor.of(operation, Outcome.UNKNOWN,
+					"Interrupted while waiting for the operation");
 		}
 	}
 
@@ -104,12 +105,12 @@ class AtomixOperations {
 			throws ExecutionException, TimeoutException, InterruptedException {
 		if (!StringUtils.hasText(name)) {
 			return AtomixOperationDescriptor.of(AtomixOperation.RELEASE_LOCK, Outcome.INVALID,
-					"Say which lock: 'name' is missing");
+					"'name' is missing: specify the lock");
 		}
 		AsyncDistributedLock lock = this.atomix.lock(name).async();
 		if (token != null && await(lock.forceUnlock(token))) {
 			return AtomixOperationDescriptor.of(AtomixOperation.RELEASE_LOCK, Outcome.DONE,
-					"Lock '" + name + "' was taken from its holder with the token " + token);
+					"Lock '" + name + "' with the token " + token + " was released by force");
 		}
 		Optional<LockHolder> holder = await(lock.holder());
 		if (holder.isEmpty()) {
@@ -120,14 +121,14 @@ class AtomixOperations {
 				(token != null) ? Outcome.REFUSED : Outcome.INVALID,
 				"Lock '" + name + "' is held by node '" + holder.get().node() + "' with the token "
 						+ holder.get().fencingToken() + ((token != null) ? ", not with " + token : "")
-						+ ": give this 'token' to take it from this holder");
+						+ ": pass this 'token' to release the lock by force");
 	}
 
 	private AtomixOperationDescriptor anoint(@Nullable String name, @Nullable String member)
 			throws ExecutionException, TimeoutException, InterruptedException {
 		if (!StringUtils.hasText(name) || !StringUtils.hasText(member)) {
 			return AtomixOperationDescriptor.of(AtomixOperation.ANOINT, Outcome.INVALID,
-					"Say who is to lead what: 'name' is the election, 'member' a node or a candidate");
+					"Specify the election as 'name', and the node or candidate that should lead it as 'member'");
 		}
 		AsyncDistributedLeaderElection election = this.atomix.election(name).async();
 		List<String> candidates = await(election.leadership()).candidates();
@@ -141,8 +142,8 @@ class AtomixOperations {
 					"Election '" + name + "' has " + ((meant.size() > 1) ? "several candidates" : "no candidate")
 							+ " of '" + member + "': give one of " + candidates + " as 'member'");
 		}
-		return AtomixOperationDescriptor.of(AtomixOperation.ANOINT, Outcome.DONE,
-				"Candidate '" + meant.get(0) + "' leads '" + name + "'; work of the leader before was not waited for");
+		return AtomixOperationDescriptor.of(AtomixOperation.ANOINT, Outcome.DONE, "Candidate '" + meant.get(0)
+				+ "' leads '" + name + "'; the work of the previous leader was not " + "waited for");
 	}
 
 	private AtomixOperationDescriptor transferLeadership(@Nullable String member, @Nullable Integer partition)
@@ -152,7 +153,7 @@ class AtomixOperations {
 		}
 		if (!StringUtils.hasText(member)) {
 			return AtomixOperationDescriptor.of(AtomixOperation.TRANSFER_LEADERSHIP, Outcome.INVALID,
-					"Say which member is to lead: 'member' is missing");
+					"'member' is missing: specify the member that should become the Raft leader");
 		}
 		await((partition != null) ? replica.transferLeadership(member, partition, this.timeout)
 				: replica.transferLeadership(member, this.timeout));
@@ -167,7 +168,7 @@ class AtomixOperations {
 		}
 		if (!StringUtils.hasText(member)) {
 			return AtomixOperationDescriptor.of(operation, Outcome.INVALID,
-					"Say which member to add: 'member' is missing, as id=host:port");
+					"'member' is missing: specify the member to add, as id=host:port");
 		}
 		Member added;
 		try {
@@ -180,7 +181,7 @@ class AtomixOperations {
 		await(replica.addMember((listener) ? added.asListener() : added, this.timeout));
 		return AtomixOperationDescriptor.of(operation, Outcome.DONE,
 				"Node '" + added.id() + "' is a " + ((listener) ? "listener" : "member") + "; list it in '"
-						+ ((listener) ? "atomix.cluster.listeners" : "atomix.cluster.members") + "' of all");
+						+ ((listener) ? "atomix.cluster.listeners" : "atomix.cluster.members") + "' on all nodes");
 	}
 
 	private AtomixOperationDescriptor changeVote(AtomixOperation operation, @Nullable String member)
@@ -189,16 +190,17 @@ class AtomixOperations {
 			return noMember(operation);
 		}
 		if (!StringUtils.hasText(member)) {
-			return AtomixOperationDescriptor.of(operation, Outcome.INVALID, "Say which member: 'member' is missing");
+			return AtomixOperationDescriptor.of(operation, Outcome.INVALID, "'member' is missing: specify the member");
 		}
 		if (operation == AtomixOperation.PROMOTE_MEMBER) {
 			await(replica.promoteMember(member, this.timeout));
 			return AtomixOperationDescriptor.of(operation, Outcome.DONE, "Node '" + member
-					+ "' has a vote; list it in 'atomix.cluster.members' of all instead of 'atomix.cluster.listeners'");
+					+ "' is now a voter; list it in 'atomix.cluster.members' instead of 'atomix.cluster.listeners' "
+					+ "on all nodes");
 		}
 		await(replica.demoteMember(member, this.timeout));
-		return AtomixOperationDescriptor.of(operation, Outcome.DONE, "Node '" + member
-				+ "' has no vote any more; list it in 'atomix.cluster.listeners' of all instead of 'atomix.cluster.members'");
+		return AtomixOperationDescriptor.of(operation, Outcome.DONE, "Node '" + member + "' is now a listener; "
+				+ "list it in 'atomix.cluster.listeners' instead of 'atomix.cluster.members' on all nodes");
 	}
 
 	private AtomixOperationDescriptor removeMember(@Nullable String member, boolean force)
@@ -208,11 +210,11 @@ class AtomixOperations {
 		}
 		if (!StringUtils.hasText(member)) {
 			return AtomixOperationDescriptor.of(AtomixOperation.REMOVE_MEMBER, Outcome.INVALID,
-					"Say which member to remove: 'member' is missing");
+					"'member' is missing: specify the member to remove");
 		}
 		await(force ? replica.forceRemoveMember(member, this.timeout) : replica.removeMember(member, this.timeout));
-		return AtomixOperationDescriptor.of(AtomixOperation.REMOVE_MEMBER, Outcome.DONE,
-				"Node '" + member + "' is no member any more: stop it, and take it out of the configuration of all");
+		return AtomixOperationDescriptor.of(AtomixOperation.REMOVE_MEMBER, Outcome.DONE, "Node '" + member
+				+ "' is no longer a member: stop it, and remove it from the configuration of all " + "nodes");
 	}
 
 	private AtomixOperationDescriptor takeSnapshot() throws ExecutionException, TimeoutException, InterruptedException {
@@ -254,10 +256,10 @@ class AtomixOperations {
 		}
 		catch (IOException ex) {
 			return AtomixOperationDescriptor.of(AtomixOperation.BACKUP, Outcome.FAILED,
-					"The directory for backups cannot be made, see 'atomix.storage.backup-directory': " + ex);
+					"The directory for backups cannot be created, see 'atomix.storage.backup-directory': " + ex);
 		}
-		return AtomixOperationDescriptor.of(AtomixOperation.BACKUP, Outcome.DONE,
-				"The state at the log index " + await(replica.backup(file)) + " is in " + file + " of this node");
+		return AtomixOperationDescriptor.of(AtomixOperation.BACKUP, Outcome.DONE, "The state at the log index "
+				+ await(replica.backup(file)) + " was written to " + file + " on this node");
 	}
 
 	private AtomixOperationDescriptor restore(@Nullable String name, boolean force)
@@ -271,7 +273,7 @@ class AtomixOperations {
 		Path file = this.backups.file(name);
 		await(force ? replica.forceRestore(file) : replica.restore(file));
 		return AtomixOperationDescriptor.of(AtomixOperation.RESTORE, Outcome.DONE,
-				"The state of the cluster is that of " + file + "; all sessions have ended");
+				"The cluster was restored from " + file + "; all sessions have ended");
 	}
 
 	private AtomixOperationDescriptor forceTakeover()
@@ -281,13 +283,13 @@ class AtomixOperations {
 		}
 		await(replica.forceTakeover());
 		return AtomixOperationDescriptor.of(AtomixOperation.FORCE_TAKEOVER, Outcome.DONE,
-				"The lost voters count as gone: the takeover follows after 'atomix.registry.lease', "
-						+ "without what only they had");
+				"The lost voters now count as gone: the takeover follows after 'atomix.registry.lease', without "
+						+ "the data that only they had");
 	}
 
 	private static AtomixOperationDescriptor noName(AtomixOperation operation) {
 		return AtomixOperationDescriptor.of(operation, Outcome.INVALID,
-				"Say which backup: 'name' must be a file name of letters, digits and '._-'");
+				"Specify the backup: 'name' must be a file name of letters, digits and '._-'");
 	}
 
 	private static AtomixOperationDescriptor compared(ClusterReport report, long index) {
@@ -307,7 +309,7 @@ class AtomixOperations {
 		}
 		else if (!missing.isEmpty()) {
 			outcome = Outcome.UNKNOWN;
-			message = "There is no digest yet at the log index " + index + " of the members " + missing
+			message = "The members " + missing + " have no digest yet at the log index " + index
 					+ "; the others have the same state";
 		}
 		return new AtomixOperationDescriptor(AtomixOperation.VERIFY_DIGESTS, outcome, message, digests);
@@ -326,7 +328,7 @@ class AtomixOperations {
 
 	private AtomixOperationDescriptor noMember(AtomixOperation operation) {
 		return AtomixOperationDescriptor.of(operation, Outcome.REFUSED,
-				"Node '" + this.atomix.session().node() + "' is a client: ask a member");
+				"Node '" + this.atomix.session().node() + "' is a client: send the request to a member");
 	}
 
 	private static AtomixOperationDescriptor failure(AtomixOperation operation, @Nullable Throwable failure) {

@@ -29,17 +29,17 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * Description of a registry and of the cluster in it, as seen from one node.
  *
- * @param registry what the registry calls itself
- * @param reachable whether its last call was answered
+ * @param registry the description of the registry
+ * @param reachable whether the last call to the registry succeeded
  * @param problem why not, or null
  * @param epoch the epoch, or 0 if none is known
- * @param history grows with each possible loss
- * @param lossy whether this epoch began with one
+ * @param history a number that grows with each possible loss of data
+ * @param lossy whether this epoch began with a possible loss of data
  * @param voters the addresses of the voters by their ids
- * @param spares the ids of the nodes that would take a vote
+ * @param spares the ids of the nodes that can replace a voter
  * @param voter whether this node votes
- * @param lease what is left of the lease; zero on nodes that do not vote
- * @param paused whether the cluster serves nothing since its lease has ended
+ * @param lease the remaining time of the lease; zero on nodes that do not vote
+ * @param paused whether the cluster is paused because its lease has expired
  * @since 0.1.0
  */
 public record AtomixRegistryDescriptor(String registry, boolean reachable, @Nullable String problem, long epoch,

@@ -34,13 +34,14 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * {@link HealthIndicator} for a member of a cluster. Looks only at what the member knows
- * by itself and never waits.
+ * {@link HealthIndicator} for a member of a cluster. It only uses local information, and
+ * never blocks.
  * <p>
- * UP means that the member takes part and knows a leader of each partition;
- * OUT_OF_SERVICE that it waits for the others and comes back by itself; DOWN that the
- * member itself failed or was stopped. A member that is UP may have a problem all the
- * same: too little room on its disk, of which the others need not notice anything.
+ * UP means that the member takes part in the cluster and knows a Raft leader of each
+ * partition. OUT_OF_SERVICE means that it is waiting for other members, and recovers
+ * automatically. DOWN means that the member itself has failed or was stopped. A member
+ * that is UP can still report a problem, such as low disk space, that does not affect the
+ * other members.
  *
  * @since 0.1.0
  */
@@ -52,17 +53,16 @@ public class AtomixClusterHealthIndicator extends AbstractHealthIndicator {
 
 	/**
 	 * Creates an indicator.
-	 * @param status tells the state of the member
+	 * @param status supplies the status of the member
 	 */
 	public AtomixClusterHealthIndicator(Supplier<NodeStatus> status) {
 		this(status, () -> null);
 	}
 
 	/**
-	 * Creates an indicator that also tells what is wrong with the configuration of a
-	 * member that runs.
-	 * @param status tells the state of the member
-	 * @param configurationProblem tells what is wrong with its configuration, or null
+	 * Creates an indicator that also reports configuration problems of a running member.
+	 * @param status supplies the status of the member
+	 * @param configurationProblem supplies the configuration problem, or null
 	 */
 	public AtomixClusterHealthIndicator(Supplier<NodeStatus> status, Supplier<@Nullable String> configurationProblem) {
 		super("Atomix cluster health check failed");
@@ -97,7 +97,7 @@ public class AtomixClusterHealthIndicator extends AbstractHealthIndicator {
 			builder.withDetail("usedMemory", memory.used());
 		}
 		if (status.state() == NodeState.FAILED || status.state() == NodeState.STOPPED) {
-			builder.down().withDetail("problem", problem(status, "The node does not run"));
+			builder.down().withDetail("problem", problem(status, "The node is not running"));
 			return;
 		}
 		String waitsFor = waitsFor(status);

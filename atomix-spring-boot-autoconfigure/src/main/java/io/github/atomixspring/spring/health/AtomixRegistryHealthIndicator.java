@@ -29,11 +29,12 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 
 /**
- * {@link HealthIndicator} for the registry of a node. Looks only at what the node knows
- * by itself and never waits.
+ * {@link HealthIndicator} for the registry of a node. It only uses local information, and
+ * never blocks.
  * <p>
- * OUT_OF_SERVICE means that the cluster pauses, since its lease has ended. Until then it
- * is UP, also while the registry cannot be reached: the cluster works without it.
+ * OUT_OF_SERVICE means that the cluster is paused because its lease has expired. Until
+ * then the status is UP, even while the registry is unreachable, because the cluster
+ * still works.
  *
  * @since 0.1.0
  */
@@ -45,7 +46,7 @@ public class AtomixRegistryHealthIndicator extends AbstractHealthIndicator {
 
 	/**
 	 * Creates an indicator.
-	 * @param status tells what the node knows of its registry
+	 * @param status supplies the status of the registry
 	 */
 	public AtomixRegistryHealthIndicator(Supplier<RegistryStatus> status) {
 		this(status, Optional::empty);
@@ -53,8 +54,8 @@ public class AtomixRegistryHealthIndicator extends AbstractHealthIndicator {
 
 	/**
 	 * Creates an indicator for a node that can write automatic backups.
-	 * @param status tells what the node knows of its registry
-	 * @param backup tells the last automatic backup of the node
+	 * @param status supplies the status of the registry
+	 * @param backup supplies the last automatic backup of the node
 	 */
 	public AtomixRegistryHealthIndicator(Supplier<RegistryStatus> status, Supplier<Optional<Path>> backup) {
 		super("Atomix registry health check failed");

@@ -25,12 +25,12 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * {@link HealthIndicator} for the session of a node. Looks only at what the node knows by
- * itself and never waits.
+ * {@link HealthIndicator} for the session of a node. It only uses local information, and
+ * never blocks.
  * <p>
- * UP means that the session is within its lease, so that what the node holds is held;
- * OUT_OF_SERVICE that it is not, and comes back by itself; DOWN that the node was
- * stopped.
+ * UP means that the cluster has confirmed the session recently, so the locks and
+ * leaderships of the node are valid. OUT_OF_SERVICE means that it has not; the session
+ * recovers automatically. DOWN means that the node was stopped.
  *
  * @since 0.1.0
  */
@@ -53,7 +53,7 @@ public class AtomixSessionHealthIndicator extends AbstractHealthIndicator {
 		SessionState state = session.state();
 		builder.withDetail("node", session.node()).withDetail("state", state);
 		if (!this.atomix.isRunning()) {
-			builder.down().withDetail("problem", "The node does not run");
+			builder.down().withDetail("problem", "The node is not running");
 		}
 		else if (state != SessionState.CONNECTED) {
 			builder.outOfService().withDetail("problem", "The session of the node is " + state);

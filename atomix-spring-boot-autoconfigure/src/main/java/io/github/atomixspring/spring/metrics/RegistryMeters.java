@@ -55,7 +55,7 @@ final class RegistryMeters implements MeterBinder {
 		if (this.atomix instanceof AtomixReplica) {
 			gauge(meters, "atomix.registry.spares", "Nodes that would take a vote", (status) -> status.spares().size());
 			flag(meters, "atomix.registry.voter", "Whether this node votes", RegistryStatus::voter);
-			flag(meters, "atomix.registry.paused", "Whether the cluster pauses since its lease has ended",
+			flag(meters, "atomix.registry.paused", "Whether the cluster is paused because its lease has expired",
 					RegistryStatus::paused);
 			TimeGauge
 				.builder("atomix.registry.lease", this.atomix, TimeUnit.MILLISECONDS,

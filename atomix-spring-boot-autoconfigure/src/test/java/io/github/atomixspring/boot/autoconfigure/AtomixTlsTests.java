@@ -225,7 +225,7 @@ class AtomixTlsTests {
 	void aBundleThatCannotBeUsedFailsTheStart() {
 		assertFails("member2").contains("there is no such SSL bundle among [member");
 		this.bundles.registerBundle("no-key", TestKeyStores.bundle(null, trust));
-		assertFails("no-key").contains("TLS needs a key with a certificate");
+		assertFails("no-key").contains("TLS needs a private key with a certificate");
 		this.bundles.registerBundle("no-trust", TestKeyStores.bundle(memberKey, null));
 		assertFails("no-trust").contains("it has no trust store");
 		this.bundles.registerBundle("client", TestKeyStores.bundle(clientKey, trust));

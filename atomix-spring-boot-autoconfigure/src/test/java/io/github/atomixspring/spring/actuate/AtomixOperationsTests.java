@@ -171,7 +171,7 @@ class AtomixOperationsTests {
 		AtomixOperationDescriptor given = this.operations.perform(AtomixOperation.PROMOTE_MEMBER,
 				OperationArguments.ofMember("n1"));
 		assertThat(given.outcome()).as("it has one").isEqualTo(Outcome.DONE);
-		assertThat(given.message()).startsWith("Node 'n1' has a vote");
+		assertThat(given.message()).startsWith("Node 'n1' is now a voter");
 		AtomixOperationDescriptor last = this.operations.perform(AtomixOperation.DEMOTE_MEMBER,
 				OperationArguments.ofMember("n1"));
 		assertThat(last.outcome()).isEqualTo(Outcome.REFUSED);
@@ -238,7 +238,7 @@ class AtomixOperationsTests {
 			if (operation != AtomixOperation.RELEASE_LOCK && operation != AtomixOperation.ANOINT) {
 				AtomixOperationDescriptor result = ofClient.perform(operation, OperationArguments.NONE);
 				assertThat(result.outcome()).isEqualTo(Outcome.REFUSED);
-				assertThat(result.message()).isEqualTo("Node 'c1' is a client: ask a member");
+				assertThat(result.message()).isEqualTo("Node 'c1' is a client: send the request to a member");
 			}
 		}
 	}

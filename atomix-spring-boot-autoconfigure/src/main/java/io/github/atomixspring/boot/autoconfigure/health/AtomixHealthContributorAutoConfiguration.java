@@ -55,10 +55,11 @@ import org.springframework.context.annotation.Configuration;
  * and is part of the readiness by default. Once it has joined its cluster, it stays UP
  * during an outage of the registry.
  * <p>
- * An application that must not get requests while it has no quorum adds the component to
- * its readiness: {@code management.endpoint.health.group.readiness.include} is set to
- * {@code readinessState,atomix}. It does not belong to the liveness, as a restart does
- * not bring back a quorum.
+ * To keep requests away from an instance while its cluster has no majority, add the
+ * component to the readiness group: set
+ * {@code management.endpoint.health.group.readiness.include} to
+ * {@code readinessState,atomix}. Do not add it to the liveness group, because a restart
+ * does not restore a majority.
  *
  * @since 0.1.0
  */

@@ -27,8 +27,9 @@ import javax.sql.DataSource;
 import org.springframework.beans.factory.annotation.Qualifier;
 
 /**
- * Qualifies the {@link DataSource} of the registry and the archive, if that is not to be
- * derived from the primary one of the application. It is used as it is.
+ * Qualifies the {@link DataSource} of the registry and the archive, if they should not
+ * use one that is derived from the primary data source of the application. The qualified
+ * data source is used unchanged.
  *
  * @since 0.1.0
  */

@@ -129,7 +129,7 @@ final class RegistrySchema {
 				throw notCreated(ex, "Let the user of the database create tables");
 			}
 			logger.info("The table " + this.table.name() + " of the " + this.table.purpose()
-					+ " is there, though its script failed; another " + "instance may have been faster: "
+					+ " exists, although its script failed; another instance may have been faster: "
 					+ ex.getMostSpecificCause().getMessage());
 			return false;
 		}
