@@ -29,7 +29,9 @@ import java.util.Objects;
  * A piece never changes, and no key is written twice. The store needs neither
  * transactions nor conditional writes, but it must be durable and consistent:
  * {@link #list} and {@link #get} show each piece whose {@link #put} returned before they
- * were called. A cache or a read replica is not good enough.
+ * were called. A cache or a read replica is not good enough. A cluster with the same name
+ * and another registry, such as one on a copy of the database, needs an archive of its
+ * own, or the two delete each other's pieces.
  * <p>
  * Several threads call the methods. They may block, but must end within about a minute. A
  * write that throws may have taken effect, or take effect later. Each method throws a

@@ -29,8 +29,8 @@ import javax.sql.DataSource;
  * An archive with one row for each piece, in a table of PostgreSQL, MySQL, MariaDB,
  * Oracle, SQL Server or H2. The script {@code schema-archive-<database>.sql} in this
  * package creates the table. The user needs {@code SELECT}, {@code INSERT} and
- * {@code DELETE} on it. Until one call has confirmed these rights, each call first checks
- * them with two statements that change no row.
+ * {@code DELETE} on it. Until they are confirmed, each write and each listing that finds
+ * no piece checks them with two statements that change no row.
  * <p>
  * Each call borrows a connection for one statement, which auto-commits and times out
  * after five seconds, or after 45 for {@link #get}. The requirements for the data source,
@@ -94,15 +94,19 @@ public final class JdbcClusterArchive implements ClusterArchive {
 
 	@Override
 	public List<Piece> list(String cluster) {
-		confirmRights();
-		return this.table.read((statements) -> statements.select("T.PIECE, T.BYTES, {now} - T.WRITTEN_AT", "T.NAME = ?",
-				List.of(EntryName.of(cluster)), JdbcStatements.TIMEOUT_SECONDS,
+		List<Piece> pieces = this.table.read((statements) -> statements.select("T.PIECE, T.BYTES, {now} - T.WRITTEN_AT",
+				"T.NAME = ?", List.of(EntryName.of(cluster)), JdbcStatements.TIMEOUT_SECONDS,
 				(row) -> new Piece(row.getString(1), row.getInt(2), JdbcStatements.age(row, 3))));
+		// An archive with data must never look as if it were not set up: a new cluster
+		// would start without it.
+		if (pieces.isEmpty()) {
+			confirmRights();
+		}
+		return pieces;
 	}
 
 	@Override
 	public Map<String, byte[]> get(String cluster, List<String> keys) {
-		confirmRights();
 		List<Map.Entry<String, byte[]>> pieces = this.table.read((statements) -> statements.select("T.PIECE, T.CONTENT",
 				"T.NAME = ? AND T.PIECE IN " + placeholders(keys), parameters(cluster, keys), GET_TIMEOUT_SECONDS,
 				(row) -> Map.entry(row.getString(1), row.getBytes(2))));

@@ -45,6 +45,8 @@ final class ArchiveModel {
 	 */
 	boolean missing;
 
+	boolean deletesFail;
+
 	long calls;
 
 	private final World world;
@@ -90,7 +92,9 @@ final class ArchiveModel {
 			@Override
 			public CompletableFuture<?> delete(List<String> keys) {
 				checkCount(keys);
-				return call(caller, true, () -> ArchiveModel.this.rows.keySet().removeAll(keys));
+				return (ArchiveModel.this.deletesFail)
+						? CompletableFuture.failedFuture(new RegistryException("The delete has timed out", null))
+						: call(caller, true, () -> ArchiveModel.this.rows.keySet().removeAll(keys));
 			}
 
 			@Override

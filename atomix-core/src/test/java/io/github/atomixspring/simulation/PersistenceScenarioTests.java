@@ -228,6 +228,31 @@ class PersistenceScenarioTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void aSurvivorThatRefusesTheArchiveLetsANewInstanceAcceptTheLoss() {
+		List<ServerInstance> nodes = form(3, SHORT_LEASE);
+		nodes.subList(0, 2).forEach((node) -> node.kill(true));
+		this.world.time.runFor(Duration.ofSeconds(1));
+		this.cluster.archive.rows.clear();
+		await(() -> status(nodes.get(2)).state() == State.REFUSED);
+		this.cluster.counter.acceptLoss();
+		this.cluster.persistence = PersistenceOptions.defaults().withAcceptLoss(this.cluster.record.history());
+		this.cluster.startServer();
+		this.cluster.awaitRecovery(TIMEOUT);
+		assertThat(this.cluster.backups).hasSize(1);
+	}
+
+	@Test
+	void snapshotsAreWrittenAlthoughDeletingFails() {
+		form(1, SHORT_LEASE).get(0).kill(true);
+		this.cluster.archive.deletesFail = true;
+		ServerInstance next = this.cluster.startServer();
+		await(() -> String.valueOf(status(next).problem()).contains("cannot write to the archive"));
+		String snapshots = this.cluster.record.history() + "-1-s-";
+		this.cluster.archive.rows.keySet().removeIf((key) -> key.startsWith(snapshots));
+		await(() -> this.cluster.archive.rows.keySet().stream().anyMatch((key) -> key.startsWith(snapshots)));
+	}
+
+	@Test
 	void aNewClusterWithoutTheTableRunsAsBeforeAndWarns() {
 		ServerInstance node = form(1).get(0);
 		assertThat(status(node).state()).isEqualTo(State.OFF);

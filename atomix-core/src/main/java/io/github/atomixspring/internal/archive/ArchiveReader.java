@@ -50,9 +50,10 @@ public final class ArchiveReader {
 	/**
 	 * Reads the archive.
 	 * @param mark the mark in the record, or null if there is no record
+	 * @param lastHistory the greatest history that the record allows
 	 * @return fails if the archive does not answer, or has changed meanwhile
 	 */
-	public CompletableFuture<ArchiveContent> read(@Nullable ArchiveMark mark) {
+	public CompletableFuture<ArchiveContent> read(@Nullable ArchiveMark mark, long lastHistory) {
 		return list().thenCompose((listing) -> {
 			long history = listing.lastHistoryWithSnapshot();
 			// Rows from before the mark belong to a time when persistence was on before.
@@ -61,8 +62,21 @@ public final class ArchiveReader {
 			Replay replay = new Replay(this.archive, chain, this.knownLevel, this.loop);
 			return replay.run()
 				.thenApply((done) -> content(listing, (stale) ? 0 : history, chain, replay, mark))
+				.thenApply((content) -> refuseIfLater(content, lastHistory))
 				.thenCompose((content) -> confirm(content, listing));
 		});
+	}
+
+	// A history is claimed in the record before it is archived.
+	private static ArchiveContent refuseIfLater(ArchiveContent content, long lastHistory) {
+		if (content.damage() != null || content.history() <= lastHistory) {
+			return content;
+		}
+		return new ArchiveContent(content.state(), content.history(), content.index(), content.nextHistory(),
+				new ArchiveContent.Damage(content.history(),
+						"has data of a cluster that began later than the one in the registry. Either the entry in the registry is older"
+								+ " than the archive, or a cluster with the same name and another registry writes to this archive",
+						false));
 	}
 
 	private CompletableFuture<ArchiveListing> list() {

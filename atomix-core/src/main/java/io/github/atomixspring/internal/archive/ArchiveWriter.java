@@ -25,7 +25,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.gateway.ArchiveGate;
 import io.github.atomixspring.internal.gateway.ArchiveProgress;
@@ -102,6 +101,18 @@ final class ArchiveWriter {
 	private boolean logHasRun = true;
 
 	/**
+	 * The upload of the call that is under way, if that is a write.
+	 */
+	private @Nullable Upload writing;
+
+	/**
+	 * Halved with each delete that fails, since large pieces may take too long.
+	 */
+	private int keysPerDelete = ClusterArchive.MAX_KEYS;
+
+	private boolean deleteHasFailed;
+
+	/**
 	 * Runs and the other calls take turns, so that neither starves.
 	 */
 	private boolean runWasLast;
@@ -142,6 +153,7 @@ final class ArchiveWriter {
 	 * @return completes when another call may begin; null if there is nothing to do now
 	 */
 	@Nullable CompletableFuture<?> next() {
+		this.writing = null;
 		if (this.run != null) {
 			return putRun(this.run);
 		}
@@ -155,8 +167,8 @@ final class ArchiveWriter {
 		if (this.runWasLast) {
 			return beginRun();
 		}
-		// Deleting comes first, since the store may be full.
-		if (!this.garbage.isEmpty()) {
+		// Deleting comes first while it works, since the store may be full.
+		if (!this.garbage.isEmpty() && !(snapshotDue && this.deleteHasFailed)) {
 			return deleteGarbage();
 		}
 		if (this.snapshot != null) {
@@ -176,10 +188,13 @@ final class ArchiveWriter {
 	 * Gives up what was under way, after a call whose outcome is unknown.
 	 */
 	void failed() {
-		Stream.concat(Stream.ofNullable(this.run), Stream.ofNullable(this.snapshot))
-			.forEach((upload) -> this.garbage.addAll(upload.abandon()));
-		this.run = null;
-		this.snapshot = null;
+		Upload upload = this.writing;
+		if (upload != null) {
+			this.garbage.addAll(upload.abandon());
+			this.run = null;
+			this.snapshot = (upload != this.snapshot) ? this.snapshot : null;
+			this.deleteHasFailed = false;
+		}
 		this.surveyedAt = null;
 	}
 
@@ -225,6 +240,7 @@ final class ArchiveWriter {
 	}
 
 	private CompletableFuture<?> putRun(Upload upload) {
+		this.writing = upload;
 		Upload.Content piece = upload.next();
 		return this.archive.put(piece.key(), piece.bytes()).thenRunAsync(() -> {
 			this.size += piece.bytes().length;
@@ -267,6 +283,7 @@ final class ArchiveWriter {
 	}
 
 	private CompletableFuture<?> putSnapshot(Upload upload) {
+		this.writing = upload;
 		Upload.Content piece = upload.next();
 		return this.archive.put(piece.key(), piece.bytes()).thenRunAsync(() -> {
 			if (upload.isDone()) {
@@ -279,8 +296,16 @@ final class ArchiveWriter {
 	}
 
 	private CompletableFuture<?> deleteGarbage() {
-		List<String> keys = this.garbage.stream().limit(ClusterArchive.MAX_KEYS).toList();
-		return this.archive.delete(keys).thenRunAsync(() -> keys.forEach((key) -> this.garbage.remove()), this.loop);
+		int count = this.keysPerDelete;
+		List<String> keys = this.garbage.stream().limit(count).toList();
+		// These hold until the call has succeeded.
+		this.keysPerDelete = Math.max(1, count / 2);
+		this.deleteHasFailed = true;
+		return this.archive.delete(keys).thenRunAsync(() -> {
+			keys.forEach((key) -> this.garbage.remove());
+			this.keysPerDelete = Math.min(ClusterArchive.MAX_KEYS, count + 1 + count / 8);
+			this.deleteHasFailed = false;
+		}, this.loop);
 	}
 
 	private String attempt() {

@@ -21,6 +21,7 @@ import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
 
@@ -65,8 +66,6 @@ final class Founding implements AutoCloseable {
 
 	private volatile @Nullable Attempt attempt;
 
-	private volatile @Nullable String problem;
-
 	private @Nullable Long retryAt;
 
 	Founding(ElasticContext context, LogStorage storage) {
@@ -97,13 +96,14 @@ final class Founding implements AutoCloseable {
 			read(archive, view, self);
 			return null;
 		}
-		return (current.plan().isDone() && this.retryAt == null) ? outcome(current, view) : null;
+		return (current.isSettledBy(view) && this.retryAt == null) ? outcome(current, view) : null;
 	}
 
 	private void read(@Nullable ArchiveCalls archive, RegistryView view, Gossip self) {
 		this.retryAt = null;
 		if (archive == null) {
-			this.attempt = new Attempt(view, CompletableFuture.failedFuture(this.context.persistence().noArchive()));
+			this.attempt = new Attempt(view)
+				.finishWith(CompletableFuture.failedFuture(this.context.persistence().noArchive()));
 			return;
 		}
 		if (this.attempt == null && view.mark() != null) {
@@ -112,16 +112,26 @@ final class Founding implements AutoCloseable {
 		}
 		// The heap may have no room for two states.
 		this.context.log().releaseState();
-		Gossip.Position own = this.context.log().newestEnd();
-		this.attempt = new Attempt(view, new ArchiveReader(archive, self.level(), this.loop).read(view.mark())
-			.thenApplyAsync((content) -> plan(content, view.mark(), own), this.loop));
+		Attempt next = new Attempt(view);
+		this.attempt = next;
+		// The replay of an attempt that is given up ends, since the heap may be needed
+		// for
+		// the state of another founder.
+		Executor steps = (task) -> this.loop.execute(() -> {
+			if (this.attempt == next) {
+				task.run();
+			}
+		});
+		ClusterRecord record = view.record();
+		next.finishWith(new ArchiveReader(archive, self.level(), steps)
+			.read(view.mark(), (record != null) ? record.epoch().history() : Long.MAX_VALUE)
+			.thenApplyAsync((content) -> plan(content, view.mark()), steps));
 	}
 
 	private @Nullable Plan outcome(Attempt done, RegistryView view) {
 		try {
-			Plan plan = done.plan().join();
-			this.problem = null;
-			this.context.persistence().setRefusal(null);
+			Plan plan = done.plan.join();
+			this.context.persistence().setRestoreOutcome(null, null);
 			return plan;
 		}
 		catch (CompletionException ex) {
@@ -141,12 +151,12 @@ final class Founding implements AutoCloseable {
 	}
 
 	private void failed(CompletionException failure) {
-		if (this.problem == null) {
+		if (this.context.persistence().restoreProblem() == null) {
 			logger.warn("Node '{}' cannot restore cluster '{}' from its archive, and tries again: {}",
 					this.context.node(), this.context.member().cluster(), ArchiveCalls.describe(failure));
 			logger.debug("The restore has failed", failure);
 		}
-		this.problem = ArchiveCalls.describe(failure);
+		this.context.persistence().setRestoreOutcome(null, ArchiveCalls.describe(failure));
 		this.retryAt = this.context.scheduler().nanoTime() + RETRY_DELAY;
 	}
 
@@ -155,16 +165,14 @@ final class Founding implements AutoCloseable {
 		if (before == null || !before.problem().equals(refusal.problem())) {
 			logger.error("Node '{}' does not start the cluster. {}", this.context.node(), refusal.getMessage());
 		}
-		this.problem = null;
-		this.context.persistence().setRefusal(refusal);
+		this.context.persistence().setRestoreOutcome(refusal, null);
 		this.retryAt = this.context.scheduler().nanoTime() + RETRY_DELAY_AFTER_REFUSAL;
 	}
 
 	/**
 	 * Decides what the history begins with, and writes that to the disk.
-	 * @param own the end of the newest log that this node has
 	 */
-	private Plan plan(ArchiveContent content, @Nullable ArchiveMark mark, Gossip.Position own) {
+	private Plan plan(ArchiveContent content, @Nullable ArchiveMark mark) {
 		ArchiveContent.Damage damage = content.damage();
 		if (damage != null) {
 			acceptOrRefuse(damage);
@@ -172,8 +180,7 @@ final class Founding implements AutoCloseable {
 		ReplicatedState state = content.state();
 		long history = content.history();
 		long index = content.index();
-		boolean ownIsNewer = new ArchiveMark(history, index, 0).isBefore(own.history(), own.index());
-		if (state == null || (damage != null && ownIsNewer)) {
+		if (state == null) {
 			return new Plan(content.nextHistory(), Source.OWN_LOG, ArchiveMark::startingWith);
 		}
 		try {
@@ -214,7 +221,7 @@ final class Founding implements AutoCloseable {
 	 */
 	void forgetIfOutdated(RegistryView view) {
 		Attempt current = this.attempt;
-		if (current != null && !Objects.equals(current.view().version(), view.version())) {
+		if (current != null && !Objects.equals(current.view.version(), view.version())) {
 			forget();
 		}
 	}
@@ -223,16 +230,12 @@ final class Founding implements AutoCloseable {
 	 * Gives up what was read.
 	 */
 	void forget() {
-		Attempt current = this.attempt;
-		if (current != null) {
-			// A seed is not written any more, or is deleted before the next one is.
-			current.plan().cancel(false);
+		if (this.attempt != null) {
+			this.attempt = null;
 			this.loop.execute(this.storage::deleteSeed);
 		}
-		this.attempt = null;
 		this.retryAt = null;
-		this.problem = null;
-		this.context.persistence().setRefusal(null);
+		this.context.persistence().setRestoreOutcome(null, null);
 	}
 
 	/**
@@ -240,12 +243,12 @@ final class Founding implements AutoCloseable {
 	 */
 	Source sourceOf(ClusterRecord.Epoch epoch) {
 		Attempt current = this.attempt;
-		if (current == null || !current.plan().isDone() || current.plan().isCompletedExceptionally()) {
+		if (current == null || !current.plan.isDone() || current.plan.isCompletedExceptionally()) {
 			return Source.OWN_LOG;
 		}
 		// A takeover without a loss may have been claimed for the same version.
-		ClusterRecord before = current.view().record();
-		return (before == null || before.epoch().history() != epoch.history()) ? current.plan().join().source()
+		ClusterRecord before = current.view.record();
+		return (before == null || before.epoch().history() != epoch.history()) ? current.plan.join().source()
 				: Source.OWN_LOG;
 	}
 
@@ -254,13 +257,6 @@ final class Founding implements AutoCloseable {
 	 */
 	boolean isRestoring() {
 		return this.attempt != null;
-	}
-
-	/**
-	 * Returns why the last read of the archive has failed, or null.
-	 */
-	@Nullable String problem() {
-		return this.problem;
 	}
 
 	@Override
@@ -299,7 +295,36 @@ final class Founding implements AutoCloseable {
 	record Plan(long minHistory, Source source, LongFunction<@Nullable ArchiveMark> mark) {
 	}
 
-	private record Attempt(RegistryView view, CompletableFuture<Plan> plan) {
+	/**
+	 * One read of the archive, for one version of the record.
+	 */
+	private final class Attempt {
+
+		private final RegistryView view;
+
+		private CompletableFuture<Plan> plan = new CompletableFuture<>();
+
+		private volatile long endedAt;
+
+		Attempt(RegistryView view) {
+			this.view = view;
+		}
+
+		Attempt finishWith(CompletableFuture<Plan> result) {
+			this.plan = result
+				.whenComplete((done, failure) -> this.endedAt = Founding.this.context.scheduler().nanoTime());
+			return this;
+		}
+
+		/**
+		 * Returns whether the result counts. A failure only does if the record was still
+		 * the same afterward, since another founder may have changed the archive.
+		 */
+		boolean isSettledBy(RegistryView latest) {
+			return this.plan.isDone()
+					&& (!this.plan.isCompletedExceptionally() || latest.askedAt() - this.endedAt >= 0);
+		}
+
 	}
 
 	/**

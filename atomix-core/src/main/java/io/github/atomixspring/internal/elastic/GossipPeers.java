@@ -162,8 +162,7 @@ final class GossipPeers {
 
 	private static boolean isNews(Gossip before, Gossip now) {
 		return before.leaving() != now.leaving() || before.log().stage() != now.log().stage()
-				|| (before.lead() == null) != (now.lead() == null)
-				|| before.isLoadingArchive() != now.isLoadingArchive()
+				|| (before.lead() == null) != (now.lead() == null) || before.loadsArchive() != now.loadsArchive()
 				|| (now.lead() != null && before.revision() != now.revision());
 	}
 

@@ -146,19 +146,6 @@ final class LocalLog {
 	}
 
 	/**
-	 * Returns the end of the sealed or the superseded log, whichever is newer.
-	 */
-	Gossip.Position newestEnd() {
-		Gossip.Log sealed = this.state.sealed();
-		if (isSupersededLogNewer()) {
-			return Objects.requireNonNull(this.superseded.end());
-		}
-		return (sealed != null)
-				? Gossip.Position.of(Objects.requireNonNull(epoch()).history(), sealed.term(), sealed.index())
-				: Gossip.Position.NONE;
-	}
-
-	/**
 	 * Frees the states of the sealed and the superseded log. Their files remain.
 	 */
 	void releaseState() {

@@ -68,6 +68,8 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 
 	private volatile @Nullable RegistrySetupException refusal;
 
+	private volatile @Nullable String restoreProblem;
+
 	Persistence(MemberConfig member, ElasticConfig config, ServingEngine engine, RecordStore store,
 			@Nullable AsyncArchive archive) {
 		this.member = member;
@@ -205,18 +207,27 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 		return this.refusal;
 	}
 
-	void setRefusal(@Nullable RegistrySetupException refusal) {
-		this.refusal = refusal;
+	/**
+	 * Returns why the last attempt to restore has failed, other than by a refusal.
+	 */
+	@Nullable String restoreProblem() {
+		return this.restoreProblem;
+	}
+
+	void setRestoreOutcome(@Nullable RegistrySetupException newRefusal, @Nullable String problem) {
+		this.refusal = newRefusal;
+		this.restoreProblem = problem;
 	}
 
 	Gossip.@Nullable Archive describe() {
 		if (this.archiver == null) {
-			return (isOff()) ? new Gossip.Archive(Gossip.Archive.OFF, false, 0, 0, null) : null;
+			return (isOff()) ? new Gossip.Archive(Gossip.Archive.OFF, false, false, 0, 0, null) : null;
 		}
 		ArchiveProgress progress = progress();
 		String problem = (isActive()) ? this.archiver.problem() : null;
 		return new Gossip.Archive((isOn()) ? Gossip.Archive.ON : Gossip.Archive.FOLLOW,
 				isActive() && this.engine.isLeading() && (progress == null || !progress.hasBaseline()),
+				this.refusal != null || this.restoreProblem != null,
 				(progress != null) ? TimeUnit.NANOSECONDS.toMillis(progress.lag()) : 0, this.archiver.size(),
 				(problem != null) ? problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_LENGTH)) : null);
 	}

@@ -55,7 +55,7 @@ final class PersistenceReporter {
 			return status(State.REFUSED, refusal.problem(), refusal.action(), null);
 		}
 		if (this.founding.isRestoring()) {
-			return status(State.RESTORING, this.founding.problem(), null, null);
+			return status(State.RESTORING, this.context.persistence().restoreProblem(), null, null);
 		}
 		String problem = problemOf(leader);
 		if (this.context.store().mark() != null) {
@@ -97,7 +97,7 @@ final class PersistenceReporter {
 			return this.context.persistence().noArchive().getMessage();
 		}
 		String problem = problemOf(leader);
-		return (problem == null && leader.isLoadingArchive())
+		return (problem == null && leader.loadsArchive())
 				? "The leader '" + leader.peer().node() + "' is writing the data to the archive" : problem;
 	}
 
@@ -109,7 +109,7 @@ final class PersistenceReporter {
 		if (refusal != null || !this.founding.isRestoring()) {
 			return (refusal != null) ? refusal.getMessage() : null;
 		}
-		String problem = this.founding.problem();
+		String problem = this.context.persistence().restoreProblem();
 		return "Reading the data of the cluster from the archive"
 				+ ((problem != null) ? ", which has failed: " + problem : "");
 	}

@@ -159,7 +159,9 @@ final class Takeover {
 			.filter((node) -> belongsTo(record, node))
 			.toList();
 		long now = this.context.peers().uptime();
-		if (others.stream().anyMatch((node) -> !record.names(node.peer().id()) && node.hasData() && !node.leaving())) {
+		if (others.stream()
+			.anyMatch((node) -> !record.names(node.peer().id()) && node.hasData() && !node.leaving()
+					&& !node.cannotRestore())) {
 			this.formerVoterHeardAt = now;
 		}
 		long leaderless = now - this.leaderSeenAt;

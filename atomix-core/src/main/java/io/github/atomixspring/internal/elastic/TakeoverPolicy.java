@@ -85,8 +85,8 @@ final class TakeoverPolicy {
 			return (self.equals(best)) ? awaitEnd : Decision.AWAIT_OTHERS;
 		}
 		Comparator<Gossip> rank = rank(record);
-		return (others.stream().anyMatch((other) -> rank.compare(other, self) > 0)) ? Decision.AWAIT_OTHERS
-				: Decision.START_OVER;
+		return (others.stream().anyMatch((other) -> !other.cannotRestore() && rank.compare(other, self) > 0))
+				? Decision.AWAIT_OTHERS : Decision.START_OVER;
 	}
 
 	// A node that is leaving only takes over to pass the data on to one that stays. If it

@@ -314,10 +314,15 @@ class FrameDispatcher {
 
 	/**
 	 * Answers an operation that no link has asked for, once its barrier is passed.
+	 * @param inTenure whether the tenure lasts, whose end may have been handled already
 	 * @param abandonment runs instead if the tenure ends first
 	 */
-	void afterBarrier(ArchiveGate.Barrier barrier, Runnable answer, Runnable abandonment) {
+	void afterBarrier(ArchiveGate.Barrier barrier, BooleanSupplier inTenure, Runnable answer, Runnable abandonment) {
 		add(() -> {
+			if (!inTenure.getAsBoolean()) {
+				abandonment.run();
+				return;
+			}
 			this.operations.add(new HeldOperation(barrier, answer, abandonment));
 			releaseOperations();
 		});

@@ -181,7 +181,8 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 			answer.run();
 		}
 		else {
-			this.dispatcher.afterBarrier(barrier,
+			LeaderTenure tenure = this.batcher.tenure();
+			this.dispatcher.afterBarrier(barrier, () -> tenure != null && this.batcher.tenure() == tenure,
 					() -> ((this.info.servingLease().isValid()) ? answer : abandonment).run(), abandonment);
 		}
 	}

@@ -73,7 +73,11 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 		return this.archive != null && this.archive.mode() == mode;
 	}
 
-	public boolean isLoadingArchive() {
+	public boolean cannotRestore() {
+		return this.archive != null && this.archive.stuck();
+	}
+
+	public boolean loadsArchive() {
 		return this.archive != null && this.archive.loading();
 	}
 
@@ -167,12 +171,14 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	 *
 	 * @param mode {@link #FOLLOW}, {@link #ON} or {@link #OFF}
 	 * @param loading whether it leads, and shows no data until the archive has its state
+	 * @param stuck whether it has refused the archive or failed to read it, so that other
+	 * nodes need not wait for it to begin a history
 	 * @param lag for how many milliseconds the archive has lacked a change, if it leads
 	 * @param size the bytes in the archive, if it leads
 	 * @param problem why it cannot write to the archive, or null
 	 */
 	@JsonFormat(shape = Shape.ARRAY)
-	public record Archive(int mode, boolean loading, long lag, long size, @Nullable String problem) {
+	public record Archive(int mode, boolean loading, boolean stuck, long lag, long size, @Nullable String problem) {
 
 		/**
 		 * The node uses the archive if the record says that the cluster is persistent.

@@ -316,6 +316,10 @@ final class PrimitiveTable {
 		return new Result.Matches(type, count, List.copyOf(first));
 	}
 
+	void stopDelivering() {
+		this.services.values().forEach(Service::stopDelivering);
+	}
+
 	int size() {
 		return this.services.size();
 	}

@@ -401,6 +401,11 @@ final class QueueService extends Service {
 	}
 
 	@Override
+	void stopDelivering() {
+		List.copyOf(this.takers.sessions()).forEach(this.takers::removeAll);
+	}
+
+	@Override
 	void release(long session, Context context) {
 		List<Element> uncollected = this.ready.removeAll(session);
 		// What is reserved goes with the session: its node may have it.

@@ -264,8 +264,11 @@ public final class ReplicatedState {
 	 * @param downtime that time in milliseconds
 	 */
 	public void resumeAfter(long downtime) {
-		endSessions();
+		this.primitives.stopDelivering();
+		// The sessions may have lived for long after the last archived entry, so what
+		// counts from their end must not count from that entry.
 		advance(stamp() + downtime);
+		endSessions();
 	}
 
 	private void applyBatch(LogEntry.Batch batch) {

@@ -144,6 +144,13 @@ abstract class Service {
 	}
 
 	/**
+	 * Called before all sessions of a state from the archive are ended one by one, so
+	 * that nothing is passed from one of them to the next.
+	 */
+	void stopDelivering() {
+	}
+
+	/**
 	 * Called when a timer falls due.
 	 * @param key what falls due
 	 * @param deadline the deadline of the timer

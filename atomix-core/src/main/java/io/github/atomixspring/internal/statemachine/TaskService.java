@@ -207,6 +207,11 @@ final class TaskService extends Service {
 	}
 
 	@Override
+	void stopDelivering() {
+		this.ready.clear();
+	}
+
+	@Override
 	void release(long session, Context context) {
 		this.receipts.release(session);
 		if (this.consumers.hasSession(session)) {

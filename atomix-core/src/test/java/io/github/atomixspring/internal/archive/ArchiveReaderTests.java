@@ -162,6 +162,12 @@ class ArchiveReaderTests {
 	}
 
 	@Test
+	void aHistoryThatTheRecordDoesNotKnowIsRefused() {
+		writeSnapshot(HISTORY + 11, FeatureLevel.BASE);
+		assertThat(read(MARK).damage().text()).contains("later than");
+	}
+
+	@Test
 	void aNewerFormatAsksForTheNewerRelease() {
 		this.archive.pieces().put(HISTORY + "-2-anything", new byte[1]);
 		assertThat(read(MARK).damage().newerRelease()).isTrue();
@@ -260,7 +266,7 @@ class ArchiveReaderTests {
 	private ArchiveContent read(@Nullable ArchiveMark mark) {
 		Scheduler scheduler = this.time.newProcess("reader");
 		try (AsyncArchive calls = AsyncArchive.of(this.archive, "cluster", "node", scheduler)) {
-			return this.time.join(new ArchiveReader(calls, FeatureLevel.LATEST, Runnable::run).read(mark),
+			return this.time.join(new ArchiveReader(calls, FeatureLevel.LATEST, Runnable::run).read(mark, HISTORY + 10),
 					Duration.ZERO);
 		}
 	}

@@ -76,6 +76,14 @@ class GroupServiceTests {
 	}
 
 	@Test
+	void aMemberExpiresNoEarlierThanItsTimeAfterARestoreFromTheArchive() {
+		expireMembersAfter("100");
+		join(this.session, "x", true);
+		this.log.state().resumeAfter(1000);
+		assertThat(ids()).containsExactly("x");
+	}
+
+	@Test
 	void ephemeralMemberGoesWithItsSession() {
 		long other = this.log.open("b", LONG_TIMEOUT);
 		join(this.session, "x", false);

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import io.github.atomixspring.internal.protocol.Command;
@@ -160,6 +161,18 @@ class QueueServiceTests {
 
 	private void assertNothingIsLeft() {
 		assertThat(this.log.state().read(new Query.ListPrimitives(0))).isEqualTo(new Result.Primitives(List.of()));
+	}
+
+	@Test
+	void aRestoreFromTheArchiveHandsNoElementToItsEndedSessions() {
+		IntStream.rangeClosed(2, FeatureLevel.COLLECTING)
+			.forEach((level) -> this.log.append(new LogEntry.Raise(level)));
+		long other = this.log.open("other", 60_000);
+		take(this.session, 1, true);
+		take(other, 1, false);
+		this.log.submit(other, new QueueMessages.Offer(QUEUE, List.of(bytes(7)), List.of()));
+		this.log.state().resumeAfter(0);
+		assertThat(this.log.state().read(new QueueMessages.Size(QUEUE))).isEqualTo(new Result.Number(1));
 	}
 
 	@Test

@@ -114,6 +114,17 @@ class TaskServiceTests {
 	}
 
 	@Test
+	void aRestoreFromTheArchiveCountsNoDeliveryToItsEndedSessions() {
+		List.of(open(), open(), open()).forEach((session) -> consume(session, 1));
+		submit(this.sessions.get(0), 1);
+		this.log.state().resumeAfter(0);
+		long next = open();
+		consume(next, 1);
+		assertThat(this.log.events(next)).singleElement()
+			.satisfies((event) -> assertThat(((DeliveryMessages.Assigned) event).assignment().delivery()).isEqualTo(2));
+	}
+
+	@Test
 	void behavesLikeTheModel() {
 		Random random = new Random(29);
 		for (int i = 0; i < 4; i++) {
