@@ -157,7 +157,7 @@ class ArchitectureTests {
 		noClasses().that()
 			.resideOutsideOfPackages(parts)
 			.and()
-			.resideOutsideOfPackages(INTERNAL + ".server", INTERNAL + ".elastic")
+			.resideOutsideOfPackages(INTERNAL + ".server", INTERNAL + ".elastic", INTERNAL + ".archive")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage(parts)
@@ -167,7 +167,8 @@ class ArchitectureTests {
 	@Test
 	void decisionsOfAMemberKnowNothingOfRatis() {
 		noClasses().that()
-			.resideInAnyPackage(INTERNAL + ".gateway", INTERNAL + ".server", INTERNAL + ".elastic")
+			.resideInAnyPackage(INTERNAL + ".gateway", INTERNAL + ".server", INTERNAL + ".elastic",
+					INTERNAL + ".archive")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("org.apache.ratis..")
