@@ -246,6 +246,18 @@
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
+					<artifactId>maven-javadoc-plugin</artifactId>
+					<version>3.12.0</version>
+					<configuration>
+						<doclint>all,-missing</doclint>
+						<failOnWarnings>true</failOnWarnings>
+						<excludePackageNames>*.internal:*.internal.*:*.atomixspring.proxy</excludePackageNames>
+						<!-- The pages of uses would list hidden types. -->
+						<use>false</use>
+					</configuration>
+				</plugin>
+				<plugin>
+					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-jar-plugin</artifactId>
 					<version>3.5.1</version>
 					<executions>
@@ -656,19 +668,45 @@
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-javadoc-plugin</artifactId>
-						<version>3.12.0</version>
-						<configuration>
-							<doclint>all,-missing</doclint>
-							<failOnWarnings>true</failOnWarnings>
-							<excludePackageNames>*.internal:*.internal.*:*.atomixspring.proxy</excludePackageNames>
-							<!-- The pages of uses would list hidden types. -->
-							<use>false</use>
-						</configuration>
 						<executions>
 							<execution>
 								<goals>
 									<goal>jar</goal>
 								</goals>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<!-- 'mvn -Pjavadoc' writes the Javadoc of all published modules as one site to target/reports/apidocs. -->
+		<profile>
+			<id>javadoc</id>
+			<properties>
+				<checkstyle.skip>true</checkstyle.skip>
+				<spring-javaformat.skip>true</spring-javaformat.skip>
+			</properties>
+			<build>
+				<!-- Javadoc reads the sources, so nothing has to be compiled. -->
+				<defaultGoal>validate</defaultGoal>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-javadoc-plugin</artifactId>
+						<inherited>false</inherited>
+						<executions>
+							<execution>
+								<id>site</id>
+								<phase>validate</phase>
+								<goals>
+									<goal>aggregate-no-fork</goal>
+								</goals>
+								<configuration>
+									<skip>false</skip>
+									<overview>${project.basedir}/config/javadoc/overview.html</overview>
+									<doctitle>Atomix Spring Boot ${project.version} API</doctitle>
+									<windowtitle>Atomix Spring Boot ${project.version} API</windowtitle>
+								</configuration>
 							</execution>
 						</executions>
 					</plugin>
