@@ -63,7 +63,7 @@ public interface AsyncDistributedQueue<E> {
 	 * See {@link DistributedQueue#addAll(Collection)}, which throws where this completes
 	 * with false.
 	 * @param elements the elements
-	 * @return whether all were added; false if there is no room for all of them
+	 * @return whether all were added; false if there is not enough space for all of them
 	 */
 	CompletableFuture<Boolean> addAll(Collection<? extends E> elements);
 

@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
  * @param codec the codec of the elements
  * @param capacity the maximum number of elements, or {@link #UNBOUNDED}. The first caller
  * that creates the primitive fixes this value for the whole cluster
- * @param timeToLive the time to live of elements that nobody takes, or null for no limit.
- * The first caller that creates the primitive fixes this value for the whole cluster
+ * @param timeToLive the time to live of elements that are not taken, or null for no
+ * limit. The first caller that creates the primitive fixes this value for the whole
+ * cluster
  * @param readConsistency the default consistency of reads
  * @since 0.1.0
  */
@@ -77,7 +78,7 @@ public record QueueOptions<E>(Codec<E> codec, int capacity, @Nullable Duration t
 
 	/**
 	 * Returns these options with another time to live.
-	 * @param newTimeToLive the time to live of elements that nobody takes, which must be
+	 * @param newTimeToLive the time to live of elements that are not taken, which must be
 	 * positive
 	 * @return the options
 	 */

@@ -27,8 +27,8 @@ public interface TopicListener<T> {
 
 	/**
 	 * Called for each message, in order, on the callback executor and never by two
-	 * threads at once. It may block. An exception is logged, and the next message comes
-	 * all the same. A message that cannot be decoded is logged and left out.
+	 * threads at once. It may block. An exception is logged and does not stop later
+	 * calls. A message that cannot be decoded is logged and skipped.
 	 * @param message the message
 	 */
 	void onMessage(T message);

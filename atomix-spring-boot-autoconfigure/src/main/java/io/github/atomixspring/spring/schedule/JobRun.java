@@ -105,7 +105,7 @@ public interface JobRun {
 	 * It is the first attempt of run 1, has the fencing token 1, and never loses its
 	 * lock.
 	 * @param job the name of the job
-	 * @param planned the tick
+	 * @param planned the scheduled time
 	 * @return a run to pass to the method, or to {@link #bind()}
 	 */
 	static JobRun of(String job, Instant planned) {
