@@ -88,6 +88,9 @@ class DocumentationTests {
 
 	private static final Pattern GRADLE_DEPENDENCY = Pattern.compile("['\"]([\\w.-]+:[\\w-]+)(?::[\\w.-]+)?['\"]");
 
+	/** A Gradle build has to declare it, while Maven adds it by itself. */
+	private static final String JUNIT_LAUNCHER = "org.junit.platform:junit-platform-launcher";
+
 	/** What is of this project, and its version if it has one. */
 	private static final Pattern PROJECT = Pattern
 		.compile("io\\.github\\.atomixspring(?:</groupId>\\s*<artifactId>|:)[\\w-]+"
@@ -185,6 +188,7 @@ class DocumentationTests {
 		for (Block block : builds(page)) {
 			assertThat(dependencies(block.text())).as("dependencies in %s", block.place())
 				.isNotEmpty()
+				.filteredOn((dependency) -> !dependency.equals(JUNIT_LAUNCHER))
 				.isSubsetOf(projectDependencies());
 		}
 	}
