@@ -143,6 +143,8 @@ public final class Postgres implements AutoCloseable {
 		createEmptyDirectory();
 		run("pg_basebackup", "-h", primary.data.toString(), "-p", primary.port(), "-U", USER, "-D",
 				this.data.toString(), "--write-recovery-conf", "--checkpoint=fast", "--no-sync");
+		// The copy includes the lock of the primary's socket.
+		Files.delete(this.data.resolve(".s.PGSQL." + primary.port() + ".lock"));
 		start();
 		primary.execute(DATABASE, "alter system set synchronous_standby_names = '*'", "select pg_reload_conf()");
 		await("its standby does not become synchronous",
