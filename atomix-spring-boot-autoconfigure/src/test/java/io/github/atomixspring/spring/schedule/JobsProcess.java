@@ -43,6 +43,8 @@ import org.springframework.context.ConfigurableApplicationContext;
 		AtomixAutoConfiguration.class, AtomixJobsAutoConfiguration.class })
 public class JobsProcess {
 
+	static final int INTERVAL_SECONDS = 2;
+
 	static final String EACH_TICK = "each-tick";
 
 	static final String LAST_TICK = "last-tick";
@@ -78,19 +80,19 @@ public class JobsProcess {
 			.run(args);
 	}
 
-	@ClusterScheduled(name = EACH_TICK, fixedRate = "1s", missed = MissedTicks.RUN_ALL, reruns = 30)
+	@ClusterScheduled(name = EACH_TICK, fixedRate = INTERVAL_SECONDS + "s", missed = MissedTicks.RUN_ALL, reruns = 30)
 	void eachTick(JobRun run) throws IOException, InterruptedException {
 		note(EACH_TICK, run);
 		TimeUnit.MILLISECONDS.sleep(WORK_MILLIS);
 	}
 
-	@ClusterScheduled(name = LAST_TICK, fixedRate = "1s")
+	@ClusterScheduled(name = LAST_TICK, fixedRate = INTERVAL_SECONDS + "s")
 	void lastTick(JobRun run) throws IOException, InterruptedException {
 		note(LAST_TICK, run);
 		TimeUnit.MILLISECONDS.sleep(WORK_MILLIS);
 	}
 
-	@ClusterScheduled(name = PAUSED, fixedRate = "1s")
+	@ClusterScheduled(name = PAUSED, fixedRate = INTERVAL_SECONDS + "s")
 	void pausesItself(JobRun run) throws IOException {
 		this.jobs.pause(PAUSED);
 		note(PAUSED, run);

@@ -76,20 +76,27 @@ class KilledInstancesJobsIntegrationTests {
 	void eachTickIsAccountedForOnceAndPausesAndLongIntervalsLast() throws Exception {
 		this.url = this.database.postgres();
 		List<String> javaOptions = trainClassDataSharing();
+		Files.createFile(this.directory.resolve("jobs"));
 		Instant begin = Instant.now();
 		for (int kill = 1; kill <= KILLS; kill++) {
+			int before = runs(JobsProcess.EACH_TICK).size();
 			startAll(javaOptions);
 			Instant end = begin.plus(Duration.ofMinutes(kill));
-			await().atMost(TIMEOUT).until(() -> Instant.now().isAfter(end));
+			await().atMost(TIMEOUT)
+				.pollInterval(Duration.ofMillis(300))
+				.until(() -> Instant.now().isAfter(end) && runs(JobsProcess.EACH_TICK).size() > before + 1
+						&& !runs(JobsProcess.PAUSED).isEmpty());
 			killAll();
 		}
-		Duration time = Duration.between(begin, Instant.now());
+		Instant lastKill = Instant.now();
 		startAll(javaOptions);
+		awaitTicksAfter(lastKill);
 		killAll();
 		try (ConfigurableApplicationContext context = JobsProcess
 			.start(arguments("jobs", "--atomix.jobs.auto-startup=false"))) {
 			ClusterJobs jobs = context.getBean(ClusterJobs.class);
-			System.out.println("MEASURED " + KILLS + " kills of all instances in " + time.toSeconds() + " s");
+			System.out.println("MEASURED " + KILLS + " kills of all instances in "
+					+ Duration.between(begin, lastKill).toSeconds() + " s");
 			assertEachTickIsAccountedFor(jobs, JobsProcess.EACH_TICK, true);
 			assertEachTickIsAccountedFor(jobs, JobsProcess.LAST_TICK, false);
 			assertThat(runs(JobsProcess.PAUSED)).hasSize(1);
@@ -139,10 +146,6 @@ class KilledInstancesJobsIntegrationTests {
 			.toArray(String[]::new);
 	}
 
-	/**
-	 * Starts all instances, and waits until they have caught up with the ticks of the
-	 * downtime.
-	 */
 	private void startAll(List<String> javaOptions) throws Exception {
 		for (int i = 0; i < INSTANCES; i++) {
 			this.instances.add(new ChildJvm(javaOptions, JobsProcess.class, arguments("jobs")));
@@ -150,11 +153,13 @@ class KilledInstancesJobsIntegrationTests {
 		for (ChildJvm instance : this.instances) {
 			instance.read();
 		}
-		Instant ready = Instant.now();
+	}
+
+	private void awaitTicksAfter(Instant time) {
 		await().atMost(TIMEOUT)
 			.pollInterval(Duration.ofMillis(500))
 			.until(() -> Stream.of(runs(JobsProcess.EACH_TICK), runs(JobsProcess.LAST_TICK))
-				.allMatch((runs) -> runs.stream().anyMatch((run) -> run.planned().isAfter(ready))));
+				.allMatch((runs) -> runs.stream().anyMatch((run) -> run.planned().isAfter(time))));
 	}
 
 	private void killAll() {
@@ -180,17 +185,18 @@ class KilledInstancesJobsIntegrationTests {
 			}
 			boolean rerun = runsAll && entry.outcome() == JobOutcome.ABANDONED;
 			attempt = (rerun) ? attempt + 1 : 1;
-			tick = tick.plusSeconds((rerun) ? 0 : entry.ticks());
+			tick = tick.plusSeconds((rerun) ? 0 : entry.ticks() * JobsProcess.INTERVAL_SECONDS);
 		}
 		assertThat(history.subList(0, history.size() - 1)).noneMatch((entry) -> entry.outcome() == JobOutcome.RUNNING);
 		assertThat(runs).doesNotHaveDuplicates()
 			.isSubsetOf(history.stream().map(Run::of).toList())
 			.containsAll(with(history, JobOutcome.SUCCEEDED).map(Run::of).toList());
 		assertThat(runs).extracting(Run::token).isSorted().doesNotHaveDuplicates();
-		System.out.println("MEASURED " + job + ": " + Duration.between(first, tick).toSeconds() + " ticks, "
-				+ with(history, JobOutcome.SUCCEEDED).count() + " succeeded, "
-				+ with(history, JobOutcome.ABANDONED).count() + " abandoned, "
-				+ with(history, JobOutcome.MISSED).mapToLong(JobExecution::ticks).sum() + " missed");
+		System.out
+			.println("MEASURED " + job + ": " + Duration.between(first, tick).toSeconds() / JobsProcess.INTERVAL_SECONDS
+					+ " ticks, " + with(history, JobOutcome.SUCCEEDED).count() + " succeeded, "
+					+ with(history, JobOutcome.ABANDONED).count() + " abandoned, "
+					+ with(history, JobOutcome.MISSED).mapToLong(JobExecution::ticks).sum() + " missed");
 	}
 
 	private static Stream<JobExecution> with(List<JobExecution> history, JobOutcome outcome) {

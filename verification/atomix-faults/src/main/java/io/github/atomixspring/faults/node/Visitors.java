@@ -38,9 +38,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Visitors {
 
-	/**
-	 * Members only log a refusal that has lasted for three seconds.
-	 */
+	private static final String REFUSAL = "does not accept the key of this node";
+
 	private static final Duration ATTEMPT = Duration.ofSeconds(6);
 
 	private static final Duration JOINING = Duration.ofSeconds(60);
@@ -80,9 +79,9 @@ final class Visitors {
 	 * Tries to write with a node that trusts the members, but whose own key has not
 	 * reached the registry.
 	 * @param member whether the node is a replica or a client
-	 * @return {@code served}, or why it was not
+	 * @return whether the members have refused its key; false if they have served it
 	 */
-	String visitUnpublished(boolean member) {
+	boolean visitUnpublished(boolean member) {
 		ClusterRegistry registry = new KeysUnpublished(new JdbcClusterRegistry(this.database));
 		try (Atomix node = (member) ? replica(registry).operationTimeout(ATTEMPT).build()
 				: AtomixClient.builder()
@@ -91,11 +90,26 @@ final class Visitors {
 					.operationTimeout(ATTEMPT)
 					.build()) {
 			node.start();
-			write(node);
-			return "served";
+			return isRefused(node);
 		}
-		catch (AtomixException ex) {
-			return ex.toString();
+	}
+
+	private static boolean isRefused(Atomix node) {
+		long begin = System.nanoTime();
+		while (true) {
+			try {
+				write(node);
+				return false;
+			}
+			catch (AtomixException ex) {
+				String problem = ex + ((node instanceof AtomixReplica replica) ? " " + replica.status().problem() : "");
+				if (problem.contains(REFUSAL)) {
+					return true;
+				}
+				if (System.nanoTime() - begin > JOINING.toNanos()) {
+					throw new IllegalStateException(node + " is neither served nor refused: " + problem, ex);
+				}
+			}
 		}
 	}
 
