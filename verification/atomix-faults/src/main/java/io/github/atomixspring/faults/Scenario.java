@@ -180,7 +180,7 @@ enum Scenario {
 		Rollouts.replace(stage, 1);
 		Kills.kill(stage, true);
 		Kills.all(stage);
-	}, Trait.PLAIN_START, Trait.SHORT_LEASE, Trait.AUTOMATIC),
+	}, Trait.PLAIN_START, Trait.SHORT_LEASE),
 
 	/**
 	 * All are killed at once, again and again.
