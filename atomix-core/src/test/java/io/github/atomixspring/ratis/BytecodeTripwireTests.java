@@ -26,8 +26,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Pins the methods of Ratis that cause the defects which a test cannot provoke cheaply;
- * see {@code docs/internals/ratis.md}. When a digest changes, read the new code: if the defect is
- * still there, update the digest.
+ * see {@code docs/internals/ratis.md}. When a digest changes, read the new code: if the
+ * defect is still there, update the digest.
  */
 @Tag("slow")
 @ExtendWith(RatisPage.class)

@@ -53,7 +53,8 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Asserts the defects of Ratis as a follower or candidate; see {@code docs/internals/ratis.md}.
+ * Asserts the defects of Ratis as a follower or candidate; see
+ * {@code docs/internals/ratis.md}.
  */
 class FollowerTripwireTests extends AbstractServerTripwireTests {
 

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /**
- * The entries of {@code docs/internals/ratis.md}. As an extension, it makes a failed tripwire name
- * the workaround that may now be deleted.
+ * The entries of {@code docs/internals/ratis.md}. As an extension, it makes a failed
+ * tripwire name the workaround that may now be deleted.
  */
 class RatisPage implements TestExecutionExceptionHandler {
 
@@ -40,8 +40,8 @@ class RatisPage implements TestExecutionExceptionHandler {
 			.findFirst()
 			.orElseThrow(() -> failure);
 		throw new AssertionError("Ratis has changed. Check whether it has fixed \"" + entry.title()
-				+ "\" (docs/internals/ratis.md)." + " If so, delete the workaround in " + String.join(", ", entry.workarounds())
-				+ ", its entry and this test", failure);
+				+ "\" (docs/internals/ratis.md)." + " If so, delete the workaround in "
+				+ String.join(", ", entry.workarounds()) + ", its entry and this test", failure);
 	}
 
 	static List<Entry> entries() throws IOException {

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that {@code docs/internals/ratis.md} and the code name the same workarounds and tripwires.
+ * Tests that {@code docs/internals/ratis.md} and the code name the same workarounds and
+ * tripwires.
  */
 class RatisPageTests {
 

@@ -24,7 +24,8 @@ import org.springframework.security.config.annotation.web.configuration.EnableWe
 import org.springframework.security.web.SecurityFilterChain;
 
 /**
- * The security configuration of docs/production/console.md, which the tests of the console run.
+ * The security configuration of docs/production/console.md, which the tests of the
+ * console run.
  */
 @EnableWebSecurity
 public class ConsoleSecurity {

@@ -46,7 +46,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for what {@code docs/reference/serialization.md} says about modules and JPA entities.
+ * Tests for what {@code docs/reference/serialization.md} says about modules and JPA
+ * entities.
  */
 class SerializationSnippetsTests {
 
