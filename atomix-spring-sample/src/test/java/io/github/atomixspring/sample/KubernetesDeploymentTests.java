@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that the parts of {@code deploy/kubernetes/deployment.yaml} fit each other and
- * the configuration of the sample.
+ * the configuration of the sample, and that {@code jdbc.yaml} agrees with it.
  */
 class KubernetesDeploymentTests {
 
@@ -122,9 +122,32 @@ class KubernetesDeploymentTests {
 		assertThat(this.pod.getTerminationGracePeriodSeconds()).isGreaterThan(fixed.getTerminationGracePeriodSeconds());
 	}
 
+	@Test
+	void manifestForTheDatabaseDiffersOnlyInItsApplicationAndRegistry() {
+		DeploymentSpec jdbc = Manifests.read(DeployedEnvironment.read("kubernetes/jdbc.yaml"))
+			.the(Deployment.class)
+			.getSpec();
+		PodSpec jdbcPod = jdbc.getTemplate().getSpec();
+		Container jdbcContainer = jdbcPod.getContainers().get(0);
+		assertThat(jdbcContainer).usingRecursiveComparison()
+			.ignoringFields("image", "command", "env", "securityContext")
+			.isEqualTo(this.container);
+		assertThat(jdbcPod.getVolumes()).isEqualTo(this.pod.getVolumes());
+		assertThat(jdbcPod.getTerminationGracePeriodSeconds()).isEqualTo(this.pod.getTerminationGracePeriodSeconds());
+		assertThat(jdbc.getStrategy().getRollingUpdate()).isEqualTo(this.deployment.getStrategy().getRollingUpdate());
+		assertThat(jdbc.getSelector().getMatchLabels()).isEqualTo(jdbc.getTemplate().getMetadata().getLabels());
+		AtomixProperties properties = properties(jdbcContainer);
+		assertThat(properties.getCluster().getRegistry()).hasToString("JDBC");
+		assertThat(properties.getPersistence().getEnabled()).isTrue();
+		assertThat(properties.getRegistry()).usingRecursiveComparison().isEqualTo(properties().getRegistry());
+	}
+
 	private AtomixProperties properties() {
-		return new DeployedEnvironment(
-				this.container.getEnv().stream().collect(Collectors.toMap(EnvVar::getName, this::value)))
+		return properties(this.container);
+	}
+
+	private AtomixProperties properties(Container of) {
+		return new DeployedEnvironment(of.getEnv().stream().collect(Collectors.toMap(EnvVar::getName, this::value)))
 			.atomix();
 	}
 
