@@ -198,9 +198,16 @@ class SuspendingFunctionsTests {
 
 		@Locked("order-#{#id}")
 		open suspend fun ship(id: Int): String = withContext(Dispatchers.IO) {
-			delay(10)
-			"$id shipped with token ${HeldLock.current().get().fencingToken()}"
+			val parcel = packOrder(id)
+			bookCarrier(parcel, HeldLock.current().get().fencingToken())
 		}
+
+		private suspend fun packOrder(id: Int): Int {
+			delay(10)
+			return id
+		}
+
+		private fun bookCarrier(parcel: Int, token: Long): String = "$parcel shipped with token $token"
 
 		@Locked("orders")
 		open suspend fun locked(held: HeldLock? = null, work: suspend (HeldLock) -> Unit) = work(held!!)
