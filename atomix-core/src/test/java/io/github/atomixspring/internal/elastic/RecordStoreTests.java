@@ -72,7 +72,7 @@ class RecordStoreTests {
 			''           | is damaged
 			null         | is damaged
 			{"format":1} | is damaged
-			{"format":2} | has the format 2
+			{"format":3} | has the format 3
 			""")
 	void aTextThatCannotBeReadFailsTheStart(String content, String message) {
 		this.registry.entry = new RegistryEntry("v", content, Duration.ZERO);

@@ -93,7 +93,8 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 	}
 
 	private String reason() {
-		return (hasRegistry()) ? "its registry is an in-memory database" : "atomix.cluster.members is not set";
+		return (hasRegistry()) ? "its registry is an in-memory database"
+				: "atomix.cluster.members is not set, and it has no registry (atomix.cluster.registry)";
 	}
 
 	private String remedy() {

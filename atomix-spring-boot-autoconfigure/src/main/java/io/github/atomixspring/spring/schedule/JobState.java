@@ -255,7 +255,8 @@ final class JobState {
 			return null;
 		}
 		Instant tick = this.schedule.ticks(first, step.now()).last();
-		leaveOut(tick.minusNanos(1), JobOutcome.MISSED, "Not claimed before the next tick", step);
+		leaveOut(tick.minusNanos(1), JobOutcome.MISSED, "No instance started the run before the next one was due",
+				step);
 		return tick;
 	}
 
