@@ -22,6 +22,9 @@ import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configuration.EnableWebSecurity;
 import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.servlet.util.matcher.PathPatternRequestMatcher;
+import org.springframework.security.web.util.matcher.AndRequestMatcher;
+import org.springframework.security.web.util.matcher.RequestMatcher;
 
 /**
  * The security configuration of docs/production/console.md, which the tests of the
@@ -34,10 +37,16 @@ public class ConsoleSecurity {
 	@Bean
 	SecurityFilterChain security(HttpSecurity http) {
 		http.authorizeHttpRequests((requests) -> {
+			requests.requestMatchers("/actuator/health/liveness", "/actuator/health/readiness").permitAll();
+			requests.requestMatchers("/actuator/**").hasRole("OPERATOR");
 			requests.requestMatchers(HttpMethod.POST, "/atomix/**").hasRole("OPERATOR");
 			requests.requestMatchers("/atomix/**").hasAnyRole("VIEWER", "OPERATOR");
 			requests.anyRequest().authenticated();
 		});
+		// Browsers send an Origin header with each POST, and scripts do not.
+		RequestMatcher actuator = PathPatternRequestMatcher.pathPattern("/actuator/**");
+		RequestMatcher fromScript = (request) -> request.getHeader("Origin") == null;
+		http.csrf((csrf) -> csrf.ignoringRequestMatchers(new AndRequestMatcher(actuator, fromScript)));
 		return http.httpBasic(Customizer.withDefaults()).build();
 	}
 	// end::chain[]

@@ -105,9 +105,9 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 						+ " To go on without, set it to false. {}", this.member.cluster(), setup.getMessage());
 			}
 			else if (!required && this.store.record() != null) {
-				logger.info("Cluster '{}' is not persistent: its maps, counters and job history are lost when its last"
-						+ " instance stops. To keep them in the archive ({}), set atomix.persistence.enabled=true",
-						this.member.cluster(), this.archive);
+				logger.warn("Cluster '{}' is not persistent: its maps, counters and job history are lost when its last"
+						+ " instance stops. To keep them in the archive ({}), set atomix.persistence.enabled=true."
+						+ " To go on without, set it to false", this.member.cluster(), this.archive);
 			}
 			return null;
 		});

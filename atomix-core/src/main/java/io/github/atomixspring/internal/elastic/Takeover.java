@@ -85,6 +85,11 @@ final class Takeover {
 	 */
 	private boolean followsShutdown;
 
+	/**
+	 * Whether the epoch before the claimed one was persistent.
+	 */
+	private boolean followsArchive;
+
 	Takeover(ElasticContext context, Founding founding) {
 		this.founding = founding;
 		this.context = context;
@@ -226,6 +231,7 @@ final class Takeover {
 	 */
 	private void claim(RegistryView view, Gossip self, long history, @Nullable ArchiveMark mark, boolean restored) {
 		ClusterRecord record = view.record();
+		this.followsArchive = view.mark() != null;
 		this.followsShutdown = record != null && record.voters().isEmpty() && isReleased(view);
 		if (record != null && this.context.proof().isCopy()) {
 			// Its voters belong to the original, and must not be kept as former ones.
@@ -259,6 +265,9 @@ final class Takeover {
 		}
 		else if (!begun.lossy()) {
 			logger.info("{}{}", text, (inherits) ? " with all writes that the previous epoch acknowledged" : "");
+		}
+		else if (this.followsArchive && !inherits) {
+			logger.warn("{} without data, since its archive was given up or persistence is turned off", text);
 		}
 		else if (this.followsShutdown && !inherits) {
 			logger.info("{} without data, since all its nodes had shut down", text);

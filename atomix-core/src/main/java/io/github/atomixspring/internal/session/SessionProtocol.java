@@ -130,7 +130,7 @@ final class SessionProtocol {
 			rejected(rejected.reason());
 		}
 		else if (frame instanceof ServerFrame.Busy busy) {
-			this.connection.problem("the leader is busy: " + busy.reason());
+			this.connection.problem("the Raft leader has refused the connection for now: " + busy.reason());
 			this.connection.reconnect(ReconnectBackoff::refused);
 		}
 	}

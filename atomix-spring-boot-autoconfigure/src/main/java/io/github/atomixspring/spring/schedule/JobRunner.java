@@ -121,8 +121,9 @@ final class JobRunner extends AbstractLoop {
 			if (this.store.hasLostData()) {
 				logger.warn("Job '" + this.job.name() + "' is new to a cluster that has lost its data, and starts "
 						+ "with " + this.job.schedule() + ". If the job existed before, its history and paused "
-						+ "state are gone, missed runs are not caught up, and a fixed rate or delay starts over. "
-						+ "To keep the data when all instances stop, set atomix.persistence.enabled=true");
+						+ "state are gone, missed runs are not caught up, and a fixed rate or delay starts over"
+						+ ((this.store.isPersistent()) ? ""
+								: ". To keep the data when all instances stop, set atomix.persistence.enabled=true"));
 			}
 			else {
 				logger.info("Job '" + this.job.name() + "' is new to the cluster, with " + this.job.schedule());

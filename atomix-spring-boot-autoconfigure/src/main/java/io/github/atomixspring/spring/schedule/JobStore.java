@@ -24,9 +24,11 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.transaction.Transaction;
 import io.github.atomixspring.transaction.TransactionalMap;
@@ -66,6 +68,15 @@ final class JobStore {
 
 	boolean hasLostData() {
 		return this.atomix.registryStatus().filter(RegistryStatus::lossy).isPresent();
+	}
+
+	/**
+	 * Returns whether this instance knows that the cluster has an archive.
+	 */
+	boolean isPersistent() {
+		return this.atomix instanceof AtomixReplica replica && replica.persistenceStatus()
+			.filter((status) -> status.state() != PersistenceStatus.State.OFF)
+			.isPresent();
 	}
 
 	DistributedMap<String, JobState> states() {

@@ -129,6 +129,7 @@ class PersistenceTests {
 		try (ConfigurableApplicationContext context = start("--" + remedy.group())) {
 			assertThat(prices(context)).isEmpty();
 		}
+		assertThat(output).contains("without data, since its archive was given up");
 	}
 
 	@Test

@@ -48,7 +48,7 @@ class SingleNodeTests {
 	private static final String KUBERNETES = "spring.main.cloud-platform=kubernetes";
 
 	private static final String PROBLEM = "This instance is a single-node cluster: atomix.cluster.members is not "
-			+ "set. On Kubernetes an application usually has several instances.";
+			+ "set, and it has no registry (atomix.cluster.registry). On Kubernetes an application usually has several instances.";
 
 	@TempDir
 	private Path directory;

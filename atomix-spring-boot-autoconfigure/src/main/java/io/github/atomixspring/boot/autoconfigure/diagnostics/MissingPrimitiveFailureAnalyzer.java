@@ -18,6 +18,7 @@ package io.github.atomixspring.boot.autoconfigure.diagnostics;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.primitive.DistributedPrimitive;
+import io.github.atomixspring.spring.annotation.Primitive;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -75,8 +76,8 @@ class MissingPrimitiveFailureAnalyzer extends AbstractInjectionFailureAnalyzer<N
 		if (DistributedPrimitive.class.isAssignableFrom(type)) {
 			return new FailureAnalysis(required + ", but no such primitive is declared, and it has no @Primitive.",
 					"Name the primitive where it is injected: @Primitive(\"name\") " + type.getSimpleName()
-							+ ". Lombok only copies the annotation from a field to the constructor if "
-							+ "lombok.copyableAnnotations lists it.",
+							+ ". If Lombok generates the constructor, add this line to lombok.config: "
+							+ "lombok.copyableAnnotations += " + Primitive.class.getName(),
 					cause);
 		}
 		return null;

@@ -185,6 +185,22 @@ class AtomixConsoleAutoConfigurationTests {
 		}, OPERATIONS);
 	}
 
+	@Tag("slow")
+	@Test
+	void theDocumentedFilterChainAdmitsProbesAndTheScriptsOfOperators() {
+		// This application has no Actuator, so a request that is admitted gets a 404.
+		String pause = "/actuator/atomixjobs/daily/pause";
+		serve(SecureMvc.class, () -> {
+			assertThat(get("/actuator/health/liveness").statusCode()).isEqualTo(404);
+			assertThat(get("/actuator/health/readiness").statusCode()).isEqualTo(404);
+			assertThat(get("/actuator/atomix").statusCode()).isEqualTo(401);
+			assertThat(get("/actuator/atomix", as("vera")).statusCode()).isEqualTo(403);
+			assertThat(post(pause, "", as("vera"))).isEqualTo(403);
+			assertThat(post(pause, "", as("otto"), "Origin: http://example.com")).isEqualTo(403);
+			assertThat(post(pause, "", as("otto"))).isEqualTo(404);
+		}, OPERATIONS);
+	}
+
 	private String hold() {
 		return "name=" + this.lock.name() + "&token=" + this.lock.async().lock().join().fencingToken();
 	}

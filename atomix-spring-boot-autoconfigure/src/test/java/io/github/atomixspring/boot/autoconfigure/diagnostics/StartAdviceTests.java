@@ -62,7 +62,10 @@ class StartAdviceTests {
 	@Test
 	void primitiveNeedsItsAnnotation(CapturedOutput output) {
 		assertFails(application(Prices.class, WithAtomix.class).initializers(TestAtomix.create()::register));
-		assertThat(output).contains("@Primitive(\"name\") DistributedMap").doesNotContain("Consider defining a bean");
+		assertThat(output)
+			.contains("@Primitive(\"name\") DistributedMap",
+					"lombok.copyableAnnotations += io.github.atomixspring.spring.annotation.Primitive")
+			.doesNotContain("Consider defining a bean");
 	}
 
 	@Test
