@@ -197,14 +197,29 @@ abstract class JdbcArchiveContract {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "SELECT, INSERT", "SELECT, DELETE", "INSERT, DELETE" })
-	void firstListingFindsAMissingRightAndNamesTheGrant(String rights) {
+	void listingOfANewClusterFindsAMissingRightAndNamesTheGrant(String rights) {
+		this.archive.put("other", "key", CONTENT);
+		ClusterArchive restricted = archiveWith(rights);
+		this.operator.execute(statementToRun(restricted, "GRANT"));
+		assertThat(restricted.list("shop")).isEmpty();
+		assertThat(this.operator.queryForList("SELECT PIECE FROM " + this.table)).hasSize(1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "SELECT, INSERT", "SELECT, DELETE" })
+	void archiveWithDataIsListedDespiteAMissingRightWhichTheFirstWriteNames(String rights) {
 		this.archive.put("shop", "key", CONTENT);
+		ClusterArchive restricted = archiveWith(rights);
+		assertThat(restricted.list("shop")).extracting(Piece::key).containsExactly("key");
+		assertThat(catchThrowableOfType(RegistrySetupException.class, () -> restricted.put("shop", "next", CONTENT)))
+			.hasMessageContaining("GRANT");
+	}
+
+	private ClusterArchive archiveWith(String rights) {
 		String user = "user_" + this.table.substring(8);
 		ClusterArchive restricted = new JdbcClusterArchive(createUser(user), this.table);
 		this.operator.execute("GRANT " + rights + " ON " + this.table + " TO " + user);
-		this.operator.execute(statementToRun(restricted, "GRANT"));
-		assertThat(restricted.list("shop")).extracting(Piece::key).containsExactly("key");
-		assertThat(this.operator.queryForList("SELECT PIECE FROM " + this.table)).hasSize(1);
+		return restricted;
 	}
 
 	static String statementToRun(ClusterArchive archive, String start) {
