@@ -42,20 +42,25 @@ final class FastReturn {
 
 	static void play(Stage stage) throws IOException {
 		Host host = stage.cluster().members().get(0);
+		Host client = stage.cluster().client();
 		Ballast ballast = Ballast.ofMegabytes(1);
 		for (int i = 0; i < Math.min(ROUNDS, stage.repeats()); i++) {
 			stage.strike("stop and start", (strike) -> {
 				stage.expectLossOfAll(strike);
-				stage.pods().prepareToLeave(List.of(host));
+				// The last node only releases the lease if no client has a session.
+				stage.pods().prepareToLeave(List.of(client, host));
+				strike.stop(List.of(client));
 				strike.stop(List.of(host));
-				restart(stage, strike, host, AFTER_STOP);
+				stage.figures().time(AFTER_STOP, restart(stage, strike, host), stage.lease().dividedBy(2));
+				strike.start(client);
 			});
 			stage.cluster().write(ballast);
 			// No new history is expected here, so one fails the row.
 			stage.strike("kill and start", (strike) -> {
 				strike.noMajority();
 				strike.kill(List.of(host));
-				restart(stage, strike, host, AFTER_KILL);
+				stage.figures().time(AFTER_KILL, restart(stage, strike, host));
+				stage.awaitWrites(System.nanoTime());
 				strike.promises().has(ballast);
 			});
 		}
@@ -63,12 +68,11 @@ final class FastReturn {
 		stage.figures().time("difference of the medians", Duration.ofMillis(extra), MAX_EXTRA_TIME);
 	}
 
-	private static void restart(Stage stage, Strike strike, Host host, String figure) throws IOException {
+	private static Duration restart(Stage stage, Strike strike, Host host) throws IOException {
 		long begin = System.nanoTime();
 		strike.start(host);
 		stage.pods().await(host + " writes", () -> Pods.says(host, (view) -> view.answered() > begin));
-		stage.figures().time(figure, Clock.since(begin));
-		stage.awaitWrites(begin);
+		return Clock.since(begin);
 	}
 
 }
