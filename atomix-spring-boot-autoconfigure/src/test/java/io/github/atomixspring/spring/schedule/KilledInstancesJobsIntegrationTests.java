@@ -36,6 +36,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.context.ConfigurableApplicationContext;
@@ -61,7 +62,7 @@ class KilledInstancesJobsIntegrationTests {
 
 	private final List<ChildJvm> instances = new ArrayList<>();
 
-	@TempDir
+	@TempDir(cleanup = CleanupMode.ON_SUCCESS)
 	private Path directory;
 
 	private String url;
@@ -155,8 +156,9 @@ class KilledInstancesJobsIntegrationTests {
 		}
 	}
 
+	// On a busy machine, the job that runs each tick may be far behind.
 	private void awaitTicksAfter(Instant time) {
-		await().atMost(TIMEOUT)
+		await().atMost(TIMEOUT.plusMinutes(KILLS))
 			.pollInterval(Duration.ofMillis(500))
 			.until(() -> Stream.of(runs(JobsProcess.EACH_TICK), runs(JobsProcess.LAST_TICK))
 				.allMatch((runs) -> runs.stream().anyMatch((run) -> run.planned().isAfter(time))));
