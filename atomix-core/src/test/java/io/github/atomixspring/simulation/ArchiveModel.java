@@ -65,6 +65,10 @@ final class ArchiveModel {
 		this.outages.add(new Outage(callers, this.world.after(duration)));
 	}
 
+	boolean hasFailedSince(Instance caller, long since) {
+		return this.outages.stream().anyMatch((outage) -> outage.until() > since && outage.callers().test(caller));
+	}
+
 	/**
 	 * Returns the archive as an instance reaches it.
 	 */
@@ -138,8 +142,7 @@ final class ArchiveModel {
 			return CompletableFuture
 				.failedFuture(new RegistrySetupException("The table is missing", "Run CREATE TABLE", null));
 		}
-		if (this.outages.stream()
-			.anyMatch((outage) -> outage.until() > this.world.now() && outage.callers().test(caller))) {
+		if (hasFailedSince(caller, this.world.now())) {
 			return CompletableFuture.failedFuture(new RegistryException("The archive has failed", null));
 		}
 		return this.database.call(caller, write, operation);

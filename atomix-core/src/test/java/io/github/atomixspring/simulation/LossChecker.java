@@ -119,9 +119,11 @@ final class LossChecker {
 	private void checkDissolution(ServerInstance writer, long sentAt) {
 		this.world.check(writer.stoppedAt <= sentAt, () -> writer + " dissolves the cluster without being stopped");
 		// The write follows the decision with the next step, unless a fault is in
-		// between.
+		// between. It also waits until the archive is complete.
 		long decidedAfter = sentAt - TimeUnit.MILLISECONDS.toNanos(500);
-		if (!this.cluster.registry.hasFailedSince(writer, writer.stoppedAt) && writer.stalledUntil < writer.stoppedAt) {
+		if (!this.cluster.registry.hasFailedSince(writer, writer.stoppedAt)
+				&& !this.cluster.archive.hasFailedSince(writer, writer.stoppedAt)
+				&& writer.stalledUntil < writer.stoppedAt) {
 			writer.contacts.forEach((other, contact) -> this.world.check(
 					!other.isStaying() || contact.last() < sentAt - DISSOLVE_DELAY || contact.first() > decidedAfter,
 					() -> writer + " dissolves the cluster although " + other + " stays"));

@@ -158,6 +158,17 @@ class PersistenceScenarioTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void anInstanceThatArrivesWhileTheLastVoterCompletesTheArchiveGetsAllData() {
+		ServerInstance node = formAsync();
+		this.cluster.archive.fail(node::equals, Duration.ofSeconds(12));
+		long value = this.world.time.join(node.workload.counter.incrementAndGet(), TIMEOUT);
+		node.stop();
+		this.world.time.runFor(Duration.ofSeconds(3));
+		assertThat(node.isAlive()).isTrue();
+		assertThat(restoredCounter()).isEqualTo(value);
+	}
+
+	@Test
 	void anArchiveThatIsEmptiedWhileTheClusterRunsIsWrittenAgain() {
 		ServerInstance node = formIdle(1, SHORT_LEASE).get(0);
 		long value = this.world.time.join(node.workload.counter.get(), TIMEOUT);
