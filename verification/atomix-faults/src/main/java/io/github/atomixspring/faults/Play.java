@@ -154,7 +154,7 @@ final class Play implements AutoCloseable {
 	 * Lets the client look at what is left, and all hear the last of it.
 	 */
 	private void settle() throws IOException {
-		JsonNode last = this.cluster.client().ask("finish", null, STOP);
+		JsonNode last = this.cluster.client().ask("finish", null, Cluster.BULK);
 		for (Host host : this.cluster.all()) {
 			host.ask("settle", last, STOP);
 		}
