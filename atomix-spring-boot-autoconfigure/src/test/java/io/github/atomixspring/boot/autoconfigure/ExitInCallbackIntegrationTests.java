@@ -71,7 +71,8 @@ class ExitInCallbackIntegrationTests {
 				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx128m",
 						"-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"),
 						ExitingApplication.class.getName(), "--exit=" + where, "--spring.main.banner-mode=off",
-						"--atomix.node.address=127.0.0.1:" + FreePort.find(),
+						// Four processes that start at once are slow on a busy machine.
+						"--atomix.session.operation-timeout=1m", "--atomix.node.address=127.0.0.1:" + FreePort.find(),
 						"--atomix.storage.directory=" + this.directory.resolve(where)));
 		File output = output(where).toFile();
 		return new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output).start();
