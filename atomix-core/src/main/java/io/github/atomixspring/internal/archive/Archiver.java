@@ -23,6 +23,8 @@ import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.gateway.ArchiveGate;
 import io.github.atomixspring.internal.gateway.ArchiveProgress;
+import io.github.atomixspring.internal.runtime.DeferredTasks;
+import io.github.atomixspring.internal.runtime.DrainQueue;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.Registration;
@@ -66,6 +68,10 @@ public final class Archiver implements AutoCloseable {
 
 	private final EventLoop loop;
 
+	private final DrainQueue tasks = new DrainQueue(Archiver::run);
+
+	private final Runnable drain = this.tasks::drain;
+
 	private final AtomicBoolean woken = new AtomicBoolean();
 
 	private volatile @Nullable ArchiveWriter writer;
@@ -76,7 +82,11 @@ public final class Archiver implements AutoCloseable {
 
 	private @Nullable Registration timer;
 
+	private long timerDueAt;
+
 	private boolean busy;
+
+	private volatile boolean closed;
 
 	/**
 	 * Creates an archiver, which does nothing until it is woken.
@@ -96,7 +106,28 @@ public final class Archiver implements AutoCloseable {
 	 */
 	public void wake() {
 		if (!this.woken.getAndSet(true)) {
-			this.loop.execute(this::step);
+			execute(this::step);
+		}
+	}
+
+	// The thread that has applied an entry begins its write, and the thread that has
+	// written it sends the answers. Waking the loop would delay both.
+	private void execute(Runnable task) {
+		if (this.closed) {
+			return;
+		}
+		this.tasks.add(task);
+		if (!this.tasks.isDrainingThread() && !DeferredTasks.offer(this.drain)) {
+			this.loop.execute(this.drain);
+		}
+	}
+
+	private static void run(Runnable task) {
+		try {
+			task.run();
+		}
+		catch (RuntimeException | Error ex) {
+			logger.error("A task of the archiver failed", ex);
 		}
 	}
 
@@ -112,7 +143,7 @@ public final class Archiver implements AutoCloseable {
 		}
 		ArchiveWriter current = this.writer;
 		if (current == null || current.progress() != progress) {
-			current = new ArchiveWriter(this.archive, this.gate, progress, this.scheduler, this.loop);
+			current = new ArchiveWriter(this.archive, this.gate, progress, this.scheduler, this::execute);
 			this.writer = current;
 		}
 		noticeRecovery(progress);
@@ -147,11 +178,11 @@ public final class Archiver implements AutoCloseable {
 				resume();
 			}
 			else {
-				this.loop.schedule(RETRY_DELAY, this::resume);
+				this.loop.schedule(RETRY_DELAY, () -> execute(this::resume));
 				current.failed();
 				report(failure);
 			}
-		}, this.loop);
+		}, this::execute);
 	}
 
 	private void resume() {
@@ -159,11 +190,17 @@ public final class Archiver implements AutoCloseable {
 		step();
 	}
 
+	// An earlier timer stays, so that a stream of writes does not set one for each.
 	private void stepAfter(long delay) {
+		long now = this.scheduler.nanoTime();
 		if (this.timer != null) {
+			if (this.timerDueAt - now > 0 && this.timerDueAt - now <= delay) {
+				return;
+			}
 			this.timer.close();
 		}
-		this.timer = this.loop.schedule(delay, this::step);
+		this.timerDueAt = now + delay;
+		this.timer = this.loop.schedule(delay, this::wake);
 	}
 
 	private void report(Throwable failure) {
@@ -203,6 +240,7 @@ public final class Archiver implements AutoCloseable {
 
 	@Override
 	public void close() {
+		this.closed = true;
 		this.loop.stop();
 	}
 

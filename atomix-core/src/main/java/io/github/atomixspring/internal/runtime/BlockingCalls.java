@@ -65,13 +65,28 @@ public final class BlockingCalls implements AutoCloseable {
 			return CompletableFuture.failedFuture(new RejectedExecutionException());
 		}
 		EventLoop loop = takeLoop();
-		CompletableFuture<T> result = CompletableFuture.supplyAsync(call, (task) -> loop.execute(() -> {
-			task.run();
-			release(loop);
-		}));
+		CompletableFuture<T> result = new CompletableFuture<>();
+		loop.execute(() -> run(call, loop, result));
 		// Counted last, since a call for which no thread can be started never ends.
 		this.running++;
 		return result;
+	}
+
+	private <T extends @Nullable Object> void run(Supplier<T> call, EventLoop loop, CompletableFuture<T> result) {
+		CompletableFuture<T> outcome = CompletableFuture.supplyAsync(call, Runnable::run);
+		// Released first, so that a call that follows from this one wakes no other
+		// thread.
+		release(loop);
+		try (DeferredTasks next = DeferredTasks.open()) {
+			outcome.whenComplete((value, failure) -> {
+				if (failure != null) {
+					result.completeExceptionally(failure);
+				}
+				else {
+					result.complete(value);
+				}
+			});
+		}
 	}
 
 	private EventLoop takeLoop() {
