@@ -21,9 +21,7 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.keyform.KeyForms;
-import io.github.atomixspring.internal.keyform.OmitIfNull;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * An event of a primitive, for the sessions that listen to it or are concerned by it.
@@ -84,7 +82,7 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 	 */
 	@JsonTypeName("6")
 	record EntryChanged(PrimitiveId source, int kind, byte[] key, byte @Nullable [] old, byte @Nullable [] value,
-			long version, @JsonSerialize(nullsUsing = OmitIfNull.class) @Nullable KeyForms spellings) implements Event {
+			long version, @OmitIfNull @Nullable KeyForms spellings) implements Event {
 
 		/**
 		 * Added or updated.

@@ -16,18 +16,7 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import java.util.Objects;
-
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.StreamReadConstraints;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.MapperFeature;
-import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.ObjectWriter;
-import tools.jackson.databind.exc.InvalidTypeIdException;
-import tools.jackson.dataformat.cbor.CBORFactory;
-import tools.jackson.dataformat.cbor.CBORMapper;
 
 /**
  * Encodes and decodes the messages of this package as CBOR.
@@ -41,18 +30,6 @@ import tools.jackson.dataformat.cbor.CBORMapper;
  * @param <T> the type of the message
  */
 public final class MessageCodec<T> {
-
-	private static final int MAX_DEPTH = 32;
-
-	private static final CBORMapper MAPPER = CBORMapper
-		.builder(CBORFactory.builder()
-			.streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
-			.build())
-		.disable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
-		.disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-		.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-		.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-		.build();
 
 	/**
 	 * Commands.
@@ -81,11 +58,8 @@ public final class MessageCodec<T> {
 
 	private final Class<T> type;
 
-	// Made on first use: for each, Jackson loads and inspects all kinds of a message, and
-	// most messages are rare. Threads that race make equal ones.
-	private volatile @Nullable ObjectReader reader;
-
-	private volatile @Nullable ObjectWriter writer;
+	// Made on first use, since most messages are rare. Threads that race make equal ones.
+	private volatile @Nullable Layout layout;
 
 	private MessageCodec(Class<T> type) {
 		this.type = type;
@@ -103,12 +77,18 @@ public final class MessageCodec<T> {
 	 * Encodes a message.
 	 */
 	public byte[] encode(T message) {
-		ObjectWriter writer = this.writer;
-		if (writer == null) {
-			writer = MAPPER.writerFor(this.type);
-			this.writer = writer;
+		CborWriter writer = new CborWriter();
+		layout().write(writer, message);
+		return writer.toByteArray();
+	}
+
+	private Layout layout() {
+		Layout known = this.layout;
+		if (known == null) {
+			known = Layout.of(this.type);
+			this.layout = known;
 		}
-		return writer.writeValueAsBytes(message);
+		return known;
 	}
 
 	/**
@@ -118,8 +98,7 @@ public final class MessageCodec<T> {
 	 * @param kind the kind of message
 	 */
 	public static ProtocolException unknown(Class<?> type, Class<?> kind) {
-		JsonTypeName name = kind.getAnnotation(JsonTypeName.class);
-		return unknown(type, (name != null) ? name.value() : null, null);
+		return unknown(type, KindLayout.kindOf(kind), null);
 	}
 
 	private static ProtocolException unknown(Class<?> type, @Nullable String id, @Nullable Throwable cause) {
@@ -139,20 +118,16 @@ public final class MessageCodec<T> {
 	 * @throws ProtocolException if they are no message of this type
 	 */
 	public T decode(byte[] bytes) {
-		ObjectReader reader = this.reader;
-		if (reader == null) {
-			reader = MAPPER.readerFor(this.type);
-			this.reader = reader;
-		}
+		CborReader reader = new CborReader(bytes);
 		try {
-			T message = reader.readValue(bytes);
-			return Objects.requireNonNull(message, "null");
+			T message = this.type.cast(layout().read(reader));
+			reader.end();
+			return message;
 		}
-		catch (InvalidTypeIdException ex) {
-			throw unknown(this.type, ex.getTypeId(), ex);
+		catch (KindLayout.UnknownKindException ex) {
+			throw unknown(this.type, ex.kind(), ex);
 		}
-		catch (RuntimeException ex) {
-			// Total: whatever a parser stumbles over, the bytes are no message.
+		catch (IllegalArgumentException ex) {
 			throw new ProtocolException(ErrorCode.MALFORMED, "The bytes are no " + this.type.getSimpleName(), ex);
 		}
 	}

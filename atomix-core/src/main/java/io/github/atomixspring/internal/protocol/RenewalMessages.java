@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.protocol;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyForms;
@@ -62,7 +61,6 @@ public final class RenewalMessages {
 		 * Returns whether the command is one of the same primitive, and a simple one.
 		 * @return whether it can be carried out
 		 */
-		@JsonIgnore
 		public boolean isSound() {
 			return this.command.target().equals(this.target) && !(this.command instanceof Renew)
 					&& !(this.command instanceof TransactionMessages.Commit);

@@ -37,7 +37,7 @@ final class RequiredFields {
 		}
 	}
 
-	private static void checkText(String text) {
+	static void checkText(String text) {
 		for (int i = 0; i < text.length(); i++) {
 			if (Character.isSurrogate(text.charAt(i))) {
 				if (i + 1 == text.length() || !Character.isSurrogatePair(text.charAt(i), text.charAt(i + 1))) {

@@ -22,9 +22,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
-import io.github.atomixspring.internal.keyform.OmitIfNull;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * The answer to a command or query.
@@ -118,8 +116,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 * those that were asked for
 	 */
 	@JsonTypeName("7")
-	record Entries(List<KeyValue> entries,
-			@JsonSerialize(nullsUsing = OmitIfNull.class) @Nullable List<byte[]> stored) implements Result {
+	record Entries(List<KeyValue> entries, @OmitIfNull @Nullable List<byte[]> stored) implements Result {
 		public Entries {
 			entries = List.copyOf(entries);
 		}

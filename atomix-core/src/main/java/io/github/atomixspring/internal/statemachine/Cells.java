@@ -30,14 +30,13 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyFormIndex;
 import io.github.atomixspring.internal.keyform.KeyForms;
-import io.github.atomixspring.internal.keyform.OmitIfNull;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event.EntryChanged;
+import io.github.atomixspring.internal.protocol.OmitIfNull;
 import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * Versioned cells by key with a time to live: the state of a map, and, with a single key,
@@ -298,8 +297,7 @@ final class Cells {
 	 * @param spellings the unset fields of their keys, or null
 	 */
 	@JsonTypeName("6")
-	record Part(List<Entry> entries,
-			@JsonSerialize(nullsUsing = OmitIfNull.class) @Nullable KeyForms spellings) implements SnapshotPart {
+	record Part(List<Entry> entries, @OmitIfNull @Nullable KeyForms spellings) implements SnapshotPart {
 
 	}
 

@@ -30,13 +30,13 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyFormIndex;
 import io.github.atomixspring.internal.keyform.KeyForms;
-import io.github.atomixspring.internal.keyform.OmitIfNull;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Event.EntryChanged;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MultimapMessages;
+import io.github.atomixspring.internal.protocol.OmitIfNull;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.RenewalMessages;
@@ -44,7 +44,6 @@ import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.annotation.JsonSerialize;
 
 /**
  * The replicated state of a multimap: for each key its values, each once.
@@ -460,8 +459,7 @@ final class MultimapService extends Service {
 	 * @param spellings the unset fields of the key and the value of each, or null
 	 */
 	@JsonTypeName("31")
-	record Part(List<Item> items,
-			@JsonSerialize(nullsUsing = OmitIfNull.class) @Nullable KeyForms spellings) implements SnapshotPart {
+	record Part(List<Item> items, @OmitIfNull @Nullable KeyForms spellings) implements SnapshotPart {
 
 	}
 

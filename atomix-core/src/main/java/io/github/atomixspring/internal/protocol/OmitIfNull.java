@@ -14,22 +14,20 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.internal.keyform;
+package io.github.atomixspring.internal.protocol;
 
-import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JsonGenerator;
-import tools.jackson.databind.SerializationContext;
-import tools.jackson.databind.ValueSerializer;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
 
 /**
  * Leaves out the last component of a message if it is null. Members of two releases
  * compare the digests of their states, so what is part of the state must keep its bytes
  * until the component is used.
  */
-public final class OmitIfNull extends ValueSerializer<Object> {
-
-	@Override
-	public void serialize(@Nullable Object value, JsonGenerator generator, SerializationContext context) {
-	}
+@Target(ElementType.RECORD_COMPONENT)
+@Retention(RetentionPolicy.RUNTIME)
+public @interface OmitIfNull {
 
 }
