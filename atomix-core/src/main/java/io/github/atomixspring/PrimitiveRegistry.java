@@ -41,6 +41,7 @@ import io.github.atomixspring.group.Groups;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Names;
+import io.github.atomixspring.internal.runtime.Texts;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.Locks;
 import io.github.atomixspring.map.CounterMapOptions;
@@ -254,7 +255,7 @@ final class PrimitiveRegistry {
 		Names.check("name", name);
 		if (name.length() > MAX_NAME) {
 			throw new IllegalArgumentException("The name of a primitive must have at most " + MAX_NAME
-					+ " characters, not " + name.length() + ": '" + name.substring(0, MAX_NAME) + "...'");
+					+ " characters, not " + name.length() + ": '" + Texts.truncate(name, MAX_NAME) + "...'");
 		}
 	}
 

@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.OperationChannel;
+import io.github.atomixspring.internal.runtime.Texts;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +81,7 @@ final class TreeCalls<V> implements AsyncDistributedTree<V> {
 	}
 
 	private static String shorten(String path) {
-		return (path.length() > 100) ? path.substring(0, 100) + "..." : path;
+		return (path.length() > 100) ? Texts.truncate(path, 100) + "..." : path;
 	}
 
 	/**

@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.raft.ServingEngine;
+import io.github.atomixspring.internal.runtime.Texts;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.PersistenceOptions;
 import io.github.atomixspring.registry.RegistrySetupException;
@@ -229,7 +230,7 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 				isActive() && this.engine.isLeading() && (progress == null || !progress.hasBaseline()),
 				this.refusal != null || this.restoreProblem != null,
 				(progress != null) ? TimeUnit.NANOSECONDS.toMillis(progress.lag()) : 0, this.archiver.size(),
-				(problem != null) ? problem.substring(0, Math.min(problem.length(), MAX_PROBLEM_LENGTH)) : null);
+				(problem != null) ? Texts.truncate(problem, MAX_PROBLEM_LENGTH) : null);
 	}
 
 	@Override

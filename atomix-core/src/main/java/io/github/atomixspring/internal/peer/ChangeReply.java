@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.peer;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
+import io.github.atomixspring.internal.runtime.Texts;
 
 /**
  * Answers a {@link ChangeRequest} or a {@link ReturnRequest}.
@@ -77,7 +78,7 @@ public record ChangeReply(int outcome, String text) {
 	 */
 	public static String printable(String text) {
 		String line = text.replaceAll("\\p{Cntrl}+", " ");
-		return (line.length() <= DescribeRequest.MAX_TEXT) ? line : line.substring(0, DescribeRequest.MAX_TEXT);
+		return Texts.truncate(line, DescribeRequest.MAX_TEXT);
 	}
 
 }

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
+import io.github.atomixspring.internal.runtime.Texts;
 
 /**
  * What a node says about the registry that it reads. Nodes of the release that introduced
@@ -49,7 +50,7 @@ public record RegistryClaim(String registry, String clusterId, long history, lon
 
 	// The other side puts these texts into its log and its refusals.
 	private static String printable(String text) {
-		return CONTROL_CHARACTER.matcher(text.substring(0, Math.min(text.length(), MAX_TEXT))).replaceAll("?");
+		return CONTROL_CHARACTER.matcher(Texts.truncate(text, MAX_TEXT)).replaceAll("?");
 	}
 
 }

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
+import io.github.atomixspring.internal.peer.ChangeReply;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.junit.jupiter.api.Test;
 import tools.jackson.dataformat.cbor.CBORMapper;
@@ -91,6 +92,15 @@ class MessageCodecTests {
 		for (byte[] input : inputs) {
 			assertThatExceptionOfType(ProtocolException.class).isThrownBy(() -> MessageCodec.COMMAND.decode(input))
 				.satisfies((ex) -> assertThat(ex.code()).isEqualTo(ErrorCode.MALFORMED));
+		}
+	}
+
+	@Test
+	void textThatIsCutWithinAnEmojiCanBeEncoded() {
+		String emojis = Character.toString(0x1f600).repeat(2000);
+		MessageCodec<ChangeReply> codec = MessageCodec.of(ChangeReply.class);
+		for (String text : List.of(emojis, "x" + emojis)) {
+			assertThat(text).startsWith(codec.decode(codec.encode(ChangeReply.unknown(text))).text());
 		}
 	}
 
