@@ -55,6 +55,12 @@ class ApiTripwireTests {
 	}
 
 	@Test
+	void fsyncOfTheLogCannotBeTurnedOff() {
+		assertThat(keys(RaftServerConfigKeys.Log.class)).filteredOn((key) -> key.matches(".*(FLUSH|SYNC|FORCE).*"))
+			.containsExactlyInAnyOrder("FORCE_SYNC_NUM_KEY", "UNSAFE_FLUSH_ENABLED_KEY", "ASYNC_FLUSH_ENABLED_KEY");
+	}
+
+	@Test
 	void snapshotsCannotBeTakenAsynchronously() {
 		assertThat(StateMachine.class.getMethods()).filteredOn((method) -> method.getName().startsWith("takeSnapshot"))
 			.singleElement()

@@ -196,6 +196,13 @@ final class DivisionFiles {
 	}
 
 	/**
+	 * Makes the coming flush of the log skip its fsync.
+	 */
+	void skipFsync() {
+		UnsyncedLog.skipFsync(this.division.getRaftLog());
+	}
+
+	/**
 	 * Returns the flush index of the log.
 	 */
 	long writtenIndex() {

@@ -501,10 +501,15 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	}
 
 	/**
-	 * Called before entries are forced to disk and acknowledged.
+	 * Called by the thread that writes the log, before entries are flushed and
+	 * acknowledged.
 	 */
 	@Override
 	public CompletableFuture<Void> flush(long logIndex) {
+		if (this.carryover.isEnabled()) {
+			// With a registry, a log is only read until the machine restarts.
+			files().skipFsync();
+		}
 		return (files().isKept(logIndex)) ? CompletableFuture.completedFuture(null)
 				: CompletableFuture.failedFuture(new IOException("The division is being closed"));
 	}

@@ -91,6 +91,13 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 
 	private static final int MAX_NAME = 128;
 
+	/**
+	 * The settings of Ratis that must stay off, with what would go wrong.
+	 */
+	private static final Map<String, String> UNSOUND_RAFT_SWITCHES = Map.of("raft.server.log.async-flush.enabled",
+			"Ratis then acknowledges writes that are not on disk, even after an error", "raft.server.log.use.memory",
+			"a log in memory commits nothing with one voter, and loses data after a snapshot");
+
 	private static final Duration MIN_ELECTION_TIMEOUT = Duration.ofMillis(50);
 
 	private static final Duration MAX_DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
@@ -132,9 +139,14 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		check(!path.isBlank() && path.indexOf(',') < 0 && !path.contains("${"),
 				"the directory '" + path + "' must not be blank nor contain ',' or '${'");
 		checkPartitions(partitions);
-		for (String key : raftProperties.keySet()) {
-			check(key.startsWith("raft."), "'" + key + "' is not a Ratis setting: those begin with 'raft.'");
-		}
+		raftProperties.forEach(ServerConfig::checkRaftProperty);
+	}
+
+	private static void checkRaftProperty(String key, String value) {
+		check(key.startsWith("raft."), "'" + key + "' is not a Ratis setting: those begin with 'raft.'");
+		String harm = UNSOUND_RAFT_SWITCHES.get(key.strip());
+		check(harm == null || !Boolean.parseBoolean(value.strip()), "the Ratis setting " + key + "=" + value
+				+ " is not supported, because " + harm + ". Remove it from atomix.raft.properties");
 	}
 
 	/**

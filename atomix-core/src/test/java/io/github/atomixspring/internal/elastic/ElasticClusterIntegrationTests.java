@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 
@@ -246,7 +245,6 @@ class ElasticClusterIntegrationTests {
 		try (AtomixReplica node = AtomixReplica.builder()
 			.registry(this.fleet.registry, this.fleet.options)
 			.storageDirectory(this.directory)
-			.raftProperties(Map.of("raft.server.log.unsafe-flush.enabled", "true"))
 			.build()) {
 			node.start();
 			IntStream.range(0, 5100).forEach(node.atomicLong("count")::set);
