@@ -705,8 +705,8 @@ public final class AtomixReplica extends AbstractNode {
 		}
 
 		/**
-		 * Sets the number of log entries after which a snapshot is taken and the log that
-		 * it covers is deleted. By default 100,000.
+		 * Sets the number of log entries after which a snapshot is taken at the latest,
+		 * and the log that it covers is deleted. By default 100,000.
 		 * @param newSnapshotThreshold the number
 		 * @return this builder
 		 */

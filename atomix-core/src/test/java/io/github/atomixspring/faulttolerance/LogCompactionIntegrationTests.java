@@ -115,6 +115,15 @@ class LogCompactionIntegrationTests {
 	}
 
 	@Test
+	void manySmallEntriesAreCompactedBeforeTheyFillTheHeap() throws Exception {
+		start(Map.of("raft.server.log.unsafe-flush.enabled", "true"));
+		for (int i = 0; i < 10_000; i++) {
+			Operations.write(this.session, "value", "x").get();
+		}
+		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> this.member.status().snapshotIndex() > 0);
+	}
+
+	@Test
 	void noWriteIsRefusedOnASmallDisk() throws Exception {
 		this.capacity = 104 * MIB;
 		start(Map.of());

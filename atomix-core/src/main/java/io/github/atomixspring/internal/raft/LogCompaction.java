@@ -73,6 +73,12 @@ final class LogCompaction {
 	private static final int ENTRY_OVERHEAD_BYTES = 200;
 
 	/**
+	 * After this many entries, their overhead in the heap is worth a snapshot of a small
+	 * state.
+	 */
+	private static final int MIN_ENTRIES_PER_SNAPSHOT = 10_000;
+
+	/**
 	 * While writes are about to fill the disk or the heap, applying waits this long for
 	 * the running snapshot after each MiB, and never longer at a time.
 	 */
@@ -198,7 +204,9 @@ final class LogCompaction {
 		long state = this.snapshots.lastBytes();
 		long limit = (isTight()) ? Math.max(this.limits.segmentBytes(), (isVeryTight()) ? 0 : state / 4)
 				: Math.max(this.limits.intervalBytes(), 2 * state);
-		return this.snapshots.isRequired() || (this.limits.automatic() && this.snapshots.uncoveredBytes() >= limit);
+		long entries = this.division.getInfo().getLastAppliedIndex() - this.snapshots.durableIndex();
+		return this.snapshots.isRequired() || (this.limits.automatic() && (this.snapshots.uncoveredBytes() >= limit
+				|| entries >= Math.max(MIN_ENTRIES_PER_SNAPSHOT, 2 * state / ENTRY_OVERHEAD_BYTES)));
 	}
 
 	private boolean isTight() {

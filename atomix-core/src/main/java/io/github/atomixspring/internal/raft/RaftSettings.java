@@ -145,10 +145,12 @@ final class RaftSettings {
 
 	// Ratis applies these limits to each partition, and all of them share one heap.
 	private static void setPartitionLimits(RaftProperties properties, int partitions) {
-		String segment = Math.max(1024, 8192 / partitions) + "KB";
-		properties.set("raft.server.log.segment.size.max", segment);
-		// The open segment and the one before it are cached in any case.
-		properties.set("raft.server.log.segment.cache.size.max", segment);
+		// The open segment is always in the heap, and only whole segments are purged.
+		int segment = Math.max(1024, 2048 / partitions);
+		properties.set("raft.server.log.segment.size.max", segment + "KB");
+		// The segment before it stays for a while, since the archive reads behind the
+		// log.
+		properties.set("raft.server.log.segment.cache.size.max", segment * 3 / 2 + "KB");
 		// The largest entry must fit.
 		properties.set("raft.server.log.queue.byte-limit", Math.max(4, 16 / partitions) + "MB");
 	}

@@ -91,7 +91,7 @@ class LogLimitsTests {
 	void partitionsShareTheLimits() {
 		LogLimits limits = LogLimits.of(RaftSettings.of(TestConfig.from(config()).withPartitions(4).build()));
 		assertThat(limits.intervalBytes()).isEqualTo(16 << 20);
-		assertThat(limits.segmentBytes()).isEqualTo(2 << 20);
+		assertThat(limits.segmentBytes()).isEqualTo(1 << 20);
 	}
 
 }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.replication.ReplicationRpcType;
 import io.github.atomixspring.internal.server.ServerConfig;
@@ -35,6 +36,7 @@ import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests of {@link RaftSettings}: reads the values as Ratis does.
@@ -97,10 +99,10 @@ class RaftSettingsTests {
 		assertThat(RaftServerConfigKeys.Log.asyncFlushEnabled(this.properties)).isFalse();
 		assertThat(RaftServerConfigKeys.Log.logMetadataEnabled(this.properties)).isFalse();
 		assertThat(RaftServerConfigKeys.Log.forceSyncNum(this.properties)).isEqualTo(128);
-		assertThat(RaftServerConfigKeys.Log.segmentSizeMax(this.properties).getSize()).isEqualTo(8 * MIB);
+		assertThat(RaftServerConfigKeys.Log.segmentSizeMax(this.properties).getSize()).isEqualTo(2 * MIB);
 		assertThat(RaftServerConfigKeys.Log.preallocatedSize(this.properties).getSize()).isEqualTo(MIB);
 		assertThat(RaftServerConfigKeys.Log.segmentCacheNumMax(this.properties)).isEqualTo(2);
-		assertThat(RaftServerConfigKeys.Log.segmentCacheSizeMax(this.properties).getSize()).isEqualTo(8 * MIB);
+		assertThat(RaftServerConfigKeys.Log.segmentCacheSizeMax(this.properties).getSize()).isEqualTo(3 * MIB);
 		assertThat(RaftServerConfigKeys.Log.purgeUptoSnapshotIndex(this.properties)).isTrue();
 		assertThat(RaftServerConfigKeys.Log.purgePreservationLogNum(this.properties)).isEqualTo(20_000);
 		assertThat(RaftServerConfigKeys.Log.purgeGap(this.properties)).isEqualTo(1024);
@@ -143,6 +145,16 @@ class RaftSettingsTests {
 		RaftProperties changed = RaftSettings
 			.of(TestConfig.from(this.config).withRaftProperties(Map.of("raft.server.log.force.sync.num", "7")).build());
 		assertThat(RaftServerConfigKeys.Log.forceSyncNum(changed)).isEqualTo(7);
+	}
+
+	@Test
+	void unsoundSettingsAreRefused() {
+		for (String key : List.of("raft.server.log.async-flush.enabled", "raft.server.log.use.memory")) {
+			assertThatExceptionOfType(ClusterConfigurationException.class)
+				.isThrownBy(() -> TestConfig.from(this.config).withRaftProperties(Map.of(key, " TRUE")).build())
+				.withMessageContainingAll(key, "Remove it from atomix.raft.properties");
+			assertThat(TestConfig.from(this.config).withRaftProperties(Map.of(key, "false")).build()).isNotNull();
+		}
 	}
 
 	@Test

@@ -583,8 +583,8 @@ public class AtomixProperties extends PrimitivesProperties {
 		private @Nullable Duration electionTimeout;
 
 		/**
-		 * Number of log entries after which a replica takes a snapshot and deletes the
-		 * log that it covers, except for the last 20000 entries. Defaults to 100000.
+		 * Number of log entries after which a replica takes a snapshot at the latest, and
+		 * deletes the log that it covers. Defaults to 100000.
 		 */
 		private @Nullable Long snapshotThreshold;
 
