@@ -50,4 +50,17 @@ public interface Inspector {
 	 */
 	CompletableFuture<Inventory> inventory(String filter, int limit);
 
+	/**
+	 * Returns an {@linkplain #inventory(String, int) inventory} for people to read. It
+	 * leaves out the primitives that Atomix uses itself, unless the filter begins with
+	 * {@code atomix:} as their names do. After the primitives with the most waiters, it
+	 * prefers the task queues with the most dead tasks, and the locks that have been held
+	 * longest.
+	 * @param filter a part of the name, ignoring case, or the id of the node that holds
+	 * the lock or leadership; empty for all primitives of the application
+	 * @param limit how many primitives of each type to summarize, from 1 to 100
+	 * @return the inventory
+	 */
+	CompletableFuture<Inventory> overview(String filter, int limit);
+
 }

@@ -18,7 +18,6 @@ package io.github.atomixspring;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,10 +42,6 @@ import io.github.atomixspring.session.Sessions;
  */
 final class NodeInspector implements Inspector {
 
-	private static final Comparator<PrimitiveSummary> MOST_WANTED = Comparator.comparingInt(PrimitiveSummary::waiting)
-		.reversed()
-		.thenComparing(PrimitiveSummary::name);
-
 	private final AbstractNode node;
 
 	private final Sessions sessions;
@@ -63,6 +58,15 @@ final class NodeInspector implements Inspector {
 
 	@Override
 	public CompletableFuture<Inventory> inventory(String filter, int limit) {
+		return inspect(filter, limit, false);
+	}
+
+	@Override
+	public CompletableFuture<Inventory> overview(String filter, int limit) {
+		return inspect(filter, limit, true);
+	}
+
+	private CompletableFuture<Inventory> inspect(String filter, int limit, boolean overview) {
 		Objects.requireNonNull(filter, "'filter' must not be null");
 		if (filter.length() > PrimitiveId.MAX_NAME_LENGTH) {
 			throw new IllegalArgumentException("'filter' must have at most " + PrimitiveId.MAX_NAME_LENGTH
@@ -72,9 +76,10 @@ final class NodeInspector implements Inspector {
 			throw new IllegalArgumentException(
 					"'limit' must be from 1 to " + Query.Inspect.MAX_LIMIT + ", not " + limit);
 		}
+		Query.Inspect query = new Query.Inspect(filter, limit, overview);
 		return this.sessions.of(0)
-			.expose(askAll(new Query.Inspect(filter, limit)).thenCombine(askAll(new Query.ListSessions()),
-					(inspections, open) -> merge(inspections, limit, AbstractNode.sessionsOf(open))));
+			.expose(askAll(query).thenCombine(askAll(new Query.ListSessions()),
+					(inspections, open) -> merge(inspections, query, AbstractNode.sessionsOf(open))));
 	}
 
 	private CompletableFuture<List<Result>> askAll(Query query) {
@@ -95,7 +100,7 @@ final class NodeInspector implements Inspector {
 			.exceptionallyCompose((unreadable) -> leader.get()) : leader.get();
 	}
 
-	private static Inventory merge(List<Result> inspections, int limit, List<SessionInfo> sessions) {
+	private static Inventory merge(List<Result> inspections, Query.Inspect query, List<SessionInfo> sessions) {
 		Map<PrimitiveType, Integer> counts = new EnumMap<>(PrimitiveType.class);
 		List<PrimitiveSummary> primitives = new ArrayList<>();
 		// This leaves out the types of later releases.
@@ -107,9 +112,11 @@ final class NodeInspector implements Inspector {
 			found.forEach((matches) -> counts.merge(type, matches.count(), Integer::sum));
 			found.stream()
 				.flatMap((matches) -> matches.first().stream())
+				// A leader of an earlier release leaves nothing out.
+				.filter((summary) -> query.covers(summary.name()))
+				.sorted(query.order())
+				.limit(query.limit())
 				.map((summary) -> summary(type, summary))
-				.sorted(MOST_WANTED)
-				.limit(limit)
 				.forEach(primitives::add);
 		}
 		return new Inventory(counts, primitives, sessions);

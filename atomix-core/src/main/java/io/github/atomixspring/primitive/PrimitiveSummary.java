@@ -32,7 +32,9 @@ import org.jspecify.annotations.Nullable;
  * @param token the fencing token or term of the holder, or zero
  * @param waiting the number of waiters for the lock, leadership, semaphore or queue
  * @param next the nodes of the first three waiters for the lock or leadership
- * @param figures further counts, such as the {@code entries} of a map
+ * @param figures further counts, such as the {@code entries} of a map. A lock has
+ * {@code heldMillis}, the time from its grant to the latest log entry, unless it was
+ * granted before all members were able to record that
  * @since 0.1.0
  */
 public record PrimitiveSummary(PrimitiveType type, String name, @Nullable String holder, long token, int waiting,

@@ -79,6 +79,11 @@ public final class FeatureLevel {
 	public static final int SESSION_TOTALS = 4;
 
 	/**
+	 * A lock keeps the time at which it was granted.
+	 */
+	public static final int LOCK_AGES = 4;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
 	public static final int LATEST = SESSION_TOTALS;

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.internal.protocol;
 
+import java.util.Comparator;
+
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -76,17 +78,40 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 	 *
 	 * @param filter a part of the names in any case, or the node of the holders
 	 * @param limit how many of each type to summarize
+	 * @param overview whether to leave out the primitives of Atomix itself, and to order
+	 * the others by urgency. Earlier releases ignore it
 	 */
 	@JsonTypeName("190")
-	record Inspect(String filter, int limit) implements Query {
+	record Inspect(String filter, int limit, boolean overview) implements Query {
 
 		/**
 		 * The greatest limit, which keeps the answer within a frame.
 		 */
 		public static final int MAX_LIMIT = 100;
 
+		private static final String RESERVED_PREFIX = "atomix:";
+
 		public Inspect {
 			RequiredFields.check(filter);
+		}
+
+		/**
+		 * Returns whether the primitive with this name is compared with the filter.
+		 */
+		public boolean covers(String name) {
+			return !this.overview || !name.startsWith(RESERVED_PREFIX) || this.filter.startsWith(RESERVED_PREFIX);
+		}
+
+		/**
+		 * Returns the order that decides which primitives of a type are summarized.
+		 */
+		public Comparator<Result.Summary> order() {
+			Comparator<Result.Summary> urgency = Comparator.comparingInt(Result.Summary::waiting);
+			if (this.overview) {
+				urgency = urgency.thenComparingLong((summary) -> summary.figure(Result.Figure.DEAD))
+					.thenComparingLong((summary) -> summary.figure(Result.Figure.HELD_MILLIS));
+			}
+			return urgency.reversed().thenComparing(Result.Summary::name);
 		}
 
 		@Override

@@ -265,6 +265,18 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 			figures = List.copyOf(figures);
 		}
 
+		/**
+		 * Returns the value of a figure, or zero if there is none with this name.
+		 */
+		long figure(String figureName) {
+			for (Figure figure : this.figures) {
+				if (figure.name().equals(figureName)) {
+					return figure.value();
+				}
+			}
+			return 0;
+		}
+
 		long weight() {
 			return this.name.length() + ((this.holder != null) ? this.holder.length() : 0)
 					+ this.next.stream().mapToLong(String::length).sum();
@@ -280,6 +292,17 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 */
 	@JsonFormat(shape = Shape.ARRAY)
 	record Figure(String name, long value) {
+
+		/**
+		 * For how many milliseconds a lock has been held.
+		 */
+		public static final String HELD_MILLIS = "heldMillis";
+
+		/**
+		 * The number of dead tasks in a task queue.
+		 */
+		public static final String DEAD = "dead";
+
 		public Figure {
 			RequiredFields.check(name);
 		}

@@ -28,6 +28,7 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
@@ -50,6 +51,11 @@ final class LockService extends Service {
 	private final Waiters<Long> waiters = new Waiters<>();
 
 	private @Nullable Holder holder;
+
+	/**
+	 * Null if the lock is free, or was granted below {@link FeatureLevel#LOCK_AGES}.
+	 */
+	private @Nullable GrantTime grantTime;
 
 	LockService(PrimitiveId id) {
 		super(id);
@@ -108,6 +114,7 @@ final class LockService extends Service {
 
 	private Holder grant(Request request, long lease, Context context) {
 		Holder granted = new Holder(request, context.nextNumber(), lease, deadline(lease, context));
+		this.grantTime = (context.level() >= FeatureLevel.LOCK_AGES) ? new GrantTime(context.time()) : null;
 		this.holder = granted;
 		if (granted.deadline != 0) {
 			context.startTimer(id(), Bytes.of(granted.token), granted.deadline);
@@ -121,6 +128,7 @@ final class LockService extends Service {
 			context.stopTimer(id(), Bytes.of(old.token), old.deadline);
 		}
 		this.holder = null;
+		this.grantTime = null;
 		Map.Entry<Request, Long> next = this.waiters.first();
 		if (next != null) {
 			Request request = next.getKey();
@@ -177,8 +185,11 @@ final class LockService extends Service {
 					.limit(Result.Summary.MAX_NEXT)
 					.map((request) -> context.node(request.session()))
 					.toList();
+		List<Result.Figure> age = (this.grantTime != null)
+				? List.of(new Result.Figure(Result.Figure.HELD_MILLIS, context.time() - this.grantTime.time()))
+				: List.of();
 		return new Result.Summary(id().name(), context.node(this.holder.request.session()), this.holder.token,
-				this.waiters.size(), next, List.of());
+				this.waiters.size(), next, age);
 	}
 
 	@Override
@@ -223,11 +234,17 @@ final class LockService extends Service {
 		List<Claim> waiting = new ArrayList<>(this.waiters.size());
 		this.waiters
 			.forEach((request, lease) -> waiting.add(new Claim(request.session(), request.number(), 0, lease, 0)));
-		return List.<SnapshotPart>of(new Part(held, waiting)).iterator();
+		Part claims = new Part(held, waiting);
+		List<SnapshotPart> parts = (this.grantTime != null) ? List.of(claims, this.grantTime) : List.of(claims);
+		return parts.iterator();
 	}
 
 	@Override
 	void restore(SnapshotPart part, Context context) {
+		if (part instanceof GrantTime time) {
+			this.grantTime = time;
+			return;
+		}
 		Part lock = (Part) part;
 		Claim held = lock.holder();
 		if (held != null) {
@@ -258,6 +275,16 @@ final class LockService extends Service {
 	@JsonTypeName("4")
 	record Part(@Nullable Claim holder, List<Claim> waiters) implements SnapshotPart {
 
+	}
+
+	/**
+	 * When the holder got the lock. It is a part of its own, so that {@link Part} keeps
+	 * the bytes that earlier releases compute their digests from.
+	 *
+	 * @param time the replicated time in milliseconds
+	 */
+	@JsonTypeName("191")
+	record GrantTime(long time) implements SnapshotPart {
 	}
 
 	/**

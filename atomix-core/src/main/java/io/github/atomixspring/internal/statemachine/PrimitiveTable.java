@@ -46,10 +46,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class PrimitiveTable {
 
-	private static final Comparator<Result.Summary> MOST_WANTED = Comparator.comparingInt(Result.Summary::waiting)
-		.reversed()
-		.thenComparing(Result.Summary::name);
-
 	private final TreeMap<PrimitiveId, Service> services = new TreeMap<>();
 
 	private final SessionTable sessions;
@@ -293,12 +289,16 @@ final class PrimitiveTable {
 
 	private Result.Matches matches(int type, Query.Inspect query) {
 		String part = query.filter().toLowerCase(Locale.ROOT);
-		TreeSet<Result.Summary> first = new TreeSet<>(MOST_WANTED);
+		Comparator<Result.Summary> order = query.order();
+		TreeSet<Result.Summary> first = new TreeSet<>(order);
 		int count = 0;
 		// No name comes before this one.
 		for (Service service : this.services.tailMap(new PrimitiveId(type, "\0")).values()) {
 			if (service.id().type() != type) {
 				break;
+			}
+			if (!query.covers(service.id().name())) {
+				continue;
 			}
 			Result.Summary summary = service.summary(this.context);
 			if (part.isEmpty() || query.filter().equals(summary.holder())
@@ -307,7 +307,7 @@ final class PrimitiveTable {
 				if (count <= query.limit()) {
 					first.add(summary);
 				}
-				else if (MOST_WANTED.compare(summary, first.last()) < 0) {
+				else if (order.compare(summary, first.last()) < 0) {
 					first.pollLast();
 					first.add(summary);
 				}

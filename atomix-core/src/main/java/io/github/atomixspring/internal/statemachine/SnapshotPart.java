@@ -37,10 +37,10 @@ import io.github.atomixspring.internal.protocol.Setting;
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
 public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Session, SnapshotPart.Primitive,
 		SnapshotPart.Level, SnapshotPart.Renewal, SnapshotPart.Restored, SnapshotPart.Restoring, LockService.Part,
-		ElectionService.Part, Cells.Part, LongService.Part, SemaphoreService.Part, IdService.Part, TopicService.Part,
-		TaskService.Part, TaskService.Tasks, BusService.Part, BusService.Messages, LatchService.Part,
-		BarrierService.Part, QueueService.Part, GroupMembers.Part, GroupMail.QueuePart, GroupMail.MessagePart,
-		GroupRequests.Part, MultimapService.Part {
+		LockService.GrantTime, ElectionService.Part, Cells.Part, LongService.Part, SemaphoreService.Part,
+		IdService.Part, TopicService.Part, TaskService.Part, TaskService.Tasks, BusService.Part, BusService.Messages,
+		LatchService.Part, BarrierService.Part, QueueService.Part, GroupMembers.Part, GroupMail.QueuePart,
+		GroupMail.MessagePart, GroupRequests.Part, MultimapService.Part {
 
 	/**
 	 * The state as a whole.

@@ -19,7 +19,9 @@ package io.github.atomixspring.internal.statemachine;
 import java.util.List;
 import java.util.stream.LongStream;
 
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LockMessages;
+import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
@@ -63,10 +65,54 @@ class InspectionTests {
 		assertThat(inspect("tw", 9)).isEmpty();
 	}
 
+	@Test
+	void overviewLeavesOutThePrimitivesOfAtomixUnlessTheFilterAsksForThem() {
+		List.of("atomix:{jobs}:stock", "stock").forEach((name) -> acquire(this.one, name, 1));
+		assertThat(overview("", 1).count()).isOne();
+		assertThat(overview("stock", 1).first()).extracting(Result.Summary::name).containsExactly("stock");
+		assertThat(overview("atomix:", 1).first()).extracting(Result.Summary::name)
+			.containsExactly("atomix:{jobs}:stock");
+		assertThat(inspect("", 1).get(0).count()).isEqualTo(2);
+	}
+
+	@Test
+	void overviewPrefersTheLocksThatHaveBeenHeldLongest() {
+		raiseTo(FeatureLevel.LOCK_AGES);
+		for (String name : List.of("c", "b", "a")) {
+			acquire(this.one, name, 1);
+			this.log.tick(100);
+		}
+		assertThat(overview("", 2).first()).extracting(Result.Summary::name).containsExactly("c", "b");
+		assertThat(inspect("", 2).get(0).first()).extracting(Result.Summary::name).containsExactly("a", "b");
+	}
+
+	@Test
+	void ageOfALockCountsFromTheGrantToItsPresentHolderAndSurvivesASnapshot() {
+		raiseTo(FeatureLevel.LOCK_AGES);
+		acquire(this.one, "stock", 1);
+		acquire(this.two, "stock", 1);
+		this.log.tick(700);
+		this.log.restart();
+		assertThat(figuresOf("stock")).containsExactly(new Result.Figure("heldMillis", 700));
+		this.log.close(this.one);
+		this.log.tick(20);
+		assertThat(figuresOf("stock")).containsExactly(new Result.Figure("heldMillis", 20));
+	}
+
+	@Test
+	void lockThatWasGrantedBelowTheLevelHasNoAgeAndAddsNothingToSnapshots() {
+		raiseTo(FeatureLevel.LOCK_AGES - 1);
+		acquire(this.one, "stock", 1);
+		raiseTo(FeatureLevel.LOCK_AGES);
+		this.log.tick(700);
+		assertThat(figuresOf("stock")).isEmpty();
+		assertThat(this.log.state().capture()).toIterable().noneMatch(LockService.GrantTime.class::isInstance);
+	}
+
 	@ParameterizedTest
 	@ValueSource(ints = { -1, 0, 101 })
 	void limitOutOfRangeIsRefused(int limit) {
-		assertThat(this.log.state().read(new Query.Inspect("", limit))).isInstanceOf(Result.Failure.class);
+		assertThat(this.log.state().read(new Query.Inspect("", limit, false))).isInstanceOf(Result.Failure.class);
 	}
 
 	private void acquire(long session, String name, long number) {
@@ -74,7 +120,21 @@ class InspectionTests {
 	}
 
 	private List<Result.Matches> inspect(String filter, int limit) {
-		return ((Result.Inspection) this.log.state().read(new Query.Inspect(filter, limit))).types();
+		return ((Result.Inspection) this.log.state().read(new Query.Inspect(filter, limit, false))).types();
+	}
+
+	private Result.Matches overview(String filter, int limit) {
+		return ((Result.Inspection) this.log.state().read(new Query.Inspect(filter, limit, true))).types().get(0);
+	}
+
+	private void raiseTo(int level) {
+		while (this.log.state().level() < level) {
+			this.log.append(new LogEntry.Raise(this.log.state().level() + 1));
+		}
+	}
+
+	private List<Result.Figure> figuresOf(String name) {
+		return inspect(name, 1).get(0).first().get(0).figures();
 	}
 
 }
