@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.spring;
 
+import java.time.Duration;
 import java.util.Optional;
 
 import io.github.atomixspring.Atomix;
@@ -27,6 +28,11 @@ import org.jspecify.annotations.Nullable;
  * Reads what any kind of node knows about the archive of its cluster.
  */
 public final class NodePersistence {
+
+	/**
+	 * Each write is briefly ahead of the archive.
+	 */
+	private static final Duration NORMAL_LAG = Duration.ofSeconds(2);
 
 	private NodePersistence() {
 	}
@@ -47,6 +53,14 @@ public final class NodePersistence {
 			return null;
 		}
 		return status.problem() + ((status.action() != null) ? ". " + status.action() : "");
+	}
+
+	/**
+	 * Returns a warning if the archive is further behind than usual, or null.
+	 */
+	public static @Nullable String describeLag(PersistenceStatus status) {
+		return (status.lag().compareTo(NORMAL_LAG) > 0) ? "The archive is " + status.lag().toSeconds()
+				+ " s behind the cluster. Operations that depend on it wait until it has caught up" : null;
 	}
 
 }

@@ -93,18 +93,18 @@ class ConsoleFailoverIntegrationTests {
 		assertThat(killed).isNotEqualTo(watcher);
 		this.members.get(killed).killSoon();
 		assertAgreement(watcher, (state) -> state.contains("no answer") && state.contains("leader"));
-		this.browser.awaitText("#events", "A session of node '" + killed + "' ended");
-		this.browser.awaitText("#verdict", "Degraded");
+		this.browser.awaitText("#events", "Instance '" + killed + "' has disconnected");
+		this.browser.awaitText("#verdict", "Needs attention");
 		screenshot("dark", "dark", 1280, 1200);
 
 		IDS.stream().filter((id) -> !id.equals(watcher)).forEach((id) -> this.members.get(id).killSoon());
-		this.browser.awaitText("#verdict", "No majority");
-		this.browser.awaitText("#problems", "SUSPENDED");
+		this.browser.awaitText("#verdict", "Too few instances");
+		this.browser.awaitText("#problems", "not connected");
 		screenshot("no-majority", "light", 1280, 800);
 		// Someone who only comes now sees the holders, too.
 		this.browser.open(this.webPorts.get(watcher), "/");
 		this.browser.awaitText("#locks", "catalog-import");
-		this.browser.awaitText("#events", "No leader is known");
+		this.browser.awaitText("#events", "No instance is known to coordinate");
 		assertThat(this.browser.complaints()).isEmpty();
 
 		this.members.get(watcher).kill();

@@ -34,7 +34,8 @@ public class AtomixConsoleProperties {
 	private boolean enabled;
 
 	/**
-	 * Path of the console, below the context path of the application.
+	 * Path of the console, below the context path of the application, or below
+	 * 'management.server.base-path' on the management port.
 	 */
 	private String path = "/atomix";
 
@@ -42,6 +43,12 @@ public class AtomixConsoleProperties {
 	 * Whether the console offers operations, such as releasing a lock or pausing a job.
 	 */
 	private boolean allowOperations;
+
+	/**
+	 * Whether to serve the console on 'management.server.port' instead of the port of the
+	 * application.
+	 */
+	private boolean useManagementPort;
 
 	public boolean isEnabled() {
 		return this.enabled;
@@ -65,6 +72,14 @@ public class AtomixConsoleProperties {
 
 	public void setAllowOperations(boolean allowOperations) {
 		this.allowOperations = allowOperations;
+	}
+
+	public boolean isUseManagementPort() {
+		return this.useManagementPort;
+	}
+
+	public void setUseManagementPort(boolean useManagementPort) {
+		this.useManagementPort = useManagementPort;
 	}
 
 	String validatedPath() {

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  * What the page shows.
  *
  * @param time the time of this node
+ * @param application the name of the application, or null if it has none
  * @param node the id of this node
  * @param operations whether operations are allowed
  * @param consensus how the cluster is
@@ -40,9 +41,10 @@ import org.jspecify.annotations.Nullable;
  * @param inventory the primitives and sessions
  * @param events the recent events, newest first
  */
-record ClusterView(Instant time, String node, boolean client, boolean operations, Consensus consensus,
-		List<MemberReport> members, @Nullable RegistryStatus registry, @Nullable PersistenceStatus persistence,
-		Part<Inventory> inventory, Part<List<JobInfo>> jobs, List<RecentEvents.Entry> events) {
+record ClusterView(Instant time, @Nullable String application, String node, boolean client, boolean operations,
+		Consensus consensus, List<MemberReport> members, @Nullable RegistryStatus registry,
+		@Nullable PersistenceStatus persistence, Part<Inventory> inventory, Part<List<JobInfo>> jobs,
+		List<RecentEvents.Entry> events) {
 
 	/**
 	 * A part that may be missing.

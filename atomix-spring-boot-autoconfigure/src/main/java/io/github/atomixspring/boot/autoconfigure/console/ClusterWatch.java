@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.NodePersistence;
+import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.PersistenceStatus;
@@ -71,6 +72,8 @@ final class ClusterWatch implements SmartLifecycle {
 
 	private final Atomix atomix;
 
+	private final @Nullable String application;
+
 	private final Supplier<@Nullable ClusterJobs> jobs;
 
 	private @Nullable EventLoop loop;
@@ -79,8 +82,9 @@ final class ClusterWatch implements SmartLifecycle {
 
 	private long jobsDeadline;
 
-	ClusterWatch(Atomix atomix, Supplier<@Nullable ClusterJobs> jobs) {
+	ClusterWatch(Atomix atomix, @Nullable String application, Supplier<@Nullable ClusterJobs> jobs) {
 		this.atomix = atomix;
+		this.application = application;
 		this.jobs = jobs;
 		this.scheduler = Schedulers.of(atomix);
 		this.events = new RecentEvents(this.scheduler::nanoTime, this.scheduler::wallMillis);
@@ -115,7 +119,7 @@ final class ClusterWatch implements SmartLifecycle {
 		long began = this.scheduler.nanoTime();
 		Inspector inspector = this.atomix.inspector();
 		CompletableFuture<Part<Inventory>> inventory = until(began + TIMEOUT.toNanos(),
-				inspector.inventory(filter, ROWS));
+				inspector.overview(filter, ROWS));
 		CompletableFuture<Part<List<JobInfo>>> jobs = askForJobs();
 		ClusterReport report = inspector.members(TIMEOUT);
 		this.events.observe("members", began, Facts.ofMembers(report));
@@ -123,7 +127,8 @@ final class ClusterWatch implements SmartLifecycle {
 		Session session = this.atomix.session();
 		RegistryStatus registry = this.atomix.registryStatus().orElse(null);
 		PersistenceStatus persistence = NodePersistence.statusOf(this.atomix).orElse(null);
-		Consensus consensus = Consensus.of(own, report, session.state(), registry, persistence);
+		Consensus consensus = Consensus.of(own, report, session.state(), registry, persistence,
+				NodeProblem.describeAll(this.atomix));
 		if (own == null) {
 			this.events.observe("leader", began, Facts.ofLeader(consensus.leader(), consensus.term()));
 		}
@@ -134,15 +139,20 @@ final class ClusterWatch implements SmartLifecycle {
 				this.events.observe("elections", began, Facts.ofElections(found));
 			}
 		}
-		return new ClusterView(Instant.ofEpochMilli(this.scheduler.wallMillis()), session.node(), own == null,
-				operations, consensus, report.members(), registry, persistence, inventory.join(), jobs.join(),
-				this.events.newestFirst());
+		return new ClusterView(Instant.ofEpochMilli(this.scheduler.wallMillis()), this.application, session.node(),
+				own == null, operations, consensus, report.members(), registry, persistence, inventory.join(),
+				jobs.join(), this.events.newestFirst());
 	}
 
 	private @Nullable NodeStatus observeNode() {
 		long began = this.scheduler.nanoTime();
 		NodeStatus status = (this.atomix instanceof AtomixReplica replica) ? replica.status() : null;
 		this.events.observe("node", began, Facts.ofNode(this.atomix.session().state(), status));
+		this.atomix.registryStatus().filter((registry) -> registry.epoch() > 0).ifPresent((registry) -> {
+			this.events.observeIncludingThePast("takeover", began, Facts.ofTakeover(registry));
+			this.events.observe("data", began,
+					Facts.ofData(registry, NodePersistence.statusOf(this.atomix).orElse(null)));
+		});
 		return status;
 	}
 

@@ -18,6 +18,7 @@ package io.github.atomixspring.boot.autoconfigure.console;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -43,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param answering how many of them run and answer
  * @param connected whether this node follows a leader, so that its state is recent
  * @param verdict all of that in a few words
- * @param problems what this node knows to be wrong
+ * @param problems everything that keeps the verdict from being good
  */
 record Consensus(@Nullable String cluster, @Nullable String leader, long term, int voters, int answering,
 		boolean connected, Verdict verdict, List<String> problems) {
@@ -55,29 +56,37 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 	 * @param session the state of the session of this node
 	 * @param registry what is known of the registry, or null
 	 * @param persistence what is known of the archive, or null
+	 * @param warnings what goes wrong in the application, such as a job that keeps
+	 * failing
 	 */
 	static Consensus of(@Nullable NodeStatus own, ClusterReport report, SessionState session,
-			@Nullable RegistryStatus registry, @Nullable PersistenceStatus persistence) {
+			@Nullable RegistryStatus registry, @Nullable PersistenceStatus persistence, List<String> warnings) {
 		NodeStatus witness = (own != null && own.role() != Role.NONE) ? own : latest(report).orElse(own);
 		List<MemberReport> voters = report.members().stream().filter((member) -> !member.member().listener()).toList();
 		int answering = (int) voters.stream().filter(Consensus::runs).count();
-		List<String> problems = Stream
-			.of((own != null) ? own.problem() : null, (registry != null) ? registry.problem() : null,
-					(persistence != null) ? NodePersistence.describeProblem(persistence) : null,
-					(session != SessionState.CONNECTED) ? "The session of this node is " + session : null)
-			.filter(Objects::nonNull)
-			.distinct()
-			.toList();
 		int reserve = answering - (voters.size() / 2 + 1);
 		// The first question of a client also has to open its connections.
 		Verdict outage = (witness == null && session == SessionState.CONNECTED)
-				? new Verdict(Severity.WARNING, "Waiting for members",
-						"This node is connected, but no member has reported its status in time.")
+				? new Verdict(Severity.WARNING, "Waiting for answers",
+						"This instance is connected, but no other instance has reported its status in time.")
 				: outage(witness, report, reserve, registry, (persistence != null) ? persistence.state() : State.OFF);
+		List<String> problems = Stream.concat(
+				Stream.of((own != null) ? own.problem() : null, (registry != null) ? registry.problem() : null,
+						(persistence != null) ? NodePersistence.describeProblem(persistence) : null,
+						(persistence != null) ? NodePersistence.describeLag(persistence) : null,
+						(session != SessionState.CONNECTED)
+								? "This instance is not connected to the cluster, and cannot rely on its locks" : null,
+						(outage != null) ? null : describeOnlyCopy(report, registry, persistence)),
+				Stream.concat(report.members().stream().map((member) -> describeProblem(member, own)),
+						warnings.stream()))
+			.filter(Objects::nonNull)
+			.distinct()
+			.toList();
 		return new Consensus((witness != null) ? witness.cluster() : null, (witness != null) ? witness.leader() : null,
 				(witness != null) ? witness.term() : 0, voters.size(), answering,
 				outage == null && session == SessionState.CONNECTED,
-				(outage != null) ? outage : working(report, reserve, problems), problems);
+				(outage != null) ? outage : working(report, describeMargin(report, reserve, registry), problems),
+				problems);
 	}
 
 	private static Optional<NodeStatus> latest(ClusterReport report) {
@@ -95,59 +104,91 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 		}
 		if (persistence == State.RESTORING) {
 			return new Verdict(Severity.WARNING, "Restoring",
-					"This node is reading the archive. Operations wait until it has finished.");
+					"This instance is reading the data from the archive. Calls to the cluster wait until it has finished.");
 		}
 		if (registry != null && registry.paused()) {
 			return new Verdict(Severity.CRITICAL, "Paused",
-					"The lease of the cluster has expired. Make the registry reachable again"
+					"The registry has been unreachable for too long, so all calls to the cluster fail. Make it reachable again"
 							+ ((persistence == State.ON) ? "."
 									: ", and do not restart the instances: they hold the data."));
 		}
 		if (witness != null && witness.state() == NodeState.FORMING && registry == null) {
-			return new Verdict(Severity.WARNING, "Forming",
+			return new Verdict(Severity.WARNING, "Waiting for all members",
 					"On the first start, all members must be running and able to reach each other.");
 		}
 		if (witness == null || reserve < 0) {
-			return new Verdict(Severity.CRITICAL, "No majority",
-					"Too few voters answer this node. Writes need " + -reserve + " more"
-							+ ((registry != null) ? ", or a takeover."
+			return new Verdict(Severity.CRITICAL, "Too few instances",
+					"The cluster works only while most of the instances that hold the data answer. It needs " + -reserve
+							+ " more" + ((registry != null) ? ", or has to be taken over."
 									: ": start the missing members with their data, or check the network."));
 		}
 		if (witness.partitions().stream().anyMatch((partition) -> partition.leader() == null)) {
-			return new Verdict(Severity.CRITICAL, "No leader",
-					"A majority is reachable and can elect a leader. Operations wait until then.");
+			return new Verdict(Severity.CRITICAL, "Choosing a coordinator",
+					"Enough instances answer, and they are electing the Raft leader. Calls to the cluster wait until then.");
 		}
 		if (report.members()
 			.stream()
 			.anyMatch((member) -> member.member().id().equals(witness.leader()) && !runs(member))) {
-			return new Verdict(Severity.CRITICAL, "The leader does not answer",
-					"If the other members cannot reach it either, they elect a new leader.");
+			return new Verdict(Severity.CRITICAL, "The coordinator does not answer",
+					"If the other instances cannot reach it either, they elect a new Raft leader.");
 		}
 		return null;
 	}
 
-	private static Verdict working(ClusterReport report, int reserve, List<String> problems) {
+	private static Verdict working(ClusterReport report, String margin, List<String> problems) {
 		if (report.hasDiverged()) {
-			return new Verdict(Severity.CRITICAL, "States differ",
-					"Members have different states at the same log index. Compare their digests.");
+			return new Verdict(Severity.CRITICAL, "The copies of the data differ",
+					"Instances have different data at the same log index. Compare their digests in the cluster details.");
 		}
-		String margin = margin(report, reserve);
-		return (problems.isEmpty() && report.members().stream().allMatch(Consensus::isWell))
-				? new Verdict(Severity.GOOD, "Healthy", margin) : new Verdict(Severity.WARNING, "Degraded", margin);
+		return (problems.isEmpty()) ? new Verdict(Severity.GOOD, "Healthy", margin)
+				: new Verdict(Severity.WARNING, "Needs attention", margin);
 	}
 
-	private static String margin(ClusterReport report, int reserve) {
+	private static String describeMargin(ClusterReport report, int reserve, @Nullable RegistryStatus registry) {
 		if (report.members()
 			.stream()
 			.flatMap((member) -> Stream.ofNullable(member.status()))
 			.anyMatch(Consensus::isFull)) {
-			return "A member is low on disk space or heap: writes may be rejected.";
+			return "An instance is low on disk space or heap: writes may be rejected.";
 		}
 		if (reserve > 0) {
-			return "The majority holds if " + reserve + ((reserve == 1) ? " voter fails." : " voters fail.");
+			return "The cluster keeps working if " + reserve
+					+ ((reserve == 1) ? " instance fails." : " instances fail.");
 		}
-		return (report.members().size() == 1) ? "This is a single-node cluster. With three members, one may fail."
-				: "Writes succeed, but the cluster loses its majority if another voter fails.";
+		if (report.members().size() == 1) {
+			return "The cluster works, with a single instance.";
+		}
+		return "The cluster works, but if one more instance fails, it "
+				+ ((registry != null) ? "waits for a takeover." : "stops.");
+	}
+
+	private static @Nullable String describeOnlyCopy(ClusterReport report, @Nullable RegistryStatus registry,
+			@Nullable PersistenceStatus persistence) {
+		List<MemberReport> copies = report.members().stream().filter(Consensus::runs).toList();
+		if (copies.size() != 1 || (persistence != null && persistence.state() == State.ON)) {
+			return null;
+		}
+		String only = "Instance '" + copies.get(0).member().id() + "' has the only copy of the data";
+		if (registry == null) {
+			return only + ", on its disk. That is fine for development. In production, use a registry or three members";
+		}
+		// A client is not told whether the cluster has an archive.
+		return only + ((persistence != null)
+				? ", which is lost when it stops. Start another instance, or turn on persistence"
+				: ", unless the cluster is persistent. The console of that instance shows whether it is");
+	}
+
+	private static @Nullable String describeProblem(MemberReport member, @Nullable NodeStatus own) {
+		String instance = "Instance '" + member.member().id() + "'";
+		NodeStatus status = member.status();
+		if (status == null) {
+			return instance + " does not answer";
+		}
+		String problem = (member.error() != null) ? member.error() : status.problem();
+		if (problem == null) {
+			return (runs(member)) ? null : instance + " is " + status.state().name().toLowerCase(Locale.ROOT);
+		}
+		return (own != null && problem.equals(own.problem())) ? null : instance + ": " + problem;
 	}
 
 	private static boolean isFull(NodeStatus status) {
@@ -157,10 +198,6 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 
 	private static boolean runs(MemberReport member) {
 		return member.status() != null && member.status().state() == NodeState.RUNNING;
-	}
-
-	private static boolean isWell(MemberReport member) {
-		return runs(member) && member.error() == null && member.status() != null && member.status().problem() == null;
 	}
 
 	/**

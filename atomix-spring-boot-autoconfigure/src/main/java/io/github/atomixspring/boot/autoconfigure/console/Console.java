@@ -71,7 +71,23 @@ final class Console {
 				: new ConsoleResponse(page.status(), page.type(), page.body().replace("=\"./", "=\"" + directory));
 	}
 
-	ConsoleResponse file(String name) {
+	/**
+	 * Returns a file of the page, or data that the page asks for.
+	 */
+	ConsoleResponse get(String name, Map<String, String> parameters) {
+		try {
+			return switch (name) {
+				case "state" -> ConsoleResponse
+					.json(this.watch.view(parameters.getOrDefault("filter", ""), this.operations != null));
+				default -> file(name);
+			};
+		}
+		catch (IllegalArgumentException ex) {
+			return ConsoleResponse.text(HttpStatus.BAD_REQUEST, String.valueOf(ex.getMessage()));
+		}
+	}
+
+	private ConsoleResponse file(String name) {
 		String type = FILES.get(name);
 		if (type == null) {
 			return ConsoleResponse.text(HttpStatus.NOT_FOUND, "The console has no such file");
@@ -81,15 +97,6 @@ final class Console {
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
-		}
-	}
-
-	ConsoleResponse state(String filter) {
-		try {
-			return ConsoleResponse.json(this.watch.view(filter, this.operations != null));
-		}
-		catch (IllegalArgumentException ex) {
-			return ConsoleResponse.text(HttpStatus.BAD_REQUEST, String.valueOf(ex.getMessage()));
 		}
 	}
 
@@ -109,6 +116,12 @@ final class Console {
 		if (this.operations == null) {
 			return ConsoleResponse.text(HttpStatus.FORBIDDEN,
 					"The console is read-only: set 'atomix.console.allow-operations' to 'true'");
+		}
+		// The page shows a button only if such a request passes the security rules. No
+		// API
+		// of Spring Security could tell that for WebFlux, or for a proxy in front.
+		if (arguments.containsKey("dry-run")) {
+			return ConsoleResponse.text(HttpStatus.OK, "Allowed");
 		}
 		return (isFromPage(headers)) ? this.operations.perform(operation, arguments, user) : foreign();
 	}

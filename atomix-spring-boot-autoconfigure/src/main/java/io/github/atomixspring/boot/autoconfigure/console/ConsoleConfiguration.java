@@ -17,6 +17,7 @@
 package io.github.atomixspring.boot.autoconfigure.console;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +25,13 @@ import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /**
  * What the console needs with either web framework.
@@ -35,16 +40,29 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 @ImportRuntimeHints(ConsoleConfiguration.Hints.class)
 class ConsoleConfiguration {
 
+	private static final String MANAGEMENT_PORT_TYPE = "org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType";
+
 	@Bean
-	ClusterWatch atomixConsoleWatch(Atomix atomix, ObjectProvider<ClusterJobs> jobs) {
-		return new ClusterWatch(atomix, jobs::getIfAvailable);
+	ClusterWatch atomixConsoleWatch(Atomix atomix, ObjectProvider<ClusterJobs> jobs, Environment environment) {
+		return new ClusterWatch(atomix, environment.getProperty("spring.application.name"), jobs::getIfAvailable);
 	}
 
 	@Bean
 	Console atomixConsole(AtomixConsoleProperties properties, Atomix atomix, ClusterWatch watch,
-			ObjectProvider<ClusterJobs> jobs) {
+			ObjectProvider<ClusterJobs> jobs, ApplicationContext context) {
+		// Falling back to the port of the application would publish the console.
+		if (properties.isUseManagementPort() && lacksManagementServer(context)) {
+			throw new InvalidConfigurationException("atomix.console.use-management-port", "true",
+					"the application has no separate management port",
+					"Add spring-boot-starter-actuator, and set 'management.server.port' to another port than 'server.port'");
+		}
 		return new Console(properties.validatedPath(), watch, (properties.isAllowOperations())
 				? new ConsoleOperations(atomix, jobs::getIfAvailable, watch.events()) : null);
+	}
+
+	private static boolean lacksManagementServer(ApplicationContext context) {
+		return !ClassUtils.isPresent(MANAGEMENT_PORT_TYPE, context.getClassLoader())
+				|| ManagementPortType.get(context.getEnvironment()) == ManagementPortType.SAME;
 	}
 
 	/**

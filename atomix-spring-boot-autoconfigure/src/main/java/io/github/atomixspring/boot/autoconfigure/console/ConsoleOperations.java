@@ -83,9 +83,10 @@ final class ConsoleOperations {
 		return switch (operation) {
 			case "release-lock" -> release(required(arguments, "name"), required(arguments, "token"));
 			case "transfer-leadership" -> transfer(required(arguments, "name"));
-			case "take-snapshot" -> "Member '" + this.atomix.session().node() + "' took a snapshot at index "
+			case "take-snapshot" -> "Instance '" + this.atomix.session().node() + "' took a snapshot at log index "
 					+ await(replica().takeSnapshot(), SNAPSHOT_TIMEOUT);
-			case "verify-digests" -> "The members compute their digests at index " + await(replica().verifyDigests());
+			case "verify-digests" ->
+				"The instances compute their digests at log index " + await(replica().verifyDigests());
 			case "pause-job" -> job(arguments, ClusterJobs::pause, "was paused");
 			case "resume-job" -> job(arguments, ClusterJobs::resume, "was resumed");
 			case "run-job" -> job(arguments, ClusterJobs::runNow, "was triggered");
@@ -103,7 +104,7 @@ final class ConsoleOperations {
 
 	private String transfer(String member) {
 		await(replica().transferLeadership(member, TIMEOUT));
-		return "The leadership was handed to member '" + member + "'";
+		return "The role of the Raft leader was handed to instance '" + member + "'";
 	}
 
 	private String job(Map<String, String> arguments, BiConsumer<ClusterJobs, String> operation, String done) {
@@ -118,7 +119,8 @@ final class ConsoleOperations {
 		if (this.atomix instanceof AtomixReplica replica) {
 			return replica;
 		}
-		throw new IllegalStateException("This node is a client: use the console of a member");
+		throw new IllegalStateException(
+				"This instance is a client: use the console of an instance that holds the data");
 	}
 
 	private void note(Severity severity, String text) {

@@ -27,6 +27,8 @@ import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.primitive.PrimitiveType;
+import io.github.atomixspring.registry.PersistenceStatus;
+import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +42,11 @@ final class Facts {
 
 	static Map<String, Fact> ofNode(SessionState session, @Nullable NodeStatus status) {
 		Map<String, Fact> facts = new TreeMap<>();
-		facts.put("session", new Fact((session == SessionState.CONNECTED) ? Severity.GOOD : Severity.WARNING,
-				"The session of this node is " + session.name().toLowerCase(Locale.ROOT), null));
+		facts.put("session",
+				new Fact((session == SessionState.CONNECTED) ? Severity.GOOD : Severity.WARNING,
+						(session == SessionState.CONNECTED) ? "This instance is connected to the cluster"
+								: "This instance is not connected to the cluster",
+						null));
 		if (status != null) {
 			facts.putAll(ofLeader(status.leader(), status.term()));
 		}
@@ -49,25 +54,49 @@ final class Facts {
 	}
 
 	static Map<String, Fact> ofLeader(@Nullable String leader, long term) {
-		return Map
-			.of("leader",
-					(leader != null)
-							? new Fact(Severity.GOOD,
-									"Member '" + leader + "' leads the cluster"
-											+ ((term > 0) ? " in term " + term : ""),
-									null)
-							: new Fact(Severity.CRITICAL, "No leader is known", null));
+		return Map.of("leader",
+				(leader != null)
+						? new Fact(Severity.GOOD,
+								"Instance '" + leader + "' now coordinates the cluster"
+										+ ((term > 0) ? " (Raft term " + term + ")" : ""),
+								null)
+						: new Fact(Severity.CRITICAL, "No instance is known to coordinate the cluster", null));
+	}
+
+	/**
+	 * Each epoch after the first began with a takeover, or with a start after all
+	 * instances had stopped.
+	 */
+	static Map<String, Fact> ofTakeover(RegistryStatus registry) {
+		if (registry.epoch() <= 1) {
+			return Map.of();
+		}
+		return Map.of("epoch",
+				new Fact((registry.lossy()) ? Severity.WARNING : Severity.INFO,
+						"The cluster was taken over after instances had stopped or failed (epoch " + registry.epoch()
+								+ "). " + ((registry.lossy()) ? "Data may have been lost" : "No data was lost"),
+						null));
+	}
+
+	static Map<String, Fact> ofData(RegistryStatus registry, @Nullable PersistenceStatus persistence) {
+		Map<String, Fact> facts = new TreeMap<>();
+		facts.put("history " + registry.history(),
+				new Fact(Severity.WARNING, "The cluster has started afresh, which released all locks", null));
+		if (persistence != null && persistence.state() == PersistenceStatus.State.ON) {
+			facts.put("persistence", new Fact(Severity.GOOD, "The data is persistent", null));
+		}
+		return facts;
 	}
 
 	static Map<String, Fact> ofMembers(ClusterReport report) {
 		Map<String, Fact> facts = new TreeMap<>();
 		for (MemberReport member : report.members()) {
-			String who = "Member '" + member.member().id() + "'";
+			String who = "Instance '" + member.member().id() + "'";
 			NodeState state = (member.status() != null) ? member.status().state() : null;
 			facts.put(who,
 					new Fact((state == NodeState.RUNNING) ? Severity.GOOD : Severity.WARNING, who
 							+ ((state != null) ? " is " + state.name().toLowerCase(Locale.ROOT) : " does not answer"),
-							who + " has left"));
+							who + " no longer holds a copy of the data"));
 		}
 		return facts;
 	}
@@ -78,8 +107,8 @@ final class Facts {
 			.stream()
 			.filter((session) -> session.partition() == 0)
 			.forEach((session) -> facts.put(String.valueOf(session.id()),
-					new Fact(Severity.INFO, "Node '" + session.node() + "' opened a session",
-							"A session of node '" + session.node() + "' ended")));
+					new Fact(Severity.INFO, "Instance '" + session.node() + "' has connected",
+							"Instance '" + session.node() + "' has disconnected, and holds no locks any more")));
 		return facts;
 	}
 
@@ -89,7 +118,7 @@ final class Facts {
 			.stream()
 			.filter((primitive) -> primitive.type() == PrimitiveType.ELECTION && primitive.holder() != null)
 			.forEach((election) -> facts.put(election.name(), new Fact(Severity.INFO,
-					"Node '" + election.holder() + "' leads the election '" + election.name() + "'", null)));
+					"Instance '" + election.holder() + "' leads the election '" + election.name() + "'", null)));
 		return facts;
 	}
 

@@ -20,6 +20,7 @@ import java.security.Principal;
 import java.util.Map;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
@@ -48,16 +49,27 @@ class ReactiveConsoleConfiguration {
 
 	@Bean
 	@Order(0)
-	RouterFunction<ServerResponse> atomixConsoleRoutes(Console console) {
+	RouterFunction<ServerResponse> atomixConsoleRoutes(Console console, AtomixConsoleProperties properties) {
+		return routes((properties.isUseManagementPort()) ? null : console);
+	}
+
+	/**
+	 * Returns the routes of a console, or no routes for null.
+	 */
+	static RouterFunction<ServerResponse> routes(@Nullable Console console) {
+		if (console == null) {
+			return (request) -> Mono.empty();
+		}
 		String path = console.path();
 		return RouterFunctions.route()
 			.GET(path, (request) -> send(() -> console.page(false)))
 			.GET(path + "/", (request) -> send(() -> console.page(true)))
-			.GET(path + "/state", (request) -> send(() -> console.state(request.queryParam("filter").orElse(""))))
 			.GET(path + "/csrf",
 					(request) -> csrf(request)
 						.flatMap((token) -> send(() -> console.csrf(request.headers().asHttpHeaders(), token))))
-			.GET(path + "/{file}", (request) -> send(() -> console.file(request.pathVariable("file"))))
+			.GET(path + "/{name}",
+					(request) -> send(
+							() -> console.get(request.pathVariable("name"), request.queryParams().toSingleValueMap())))
 			.POST(path + "/operations/{operation}", (request) -> perform(console, request))
 			.build();
 	}

@@ -89,6 +89,17 @@ final class RecentEvents {
 		});
 	}
 
+	/**
+	 * Does what {@link #observe} does, but the first observation makes events too, of
+	 * which the time is not known.
+	 */
+	synchronized void observeIncludingThePast(String subject, long began, Map<String, Fact> facts) {
+		if (!this.observations.containsKey(subject)) {
+			facts.values().forEach((fact) -> add(fact, true));
+		}
+		observe(subject, began, facts);
+	}
+
 	private void add(Fact fact, boolean late) {
 		this.entries.addFirst(new Entry(++this.number, Instant.ofEpochMilli(this.wallClock.getAsLong()), late,
 				fact.severity(), fact.text()));

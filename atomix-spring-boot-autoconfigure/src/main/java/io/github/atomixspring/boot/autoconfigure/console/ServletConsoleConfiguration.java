@@ -18,6 +18,9 @@ package io.github.atomixspring.boot.autoconfigure.console;
 
 import java.security.Principal;
 import java.util.Map;
+import java.util.Optional;
+
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -44,14 +47,24 @@ class ServletConsoleConfiguration {
 
 	@Bean
 	@Order(0)
-	RouterFunction<ServerResponse> atomixConsoleRoutes(Console console) {
+	RouterFunction<ServerResponse> atomixConsoleRoutes(Console console, AtomixConsoleProperties properties) {
+		return routes((properties.isUseManagementPort()) ? null : console);
+	}
+
+	/**
+	 * Returns the routes of a console, or no routes for null.
+	 */
+	static RouterFunction<ServerResponse> routes(@Nullable Console console) {
+		if (console == null) {
+			return (request) -> Optional.empty();
+		}
 		String path = console.path();
 		return RouterFunctions.route()
 			.GET(path, (request) -> send(console.page(false)))
 			.GET(path + "/", (request) -> send(console.page(true)))
-			.GET(path + "/state", (request) -> send(console.state(request.param("filter").orElse(""))))
 			.GET(path + "/csrf", (request) -> send(console.csrf(request.headers().asHttpHeaders(), csrf(request))))
-			.GET(path + "/{file}", (request) -> send(console.file(request.pathVariable("file"))))
+			.GET(path + "/{name}",
+					(request) -> send(console.get(request.pathVariable("name"), request.params().toSingleValueMap())))
 			.POST(path + "/operations/{operation}",
 					(request) -> send(console.perform(request.headers().asHttpHeaders(),
 							request.pathVariable("operation"), request.params().toSingleValueMap(),

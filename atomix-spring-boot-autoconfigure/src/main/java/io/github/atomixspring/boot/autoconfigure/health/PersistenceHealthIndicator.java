@@ -16,9 +16,9 @@
 
 package io.github.atomixspring.boot.autoconfigure.health;
 
-import java.time.Duration;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.spring.NodePersistence;
 import io.github.atomixspring.registry.PersistenceStatus;
 
 import org.springframework.boot.health.contributor.Health;
@@ -31,11 +31,6 @@ import org.springframework.boot.health.contributor.Status;
  * taking them out of service would not help.
  */
 final class PersistenceHealthIndicator implements HealthIndicator {
-
-	/**
-	 * Each write is briefly ahead of the archive.
-	 */
-	private static final Duration NORMAL_LAG = Duration.ofSeconds(2);
 
 	private final Supplier<PersistenceStatus> status;
 
@@ -60,9 +55,9 @@ final class PersistenceHealthIndicator implements HealthIndicator {
 		if (status.action() != null) {
 			health.withDetail("action", status.action());
 		}
-		if (status.lag().compareTo(NORMAL_LAG) > 0) {
-			health.withDetail("warning", "The archive is " + status.lag().toSeconds()
-					+ " s behind the cluster. Operations that depend on it wait until it has caught up");
+		String lag = NodePersistence.describeLag(status);
+		if (lag != null) {
+			health.withDetail("warning", lag);
 		}
 		return health.build();
 	}

@@ -39,19 +39,35 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.actuate.autoconfigure.endpoint.EndpointAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.endpoint.web.WebEndpointAutoConfiguration;
+import org.springframework.boot.actuate.autoconfigure.web.server.ManagementContextAutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.servlet.autoconfigure.actuate.web.ServletManagementContextAutoConfiguration;
 import org.springframework.boot.test.context.runner.AbstractApplicationContextRunner;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.tomcat.autoconfigure.actuate.web.server.TomcatReactiveManagementContextAutoConfiguration;
+import org.springframework.boot.tomcat.autoconfigure.actuate.web.server.TomcatServletManagementContextAutoConfiguration;
+import org.springframework.boot.tomcat.autoconfigure.reactive.TomcatReactiveWebServerAutoConfiguration;
+import org.springframework.boot.tomcat.autoconfigure.servlet.TomcatServletWebServerAutoConfiguration;
 import org.springframework.boot.tomcat.reactive.TomcatReactiveWebServerFactory;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.web.server.reactive.context.AnnotationConfigReactiveWebServerApplicationContext;
 import org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext;
+import org.springframework.boot.webflux.autoconfigure.HttpHandlerAutoConfiguration;
+import org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration;
+import org.springframework.boot.webmvc.autoconfigure.DispatcherServletAutoConfiguration;
+import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpHeaders;
@@ -86,6 +102,8 @@ class AtomixConsoleAutoConfigurationTests {
 
 	private static final String OPERATIONS = "atomix.console.allow-operations=true";
 
+	private static final String MANAGEMENT_PORT = "atomix.console.use-management-port=true";
+
 	private static final String RELEASE = "/atomix/operations/release-lock";
 
 	private static final String SCRIPT = "X-Requested-With: XMLHttpRequest";
@@ -98,6 +116,8 @@ class AtomixConsoleAutoConfigurationTests {
 	private final DistributedLock lock = SingleMember.atomix().lock("console-" + UUID.randomUUID());
 
 	private String origin = "";
+
+	private String basePath = "/shop";
 
 	@AfterEach
 	void closeLock() {
@@ -179,6 +199,8 @@ class AtomixConsoleAutoConfigurationTests {
 			assertThat(get("/atomix/state", as("vera")).statusCode()).isEqualTo(200);
 			assertThat(post(RELEASE, form, SCRIPT, as("otto"))).isEqualTo(403);
 			assertThat(post(RELEASE, form + csrf("vera"), SCRIPT, as("vera"))).isEqualTo(403);
+			assertThat(post(RELEASE, form + "&dry-run=true" + csrf("vera"), SCRIPT, as("vera"))).isEqualTo(403);
+			assertThat(post(RELEASE, form + "&dry-run=true" + csrf("otto"), SCRIPT, as("otto"))).isEqualTo(200);
 			assertThat(this.lock.isLocked()).isTrue();
 			assertThat(post(RELEASE, form + csrf("otto"), SCRIPT, as("otto"))).isEqualTo(200);
 			assertThat(output).contains(this.lock.name() + "' was released by force (asked by otto)");
@@ -199,6 +221,43 @@ class AtomixConsoleAutoConfigurationTests {
 			assertThat(post(pause, "", as("otto"), "Origin: http://example.com")).isEqualTo(403);
 			assertThat(post(pause, "", as("otto"))).isEqualTo(404);
 		}, OPERATIONS);
+	}
+
+	@Test
+	void refusesToUseAManagementPortThatDoesNotExist() {
+		withNode(new WebApplicationContextRunner()).withPropertyValues(ENABLED, MANAGEMENT_PORT)
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining("the application has no separate management port"));
+	}
+
+	@Tag("slow")
+	@ParameterizedTest
+	@ValueSource(classes = { ManagedMvc.class, ManagedWebFlux.class })
+	void isServedOnTheManagementPortOnlyAndBehindSpringSecurity(Class<?> web) throws Exception {
+		String form = hold();
+		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(web)
+			.web((web == ManagedMvc.class) ? WebApplicationType.SERVLET : WebApplicationType.REACTIVE)
+			.registerShutdownHook(false)
+			.initializers((parent) -> parent.getBeanFactory().registerSingleton("atomix", SingleMember.atomix()))
+			.properties(ENABLED, OPERATIONS, MANAGEMENT_PORT, "spring.application.name=orders", "server.port=0",
+					"server.address=127.0.0.1", "server.servlet.context-path=/shop", "spring.webflux.base-path=/shop",
+					"management.server.port=0", "management.server.address=127.0.0.1",
+					"management.server.base-path=/private")
+			.run()) {
+			this.origin = "http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port");
+			assertThat(get("/atomix/state", as("otto")).statusCode()).isEqualTo(404);
+			this.origin = "http://127.0.0.1:" + context.getEnvironment().getProperty("local.management.port");
+			this.basePath = "/private";
+			assertThat(get("/atomix/state").statusCode()).isEqualTo(401);
+			assertThat(get("/atomix", as("vera")).body()).contains("src=\"./atomix/console.js\"");
+			assertThat(get("/atomix/state", as("vera")).body()).contains("\"application\":\"orders\"");
+			assertThat(post(RELEASE, form, SCRIPT, as("otto"))).isEqualTo(403);
+			assertThat(post(RELEASE, form + csrf("vera"), SCRIPT, as("vera"))).isEqualTo(403);
+			assertThat(this.lock.isLocked()).isTrue();
+			assertThat(post(RELEASE, form + csrf("otto"), SCRIPT, as("otto"))).isEqualTo(200);
+			assertThat(this.lock.isLocked()).isFalse();
+		}
 	}
 
 	private String hold() {
@@ -233,7 +292,7 @@ class AtomixConsoleAutoConfigurationTests {
 
 	private HttpResponse<String> send(HttpRequest.Builder request, String path, String... headers) throws Exception {
 		Stream.of(headers).forEach((header) -> request.headers(header.split(": ")));
-		return this.http.send(request.uri(URI.create(this.origin + "/shop" + path)).build(),
+		return this.http.send(request.uri(URI.create(this.origin + this.basePath + path)).build(),
 				HttpResponse.BodyHandlers.ofString());
 	}
 
@@ -308,8 +367,37 @@ class AtomixConsoleAutoConfigurationTests {
 
 	}
 
-	@EnableWebFluxSecurity
+	@Import(ReactiveSecurity.class)
 	static class SecureWebFlux extends WebFlux {
+
+	}
+
+	@ImportAutoConfiguration({ AtomixConsoleAutoConfiguration.class, ManagementContextAutoConfiguration.class,
+			EndpointAutoConfiguration.class, WebEndpointAutoConfiguration.class,
+			TomcatServletWebServerAutoConfiguration.class, TomcatServletManagementContextAutoConfiguration.class,
+			ServletManagementContextAutoConfiguration.class, DispatcherServletAutoConfiguration.class,
+			WebMvcAutoConfiguration.class })
+	@Import(ConsoleSecurity.class)
+	static class ManagedMvc {
+
+		@Bean
+		InMemoryUserDetailsManager userDetails() {
+			return new InMemoryUserDetailsManager(users());
+		}
+
+	}
+
+	@ImportAutoConfiguration({ AtomixConsoleAutoConfiguration.class, ManagementContextAutoConfiguration.class,
+			EndpointAutoConfiguration.class, WebEndpointAutoConfiguration.class,
+			TomcatReactiveWebServerAutoConfiguration.class, TomcatReactiveManagementContextAutoConfiguration.class,
+			HttpHandlerAutoConfiguration.class, WebFluxAutoConfiguration.class })
+	@Import(ReactiveSecurity.class)
+	static class ManagedWebFlux {
+
+	}
+
+	@EnableWebFluxSecurity
+	static class ReactiveSecurity {
 
 		@Bean
 		MapReactiveUserDetailsService userDetails() {

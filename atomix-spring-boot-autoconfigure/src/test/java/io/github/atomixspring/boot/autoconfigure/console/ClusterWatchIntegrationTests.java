@@ -76,13 +76,13 @@ class ClusterWatchIntegrationTests {
 			.storageDirectory(this.directory.resolve(id))
 			.build());
 		AtomixReplica a = member.apply("a");
-		ClusterWatch watch = new ClusterWatch(a, () -> null);
-		awaitVerdict(watch, "Forming");
+		ClusterWatch watch = new ClusterWatch(a, null, () -> null);
+		awaitVerdict(watch, "Waiting for all members");
 		AtomixReplica b = member.apply("b");
 		AtomixReplica c = member.apply("c");
 		awaitVerdict(watch, "Healthy");
 		Atomix client = start(AtomixClient.builder().nodeId("client").members(members.subList(0, 1)).build());
-		ClusterWatch outside = new ClusterWatch(client, () -> null);
+		ClusterWatch outside = new ClusterWatch(client, null, () -> null);
 		client.lock("stock").lock();
 		for (ClusterWatch each : List.of(watch, outside)) {
 			await().untilAsserted(() -> {
@@ -94,14 +94,14 @@ class ClusterWatchIntegrationTests {
 		}
 		b.terminate();
 		c.terminate();
-		assertThat(awaitVerdict(outside, "No majority").consensus().answering()).isLessThan(2);
+		assertThat(awaitVerdict(outside, "Too few instances").consensus().answering()).isLessThan(2);
 		// A view leaves out an inventory that is not there in time.
 		ClusterView alone = await().until(() -> watch.view("", false),
-				(view) -> view.consensus().verdict().title().equals("No majority")
+				(view) -> view.consensus().verdict().title().equals("Too few instances")
 						&& view.inventory().problem() == null);
 		assertThat(alone.consensus().connected()).isFalse();
 		assertThat(holders(alone)).containsExactly("client");
-		assertThat(alone.events()).extracting(RecentEvents.Entry::text).contains("Member 'b' does not answer");
+		assertThat(alone.events()).extracting(RecentEvents.Entry::text).contains("Instance 'b' does not answer");
 	}
 
 	@Test
@@ -116,7 +116,7 @@ class ClusterWatchIntegrationTests {
 		start(AtomixClient.builder().nodeId("client").registry(registry).build()).lock("stock").lock();
 		for (Atomix node : this.nodes) {
 			await().untilAsserted(() -> {
-				ClusterView view = new ClusterWatch(node, () -> null).view("", false);
+				ClusterView view = new ClusterWatch(node, null, () -> null).view("", false);
 				assertThat(view.consensus().verdict().title()).as("%s", view).isEqualTo("Healthy");
 				assertThat(view.consensus().answering()).isEqualTo(3);
 				assertThat(view.consensus().term()).isPositive();
@@ -124,7 +124,26 @@ class ClusterWatchIntegrationTests {
 			});
 		}
 		registry.setAway(true);
-		awaitVerdict(new ClusterWatch(this.nodes.get(0), () -> null), "Paused");
+		awaitVerdict(new ClusterWatch(this.nodes.get(0), null, () -> null), "Paused");
+	}
+
+	@Test
+	@Tag("slow")
+	void takeoverIsAnEventAlsoForAWatchThatStartsAfterIt() {
+		MemoryRegistry registry = new MemoryRegistry();
+		registry.leaveKilledCluster(Duration.ofSeconds(4), OutagePolicy.PAUSE);
+		AtomixReplica node = start(registry.replica(Duration.ofSeconds(4), OutagePolicy.PAUSE).build());
+		String takeover = "The cluster was taken over after instances had stopped or failed (epoch 2). Data may have been lost";
+		ClusterWatch early = new ClusterWatch(node, null, () -> null);
+		await().untilAsserted(() -> {
+			ClusterView view = early.view("", false);
+			assertThat(view.events()).extracting(RecentEvents.Entry::text).contains(takeover);
+			assertThat(view.consensus().problems()).anyMatch((problem) -> problem.contains("has the only copy"));
+		});
+		assertThat(new ClusterWatch(node, null, () -> null).view("", false).events())
+			.filteredOn(RecentEvents.Entry::late)
+			.extracting(RecentEvents.Entry::text)
+			.containsExactly(takeover);
 	}
 
 	@Test

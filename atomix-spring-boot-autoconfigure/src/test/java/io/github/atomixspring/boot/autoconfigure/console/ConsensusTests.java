@@ -22,8 +22,12 @@ import java.util.List;
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MemberReport;
+import io.github.atomixspring.cluster.NodeState;
+import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
+import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.SessionState;
 import org.junit.jupiter.api.Test;
 
@@ -34,14 +38,17 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ConsensusTests {
 
+	private static final RegistryStatus REGISTRY = new RegistryStatus("table", null, 1, 1, false, List.of(), List.of(),
+			true, Duration.ofSeconds(30), false, 1, 0);
+
 	@Test
 	void clientThatIsConnectedDoesNotTakeLateAnswersForALostMajority() {
 		ClusterReport late = new ClusterReport(
 				List.of(new MemberReport(new Member("a", "127.0.0.1", 1), null, "too late")));
-		assertThat(Consensus.of(null, late, SessionState.CONNECTED, null, null).verdict().title())
-			.isEqualTo("Waiting for members");
-		assertThat(Consensus.of(null, late, SessionState.SUSPENDED, null, null).verdict().title())
-			.isEqualTo("No majority");
+		assertThat(Consensus.of(null, late, SessionState.CONNECTED, null, null, List.of()).verdict().title())
+			.isEqualTo("Waiting for answers");
+		assertThat(Consensus.of(null, late, SessionState.SUSPENDED, null, null, List.of()).verdict().title())
+			.isEqualTo("Too few instances");
 	}
 
 	@Test
@@ -52,9 +59,52 @@ class ConsensusTests {
 		assertThat(withArchive(State.OFF).problems()).doesNotContain("No table. Create it");
 	}
 
+	@Test
+	void singleInstanceHasTheOnlyCopyUnlessTheClusterIsPersistent() {
+		assertThat(alone(REGISTRY, archive(State.ON, 0)).verdict().severity()).isEqualTo(Severity.GOOD);
+		assertWarning(alone(REGISTRY, archive(State.OFF, 0)), "only copy of the data, which is lost when it stops");
+		assertWarning(alone(REGISTRY, archive(State.ENABLING, 0)),
+				"only copy of the data, which is lost when it stops");
+		assertWarning(alone(REGISTRY, null), "unless the cluster is persistent");
+		assertWarning(alone(null, null), "only copy of the data, on its disk");
+	}
+
+	@Test
+	void archiveThatIsBehindIsAWarning() {
+		assertThat(alone(REGISTRY, archive(State.ON, 1)).verdict().severity()).isEqualTo(Severity.GOOD);
+		assertWarning(alone(REGISTRY, archive(State.ON, 7)), "The archive is 7 s behind");
+	}
+
+	@Test
+	void instanceThatDoesNotAnswerIsNamed() {
+		ClusterReport report = new ClusterReport(List.of(running("a"), running("b"),
+				new MemberReport(new Member("c", "127.0.0.1", 1), null, "UNAVAILABLE: io exception")));
+		assertWarning(Consensus.of(null, report, SessionState.CONNECTED, null, null, List.of()),
+				"Instance 'c' does not answer");
+	}
+
+	private static void assertWarning(Consensus consensus, String problem) {
+		assertThat(consensus.verdict().severity()).isEqualTo(Severity.WARNING);
+		assertThat(consensus.problems()).singleElement().asString().contains(problem);
+	}
+
+	private static Consensus alone(RegistryStatus registry, PersistenceStatus persistence) {
+		return Consensus.of(null, new ClusterReport(List.of(running("a"))), SessionState.CONNECTED, registry,
+				persistence, List.of());
+	}
+
+	private static PersistenceStatus archive(State state, int lagSeconds) {
+		return new PersistenceStatus("table", state, null, null, Duration.ofSeconds(lagSeconds), 0, 1, 0);
+	}
+
+	private static MemberReport running(String id) {
+		return new MemberReport(new Member(id, "127.0.0.1", 1), new NodeStatus("shop", "1", id, NodeState.RUNNING, null,
+				(id.equals("a")) ? Role.LEADER : Role.FOLLOWER, "a", 1, 9, 9, 9, -1, null, List.of()), null);
+	}
+
 	private static Consensus withArchive(State state) {
 		return Consensus.of(null, new ClusterReport(List.of()), SessionState.SUSPENDED, null,
-				new PersistenceStatus("table", state, "No table", "Create it", Duration.ZERO, 0, 1, 1));
+				new PersistenceStatus("table", state, "No table", "Create it", Duration.ZERO, 0, 1, 1), List.of());
 	}
 
 }
