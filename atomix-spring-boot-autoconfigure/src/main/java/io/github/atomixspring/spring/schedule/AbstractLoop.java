@@ -71,13 +71,13 @@ abstract class AbstractLoop implements Runnable {
 		}
 	}
 
-	final void rest(Duration pause) throws InterruptedException {
+	private void rest(Duration pause) throws InterruptedException {
 		if (this.wakeUps.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS)) {
 			this.wakeUps.drainPermits();
 		}
 	}
 
-	final void failed(Throwable thrown) {
+	private void failed(Throwable thrown) {
 		Throwable cause = AtomixException.unwrap(thrown);
 		Throwable before = this.failure;
 		this.failure = cause;

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
@@ -47,7 +48,8 @@ import org.jspecify.annotations.Nullable;
  * and one that is a year ahead would use up the ticks of that year.
  * <p>
  * Each node writes its time to a map now and then, and the others carry it on by their
- * monotonic clocks. A reading that is delayed makes ticks late, never early.
+ * monotonic clocks. A reading that is delayed makes ticks late, never early. The readings
+ * also tell which nodes are alive, and what each of them can run.
  */
 final class ClusterClock extends AbstractLoop {
 
@@ -84,18 +86,22 @@ final class ClusterClock extends AbstractLoop {
 
 	private final Clock own;
 
+	private final Supplier<JobOffer> offer;
+
 	private final Runnable changed;
 
 	private @Nullable Registration listener;
 
 	private volatile @Nullable Question question;
 
-	ClusterClock(Atomix atomix, String application, Clock own, Runnable changed) {
+	ClusterClock(Atomix atomix, JobStore store, String application, Clock own, Supplier<JobOffer> offer,
+			Runnable changed) {
 		super("This node cannot compare its clock with those of the other nodes, which scheduled jobs require");
 		this.scheduler = Schedulers.of(atomix);
 		this.process = JobDeclarationCheck.newProcess(this.scheduler.randomUuid(), application);
 		this.session = atomix.session();
-		this.readings = atomix.map(JobStore.PREFIX + "clocks", String.class, Reading.class);
+		this.readings = store.readings();
+		this.offer = offer;
 		this.own = own;
 		this.changed = changed;
 	}
@@ -131,7 +137,8 @@ final class ClusterClock extends AbstractLoop {
 		if (asks || asked == null || !asked.isOpen(this.scheduler.nanoTime())) {
 			this.departed.clear();
 		}
-		this.readings.put(this.session.node(), new Reading(this.process, this.own.instant(), asks), TIME_TO_LIVE);
+		this.readings.put(this.session.node(), new Reading(this.process, this.own.instant(), asks, this.offer.get()),
+				TIME_TO_LIVE);
 		if (asks) {
 			Set<String> heardBefore = Set.copyOf(this.others.keySet());
 			Set<String> nodes = new HashSet<>(this.readings.keySet());
@@ -156,7 +163,8 @@ final class ClusterClock extends AbstractLoop {
 			this.changed.run();
 		}
 		else if (!node.equals(this.session.node())) {
-			if (this.others.put(node, new Heard(reading.time(), this.scheduler.nanoTime())) == null) {
+			Heard before = this.others.put(node, new Heard(reading, this.scheduler.nanoTime()));
+			if (before == null || !before.reading().process().equals(reading.process())) {
 				this.changed.run();
 			}
 			if (reading.asks()) {
@@ -200,6 +208,18 @@ final class ClusterClock extends AbstractLoop {
 		return this.process;
 	}
 
+	/**
+	 * Returns the other nodes that can run a job. Makes no call to the cluster.
+	 * @param handler the handler of a stored schedule, or null
+	 */
+	List<String> othersThatOffer(String job, @Nullable String handler) {
+		return this.others.entrySet()
+			.stream()
+			.filter((other) -> other.getValue().reading().offers(job, handler))
+			.map(Map.Entry::getKey)
+			.toList();
+	}
+
 	boolean isAlive(String other) {
 		return this.readings.values().stream().anyMatch((reading) -> reading.process().equals(other));
 	}
@@ -224,15 +244,20 @@ final class ClusterClock extends AbstractLoop {
 	 * @param process what tells it from earlier starts of the same node
 	 * @param time its wall clock
 	 * @param asks whether the others are to tell theirs now
+	 * @param offer what it can run, or null from an earlier release
 	 */
-	record Reading(String process, Instant time, boolean asks) {
+	record Reading(String process, Instant time, boolean asks, @Nullable JobOffer offer) {
+
+		boolean offers(String job, @Nullable String handler) {
+			return this.offer != null && this.offer.includes(job, handler);
+		}
 
 	}
 
-	private record Heard(Instant time, long nanos) {
+	private record Heard(Reading reading, long nanos) {
 
 		Instant at(long nanoTime) {
-			return this.time.plusNanos(nanoTime - this.nanos);
+			return this.reading.time().plusNanos(nanoTime - this.nanos);
 		}
 
 	}

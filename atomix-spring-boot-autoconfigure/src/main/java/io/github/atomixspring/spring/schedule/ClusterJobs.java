@@ -16,8 +16,12 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.lang.reflect.Method;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,13 +32,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.spring.RetryingRegistration;
+import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.spring.messaging.MessageListeners;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextAware;
 import org.springframework.context.ApplicationListener;
@@ -46,10 +57,13 @@ import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.event.ContextStartedEvent;
 import org.springframework.context.event.ContextStoppedEvent;
 import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Runs the {@link ClusterScheduled} methods of this instance, and lets you inspect and
- * control the jobs of the whole cluster.
+ * Runs the jobs of this instance, and lets you inspect and control the jobs of the whole
+ * cluster. A job is a {@link ClusterScheduled} method, a {@linkplain #register
+ * registered} callback or a {@linkplain #schedule stored schedule}.
  * <p>
  * The methods that inspect and control jobs call the cluster, and can fail like any
  * operation on a primitive. They throw {@link NoSuchJobException} if the cluster has no
@@ -65,6 +79,8 @@ public class ClusterJobs
 		implements SmartLifecycle, ApplicationContextAware, ApplicationListener<ApplicationContextEvent> {
 
 	private static final Log logger = LogFactory.getLog(ClusterJobs.class);
+
+	private static final Method CALLBACK = ClassUtils.getMethod(Consumer.class, "accept", Object.class);
 
 	private final Map<String, JobDefinition> definitions = new ConcurrentHashMap<>();
 
@@ -84,6 +100,16 @@ public class ClusterJobs
 
 	private volatile boolean autoStartup = true;
 
+	private volatile int maxConcurrentRuns = 64;
+
+	private volatile Supplier<RunContext> runContext = () -> RunContext.NONE;
+
+	private volatile Supplier<JobHandlers> handlers = () -> JobHandlers.NONE;
+
+	private volatile boolean usesStoredSchedules;
+
+	private @Nullable RetryingRegistration<Boolean> storedSchedulesQuery;
+
 	private volatile boolean running;
 
 	private volatile @Nullable JobScheduler scheduler;
@@ -100,7 +126,7 @@ public class ClusterJobs
 	 * Creates an instance without jobs.
 	 * @param atomix the node
 	 * @param clock the wall clock of this node
-	 * @param threads creates a thread for each job, and one for each run
+	 * @param threads creates the threads of the timer and of the runs
 	 * @param historySize the number of history entries to keep for each job
 	 * @param shutdownTimeout how long to wait at shutdown before runs are interrupted
 	 */
@@ -114,7 +140,135 @@ public class ClusterJobs
 	}
 
 	/**
+	 * Adds a job to this instance, as a {@link ClusterScheduled} method does. Call it on
+	 * each instance that is to run the job, after each start. It makes no call to the
+	 * cluster. If a callback is registered under the name, it is replaced.
+	 * @param name the name of the job, as in {@link ClusterScheduled#name()}
+	 * @param schedule when the job runs
+	 * @param callback the work of a run
+	 * @throws IllegalStateException if an annotated method has the name
+	 */
+	public void register(String name, JobSchedule schedule, Consumer<JobRun> callback) {
+		check(name, schedule);
+		Assert.notNull(callback, "'callback' must not be null");
+		locked(() -> {
+			isRegistered(name);
+			put(new JobDefinition(name, schedule.settings(), new Callback(callback)));
+		});
+	}
+
+	/**
+	 * Removes a registered job from this instance. A run that is already claimed
+	 * continues. The cluster keeps the state of the job until you {@link #forget} it.
+	 * @param name the name of the job
+	 * @return whether the job was registered
+	 * @throws IllegalStateException if an annotated method has the name
+	 */
+	public boolean unregister(String name) {
+		boolean registered = isRegistered(name);
+		if (registered) {
+			remove(name);
+		}
+		return registered;
+	}
+
+	private boolean isRegistered(String name) {
+		JobDefinition job = this.definitions.get(name);
+		Assert.state(job == null || job.work() instanceof Callback,
+				() -> "'" + name + "' is the name of a @ClusterScheduled method. Use another name");
+		return job != null;
+	}
+
+	/**
+	 * Creates or changes a stored schedule. The cluster keeps it until it is deleted, and
+	 * any instance that has the handler runs it. Saving it again with the same times does
+	 * not move its next run. A change keeps its history and its paused state.
+	 * <p>
+	 * The call takes effect at once, and is not part of a database transaction.
+	 * @param name the name of the job, as in {@link ClusterScheduled#name()}
+	 * @param schedule when the job runs
+	 * @param handler the name of a {@link JobHandler} bean, which this instance need not
+	 * have
+	 * @param argument what the handler gets for each run: at most 4 KiB as JSON
+	 * @throws IllegalArgumentException if the argument does not fit the handler
+	 * @throws IllegalStateException if an annotated or registered job has the name
+	 * @throws LimitExceededException if the cluster has 10,000 stored schedules
+	 */
+	public void schedule(String name, JobSchedule schedule, String handler, Object argument) {
+		check(name, schedule);
+		Assert.hasText(handler, "'handler' must not be empty");
+		Assert.notNull(argument, "'argument' must not be null");
+		Assert.isTrue(!schedule.settings().schedule().runsOnce(), () -> "The stored schedule '" + name
+				+ "' would run only once, and then stay in the cluster. Submit a task with a delay instead");
+		Assert.state(!this.definitions.containsKey(name), () -> JobStore.describeDeclared(name));
+		JobHandlers local = this.handlers.get();
+		this.store.save(name, new StoredSchedule(handler, local.encode(handler, argument), schedule.settings()),
+				this::now);
+		watchStoredSchedules();
+	}
+
+	/**
+	 * Deletes a stored schedule with its history. A run that is already claimed
+	 * continues.
+	 * @param name the name of the job
+	 * @return whether there was such a schedule
+	 * @throws IllegalStateException if an annotated or registered job has the name
+	 */
+	public boolean unschedule(String name) {
+		return this.store.delete(name, true);
+	}
+
+	private static void check(String name, JobSchedule schedule) {
+		Assert.isTrue(name != null && JobDefinition.isValidName(name),
+				() -> "'" + name + "' is not a valid name for a job. " + JobDefinition.NAME_RULE);
+		Assert.notNull(schedule, "'schedule' must not be null");
+	}
+
+	private Instant now() {
+		return scheduler().map(JobScheduler::clock)
+			.filter(ClusterClock::isKnown)
+			.map(ClusterClock::now)
+			.orElseGet(() -> this.clock.instant().truncatedTo(ChronoUnit.MILLIS));
+	}
+
+	/**
+	 * Returns a page of the jobs of the cluster: first the failing ones, then those with
+	 * other problems, and each group by name. An instance that runs jobs answers from its
+	 * own copy, which may lag behind the cluster.
+	 * @param filter a part of the name of the job or of its handler, in any case; empty
+	 * for all jobs
+	 * @param offset the number of matching jobs to leave out
+	 * @param limit the maximum number of jobs to return
+	 * @return the page
+	 */
+	public JobPage find(String filter, int offset, int limit) {
+		Assert.notNull(filter, "'filter' must not be null");
+		Assert.isTrue(offset >= 0 && limit >= 0, "'offset' and 'limit' must not be negative");
+		JobScheduler started = this.scheduler;
+		return JobPage.of((started != null && started.isLoaded()) ? started.statuses() : readStatuses(), filter,
+				JobPage.PROBLEMS_FIRST, offset, limit);
+	}
+
+	/**
+	 * Reads the status of all jobs from the cluster.
+	 */
+	List<JobStatus> readStatuses() {
+		List<ClusterClock.Reading> nodes = List.copyOf(this.store.readings().values());
+		Instant now = now();
+		List<JobStatus> statuses = new ArrayList<>();
+		this.store.states().forEach((name, state) -> {
+			boolean lacksHandler = state.handler() != null
+					&& nodes.stream().noneMatch((node) -> node.offers(name, state.handler()));
+			JobDefinition own = this.definitions.get(name);
+			Duration missedAfter = (own != null) ? own.settings().missedAfter() : state.missedAfter();
+			statuses.add(JobStatus.of(name, state, state.overdue(now).compareTo(missedAfter) > 0, lacksHandler, null));
+		});
+		return statuses;
+	}
+
+	/**
 	 * Returns all jobs of the cluster, including those that no running instance declares.
+	 * With thousands of jobs, {@link #find} is cheaper.
 	 * @return the jobs, sorted by name
 	 */
 	public List<JobInfo> jobs() {
@@ -142,6 +296,20 @@ public class ClusterJobs
 	 */
 	public List<JobExecution> history(String name) {
 		return this.store.history(name);
+	}
+
+	/**
+	 * Returns the stack traces of the last ten failed runs of a job, or of the last one
+	 * of a stored schedule. Each is cut to 4,000 characters.
+	 * @param name its name
+	 * @return the traces by {@link JobExecution#fencingToken()}; empty for an unknown job
+	 */
+	public Map<Long, String> stackTraces(String name) {
+		return this.store.stackTraces()
+			.getOrDefault(name, StackTraces.NONE)
+			.traces()
+			.stream()
+			.collect(Collectors.toUnmodifiableMap(StackTraces.Trace::fencingToken, StackTraces.Trace::text));
 	}
 
 	/**
@@ -182,33 +350,36 @@ public class ClusterJobs
 	/**
 	 * Deletes everything that the cluster has stored about a job, including its history
 	 * and paused state. Instances that still declare the job register it again as a new
-	 * job.
+	 * job. A stored schedule is gone.
 	 * @param name its name
 	 */
 	public void forget(String name) {
-		this.store.delete(name);
+		if (!this.store.delete(name, false)) {
+			throw new NoSuchJobException(name);
+		}
 		logger.info("Job '" + name + "' was removed from the cluster");
 	}
 
 	boolean add(JobDefinition job) {
 		this.lock.lock();
 		try {
-			if (this.definitions.putIfAbsent(job.name(), job) != null) {
-				return false;
+			boolean free = !this.definitions.containsKey(job.name());
+			if (free) {
+				put(job);
 			}
-			this.observers.forEach((observer) -> observer.added(job.name()));
-			schedule(job);
-			return true;
+			return free;
 		}
 		finally {
 			this.lock.unlock();
 		}
 	}
 
-	void replace(JobDefinition job) {
+	void put(JobDefinition job) {
 		locked(() -> {
-			this.definitions.put(job.name(), job);
-			schedule(job);
+			if (this.definitions.put(job.name(), job) == null) {
+				this.observers.forEach((observer) -> observer.added(job.name()));
+			}
+			activate(job);
 		});
 	}
 
@@ -216,15 +387,25 @@ public class ClusterJobs
 		locked(() -> {
 			this.definitions.remove(name);
 			scheduler().ifPresent((started) -> started.remove(name));
+			this.observers.forEach((observer) -> observer.removed(name));
 		});
 	}
 
 	void observe(JobObserver observer) {
 		this.observers.add(observer);
 		names().forEach(observer::added);
+		scheduler().ifPresent((started) -> announceHandlers(started, observer));
 	}
 
-	private void recorded(String job, JobExecution entry) {
+	private static void announceHandlers(JobScheduler started, JobObserver observer) {
+		started.handlers().names().forEach(observer::handlerAdded);
+	}
+
+	void setSchedulingSetup(SchedulingSetup setup) {
+		this.runContext = SingletonSupplier.of(() -> setup.runContext(setup.scheduler("")));
+	}
+
+	private void recorded(String job, @Nullable String handler, JobExecution entry) {
 		if (entry.outcome() == JobOutcome.MISSED) {
 			logger.warn("Job '" + job + "' missed " + entry.ticks() + " scheduled run(s), starting at "
 					+ entry.planned() + ". " + entry.message());
@@ -233,7 +414,11 @@ public class ClusterJobs
 			logger.warn("Run " + entry.number() + " of job '" + job + "' for " + entry.planned() + " on node '"
 					+ entry.node() + "' ended as " + entry.outcome() + ". " + entry.message());
 		}
-		this.observers.forEach((observer) -> observer.recorded(job, entry));
+		// Nothing would remove the meters of a job that was unregistered during its run.
+		if (handler != null || this.definitions.containsKey(job)) {
+			String name = (handler != null) ? JobState.handlerId(handler) : job;
+			this.observers.forEach((observer) -> observer.recorded(name, entry));
+		}
 	}
 
 	Set<String> names() {
@@ -244,13 +429,55 @@ public class ClusterJobs
 		return Optional.ofNullable(this.scheduler);
 	}
 
-	private void schedule(JobDefinition job) {
-		if (this.running && this.contextReady && job.work().prepare()) {
-			JobScheduler started = scheduler()
-				.orElseGet(() -> new JobScheduler(this.atomix, this.application, this.store, this.clock, this.threads));
-			this.scheduler = started;
-			started.put(job);
+	private void activateAll() {
+		if (!this.running || !this.contextReady) {
+			return;
 		}
+		this.definitions.values().forEach(this::activate);
+		if (this.usesStoredSchedules || !this.handlers.get().names().isEmpty()) {
+			startScheduler();
+		}
+		else if (this.scheduler == null) {
+			// Health names schedules whose handler is gone, even if it was the last one.
+			RetryingRegistration<Boolean> query = new RetryingRegistration<>(Schedulers.of(this.atomix),
+					"The query for stored schedules", () -> this.store.schedules().async().isEmpty(),
+					(empty) -> CompletableFuture.completedFuture(null))
+				.quiet();
+			this.storedSchedulesQuery = query;
+			query.registered().thenAccept((empty) -> {
+				if (!empty) {
+					watchStoredSchedules();
+				}
+			});
+			query.open();
+		}
+	}
+
+	private void watchStoredSchedules() {
+		locked(() -> {
+			this.usesStoredSchedules = true;
+			if (this.running && this.contextReady) {
+				startScheduler();
+			}
+		});
+	}
+
+	private void activate(JobDefinition job) {
+		if (this.running && this.contextReady && job.work().prepare()) {
+			startScheduler().put(job);
+		}
+	}
+
+	private JobScheduler startScheduler() {
+		JobScheduler existing = this.scheduler;
+		if (existing != null) {
+			return existing;
+		}
+		JobScheduler started = new JobScheduler(this.atomix, this.application, this.store, this.handlers.get(),
+				this.clock, this.threads, this.maxConcurrentRuns);
+		this.scheduler = started;
+		this.observers.forEach((observer) -> announceHandlers(started, observer));
+		return started;
 	}
 
 	@Override
@@ -258,6 +485,9 @@ public class ClusterJobs
 		this.context = context;
 		this.application = context.getEnvironment().getProperty("spring.application.name", "");
 		this.contextReady = false;
+		if (context.getAutowireCapableBeanFactory() instanceof ConfigurableListableBeanFactory beanFactory) {
+			this.handlers = SingletonSupplier.of(() -> JobHandlers.of(beanFactory, () -> this.runContext.get()));
+		}
 	}
 
 	@Override
@@ -273,7 +503,7 @@ public class ClusterJobs
 			else if (!this.contextReady
 					&& (event instanceof ContextRefreshedEvent || event instanceof ContextStartedEvent)) {
 				this.contextReady = true;
-				this.definitions.values().forEach(this::schedule);
+				activateAll();
 			}
 		});
 	}
@@ -288,7 +518,7 @@ public class ClusterJobs
 		locked(() -> {
 			if (!this.running) {
 				this.running = true;
-				this.definitions.values().forEach(this::schedule);
+				activateAll();
 			}
 		});
 	}
@@ -316,6 +546,9 @@ public class ClusterJobs
 	}
 
 	private void stopScheduler() {
+		if (this.storedSchedulesQuery != null) {
+			this.storedSchedulesQuery.close();
+		}
 		JobScheduler stopping = this.scheduler;
 		if (stopping != null) {
 			this.scheduler = null;
@@ -346,6 +579,16 @@ public class ClusterJobs
 		this.autoStartup = autoStartup;
 	}
 
+	/**
+	 * Sets how many runs this instance executes at the same time. It applies from the
+	 * next start.
+	 * @param maxConcurrentRuns the maximum, by default 64
+	 */
+	public void setMaxConcurrentRuns(int maxConcurrentRuns) {
+		Assert.isTrue(maxConcurrentRuns > 0, "'maxConcurrentRuns' must be positive");
+		this.maxConcurrentRuns = maxConcurrentRuns;
+	}
+
 	@Override
 	public boolean isAutoStartup() {
 		return this.autoStartup;
@@ -355,6 +598,22 @@ public class ClusterJobs
 	public int getPhase() {
 		// A stop waits for runs and for listeners at the same time.
 		return MessageListeners.PHASE;
+	}
+
+	private final class Callback implements JobDefinition.Work {
+
+		private final Consumer<JobRun> callback;
+
+		Callback(Consumer<JobRun> callback) {
+			this.callback = callback;
+		}
+
+		@Override
+		public void run(JobRun run) throws Throwable {
+			ClusterJobs.this.runContext.get()
+				.run(run, () -> this.callback, CALLBACK, (target, observation) -> this.callback.accept(run));
+		}
+
 	}
 
 }

@@ -60,7 +60,8 @@ public @interface ClusterScheduled {
 	/**
 	 * The name of the job, which is unique in the cluster: up to 200 letters, digits and
 	 * the characters {@code _$.:-}. It must not begin with {@code .}, {@code :} or
-	 * {@code -}.
+	 * {@code -}. If several beans have the same class, a colon and the name of the bean
+	 * are appended.
 	 * @return the name, by default the qualified name of the method
 	 */
 	@AliasFor("value")

@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.schedule;
 
 import java.lang.reflect.Method;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,6 +75,12 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 
 	private final Map<BeanMethod, Registered> registered = new ConcurrentHashMap<>();
 
+	/**
+	 * The beans that were created during the start, by the qualified name of each job
+	 * method. Later beans do not count, as their order may differ between instances.
+	 */
+	private final Map<String, Set<String>> beansAtStart = new ConcurrentHashMap<>();
+
 	private final Set<String> refreshScoped = ConcurrentHashMap.newKeySet();
 
 	private final LocalTasks localTasks = new LocalTasks();
@@ -83,6 +90,8 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 	private final Supplier<ClusterJobs> jobs;
 
 	private final ConfigurableBeanFactory beanFactory;
+
+	private final SchedulingSetup setup;
 
 	private boolean initialized;
 
@@ -94,6 +103,7 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 	public ClusterScheduledBeanPostProcessor(Supplier<ClusterJobs> jobs, ConfigurableBeanFactory beanFactory) {
 		this.jobs = jobs;
 		this.beanFactory = beanFactory;
+		this.setup = new SchedulingSetup(beanFactory, this.localTasks);
 	}
 
 	/**
@@ -160,6 +170,7 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 		}
 		synchronized (this.waiting) {
 			if (!this.initialized) {
+				this.beansAtStart.computeIfAbsent(method.name(), (name) -> new HashSet<>()).add(beanName);
 				this.waiting.add(() -> register(key, method));
 				return;
 			}
@@ -173,6 +184,7 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 			this.initialized = true;
 		}
 		this.typesWithout.clear();
+		this.jobs.get().setSchedulingSetup(this.setup);
 		this.waiting.forEach(Runnable::run);
 		this.waiting.clear();
 	}
@@ -184,15 +196,17 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 		// A singleton that is initialized again keeps the proxy that it got first.
 		JobMethod method = (before != null && this.beanFactory.containsSingleton(key.beanName())) ? before.method()
 				: found;
-		List<JobDefinition> definitions = annotations.read(new ScheduledWork(method, annotations.scheduler(),
-				new SchedulingSetup(this.beanFactory, this.localTasks)));
+		boolean severalBeans = this.beansAtStart.getOrDefault(method.name(), Set.of()).size() > 1;
+		List<JobDefinition> definitions = annotations.read((severalBeans) ? ":" + key.beanName() : "",
+				new ScheduledWork(method, annotations.scheduler(), this.setup));
 		for (JobDefinition job : definitions) {
 			if (formerNames.contains(job.name())) {
-				this.jobs.get().replace(job);
+				this.jobs.get().put(job);
 			}
 			else if (!this.jobs.get().add(job)) {
 				throw method.invalid("has the name '" + job.name() + "', which another job already uses",
-						"Give each job a unique name");
+						"Give each job a unique name. Beans of one class get different names by "
+								+ "themselves, unless they are lazy or refresh-scoped");
 			}
 		}
 		Set<String> names = definitions.stream().map(JobDefinition::name).collect(Collectors.toSet());

@@ -18,18 +18,14 @@ package io.github.atomixspring.spring.schedule;
 
 import java.time.DateTimeException;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -49,18 +45,6 @@ final class JobAnnotations {
 
 	private static final Log logger = LogFactory.getLog(JobAnnotations.class);
 
-	private static final int MAX_NAME = 200;
-
-	private static final String NAME_CHARACTERS = "\\p{L}\\p{N}_$.:-";
-
-	/**
-	 * What fits into the name of a lock and into a path of the endpoint.
-	 */
-	private static final Pattern NAME = Pattern
-		.compile("[\\p{L}\\p{N}_$][" + NAME_CHARACTERS + "]{0," + (MAX_NAME - 1) + "}");
-
-	private static final Duration SHORTEST = Duration.ofMillis(1);
-
 	private final JobMethod method;
 
 	private final ClusterScheduled annotation;
@@ -76,10 +60,11 @@ final class JobAnnotations {
 	/**
 	 * Reads the jobs of the method: one for all its cron expressions, and one for each
 	 * other schedule.
+	 * @param suffix tells the jobs from those of another bean of the same class, or empty
 	 * @param work what a run does
 	 * @return the jobs, without those that are switched off on this node
 	 */
-	List<JobDefinition> read(JobDefinition.Work work) {
+	List<JobDefinition> read(String suffix, JobDefinition.Work work) {
 		List<Trigger> triggers = triggers();
 		if (triggers.isEmpty()) {
 			logger.warn(this.method + " never runs: the method overrides one with @Scheduled, which Spring does not"
@@ -91,13 +76,13 @@ final class JobAnnotations {
 			.flatMap((trigger) -> cron(trigger).stream())
 			.toList();
 		if (!crons.isEmpty()) {
-			jobs.add(define(name(), Schedule.of(crons), Duration.ZERO, work));
+			jobs.add(define(name(suffix), Schedule.of(crons), Duration.ZERO, work));
 		}
 		for (int i = 0; i < triggers.size(); i++) {
 			Trigger trigger = triggers.get(i);
 			Duration initialDelay = Objects.requireNonNullElse(initialDelay(trigger), Duration.ZERO);
 			if (trigger.cron().isEmpty() && initialDelay.compareTo(Schedule.NEVER) < 0) {
-				String name = (jobs.isEmpty()) ? name() : name() + JobDefinition.FURTHER_SCHEDULE + (i + 1);
+				String name = (jobs.isEmpty()) ? name(suffix) : name(suffix) + JobDefinition.FURTHER_SCHEDULE + (i + 1);
 				jobs.add(define(name, interval(trigger), initialDelay, work));
 			}
 		}
@@ -109,10 +94,12 @@ final class JobAnnotations {
 			throw this.method.invalid("has reruns = " + this.annotation.reruns(), "Use 0 or more");
 		}
 		String timeout = resolve(this.annotation.timeout());
-		return new JobDefinition(name, schedule, initialDelay, this.annotation.missed(),
-				positive("missedAfter", resolve(this.annotation.missedAfter()), TimeUnit.MILLISECONDS),
-				this.annotation.overrun(), this.annotation.reruns(),
-				(timeout.isEmpty()) ? null : positive("timeout", timeout, TimeUnit.MILLISECONDS), work);
+		return new JobDefinition(name,
+				new JobSettings(schedule, initialDelay, this.annotation.missed(),
+						positive("missedAfter", resolve(this.annotation.missedAfter()), TimeUnit.MILLISECONDS),
+						this.annotation.overrun(), this.annotation.reruns(),
+						(timeout.isEmpty()) ? null : positive("timeout", timeout, TimeUnit.MILLISECONDS)),
+				work);
 	}
 
 	int springTasks() {
@@ -127,16 +114,13 @@ final class JobAnnotations {
 		return this.method.scheduled().stream().map(Scheduled::scheduler).map(this::resolve).findFirst().orElse("");
 	}
 
-	private String name() {
+	private String name(String suffix) {
 		if (this.annotation.name().isEmpty()) {
-			// The name of a Kotlin function can contain spaces and punctuation.
-			String qualified = this.method.name().replaceAll("[^" + NAME_CHARACTERS + "]", "_");
-			return qualified.substring(Math.max(0, qualified.length() - MAX_NAME));
+			return JobDefinition.toName(this.method.name() + suffix);
 		}
-		String name = resolve(this.annotation.name());
-		if (!NAME.matcher(name).matches()) {
-			throw this.method.invalid("has the name '" + name + "'",
-					"Use up to 200 letters, digits and characters of '_$.:-', beginning with a letter or digit");
+		String name = resolve(this.annotation.name()) + JobDefinition.toName(suffix);
+		if (!JobDefinition.isValidName(name)) {
+			throw this.method.invalid("has the name '" + name + "'", JobDefinition.NAME_RULE);
 		}
 		return name;
 	}
@@ -191,7 +175,7 @@ final class JobAnnotations {
 		}
 		try {
 			Schedule.Cron cron = new Schedule.Cron(trigger.cron(), zone(trigger.zone()).getId());
-			if (cron.parse().after(Instant.ofEpochMilli(Schedulers.fallback().wallMillis())) != null) {
+			if (cron.matchesAnyDate()) {
 				return Optional.of(cron);
 			}
 			logger.info(this.method + " has the cron expression '" + trigger.cron() + "', which matches no date");
@@ -225,7 +209,7 @@ final class JobAnnotations {
 		if (duration.isNegative() || duration.isZero()) {
 			throw this.method.invalid("has " + attribute + " = '" + text + "'", "Use a positive duration, such as 5m");
 		}
-		return Collections.min(List.of(Collections.max(List.of(duration, SHORTEST)), Schedule.NEVER));
+		return JobSettings.clamp(duration);
 	}
 
 	private Duration duration(String attribute, String text, TimeUnit unit) {

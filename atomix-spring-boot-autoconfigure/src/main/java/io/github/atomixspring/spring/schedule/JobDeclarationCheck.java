@@ -82,6 +82,10 @@ final class JobDeclarationCheck {
 		this.reportedSchedule = inForce;
 	}
 
+	boolean isShared() {
+		return this.foreignProcess != null;
+	}
+
 	@Nullable String problem(String job) {
 		String process = this.foreignProcess;
 		return (process != null) ? describeSharing(job, applicationOf(process)) : null;

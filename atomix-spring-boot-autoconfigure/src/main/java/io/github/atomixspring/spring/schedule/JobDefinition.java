@@ -16,24 +16,15 @@
 
 package io.github.atomixspring.spring.schedule;
 
-import java.time.Duration;
-import java.time.Instant;
-
-import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
 
 /**
- * A job as this node declares it with {@link ClusterScheduled}.
+ * A job that this node can run: an annotated method, a registered callback, or a stored
+ * schedule with its handler.
  *
- * @param initialDelay the time before the first tick ever
- * @param missed what becomes of late ticks
- * @param missedAfter when a tick is late
- * @param overrun what becomes of ticks during a run
- * @param reruns how often an abandoned run is repeated
- * @param timeout the limit of a run
  * @param work what a run does
  */
-record JobDefinition(String name, Schedule schedule, Duration initialDelay, MissedTicks missed, Duration missedAfter,
-		Overrun overrun, int reruns, @Nullable Duration timeout, Work work) {
+record JobDefinition(String name, JobSettings settings, Work work) {
 
 	/**
 	 * Separates the name of a method's job from the number of a further schedule of that
@@ -41,8 +32,34 @@ record JobDefinition(String name, Schedule schedule, Duration initialDelay, Miss
 	 */
 	static final char FURTHER_SCHEDULE = '~';
 
-	boolean isTooLate(Instant tick, Instant now) {
-		return this.missed == MissedTicks.SKIP && tick.plus(this.missedAfter).isBefore(now);
+	static final String NAME_RULE = "Use up to 200 letters, digits and characters of '_$.:-', beginning with a "
+			+ "letter or digit";
+
+	private static final int MAX_NAME = 200;
+
+	private static final String NAME_CHARACTERS = "\\p{L}\\p{N}_$.:-";
+
+	/**
+	 * What fits into the name of a lock and into a path of the endpoint.
+	 */
+	private static final Pattern NAME = Pattern
+		.compile("[\\p{L}\\p{N}_$][" + NAME_CHARACTERS + "]{0," + (MAX_NAME - 1) + "}");
+
+	static boolean isValidName(String name) {
+		return NAME.matcher(name).matches();
+	}
+
+	/**
+	 * Makes a name of a text, such as the name of a Kotlin function, which can contain
+	 * spaces and punctuation.
+	 */
+	static String toName(String text) {
+		String name = text.replaceAll("[^" + NAME_CHARACTERS + "]", "_");
+		return name.substring(Math.max(0, name.length() - MAX_NAME));
+	}
+
+	Schedule schedule() {
+		return this.settings.schedule();
 	}
 
 	/**

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.schedule;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -39,11 +40,11 @@ import io.github.atomixspring.spring.annotation.Otherwise;
 import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.lock.HeldLock;
 import io.micrometer.observation.Observation;
-import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -51,18 +52,12 @@ import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
-import org.springframework.scheduling.support.DefaultScheduledTaskObservationConvention;
-import org.springframework.scheduling.support.ScheduledTaskObservationContext;
-import org.springframework.scheduling.support.ScheduledTaskObservationConvention;
-import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
 import org.springframework.util.ClassUtils;
 
 /**
  * A {@link ClusterScheduled} method of a bean, which is called through the bean's proxy.
  */
 final class JobMethod {
-
-	private static final ScheduledTaskObservationConvention CONVENTION = new DefaultScheduledTaskObservationConvention();
 
 	private final Supplier<Object> bean;
 
@@ -100,10 +95,16 @@ final class JobMethod {
 		if (AopUtils.isCglibProxy(instance) && Modifier.isFinal(this.method.getModifiers())) {
 			throw invalid("is final, and its bean has a proxy", "Make the method overridable");
 		}
-		for (Class<?> parameter : this.method.getParameterTypes()) {
+		boolean suspending = KotlinDetector.isSuspendingFunction(this.method);
+		if (suspending && !ClassUtils.isPresent("kotlinx.coroutines.BuildersKt", getClass().getClassLoader())) {
+			throw invalid("is a suspending function", "Add the dependency kotlinx-coroutines-core");
+		}
+		// The last parameter of a suspending function is its continuation.
+		int parameters = this.method.getParameterCount() - ((suspending) ? 1 : 0);
+		for (Class<?> parameter : Arrays.copyOf(this.method.getParameterTypes(), parameters)) {
 			if (parameter != JobRun.class && (parameter != HeldLock.class || find(Locked.class) == null)) {
 				throw invalid("cannot supply a parameter of the type '" + parameter.getName() + "'",
-						"Declare no parameter or a JobRun. In Kotlin, use runBlocking instead of suspend");
+						"Declare no parameter or a JobRun");
 			}
 		}
 	}
@@ -118,7 +119,7 @@ final class JobMethod {
 		checkNotSkipping(ClusterConcurrencyLimit.class, ClusterConcurrencyLimit::otherwise);
 		if (find(Async.class) != null) {
 			throw invalid("also has @Async, so the run would count as finished before its work is done",
-					"Remove @Async: each run already has its own thread");
+					"Remove @Async: runs already happen in the background");
 		}
 	}
 
@@ -163,21 +164,21 @@ final class JobMethod {
 	}
 
 	/**
-	 * Calls the method, within the observation that Spring makes of a scheduled method.
+	 * Calls the method, and waits for its result.
 	 * @throws Throwable what the method throws, or what its result fails with
 	 */
-	void call(JobRun run, ObservationRegistry observations) throws Throwable {
-		Object target = this.bean.get();
-		ScheduledTaskObservationContext context = new ScheduledTaskObservationContext(target, this.invocable);
-		Observation observation = ScheduledTaskObservationDocumentation.TASKS_SCHEDULED_EXECUTION.observation(null,
-				CONVENTION, () -> context, observations);
+	void call(JobRun run, RunContext context) throws Throwable {
 		Object[] arguments = Stream.of(this.method.getParameterTypes())
 			.map((parameter) -> (parameter == JobRun.class) ? run : null)
 			.toArray();
-		observation.<Throwable>observeChecked(() -> {
-			await(asFuture(AopUtils.invokeJoinpointUsingReflection(target, this.invocable, arguments), observation));
-			context.setComplete(true);
-		});
+		context.run(run, this.bean, this.invocable,
+				(target, observation) -> await(asFuture(invoke(target, arguments), observation)));
+	}
+
+	private @Nullable Object invoke(Object target, Object[] arguments) throws Throwable {
+		return (KotlinDetector.isSuspendingFunction(this.method))
+				? SuspendingFunctions.runBlocking(target, this.invocable, arguments)
+				: AopUtils.invokeJoinpointUsingReflection(target, this.invocable, arguments);
 	}
 
 	private static void await(Future<?> work) throws Throwable {

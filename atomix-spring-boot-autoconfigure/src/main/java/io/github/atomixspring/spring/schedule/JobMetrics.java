@@ -17,13 +17,21 @@
 package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.DoubleBinaryOperator;
+import java.util.function.Function;
+import java.util.function.ToDoubleBiFunction;
 import java.util.stream.Stream;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
@@ -48,42 +56,78 @@ public class JobMetrics implements MeterBinder {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
-		this.jobs.observe(new Meters(this.jobs, registry));
+		this.jobs.observe(new Meters(this.jobs, registry, new ConcurrentHashMap<>()));
 	}
 
-	private record Meters(ClusterJobs jobs, MeterRegistry registry) implements JobObserver {
+	private record Meters(ClusterJobs jobs, MeterRegistry registry,
+			Map<String, List<Meter>> registered) implements JobObserver {
 
 		@Override
 		public void added(String job) {
-			// An alert on an increase needs the zero before it.
-			Stream.of(JobOutcome.SUCCEEDED, JobOutcome.FAILED, JobOutcome.TIMED_OUT, JobOutcome.ABANDONED)
-				.forEach((outcome) -> runs(job, outcome));
-			missed(job);
-			Gauge
-				.builder("atomix.jobs.paused",
-						() -> runner(job).map(JobRunner::seen)
-							.map((info) -> (info.paused()) ? 1.0 : 0.0)
-							.orElse(Double.NaN))
-				.description("Whether the job is paused")
-				.tag("name", job)
-				.register(this.registry);
-			TimeGauge
-				.builder("atomix.jobs.overdue",
-						() -> runner(job).map((runner) -> (double) runner.overdue().toMillis()).orElse(Double.NaN),
-						TimeUnit.MILLISECONDS)
-				.description("How long the oldest scheduled run that has not started is overdue")
-				.tag("name", job)
-				.register(this.registry);
-			TimeGauge
-				.builder("atomix.jobs.last.success",
-						() -> runner(job).map(JobRunner::seen)
-							.map(JobInfo::lastSuccess)
-							.map((time) -> (double) time.toEpochMilli())
-							.orElse(Double.NaN),
-						TimeUnit.MILLISECONDS)
-				.description("When a run last succeeded on any node, since the epoch")
-				.tag("name", job)
-				.register(this.registry);
+			register(job, (scheduler) -> scheduler.runner(job).map(JobRunner::seen).stream());
+		}
+
+		@Override
+		public void removed(String job) {
+			Objects.requireNonNullElse(this.registered.remove(job), List.<Meter>of()).forEach(this.registry::remove);
+		}
+
+		// Stored schedules can be thousands, so those of a handler share their meters.
+		@Override
+		public void handlerAdded(String handler) {
+			register(JobState.handlerId(handler),
+					(scheduler) -> scheduler.runners()
+						.stream()
+						.map(JobRunner::seen)
+						.filter((state) -> state != null && handler.equals(state.handler())));
+		}
+
+		private void register(String name, Function<JobScheduler, Stream<JobState>> states) {
+			this.registered.computeIfAbsent(name, (same) -> List.of(
+					// An alert on an increase needs the zero before it.
+					runs(name, JobOutcome.SUCCEEDED), runs(name, JobOutcome.FAILED), runs(name, JobOutcome.TIMED_OUT),
+					runs(name, JobOutcome.ABANDONED), missed(name),
+					Gauge.builder("atomix.jobs.paused", () -> measure(states, Meters::paused, Double::sum))
+						.description("Whether the job is paused")
+						.tag("name", name)
+						.register(this.registry),
+					TimeGauge
+						.builder("atomix.jobs.overdue", () -> measure(states, Meters::overdue, Math::max),
+								TimeUnit.MILLISECONDS)
+						.description("How long the oldest scheduled run that has not started is overdue")
+						.tag("name", name)
+						.register(this.registry),
+					TimeGauge
+						.builder("atomix.jobs.last.success", () -> measure(states, Meters::lastSuccess, Math::max),
+								TimeUnit.MILLISECONDS)
+						.description("When a run last succeeded on any node, since the epoch")
+						.tag("name", name)
+						.register(this.registry)));
+		}
+
+		private double measure(Function<JobScheduler, Stream<JobState>> states,
+				ToDoubleBiFunction<JobState, Instant> value, DoubleBinaryOperator combine) {
+			return this.jobs.scheduler().map((scheduler) -> {
+				Instant now = scheduler.clock().now();
+				return states.apply(scheduler)
+					.mapToDouble((state) -> value.applyAsDouble(state, now))
+					.filter(Double::isFinite)
+					.reduce(combine)
+					.orElse(Double.NaN);
+			}).orElse(Double.NaN);
+		}
+
+		private static double paused(JobState state, Instant now) {
+			return (state.mode() == JobState.Mode.PAUSED) ? 1 : 0;
+		}
+
+		private static double overdue(JobState state, Instant now) {
+			return state.overdue(now).toMillis();
+		}
+
+		private static double lastSuccess(JobState state, Instant now) {
+			Instant time = state.lastSuccess();
+			return (time != null) ? time.toEpochMilli() : Double.NaN;
 		}
 
 		@Override
@@ -108,10 +152,6 @@ public class JobMetrics implements MeterBinder {
 				.description("Scheduled runs that this node has recorded as missed")
 				.tag("name", job)
 				.register(this.registry);
-		}
-
-		private Optional<JobRunner> runner(String job) {
-			return this.jobs.scheduler().flatMap((scheduler) -> scheduler.runner(job));
 		}
 
 	}

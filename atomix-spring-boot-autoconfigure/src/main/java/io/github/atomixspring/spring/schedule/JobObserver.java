@@ -23,6 +23,14 @@ interface JobObserver {
 
 	void added(String job);
 
+	void removed(String job);
+
+	void handlerAdded(String handler);
+
+	/**
+	 * Tells of an entry in a history.
+	 * @param job the name of the job or, for a stored schedule, the id of its handler
+	 */
 	void recorded(String job, JobExecution entry);
 
 }

@@ -25,7 +25,7 @@ import io.github.atomixspring.primitive.Registration;
 import org.springframework.util.Assert;
 
 /**
- * One run of a {@link ClusterScheduled} method, as that method sees it.
+ * One run of a job, as the code of the job sees it.
  *
  * @since 0.1.0
  */

@@ -18,174 +18,227 @@ package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
+import io.github.atomixspring.transaction.Transaction;
 import io.github.atomixspring.transaction.TransactionNotCommittedException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.util.Assert;
+
 /**
- * Competes for the ticks of one job, from a start of this node to its stop. The lock of
- * the job is only held during a run, so a node that dies between runs delays none.
+ * One job of the cluster on this node, from a start of the node to its stop. It knows the
+ * last state of the job, and takes the steps that the state calls for if this node can
+ * run the job. The lock of the job is only held during a run, so a node that dies between
+ * runs delays none.
  */
-final class JobRunner extends AbstractLoop {
+final class JobRunner {
 
 	private static final Log logger = LogFactory.getLog(JobRunner.class);
 
 	/**
-	 * Clocks can be set while a runner waits.
+	 * How often a run of another node is checked for having lost its lock.
 	 */
-	private static final Duration MAX_PAUSE = Duration.ofSeconds(10);
+	private static final Duration RUN_POLL = Duration.ofSeconds(1);
 
-	private static final Duration LOCK_POLL = Duration.ofMillis(500);
+	/**
+	 * A lock without a run is usually about to be released, or to be used for a claim.
+	 */
+	private static final Duration FIRST_LOCK_RETRY = Duration.ofMillis(20);
 
-	private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+	private static final Duration MAX_LOCK_RETRY = Duration.ofMillis(500);
+
+	/**
+	 * How long a node leaves a tick to each node that ranks before it.
+	 */
+	private static final Duration FALLBACK_DELAY = Duration.ofMillis(250);
+
+	private static final int MAX_FALLBACK_RANK = 3;
+
+	private final String name;
+
+	private final JobScheduler node;
 
 	private final JobStore store;
 
 	private final ClusterClock clock;
 
-	private final ThreadFactory threads;
+	private final JobDeclaration declaration;
 
-	private final JobDeclarationCheck declarationCheck;
+	private volatile @Nullable JobState seen;
 
-	private volatile JobDefinition job;
-
-	private @Nullable Schedule declared;
-
-	private volatile boolean ahead;
+	private volatile @Nullable Throwable failure;
 
 	private volatile boolean abandoned;
-
-	private volatile @Nullable JobInfo seen;
 
 	private volatile @Nullable LocalRun run;
 
 	private volatile CompletableFuture<Void> turn = CompletableFuture.completedFuture(null);
 
-	JobRunner(JobDefinition job, JobStore store, ClusterClock clock, ThreadFactory threads) {
-		super("This node cannot schedule job '" + job.name() + "'");
-		this.job = job;
+	private Duration lockRetry = FIRST_LOCK_RETRY;
+
+	JobRunner(String name, JobScheduler node, JobStore store, ClusterClock clock) {
+		this.name = name;
+		this.node = node;
 		this.store = store;
 		this.clock = clock;
-		this.threads = threads;
-		this.declarationCheck = new JobDeclarationCheck(clock.process(), clock::isAlive);
+		this.declaration = new JobDeclaration(store, clock);
 	}
 
-	@Override
-	Duration step() throws InterruptedException {
-		if (!this.clock.isKnown()) {
-			return RETRY_DELAY;
+	/**
+	 * Returns when the job needs a step, by the last state that this node has seen. Makes
+	 * no call to the cluster.
+	 * @return the time, or null if only a change causes a step
+	 */
+	@Nullable Instant nextStep() {
+		JobState state = this.seen;
+		Instant now = this.clock.now();
+		if (this.declaration.needsReview()) {
+			return now;
 		}
-		JobState state = this.store.states().get(this.job.name());
-		if (state == null) {
-			create();
-			return Duration.ZERO;
-		}
-		see(state);
-		if (mustDeclare(state)) {
-			declare(state);
-			return Duration.ZERO;
-		}
-		this.declarationCheck.checkSchedule(this.job, state.schedule());
-		if (state.needsCorrection(this.clock.now())) {
-			update(null, JobState::correctNextTick);
-			return Duration.ZERO;
+		if (state == null || !canRun(state)) {
+			return null;
 		}
 		if (state.mode() == JobState.Mode.RESUMED) {
-			update(null, JobState::endPause);
+			return now;
+		}
+		return (state.running() != null) ? now.plus(RUN_POLL) : state.nextClaim(now);
+	}
+
+	private boolean canRun(JobState state) {
+		String handler = state.handler();
+		return (handler != null) ? this.node.handlers().names().contains(handler) : this.declaration.job() != null;
+	}
+
+	/**
+	 * Returns how many nodes get the chance to take the next run before this one. The
+	 * nodes that have the job take turns, run by run. They need not agree on the order,
+	 * since the claim decides.
+	 */
+	int rank() {
+		JobState state = this.seen;
+		if (state == null || this.declaration.needsReview()) {
+			return 0;
+		}
+		List<String> others = this.clock.othersThatOffer(this.name, state.handler());
+		long position = others.stream().filter((other) -> other.compareTo(this.store.node()) < 0).count();
+		return Math.floorMod(position - this.name.hashCode() - state.runs(), others.size() + 1);
+	}
+
+	/**
+	 * Returns how long to leave a run to other nodes: never so long that it is missed.
+	 */
+	Duration fallbackDelay(int rank) {
+		JobState state = this.seen;
+		if (state == null) {
 			return Duration.ZERO;
 		}
-		if (state.running() != null) {
-			return (this.store.lock(this.job.name()).isLocked()) ? LOCK_POLL : compete();
+		Duration delay = Stream.of(state.schedule().interval(), missedAfter(state))
+			.filter((limit) -> !limit.isZero())
+			.map((limit) -> limit.dividedBy(MAX_FALLBACK_RANK + 1))
+			.reduce(FALLBACK_DELAY, BinaryOperator.minBy(Comparator.naturalOrder()));
+		return delay.multipliedBy(Math.min(rank, MAX_FALLBACK_RANK));
+	}
+
+	private Duration missedAfter(JobState state) {
+		JobDefinition job = this.declaration.job();
+		return (job != null && state.handler() == null) ? job.settings().missedAfter() : state.missedAfter();
+	}
+
+	void takeStep(JobQueue.Step step) {
+		try {
+			act(step);
+			this.failure = null;
+		}
+		catch (NoSuchJobException ex) {
+			// The job was deleted during the step. The next one reads that.
+			step.end(this.clock.now());
+		}
+		catch (Throwable ex) {
+			// Whatever it is, a job must not end with it for good.
+			failed(ex);
+			step.end(this.clock.now().plus(AbstractLoop.RETRY_DELAY));
+			this.node.backOffAfter(ex);
+		}
+	}
+
+	private void act(JobQueue.Step step) {
+		if (this.declaration.needsReview()) {
+			this.declaration.review();
+		}
+		JobState state = this.store.states().get(this.name);
+		if (state == null || !canRun(state)) {
+			step.end(null);
+			return;
 		}
 		Instant now = this.clock.now();
 		Instant next = state.nextClaim(now);
-		if (next == null || next.isAfter(now.plus(MAX_PAUSE))) {
-			return MAX_PAUSE;
+		if (state.mode() == JobState.Mode.RESUMED) {
+			update(null, (current, change, transaction) -> current.endPause(change));
+			step.end(now);
 		}
-		return (next.isAfter(now)) ? Duration.between(now, next) : compete();
-	}
-
-	private void create() {
-		if (this.store.states().putIfAbsent(this.job.name(), JobState.create(this.job, this.clock.now())) == null) {
-			this.declared = null;
-			if (this.store.hasLostData()) {
-				logger.warn("Job '" + this.job.name() + "' is new to a cluster that has lost its data, and starts "
-						+ "with " + this.job.schedule() + ". If the job existed before, its history and paused "
-						+ "state are gone, missed runs are not caught up, and a fixed rate or delay starts over"
-						+ ((this.store.isPersistent()) ? ""
-								: ". To keep the data when all instances stop, set atomix.persistence.enabled=true"));
-			}
-			else {
-				logger.info("Job '" + this.job.name() + "' is new to the cluster, with " + this.job.schedule());
-			}
+		else if (state.running() != null && this.store.lock(this.name).isLocked()) {
+			step.end(now.plus(RUN_POLL));
+		}
+		else if (state.running() == null && (next == null || next.isAfter(now))) {
+			step.end(next);
+		}
+		else {
+			compete(step);
 		}
 	}
 
-	private void see(JobState state) {
-		this.seen = state.describe(this.job.name());
-		this.declarationCheck.checkApplication(this.job.name(), state.declarer());
-		boolean before = this.ahead;
-		this.ahead = state.previous().isAfter(this.clock.now().plus(CLOCK_TOLERANCE));
-		if (this.ahead && !before) {
-			logger.warn(describeAhead());
-		}
-	}
-
-	private boolean mustDeclare(JobState state) {
-		// The node that started last decides while it lives, so that a rolling update and
-		// its rollback both end with the schedule of the nodes that are left.
-		return !this.job.schedule().equals(this.declared)
-				|| (!state.schedule().equals(this.job.schedule()) && !this.clock.isAlive(state.declarer()));
-	}
-
-	private void declare(JobState before) {
-		Schedule schedule = this.job.schedule();
-		update(null, (state, step) -> state.declare(schedule, this.clock.process(), step));
-		this.declared = schedule;
-		if (!before.schedule().equals(schedule)) {
-			logger.info("Job '" + this.job.name() + "' changes from " + before.schedule() + " to " + schedule
-					+ " on all nodes");
-		}
-		else if (schedule.runsOnce() && before.describe(this.job.name()).last() != null) {
-			logger.info("Job '" + this.job.name() + "' is a one-time job that has already run in this cluster, and "
-					+ "does not run again");
-		}
-	}
-
-	private Duration compete() throws InterruptedException {
-		LockHandle granted = this.store.lock(this.job.name()).async().tryLock().join().orElse(null);
-		if (granted == null) {
-			return LOCK_POLL;
+	private void compete(JobQueue.Step step) {
+		LockHandle lock = this.store.lock(this.name).async().tryLock().join().orElse(null);
+		Duration retry = this.lockRetry;
+		this.lockRetry = (lock != null) ? FIRST_LOCK_RETRY
+				: Collections.min(List.of(retry.multipliedBy(2), MAX_LOCK_RETRY));
+		if (lock == null) {
+			step.end(this.clock.now().plus(retry));
+			return;
 		}
 		// Set before the check: a stop either waits for this turn or prevents it.
 		this.turn = new CompletableFuture<>();
-		try (LockHandle lock = granted) {
-			ClaimedRun claim = (isStopped()) ? null : claim(lock);
-			if (claim != null) {
-				execute(claim, lock);
-			}
-			return Duration.ZERO;
+		Claim claim = null;
+		try {
+			claim = (this.node.isStopped()) ? null : claim(lock);
 		}
 		finally {
-			this.turn.complete(null);
+			if (claim == null) {
+				release(lock);
+			}
+		}
+		if (claim != null) {
+			execute(claim, lock, step);
+		}
+		else {
+			step.end(this.clock.now());
 		}
 	}
 
-	private @Nullable ClaimedRun claim(LockHandle lock) throws InterruptedException {
-		AtomicReference<@Nullable ClaimedRun> sent = new AtomicReference<>();
+	private @Nullable Claim claim(LockHandle lock) {
+		AtomicReference<@Nullable Claim> sent = new AtomicReference<>();
 		try {
-			update(lock, (state, step) -> sent.set(state.claim(this.job, lock.fencingToken(), step)));
-			if (lock.isHeld() && !isStopped()) {
+			update(lock, (state, change, transaction) -> {
+				JobDefinition job = definition(state, transaction);
+				ClaimedRun claimed = (job != null) ? state.claim(job.settings(), lock.fencingToken(), change) : null;
+				sent.set((job != null && claimed != null) ? new Claim(job, claimed) : null);
+			});
+			if (lock.isHeld() && !this.node.isStopped()) {
 				return sent.get();
 			}
 		}
@@ -193,78 +246,129 @@ final class JobRunner extends AbstractLoop {
 			failed(ex);
 		}
 		// Only this node knows that the method was not called, and may be elsewhere.
-		ClaimedRun unused = sent.get();
+		Claim unused = sent.get();
 		if (unused != null) {
-			report((state, step) -> state.withdraw(unused, step));
+			report((state, change, transaction) -> state.withdraw(unused.run(), change));
 		}
 		return null;
 	}
 
-	private void execute(ClaimedRun claim, LockHandle lock) throws InterruptedException {
-		LocalRun started = new LocalRun(this.job, claim.execution(), lock);
+	// The claim reads a stored schedule, so that no run begins with a replaced argument.
+	private @Nullable JobDefinition definition(JobState state, Transaction transaction) {
+		if (state.handler() == null) {
+			return this.declaration.job();
+		}
+		StoredSchedule stored = transaction.map(this.store.schedules()).get(this.name);
+		Assert.state(stored != null, "The definition of the stored schedule is missing. Save the schedule again");
+		return this.node.handlers().define(this.name, stored);
+	}
+
+	private void execute(Claim claim, LockHandle lock, JobQueue.Step step) {
+		LocalRun started = new LocalRun(claim.job(), claim.run().execution(), lock, this.clock.scheduler(), (end) -> {
+			step.runEnded();
+			finish(claim, end, lock);
+			step.end(this.clock.now());
+		});
 		this.run = started;
 		if (this.abandoned) {
 			started.abandon();
 		}
-		LocalRun.End end = started.execute(this.threads, this.clock.scheduler());
-		this.run = null;
-		JobExecution result = claim.execution().end(this.clock.now(), end.outcome(), end.message());
-		report((state, step) -> state.end(claim, result, this.job.overrun(), step));
+		step.runStarted();
+		started.execute();
 	}
 
-	private void report(BiConsumer<JobState, JobState.Step> change) throws InterruptedException {
+	private void finish(Claim claim, LocalRun.End end, LockHandle lock) {
+		this.run = null;
+		JobExecution result = claim.run().execution().end(this.clock.now(), end.outcome(), end.message());
+		try {
+			report((state, change, transaction) -> {
+				state.end(claim.run(), result, claim.job().settings().overrun(), change);
+				if (end.stackTrace() != null && result.equals(change.history().get(claim.run().entry()))) {
+					this.store.addStackTrace(this.name, state, result.fencingToken(), end.stackTrace(), transaction);
+				}
+			});
+		}
+		catch (RuntimeException ex) {
+			// The next claim finds the run abandoned.
+			failed(ex);
+		}
+		finally {
+			release(lock);
+		}
+	}
+
+	private void release(LockHandle lock) {
+		try {
+			lock.close();
+		}
+		catch (RuntimeException ex) {
+			// The release is repeated in the background.
+			failed(ex);
+		}
+		finally {
+			this.turn.complete(null);
+		}
+	}
+
+	private void report(JobStore.Change change) {
 		do {
 			try {
 				update(null, change);
 				return;
 			}
 			catch (NoSuchJobException ex) {
-				logger.info("Job '" + this.job.name() + "' was removed from the cluster during a run");
+				logger.info("Job '" + this.name + "' was removed from the cluster during a run");
 				return;
 			}
 			catch (UnavailableException | UnknownOutcomeException | TransactionNotCommittedException ex) {
 				failed(ex);
-				rest(RETRY_DELAY);
+				this.node.pauseBeforeRetry();
 			}
 		}
 		while (!this.abandoned);
-		logger.warn("This node stops before the cluster has confirmed the end of a run of job '" + this.job.name()
+		logger.warn("This node stops before the cluster has confirmed the end of a run of job '" + this.name
 				+ "', which may count as abandoned");
 	}
 
-	private void update(@Nullable LockHandle guard, BiConsumer<JobState, JobState.Step> change) {
-		this.store.update(this.job.name(), guard, (state, history) -> change.accept(state,
-				new JobState.Step(this.store.node(), this.clock.now(), history)));
+	private void update(@Nullable LockHandle guard, JobStore.Change change) {
+		this.store.update(this.name, guard, this.clock::now, change);
 	}
 
-	void redefine(JobDefinition job) {
-		this.job = job;
-		wake();
+	private void failed(Throwable thrown) {
+		Throwable cause = AtomixException.unwrap(thrown);
+		Throwable before = this.failure;
+		this.failure = cause;
+		if (before == null || before.getClass() != cause.getClass()) {
+			this.node.logFailure(describe(cause), cause);
+		}
+	}
+
+	private String describe(Throwable cause) {
+		return "This node cannot schedule job '" + this.name + "', and keeps trying: " + cause.getMessage();
 	}
 
 	void changed(@Nullable JobState state) {
-		if (state != null) {
-			this.seen = state.describe(this.job.name());
+		JobState before = this.seen;
+		this.seen = state;
+		// Another node has reached the cluster, and this one may have nothing to retry.
+		if (this.failure instanceof AtomixException) {
+			this.failure = null;
 		}
-		wake();
+		this.declaration.changed(before, state);
 	}
 
 	/**
-	 * Claims nothing more, and lets a run in progress end.
+	 * Lets a run in progress end, after the node has stopped claiming.
 	 * @param timeout after which time that run is interrupted
 	 * @return what completes when this node holds nothing of the job
 	 */
 	CompletableFuture<Void> drain(Duration timeout) {
-		stop();
 		CompletableFuture<Void> last = this.turn;
-		this.clock.scheduler()
-			.completeOnTimeout(last.thenApply((ended) -> true), false, TimeUnit.NANOSECONDS.convert(timeout))
-			.thenRun(this::abandon);
-		return last;
-	}
-
-	boolean hasEnded() {
-		return isStopped() && this.turn.isDone();
+		Registration timer = DelayedTasks.schedule(this.clock.scheduler(), timeout, this::abandon);
+		return last.thenRun(() -> {
+			this.abandoned = true;
+			timer.close();
+		});
 	}
 
 	private void abandon() {
@@ -275,42 +379,42 @@ final class JobRunner extends AbstractLoop {
 		}
 	}
 
-	@Nullable JobInfo seen() {
+	String name() {
+		return this.name;
+	}
+
+	JobDeclaration declaration() {
+		return this.declaration;
+	}
+
+	@Nullable JobState seen() {
 		return this.seen;
 	}
 
-	Duration overdue() {
-		JobInfo info = this.seen;
-		Instant now = this.clock.now();
-		return (info != null && info.next() != null && info.next().isBefore(now)) ? Duration.between(info.next(), now)
-				: Duration.ZERO;
+	/**
+	 * Returns what is wrong on this node, as opposed to in the state of the job.
+	 */
+	@Nullable String localProblem() {
+		Throwable cause = this.failure;
+		return (cause != null) ? describe(cause) : this.declaration.problem(this.seen);
 	}
 
-	@Nullable String problem() {
-		JobInfo info = this.seen;
-		String failure = failure();
-		if (failure != null || info == null) {
-			return (failure != null) ? failure : "This node has not read the job from the cluster yet";
+	/**
+	 * Returns the status of the job, or null if this node has not seen it in the cluster.
+	 */
+	@Nullable JobStatus status(Instant now) {
+		JobState state = this.seen;
+		if (state == null) {
+			return null;
 		}
-		if (this.ahead) {
-			return describeAhead();
-		}
-		String shared = this.declarationCheck.problem(this.job.name());
-		if (shared != null) {
-			return shared;
-		}
-		if (overdue().compareTo(this.job.missedAfter()) > 0) {
-			return "The run scheduled for " + info.next() + " has not started yet";
-		}
-		JobExecution last = info.last();
-		return (last != null && last.outcome() != JobOutcome.SUCCEEDED)
-				? "Run " + last.number() + " on node '" + last.node() + "' ended as " + last.outcome() : null;
+		String handler = state.handler();
+		boolean lacksHandler = handler != null && this.node.isMissing(handler);
+		return JobStatus.of(this.name, state, state.overdue(now).compareTo(missedAfter(state)) > 0, lacksHandler,
+				localProblem());
 	}
 
-	private String describeAhead() {
-		return "Job '" + this.job.name() + "' was scheduled by an instance whose clock was ahead, and waits until "
-				+ "the clocks of the cluster reach that time. Correct the clocks or, if they are right, reset the "
-				+ "job with the operation 'forget'";
+	private record Claim(JobDefinition job, ClaimedRun run) {
+
 	}
 
 }

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,9 @@ class JobRuntimeHints implements RuntimeHintsRegistrar {
 		// The state has no getters by which the types of its fields would be found.
 		new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), JobState.class,
 				JobState.Mode.class, JobState.OwedRun.class, Schedule.class, ClaimedRun.class,
-				ClusterClock.Reading.class);
+				ClusterClock.Reading.class, StoredSchedule.class, StackTraces.class);
+		hints.reflection().registerType(JobHandler.class, MemberCategory.INVOKE_PUBLIC_METHODS);
+		hints.reflection().registerType(Consumer.class, MemberCategory.INVOKE_PUBLIC_METHODS);
 		Stream
 			.of(ScheduledTaskRegistrar.class, ThreadPoolTaskScheduler.class, SimpleAsyncTaskScheduler.class,
 					SimpleAsyncTaskExecutor.class, ConcurrentTaskScheduler.class, ConcurrentTaskExecutor.class)

@@ -18,96 +18,271 @@ package io.github.atomixspring.spring.schedule;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.internal.spring.KeepAliveThread;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.MapEvent;
+import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What runs on a node that has jobs, from a start to the next stop.
+ * What runs on a node that has jobs, from a start to the next stop. One listener keeps a
+ * copy of the states of all jobs, and the steps of this loop are the timer of their
+ * {@link JobQueue}.
  */
-final class JobScheduler {
+final class JobScheduler extends AbstractLoop {
+
+	private static final Log logger = LogFactory.getLog(JobScheduler.class);
+
+	/**
+	 * An outage fails all jobs alike, and is logged for one of them in this time.
+	 */
+	private static final Duration OUTAGE_LOG_INTERVAL = Duration.ofSeconds(10);
+
+	private static final Duration CLOCK_JITTER = Duration.ofSeconds(1);
 
 	private final Map<String, JobRunner> runners = new ConcurrentHashMap<>();
 
+	private final Set<String> declared = ConcurrentHashMap.newKeySet();
+
 	/**
-	 * The runners of removed jobs, for whose last runs a stop has to wait.
+	 * The jobs that have had an event since the states began to be read. The event is
+	 * newer than what is read, or is followed by one that is.
 	 */
-	private final Set<JobRunner> removed = ConcurrentHashMap.newKeySet();
+	private final Set<String> changedWhileLoading = ConcurrentHashMap.newKeySet();
+
+	private final AtomicBoolean mustLoad = new AtomicBoolean();
+
+	private final AtomicBoolean nodesChanged = new AtomicBoolean();
 
 	private final JobStore store;
 
-	private final ThreadFactory threads;
+	private final JobHandlers handlers;
 
 	private final ClusterClock clock;
 
+	private final JobQueue queue;
+
 	private final RetryingRegistration<Registration> listener;
 
-	private final KeepAliveThread keepAlive;
+	private @Nullable KeepAliveThread keepAlive;
 
-	JobScheduler(Atomix atomix, String application, JobStore store, Clock clock, ThreadFactory threads) {
+	private volatile boolean loading;
+
+	private volatile boolean loaded;
+
+	private volatile long nextOutageLog;
+
+	private Instant lastTime = Instant.EPOCH;
+
+	JobScheduler(Atomix atomix, String application, JobStore store, JobHandlers handlers, Clock clock,
+			ThreadFactory threads, int maxThreads) {
+		super("This node cannot read the jobs of the cluster");
 		this.store = store;
-		this.threads = threads;
-		this.clock = new ClusterClock(atomix, application, clock, this::wakeAll);
+		this.handlers = handlers;
+		this.clock = new ClusterClock(atomix, store, application, clock, this::offer, () -> request(this.nodesChanged));
+		this.queue = new JobQueue(this.clock, threads, maxThreads, this::wake);
+		this.nextOutageLog = this.clock.scheduler().nanoTime();
 		this.listener = RetryingRegistration.ofListener(Schedulers.of(atomix), "The listener for changes of jobs",
 				() -> store.states().async().addListener(this::changed));
-		this.listener.registered().thenRun(this::wakeAll);
+		this.listener.registered().thenRun(() -> request(this.mustLoad));
 		this.listener.open();
-		start(this.clock, "atomix-jobs-clock");
-		this.keepAlive = KeepAliveThread.start("atomix-jobs");
-	}
-
-	void put(JobDefinition job) {
-		JobRunner existing = this.runners.get(job.name());
-		if (existing != null) {
-			existing.redefine(job);
-			return;
-		}
-		JobRunner runner = new JobRunner(job, this.store, this.clock, this.threads);
-		this.runners.put(job.name(), runner);
-		start(runner, "atomix-job-" + job.name());
-	}
-
-	void remove(String job) {
-		this.removed.removeIf(JobRunner::hasEnded);
-		JobRunner runner = this.runners.remove(job);
-		if (runner != null) {
-			runner.stop();
-			this.removed.add(runner);
+		start(threads, this.clock, "atomix-jobs-clock");
+		start(threads, this, "atomix-jobs-timer");
+		if (!handlers.names().isEmpty()) {
+			keepProcessAlive();
 		}
 	}
 
-	private void start(AbstractLoop loop, String name) {
-		Thread thread = this.threads.newThread(loop);
+	private static void start(ThreadFactory threads, AbstractLoop loop, String name) {
+		Thread thread = threads.newThread(loop);
 		thread.setName(name);
 		thread.start();
 	}
 
-	private void changed(MapEvent<String, JobState> event) {
-		if (event.key() == null) {
-			wakeAll();
-		}
-		else {
-			runner(event.key()).ifPresent((runner) -> runner.changed(event.newValue()));
+	private void keepProcessAlive() {
+		if (this.keepAlive == null) {
+			this.keepAlive = KeepAliveThread.start("atomix-jobs");
 		}
 	}
 
-	private void wakeAll() {
-		this.runners.values().forEach(JobRunner::wake);
+	private JobOffer offer() {
+		return (isStopped()) ? JobOffer.of(Set.of(), Set.of()) : JobOffer.of(this.handlers.names(), this.declared);
+	}
+
+	private void request(AtomicBoolean work) {
+		work.set(true);
+		wake();
+	}
+
+	void put(JobDefinition job) {
+		keepProcessAlive();
+		update(job.name(), (runner) -> runner.declaration().define(job));
+		if (this.declared.add(job.name())) {
+			this.clock.wake();
+		}
+	}
+
+	void remove(String job) {
+		update(job, (runner) -> runner.declaration().define(null));
+		if (this.declared.remove(job)) {
+			this.clock.wake();
+		}
+	}
+
+	private void changed(MapEvent<String, JobState> event) {
+		String job = event.key();
+		if (job == null) {
+			request(this.mustLoad);
+			return;
+		}
+		if (this.loading) {
+			this.changedWhileLoading.add(job);
+		}
+		update(job, (runner) -> runner.changed(event.newValue()));
+	}
+
+	private void update(String job, Consumer<JobRunner> change) {
+		this.runners.compute(job, (name, existing) -> {
+			JobRunner runner = (existing != null) ? existing : new JobRunner(name, this, this.store, this.clock);
+			change.accept(runner);
+			this.queue.reschedule(runner);
+			return (runner.seen() != null || runner.declaration().job() != null) ? runner : null;
+		});
+	}
+
+	@Override
+	Duration step() {
+		Duration pause = RETRY_DELAY;
+		if (this.clock.isKnown()) {
+			Instant now = this.clock.now();
+			// Retries that were planned before the time went back would come too late.
+			boolean setBack = now.isBefore(this.lastTime.minus(CLOCK_JITTER));
+			this.lastTime = now;
+			if (this.nodesChanged.getAndSet(false) || setBack) {
+				((setBack) ? this.runners.keySet() : this.declared)
+					.forEach((job) -> update(job, (runner) -> runner.declaration().nodesChanged(runner.seen())));
+			}
+			pause = this.queue.dispatch(now);
+		}
+		if (this.mustLoad.getAndSet(false)) {
+			load();
+			return Duration.ZERO;
+		}
+		return pause;
+	}
+
+	private void load() {
+		this.changedWhileLoading.clear();
+		this.loading = true;
+		try {
+			Set<String> absent = new HashSet<>(this.runners.keySet());
+			for (Map.Entry<String, JobState> entry : this.store.states().entrySet()) {
+				absent.remove(entry.getKey());
+				loaded(entry.getKey(), entry.getValue());
+			}
+			absent.forEach((job) -> loaded(job, null));
+			this.loaded = true;
+		}
+		catch (RuntimeException ex) {
+			this.mustLoad.set(true);
+			throw ex;
+		}
+		finally {
+			this.loading = false;
+		}
+	}
+
+	private void loaded(String job, @Nullable JobState state) {
+		update(job, (runner) -> {
+			if (!this.changedWhileLoading.contains(job)) {
+				runner.changed(state);
+			}
+		});
+	}
+
+	void logFailure(String message, Throwable cause) {
+		long nanoTime = this.clock.scheduler().nanoTime();
+		if (isStopped()) {
+			logger.debug(message, cause);
+		}
+		else if (!(cause instanceof AtomixException)) {
+			logger.warn(message, cause);
+		}
+		else if (nanoTime - this.nextOutageLog >= 0) {
+			this.nextOutageLog = nanoTime + OUTAGE_LOG_INTERVAL.toNanos();
+			logger.warn(message);
+		}
+	}
+
+	/**
+	 * Holds the calling worker back if the cluster has failed, so that an outage costs a
+	 * few attempts each second, however many jobs are due.
+	 */
+	void backOffAfter(Throwable failure) {
+		Throwable cause = AtomixException.unwrap(failure);
+		if (cause instanceof AtomixException && !(cause instanceof CodecException)) {
+			pauseBeforeRetry();
+		}
+	}
+
+	void pauseBeforeRetry() {
+		this.clock.scheduler().delay(RETRY_DELAY.toNanos()).join();
 	}
 
 	Optional<JobRunner> runner(String job) {
 		return Optional.ofNullable(this.runners.get(job));
+	}
+
+	Collection<JobRunner> runners() {
+		return this.runners.values();
+	}
+
+	List<JobStatus> statuses() {
+		Instant now = this.clock.now();
+		return runners().stream().map((runner) -> runner.status(now)).filter(Objects::nonNull).toList();
+	}
+
+	/**
+	 * Returns whether the {@link #runners()} include all jobs of the cluster.
+	 */
+	boolean isLoaded() {
+		return this.loaded;
+	}
+
+	/**
+	 * Returns whether no node has a handler. Makes no call to the cluster.
+	 */
+	boolean isMissing(String handler) {
+		return !this.handlers.names().contains(handler) && this.clock.othersThatOffer("", handler).isEmpty()
+				&& this.clock.isKnown();
+	}
+
+	boolean isSaturated() {
+		return this.queue.isSaturated();
+	}
+
+	JobHandlers handlers() {
+		return this.handlers;
 	}
 
 	ClusterClock clock() {
@@ -115,11 +290,18 @@ final class JobScheduler {
 	}
 
 	CompletableFuture<Void> stop(Duration timeout) {
-		CompletableFuture<?>[] runs = Stream.concat(this.runners.values().stream(), this.removed.stream())
+		stop();
+		// The other nodes no longer leave ticks to this one.
+		this.clock.wake();
+		KeepAliveThread alive = this.keepAlive;
+		CompletableFuture<?>[] runs = this.queue.stop()
+			.stream()
 			.map((runner) -> runner.drain(timeout))
 			.toArray(CompletableFuture[]::new);
 		return CompletableFuture.allOf(runs).thenCompose((drained) -> {
-			this.keepAlive.close();
+			if (alive != null) {
+				alive.close();
+			}
 			this.listener.close();
 			return this.clock.leave();
 		});

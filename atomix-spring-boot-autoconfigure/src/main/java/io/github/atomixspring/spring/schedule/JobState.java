@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,10 +39,13 @@ final class JobState {
 	 */
 	private static final int MAX_TRIMMED = 100;
 
+	private static final String HANDLER_PREFIX = "handler/";
+
 	private Schedule schedule = Schedule.of(List.of());
 
 	/**
-	 * The process that has declared the schedule.
+	 * The process that has declared the schedule or, for a stored schedule, its handler.
+	 * Earlier releases keep this field when they pause a job, but would drop a new one.
 	 */
 	private String declarer = "";
 
@@ -66,11 +70,21 @@ final class JobState {
 
 	private @Nullable Instant lastSuccess;
 
+	/**
+	 * How many runs in a row have not succeeded. A write by an earlier release resets it.
+	 */
+	private int failures;
+
+	/**
+	 * That of a stored schedule, so that health need not read its definition.
+	 */
+	private @Nullable Duration missedAfter;
+
 	private long firstEntry;
 
 	private long nextEntry;
 
-	static JobState create(JobDefinition job, Instant now) {
+	static JobState create(JobSettings job, Instant now) {
 		JobState state = new JobState();
 		state.schedule = job.schedule();
 		state.previous = now;
@@ -103,6 +117,11 @@ final class JobState {
 				: later(declared.after(this.previous), step.now());
 	}
 
+	void store(StoredSchedule stored, Step step) {
+		declare(stored.settings().schedule(), handlerId(stored.handler()), step);
+		this.missedAfter = stored.settings().missedAfter();
+	}
+
 	/**
 	 * Claims the next run, if there is one. The caller has just got the lock of the job,
 	 * so a run in progress has lost it.
@@ -111,7 +130,7 @@ final class JobState {
 	 * @param step the circumstances
 	 * @return the claim, or null if nothing is to run
 	 */
-	@Nullable ClaimedRun claim(JobDefinition job, long token, Step step) {
+	@Nullable ClaimedRun claim(JobSettings job, long token, Step step) {
 		correctNextTick(step);
 		ClaimedRun lost = this.running;
 		if (lost != null) {
@@ -129,7 +148,7 @@ final class JobState {
 		return this.running;
 	}
 
-	private @Nullable OwedRun nextRun(JobDefinition job, Step step) {
+	private @Nullable OwedRun nextRun(JobSettings job, Step step) {
 		while (!this.owed.isEmpty()) {
 			OwedRun run = this.owed.remove(0);
 			if (run.manual() || run.attempt() > 1 || !job.isTooLate(run.planned(), step.now())) {
@@ -152,7 +171,7 @@ final class JobState {
 		return take(tick);
 	}
 
-	private static String tooLate(JobDefinition job) {
+	private static String tooLate(JobSettings job) {
 		return "More than " + Schedule.print(job.missedAfter()) + " late";
 	}
 
@@ -200,6 +219,7 @@ final class JobState {
 		}
 		if (current || claim.isOf(this.last)) {
 			this.last = result;
+			this.failures = (result.outcome() == JobOutcome.SUCCEEDED) ? 0 : this.failures + ((current) ? 1 : 0);
 		}
 		Instant ended = Objects.requireNonNull(result.ended());
 		if (result.outcome() == JobOutcome.SUCCEEDED) {
@@ -333,6 +353,44 @@ final class JobState {
 
 	String declarer() {
 		return this.declarer;
+	}
+
+	/**
+	 * Returns an id for the schedules of a handler, which no job or process can have.
+	 */
+	static String handlerId(String handler) {
+		return HANDLER_PREFIX + handler;
+	}
+
+	/**
+	 * Returns the handler of a stored schedule, or null for a job that code declares.
+	 */
+	@Nullable String handler() {
+		return (this.declarer.startsWith(HANDLER_PREFIX)) ? this.declarer.substring(HANDLER_PREFIX.length()) : null;
+	}
+
+	Duration missedAfter() {
+		return Objects.requireNonNullElse(this.missedAfter, JobSettings.DEFAULT_MISSED_AFTER);
+	}
+
+	@Nullable Instant lastSuccess() {
+		return this.lastSuccess;
+	}
+
+	int failures() {
+		return this.failures;
+	}
+
+	long runs() {
+		return this.runs;
+	}
+
+	/**
+	 * Returns for how long the oldest tick that is not claimed has been due.
+	 */
+	Duration overdue(Instant now) {
+		Instant due = (this.mode == Mode.ACTIVE) ? due(now) : null;
+		return (due != null) ? Duration.between(due, now) : Duration.ZERO;
 	}
 
 	Mode mode() {

@@ -16,23 +16,28 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.transaction.Transaction;
 import io.github.atomixspring.transaction.TransactionalMap;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.Assert;
 
 /**
  * The primitives in which the cluster keeps its jobs. They share a partition, so that one
@@ -44,13 +49,15 @@ final class JobStore {
 
 	private static final int ATTEMPTS = 100;
 
+	private static final int STACK_TRACES = 10;
+
 	private final Atomix atomix;
 
 	private final int historySize;
 
-	private final BiConsumer<String, JobExecution> recorded;
+	private final Listener recorded;
 
-	JobStore(Atomix atomix, int historySize, BiConsumer<String, JobExecution> recorded) {
+	JobStore(Atomix atomix, int historySize, Listener recorded) {
 		this.atomix = atomix;
 		this.historySize = historySize;
 		this.recorded = recorded;
@@ -85,6 +92,18 @@ final class JobStore {
 
 	private DistributedMap<String, JobExecution> executions() {
 		return this.atomix.map(PREFIX + "history", String.class, JobExecution.class);
+	}
+
+	DistributedMap<String, StoredSchedule> schedules() {
+		return this.atomix.map(PREFIX + "schedules", String.class, StoredSchedule.class);
+	}
+
+	DistributedMap<String, StackTraces> stackTraces() {
+		return this.atomix.map(PREFIX + "stack-traces", String.class, StackTraces.class);
+	}
+
+	DistributedMap<String, ClusterClock.Reading> readings() {
+		return this.atomix.map(PREFIX + "clocks", String.class, ClusterClock.Reading.class);
 	}
 
 	JobState require(String job) {
@@ -122,48 +141,135 @@ final class JobStore {
 	 * which orders it behind an earlier change whose outcome is unknown.
 	 * @param job the name
 	 * @param guard the grant of its lock that has to be in force, or null
+	 * @param clock the time of the cluster
 	 * @param change the change, which may be repeated
 	 */
-	void update(String job, @Nullable LockHandle guard, BiConsumer<JobState, JobHistory> change) {
+	void update(String job, @Nullable LockHandle guard, Supplier<Instant> clock, Change change) {
 		List<JobExecution> written = new ArrayList<>();
-		this.atomix.transactions().execute(ATTEMPTS, (transaction) -> {
+		JobState changed = transact((transaction) -> {
 			written.clear();
 			if (guard != null) {
 				transaction.requireLock(lock(job), guard.fencingToken());
 			}
 			JobState state = require(job, transaction.map(states()).get(job));
-			JobHistory history = new History(job, transaction.map(executions()), written);
-			change.accept(state, history);
-			state.trim(this.historySize, history);
-			transaction.map(states()).put(job, state);
-			return null;
-		}).orElseThrow();
-		written.forEach((execution) -> this.recorded.accept(job, execution));
+			apply(job, state, change, clock.get(), transaction, written);
+			return state;
+		});
+		written.forEach((execution) -> this.recorded.recorded(job, changed.handler(), execution));
 	}
 
-	void delete(String job) {
+	private void apply(String job, JobState state, Change change, Instant now, Transaction transaction,
+			List<JobExecution> written) {
+		JobHistory history = new History(job, transaction.map(executions()), written);
+		change.apply(state, new JobState.Step(node(), now, history), transaction);
+		state.trim((state.handler() != null) ? Math.min(this.historySize, StoredSchedule.MAX_HISTORY_SIZE)
+				: this.historySize, history);
+		transaction.map(states()).put(job, state);
+	}
+
+	void addStackTrace(String job, JobState state, long fencingToken, String text, Transaction transaction) {
+		TransactionalMap<String, StackTraces> traces = transaction.map(stackTraces());
+		traces.put(job, Objects.requireNonNullElse(traces.get(job), StackTraces.NONE)
+			.with(fencingToken, text, (state.handler() != null) ? 1 : STACK_TRACES));
+	}
+
+	/**
+	 * Creates or changes a stored schedule, and writes nothing if it is unchanged.
+	 */
+	void save(String job, StoredSchedule stored, Supplier<Instant> clock) {
+		List<JobExecution> written = new ArrayList<>();
+		transact((transaction) -> {
+			written.clear();
+			JobState state = transaction.map(states()).get(job);
+			StoredSchedule before = transaction.map(schedules()).get(job);
+			Assert.state(state == null || state.handler() != null, () -> describeDeclared(job));
+			if (before == null && schedules().size() >= StoredSchedule.MAX_COUNT) {
+				throw new LimitExceededException("The schedule '" + job + "' cannot be stored, because the cluster has "
+						+ "reached its limit of " + StoredSchedule.MAX_COUNT + " stored schedules. Delete some with "
+						+ "ClusterJobs.unschedule, or let one schedule do the work of several");
+			}
+			if (state == null || !stored.equals(before)) {
+				Instant now = clock.get();
+				transaction.map(schedules()).put(job, stored);
+				apply(job, (state != null) ? state : JobState.create(stored.settings(), now),
+						(current, step, same) -> current.store(stored, step), now, transaction, written);
+			}
+			return stored;
+		});
+		written.forEach((execution) -> this.recorded.recorded(job, stored.handler(), execution));
+	}
+
+	static String describeDeclared(String job) {
+		return "'" + job + "' is the name of an annotated or registered job, and not of a stored schedule. Use "
+				+ "another name or, if no instance has that job any more, delete it with ClusterJobs.forget";
+	}
+
+	/**
+	 * Deletes all that the cluster has of a job.
+	 * @param onlyStored whether to refuse a job that code declares
+	 * @return whether there was such a job
+	 */
+	boolean delete(String job, boolean onlyStored) {
 		// A long history takes several transactions.
-		boolean deleted = false;
-		while (!deleted) {
-			deleted = Boolean.TRUE.equals(this.atomix.transactions()
-				.execute(ATTEMPTS, (transaction) -> deletePart(job, transaction))
-				.orElseThrow());
+		Deletion deletion = Deletion.PARTIAL;
+		while (deletion == Deletion.PARTIAL) {
+			deletion = transact((transaction) -> deletePart(job, onlyStored, transaction));
 		}
+		return deletion == Deletion.COMPLETE;
 	}
 
-	private boolean deletePart(String job, Transaction transaction) {
-		JobState state = require(job, transaction.map(states()).get(job));
-		state.trim(0, new History(job, transaction.map(executions()), List.of()));
-		if (state.entriesNewestFirst().findAny().isPresent()) {
-			transaction.map(states()).put(job, state);
-			return false;
+	private Deletion deletePart(String job, boolean onlyStored, Transaction transaction) {
+		JobState state = transaction.map(states()).get(job);
+		if (state != null) {
+			Assert.state(!onlyStored || state.handler() != null, () -> describeDeclared(job));
+			state.trim(0, new History(job, transaction.map(executions()), List.of()));
+			if (state.entriesNewestFirst().findAny().isPresent()) {
+				transaction.map(states()).put(job, state);
+				return Deletion.PARTIAL;
+			}
+		}
+		// An earlier release that forgets a stored schedule leaves its definition behind.
+		else if (!transaction.map(schedules()).containsKey(job)) {
+			return Deletion.ABSENT;
 		}
 		transaction.map(states()).remove(job);
-		return true;
+		transaction.map(schedules()).remove(job);
+		transaction.map(stackTraces()).remove(job);
+		return Deletion.COMPLETE;
+	}
+
+	private <T> T transact(Function<Transaction, T> function) {
+		return Objects.requireNonNull(this.atomix.transactions().<T>execute(ATTEMPTS, function).orElseThrow());
 	}
 
 	private static String key(String job, long entry) {
 		return job + "/" + entry;
+	}
+
+	/**
+	 * A change of a job within a transaction.
+	 */
+	@FunctionalInterface
+	interface Change {
+
+		void apply(JobState state, JobState.Step step, Transaction transaction);
+
+	}
+
+	/**
+	 * Is told of each entry that this node has written to a history.
+	 */
+	@FunctionalInterface
+	interface Listener {
+
+		void recorded(String job, @Nullable String handler, JobExecution entry);
+
+	}
+
+	private enum Deletion {
+
+		ABSENT, PARTIAL, COMPLETE
+
 	}
 
 	private record History(String job, TransactionalMap<String, JobExecution> map,

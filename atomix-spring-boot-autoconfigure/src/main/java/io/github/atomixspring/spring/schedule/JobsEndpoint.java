@@ -16,10 +16,15 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -35,6 +40,8 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 @Endpoint(id = "atomixjobs", defaultAccess = Access.READ_ONLY)
 public class JobsEndpoint {
 
+	private static final int DEFAULT_LIMIT = 1000;
+
 	private final ClusterJobs jobs;
 
 	/**
@@ -49,9 +56,28 @@ public class JobsEndpoint {
 	 * Returns all jobs.
 	 * @return the jobs
 	 */
-	@ReadOperation
 	public JobsDescriptor jobs() {
 		return new JobsDescriptor(this.jobs.jobs());
+	}
+
+	/**
+	 * Returns a page of the jobs, by name, as the cluster has them now.
+	 * @param filter a part of the name of the job or of its handler, or null for all
+	 * @param offset the number of matching jobs to leave out, by default 0
+	 * @param limit the maximum number of jobs, by default 1000
+	 * @return the jobs
+	 */
+	@ReadOperation
+	public PageDescriptor page(@Nullable String filter, @Nullable Integer offset, @Nullable Integer limit) {
+		int skipped = Objects.requireNonNullElse(offset, 0);
+		int size = Objects.requireNonNullElse(limit, DEFAULT_LIMIT);
+		if (skipped < 0 || size < 0) {
+			String message = "'offset' and 'limit' must not be negative";
+			throw new InvalidEndpointRequestException(message, message);
+		}
+		JobPage page = JobPage.of(this.jobs.readStatuses(), Objects.requireNonNullElse(filter, ""),
+				Comparator.comparing(JobStatus::name), skipped, size);
+		return new PageDescriptor(page.jobs(), page.total(), page.failing());
 	}
 
 	/**
@@ -118,6 +144,17 @@ public class JobsEndpoint {
 	 * @param jobs the jobs, by name
 	 */
 	public record JobsDescriptor(List<JobInfo> jobs) implements OperationResponseBody {
+
+	}
+
+	/**
+	 * A page of the jobs.
+	 *
+	 * @param jobs the jobs, by name
+	 * @param total the number of jobs that match the filter
+	 * @param failing the number of failing jobs, whether or not they match the filter
+	 */
+	public record PageDescriptor(List<JobStatus> jobs, int total, int failing) implements OperationResponseBody {
 
 	}
 

@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.transaction.TransactionNotCommittedException;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -52,9 +53,21 @@ public class JobsEndpointWebExtension {
 	 * Returns all jobs.
 	 * @return the response
 	 */
-	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> jobs() {
 		return respond(this.endpoint::jobs);
+	}
+
+	/**
+	 * Returns a page of the jobs.
+	 * @param filter a part of the name of the job or of its handler, or null for all
+	 * @param offset the number of matching jobs to leave out, by default 0
+	 * @param limit the maximum number of jobs, by default 1000
+	 * @return the response
+	 */
+	@ReadOperation
+	public WebEndpointResponse<OperationResponseBody> page(@Nullable String filter, @Nullable Integer offset,
+			@Nullable Integer limit) {
+		return respond(() -> this.endpoint.page(filter, offset, limit));
 	}
 
 	/**

@@ -16,10 +16,13 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -33,6 +36,11 @@ import org.springframework.boot.health.contributor.HealthIndicator;
  */
 public class JobsHealthIndicator implements HealthIndicator {
 
+	/**
+	 * How many jobs each detail names, as there can be thousands of stored schedules.
+	 */
+	private static final int MAX_NAMED = 100;
+
 	private final ClusterJobs jobs;
 
 	/**
@@ -45,10 +53,10 @@ public class JobsHealthIndicator implements HealthIndicator {
 
 	/**
 	 * Returns whether there is anything to report.
-	 * @return whether this application has jobs
+	 * @return whether this application has jobs, handlers or stored schedules
 	 */
 	public boolean hasJobs() {
-		return !this.jobs.names().isEmpty();
+		return !this.jobs.names().isEmpty() || this.jobs.scheduler().isPresent();
 	}
 
 	@Override
@@ -56,18 +64,46 @@ public class JobsHealthIndicator implements HealthIndicator {
 		Health.Builder health = Health.up()
 			.withDetail("jobs", this.jobs.names().size())
 			.withDetail("started", this.jobs.isRunning());
-		this.jobs.scheduler().ifPresent((scheduler) -> {
-			List<String> paused = new ArrayList<>();
-			Map<String, String> problems = new TreeMap<>();
-			for (String job : this.jobs.names()) {
-				scheduler.runner(job).map(JobRunner::seen).filter(JobInfo::paused).ifPresent((info) -> paused.add(job));
-				scheduler.runner(job).map(JobRunner::problem).ifPresent((problem) -> problems.put(job, problem));
-			}
-			health.withDetail("paused", paused)
-				.withDetail("problems", problems)
-				.withDetail("clockOffsetMillis", scheduler.clock().ownOffset().toMillis());
-		});
+		this.jobs.scheduler().ifPresent((scheduler) -> addDetails(scheduler, health));
 		return health.build();
+	}
+
+	private static void addDetails(JobScheduler scheduler, Health.Builder health) {
+		Instant now = scheduler.clock().now();
+		List<String> paused = new ArrayList<>();
+		Map<String, String> problems = new TreeMap<>();
+		Set<String> missingHandlers = new TreeSet<>();
+		int stored = 0;
+		for (JobRunner runner : scheduler.runners()) {
+			JobStatus status = runner.status(now);
+			String handler = (status != null) ? status.handler() : null;
+			if (handler == null && runner.declaration().job() == null) {
+				continue;
+			}
+			if (handler != null) {
+				stored++;
+				if (scheduler.isMissing(handler)) {
+					missingHandlers.add(handler);
+				}
+			}
+			if (status != null && status.paused()) {
+				paused.add(runner.name());
+			}
+			String problem = (status != null) ? status.problem() : runner.localProblem();
+			if (problem != null) {
+				problems.put(runner.name(), problem);
+			}
+		}
+		Map<String, String> named = new TreeMap<>();
+		problems.entrySet().stream().limit(MAX_NAMED).forEach((entry) -> named.put(entry.getKey(), entry.getValue()));
+		health.withDetail("storedSchedules", stored)
+			.withDetail("paused", paused.stream().sorted().limit(MAX_NAMED).toList())
+			.withDetail("pausedCount", paused.size())
+			.withDetail("problems", named)
+			.withDetail("problemCount", problems.size())
+			.withDetail("missingHandlers", missingHandlers.stream().limit(MAX_NAMED).toList())
+			.withDetail("maxConcurrentRunsReached", scheduler.isSaturated())
+			.withDetail("clockOffsetMillis", scheduler.clock().ownOffset().toMillis());
 	}
 
 }

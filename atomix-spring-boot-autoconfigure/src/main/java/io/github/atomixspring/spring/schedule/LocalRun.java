@@ -19,10 +19,12 @@ package io.github.atomixspring.spring.schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.fencing.Fence;
@@ -31,8 +33,8 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A run on this node. It has a thread of its own, so that one that is stuck can be left
- * behind.
+ * A run on this node. It uses the thread that has claimed it. If it is stuck, another
+ * thread records its end, and the run is left behind.
  */
 final class LocalRun implements JobRun {
 
@@ -45,53 +47,111 @@ final class LocalRun implements JobRun {
 
 	private final CompletableFuture<End> end = new CompletableFuture<>();
 
+	private final AtomicBoolean finished = new AtomicBoolean();
+
+	/**
+	 * Keeps an interrupt from reaching the thread after it has left the run.
+	 */
+	private final ReentrantLock interruptLock = new ReentrantLock();
+
 	private final JobDefinition job;
 
 	private final JobExecution execution;
 
 	private final LockHandle lock;
 
-	LocalRun(JobDefinition job, JobExecution execution, LockHandle lock) {
+	private final Scheduler scheduler;
+
+	private final Consumer<End> finish;
+
+	private @Nullable Thread thread;
+
+	/**
+	 * Creates a run.
+	 * @param finish is called once, when the work has ended or is left behind
+	 */
+	LocalRun(JobDefinition job, JobExecution execution, LockHandle lock, Scheduler scheduler, Consumer<End> finish) {
 		this.job = job;
 		this.execution = execution;
 		this.lock = lock;
+		this.scheduler = scheduler;
+		this.finish = finish;
 	}
 
-	End execute(ThreadFactory threads, Scheduler scheduler) throws InterruptedException {
-		Thread thread = threads.newThread(this::work);
-		thread.setName("atomix-job-" + job() + "-" + number());
-		thread.start();
-		Duration timeout = this.job.timeout();
+	void execute() {
+		Thread current = Thread.currentThread();
+		String name = current.getName();
+		current.setName("atomix-job-" + job() + "-" + number());
+		setThread(current);
+		Duration timeout = this.job.settings().timeout();
 		if (timeout != null) {
-			scheduler.completeOnTimeout(this.end,
-					new End(JobOutcome.TIMED_OUT, "Interrupted after its timeout of " + Schedule.print(timeout)),
-					TimeUnit.NANOSECONDS.convert(timeout));
+			End timedOut = new End(JobOutcome.TIMED_OUT, "Interrupted after its timeout of " + Schedule.print(timeout),
+					null);
+			Registration timer = DelayedTasks.schedule(this.scheduler, timeout, () -> interrupt(timedOut));
+			this.end.thenRun(timer::close);
 		}
-		End result = this.end.join();
-		if (result.outcome() == JobOutcome.TIMED_OUT || result.outcome() == JobOutcome.ABANDONED) {
-			thread.interrupt();
-			thread.join(GRACE.toMillis());
-			if (thread.isAlive()) {
-				logger.warn(this + " ignores its interruption, and may overlap with the next run: call "
-						+ "JobRun.ensureHeld() between its steps");
+		try {
+			if (!this.end.isDone()) {
+				work();
 			}
 		}
-		return result;
+		finally {
+			setThread(null);
+			// An interrupt was meant for the work, and not for the calls that follow.
+			Thread.interrupted();
+			current.setName(name);
+			if (this.finished.compareAndSet(false, true)) {
+				this.finish.accept(this.end.join());
+			}
+		}
 	}
 
 	private void work() {
 		try (Registration bound = bind()) {
 			this.job.work().run(this);
-			this.end.complete(new End(JobOutcome.SUCCEEDED, null));
+			this.end.complete(new End(JobOutcome.SUCCEEDED, null, null));
 		}
 		catch (Throwable ex) {
+			JobOutcome outcome = (this.lock.isHeld()) ? JobOutcome.FAILED : JobOutcome.ABANDONED;
 			try {
 				logger.error(this + " failed", ex);
+				this.end.complete(new End(outcome, ex.toString(), StackTraces.print(ex)));
 			}
 			finally {
-				this.end
-					.complete(new End((this.lock.isHeld()) ? JobOutcome.FAILED : JobOutcome.ABANDONED, ex.toString()));
+				// The methods of an exception can throw too.
+				this.end.complete(new End(outcome, ex.getClass().getName(), null));
 			}
+		}
+	}
+
+	private void setThread(@Nullable Thread thread) {
+		this.interruptLock.lock();
+		try {
+			this.thread = thread;
+		}
+		finally {
+			this.interruptLock.unlock();
+		}
+	}
+
+	private void interrupt(End result) {
+		this.interruptLock.lock();
+		try {
+			if (this.end.complete(result) && this.thread != null) {
+				DelayedTasks.schedule(this.scheduler, GRACE, () -> leaveBehind(result));
+				this.thread.interrupt();
+			}
+		}
+		finally {
+			this.interruptLock.unlock();
+		}
+	}
+
+	private void leaveBehind(End result) {
+		if (this.finished.compareAndSet(false, true)) {
+			logger.warn(this + " ignores its interruption, and may overlap with the next run: call "
+					+ "JobRun.ensureHeld() between its steps");
+			this.finish.accept(result);
 		}
 	}
 
@@ -110,8 +170,8 @@ final class LocalRun implements JobRun {
 	}
 
 	void abandon() {
-		this.end.complete(new End(JobOutcome.ABANDONED,
-				"Interrupted when its node stopped, after 'atomix.jobs.shutdown-timeout'"));
+		interrupt(new End(JobOutcome.ABANDONED,
+				"Interrupted when its node stopped, after 'atomix.jobs.shutdown-timeout'", null));
 	}
 
 	@Override
@@ -154,7 +214,7 @@ final class LocalRun implements JobRun {
 	 *
 	 * @param message why it did not succeed
 	 */
-	record End(JobOutcome outcome, @Nullable String message) {
+	record End(JobOutcome outcome, @Nullable String message, @Nullable String stackTrace) {
 
 	}
 

@@ -22,6 +22,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import io.github.atomixspring.internal.spring.Schedulers;
+
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.util.Assert;
@@ -160,6 +162,10 @@ record Schedule(Kind kind, List<Cron> crons, Duration interval) {
 			Instant next = parse().after(time);
 			Assert.notNull(next, () -> "'" + this.expression + "' has no execution time after " + time);
 			return next;
+		}
+
+		boolean matchesAnyDate() {
+			return parse().after(Instant.ofEpochMilli(Schedulers.fallback().wallMillis())) != null;
 		}
 
 		ZonedCron parse() {

@@ -33,6 +33,7 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.ConcurrentTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 import org.springframework.scheduling.config.TaskSchedulerRouter;
+import org.springframework.scheduling.support.NoOpTaskScheduler;
 
 /**
  * Finds the scheduler and the observation registry that the application has set up for
@@ -55,7 +56,16 @@ final class SchedulingSetup {
 		return this.localTasks.registrar() != null;
 	}
 
-	ObservationRegistry observations() {
+	/**
+	 * Returns the context of runs that use a scheduler's settings.
+	 * @param scheduler the result of {@link #scheduler(String)}
+	 */
+	RunContext runContext(@Nullable TaskScheduler scheduler) {
+		boolean absent = scheduler == null || scheduler instanceof NoOpTaskScheduler;
+		return new RunContext(RunExecutor.of((absent) ? template() : scheduler), observations());
+	}
+
+	private ObservationRegistry observations() {
 		ScheduledTaskRegistrar registrar = this.localTasks.registrar();
 		ObservationRegistry configured = (registrar != null) ? registrar.getObservationRegistry() : null;
 		return (configured != null) ? configured : this.beanFactory.getBeanProvider(ObservationRegistry.class)
@@ -94,7 +104,7 @@ final class SchedulingSetup {
 	 * it only creates with {@code @EnableScheduling}.
 	 * @return a scheduler that is not started, or null without Spring Boot's builders
 	 */
-	@Nullable TaskScheduler template() {
+	private @Nullable TaskScheduler template() {
 		Environment environment = unique(Environment.class);
 		if (environment != null && Threading.VIRTUAL.isActive(environment)) {
 			SimpleAsyncTaskSchedulerBuilder builder = unique(SimpleAsyncTaskSchedulerBuilder.class);

@@ -367,8 +367,8 @@ class ClusterJobsTests {
 
 	private ClusterJobs create(Atomix node, Clock clock, Schedule schedule, JobDefinition.Work work) {
 		ClusterJobs jobs = new ClusterJobs(node, clock, Thread::new, this.historySize, this.shutdownTimeout);
-		jobs.add(new JobDefinition(this.name, schedule, Duration.ZERO, MissedTicks.RUN_ALL, Duration.ofMinutes(1),
-				Overrun.WAIT, this.reruns, this.timeout, work));
+		jobs.add(new JobDefinition(this.name, new JobSettings(schedule, Duration.ZERO, MissedTicks.RUN_ALL,
+				Duration.ofMinutes(1), Overrun.WAIT, this.reruns, this.timeout), work));
 		this.started.add(jobs);
 		return jobs;
 	}

@@ -130,9 +130,21 @@ class ClusterScheduledTests {
 	}
 
 	@Test
+	void beansOfOneClassEachGetTheirJob() {
+		this.runner.withUserConfiguration(Scheduling.class)
+			.withBean("north", Region.class)
+			.withBean("south east", Region.class)
+			.run((context) -> context.getBeansOfType(Region.class).forEach((name, region) -> {
+				String suffix = ":" + name.replace(' ', '_');
+				await().untilAsserted(() -> assertThat(region.calls).containsExactlyInAnyOrder("sync" + suffix,
+						Region.class.getName() + ".purge" + suffix));
+			}));
+	}
+
+	@Test
 	void nameIsUsedOnce() {
 		this.runner.withBean("one", Later.class)
-			.withBean("two", Later.class)
+			.withBean("two", EvenLater.class)
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContaining("'later', which another job already uses"));
 	}
@@ -146,7 +158,7 @@ class ClusterScheduledTests {
 		assertThatExceptionOfType(InvalidAnnotationException.class)
 			.isThrownBy(() -> new JobAnnotations(new JobMethod(new Invalid(), Invalid::new, Invalid.class, method),
 					(text) -> text)
-				.read(JobRun::ensureHeld))
+				.read("", JobRun::ensureHeld))
 			.withMessageContainingAll("Invalid." + name, message);
 	}
 
@@ -234,6 +246,27 @@ class ClusterScheduledTests {
 		@ClusterScheduled(name = "later", fixedRate = "1d")
 		CompletableFuture<Void> later() {
 			return this.work;
+		}
+
+	}
+
+	static class EvenLater extends Later {
+
+	}
+
+	static class Region {
+
+		final Set<String> calls = ConcurrentHashMap.newKeySet();
+
+		@ClusterScheduled(name = "sync", fixedRate = "1d")
+		void sync(JobRun run) {
+			this.calls.add(run.job());
+		}
+
+		@Scheduled(fixedRate = 50)
+		@ClusterScheduled
+		void purge() {
+			this.calls.add(JobRun.current().map(JobRun::job).orElse("unclaimed"));
 		}
 
 	}

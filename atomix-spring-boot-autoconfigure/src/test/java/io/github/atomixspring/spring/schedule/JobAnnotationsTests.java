@@ -49,10 +49,11 @@ class JobAnnotationsTests {
 		Method method = ReflectionUtils.findMethod(Forms.class, name);
 		List<JobDefinition> jobs = new JobAnnotations(new JobMethod(new Forms(), Forms::new, Forms.class, method),
 				(text) -> text)
-			.read(JobRun::ensureHeld);
+			.read("", JobRun::ensureHeld);
 		assertThat(jobs)
 			.extracting((job) -> job.name() + ": " + job.schedule()
-					+ ((job.initialDelay().isZero()) ? "" : " after " + Schedule.print(job.initialDelay())))
+					+ ((job.settings().initialDelay().isZero()) ? ""
+							: " after " + Schedule.print(job.settings().initialDelay())))
 			.containsExactly((expected != null) ? expected.split(", ") : new String[0]);
 	}
 

@@ -41,7 +41,7 @@ class JobStateTests {
 
 	private final MemoryHistory history = new MemoryHistory(new TreeMap<>());
 
-	private JobDefinition job;
+	private JobSettings job;
 
 	private JobState state;
 
@@ -171,7 +171,9 @@ class JobStateTests {
 		Codec<JobState> codec = Codecs.json(JobState.class);
 		JobState read = codec.decode(stored.getBytes(StandardCharsets.UTF_8));
 		assertThat(read.describe("job").next()).isEqualTo("2027-10-31T01:00:00Z");
-		assertThat(codec.encode(read)).asString(StandardCharsets.UTF_8).isEqualTo(stored);
+		assertThat(codec.encode(read)).asString(StandardCharsets.UTF_8)
+			.isEqualTo(stored.replace("\"firstEntry\"", "\"failures\":0,\"firstEntry\"")
+				.replace("\"mode\"", "\"missedAfter\":null,\"mode\""));
 	}
 
 	@Test
@@ -192,8 +194,7 @@ class JobStateTests {
 	}
 
 	private void create(Schedule schedule, MissedTicks missed, Overrun overrun, int reruns) {
-		this.job = new JobDefinition("job", schedule, Duration.ZERO, missed, Duration.ofSeconds(2), overrun, reruns,
-				null, JobRun::ensureHeld);
+		this.job = new JobSettings(schedule, Duration.ZERO, missed, Duration.ofSeconds(2), overrun, reruns, null);
 		this.state = JobState.create(this.job, Instant.EPOCH);
 	}
 

@@ -79,8 +79,13 @@ public final class AtomixJobsAutoConfiguration {
 			throw new InvalidConfigurationException("atomix.jobs.shutdown-timeout", timeout, "it must not be negative",
 					"Use a duration with a unit, such as 20s");
 		}
+		if (properties.getMaxConcurrentRuns() < 1) {
+			throw new InvalidConfigurationException("atomix.jobs.max-concurrent-runs",
+					properties.getMaxConcurrentRuns(), "it must be positive", "Use a number such as 64");
+		}
 		ClusterJobs jobs = new ClusterJobs(atomix, Clock.systemUTC(), threads(environment), historySize, timeout);
 		jobs.setAutoStartup(properties.isAutoStartup());
+		jobs.setMaxConcurrentRuns(properties.getMaxConcurrentRuns());
 		return jobs;
 	}
 

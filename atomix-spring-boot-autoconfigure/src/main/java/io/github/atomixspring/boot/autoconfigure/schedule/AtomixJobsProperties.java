@@ -34,7 +34,8 @@ public class AtomixJobsProperties {
 	private boolean autoStartup = true;
 
 	/**
-	 * Number of entries that the history of each job keeps, from 1 to 10000.
+	 * Number of entries that the history of each job keeps, from 1 to 10000. A stored
+	 * schedule keeps at most 10.
 	 */
 	private int historySize = 100;
 
@@ -42,6 +43,12 @@ public class AtomixJobsProperties {
 	 * Maximum time to wait at shutdown for running jobs before they are interrupted.
 	 */
 	private Duration shutdownTimeout = Duration.ofSeconds(20);
+
+	/**
+	 * Maximum number of runs that this instance executes at the same time. Further runs
+	 * wait, or start on another instance.
+	 */
+	private int maxConcurrentRuns = 64;
 
 	public boolean isAutoStartup() {
 		return this.autoStartup;
@@ -65,6 +72,14 @@ public class AtomixJobsProperties {
 
 	public void setShutdownTimeout(Duration shutdownTimeout) {
 		this.shutdownTimeout = shutdownTimeout;
+	}
+
+	public int getMaxConcurrentRuns() {
+		return this.maxConcurrentRuns;
+	}
+
+	public void setMaxConcurrentRuns(int maxConcurrentRuns) {
+		this.maxConcurrentRuns = maxConcurrentRuns;
 	}
 
 }
