@@ -13,9 +13,12 @@
 	<properties>
 		<module.name>io.github.atomixspring.benchmarks</module.name>
 		<curator.version>5.9.0</curator.version>
+		<!-- The last version whose free edition has the CP subsystem. -->
+		<hazelcast.version>5.4.0</hazelcast.version>
 		<hdrhistogram.version>2.2.2</hdrhistogram.version>
 		<jgroups-raft.version>1.1.4.Final</jgroups-raft.version>
 		<jmh.version>1.37</jmh.version>
+		<redisson.version>4.8.0</redisson.version>
 	</properties>
 	<dependencies>
 		<dependency>
@@ -44,6 +47,21 @@
 			<artifactId>jmh-core</artifactId>
 			<version>${jmh.version}</version>
 		</dependency>
+		<dependency>
+			<groupId>com.zaxxer</groupId>
+			<artifactId>HikariCP</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.postgresql</groupId>
+			<artifactId>postgresql</artifactId>
+			<scope>runtime</scope>
+		</dependency>
+		<!-- For the jar of an earlier release, which runs with the libraries of this build. -->
+		<dependency>
+			<groupId>tools.jackson.dataformat</groupId>
+			<artifactId>jackson-dataformat-cbor</artifactId>
+			<scope>runtime</scope>
+		</dependency>
 		<!-- The systems to compare with. This module is not published. -->
 		<dependency>
 			<groupId>org.apache.curator</groupId>
@@ -54,6 +72,16 @@
 			<groupId>org.jgroups</groupId>
 			<artifactId>jgroups-raft</artifactId>
 			<version>${jgroups-raft.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>org.redisson</groupId>
+			<artifactId>redisson</artifactId>
+			<version>${redisson.version}</version>
+		</dependency>
+		<dependency>
+			<groupId>com.hazelcast</groupId>
+			<artifactId>hazelcast</artifactId>
+			<version>${hazelcast.version}</version>
 		</dependency>
 		<!-- ZooKeeper leaves these two to those who run its server. -->
 		<dependency>

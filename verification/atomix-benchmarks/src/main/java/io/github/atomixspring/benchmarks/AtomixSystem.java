@@ -25,15 +25,19 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.internal.session.Placement;
-import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.messaging.DistributedTopic;
+import io.github.atomixspring.registry.JdbcClusterArchive;
+import io.github.atomixspring.registry.JdbcClusterRegistry;
+import io.github.atomixspring.registry.PersistenceStatus;
+import io.github.atomixspring.registry.RegistryOptions;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
@@ -94,11 +98,39 @@ final class AtomixSystem implements KeyValueSystem {
 		return this.maps.get(Math.floorMod(key.hashCode(), this.maps.size()));
 	}
 
-	static AtomixSystem member(Topology topology, String self, Path directory) {
-		AtomixReplica replica = AtomixReplica.builder()
-			.clusterName(CLUSTER)
+	static AtomixSystem fixedMember(Topology topology, String self, Path directory) {
+		return member(AtomixReplica.builder().members(members(topology)), topology, self, directory);
+	}
+
+	/**
+	 * Starts an instance with a registry, and waits until all instances vote and the
+	 * cluster is as persistent as it should be.
+	 */
+	static AtomixSystem registryMember(Topology topology, String self, Path directory, boolean persistent)
+			throws IOException {
+		HikariDataSource pool = new HikariDataSource();
+		pool.setJdbcUrl(Server.urlFromEnvironment());
+		AtomixReplica.Builder builder = AtomixReplica.builder()
+			.registry(new JdbcClusterRegistry(pool),
+					RegistryOptions.defaults().withHost(Topology.HOST).withPort(topology.port(self)));
+		if (persistent) {
+			builder.archive(new JdbcClusterArchive(pool));
+		}
+		AtomixSystem system = member(builder, topology, self, directory);
+		AtomixReplica replica = (AtomixReplica) system.atomix;
+		Polling.await("all instances to vote",
+				() -> replica.registryStatus().orElseThrow().voters().size() == topology.members().size());
+		if (persistent) {
+			Polling.await("the archive to be in use",
+					() -> replica.persistenceStatus().orElseThrow().state() == PersistenceStatus.State.ON);
+		}
+		return system;
+	}
+
+	private static AtomixSystem member(AtomixReplica.Builder builder, Topology topology, String self, Path directory) {
+		AtomixReplica replica = builder.clusterName(CLUSTER)
 			.nodeId(self)
-			.members(members(topology))
+			.bindHost(Topology.HOST)
 			.storageDirectory(directory)
 			.raftProperties(raftProperties())
 			.partitions(partitions())
@@ -148,20 +180,7 @@ final class AtomixSystem implements KeyValueSystem {
 
 	@Override
 	public BenchmarkLock lock(String name) {
-		DistributedLock lock = this.atomix.lock(name);
-		return new BenchmarkLock() {
-
-			@Override
-			public void lock() {
-				lock.lock();
-			}
-
-			@Override
-			public void unlock() {
-				lock.unlock();
-			}
-
-		};
+		return BenchmarkLock.of(this.atomix.lock(name));
 	}
 
 	@Override

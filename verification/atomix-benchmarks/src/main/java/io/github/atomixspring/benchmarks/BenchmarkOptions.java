@@ -34,27 +34,30 @@ final class BenchmarkOptions {
 
 	static final String USAGE = """
 			Usage: ClusterBenchmark [--quick | --full | --goals] [options]
-			  --quick                  about three minutes: enough to see that it works (the default)
-			  --full                   at least four minutes of warm-up for plain Ratis, seven rounds
-			  --goals                  about 15 minutes: the steps that have a goal, beside ZooKeeper
-			                           and jgroups-raft; options after it change what it sets
-			  --release JAR            also measure this atomix-core, as the first system, named release
+			  --quick                  about a minute for each system (the default)
+			  --full                   up to three minutes of warm-up for each system, seven rounds of 2 s
+			  --goals                  about 13 minutes: all systems and steps that the goals need;
+			                           options after it change what it sets
+			  --release JAR            also measure this atomix-core, as the first system, named release,
+			                           and for the goal on idle time with a registry, as release-registry
 			  --system TYPE[:NAME:OPTION;...]
 			                           a system; repeat it for several, the first is what the others
-			                           are compared with; TYPE is ratis, atomix, zookeeper or jgroups;
+			                           are compared with; TYPE is atomix (fixed members, the default),
+			                           registry or persistent (both need PostgreSQL), redisson (needs
+			                           redis-server), hazelcast, zookeeper or jgroups;
 			                           an OPTION is one of the JVM, or core=JAR for another build
-			                           (default: ratis, then atomix)
-			  --steps A,B,...          some of put_1 put_32 put_async_256 get_1 get_32 get_async_256
-			                           mixed_32 lock_1 lock_32 handover_8 publish_1 publish_50 queue_8
-			                           and of the trials: snapshot_none snapshot_leader snapshot_all failover
-			  --places A,B,...         some of client leader follower, for atomix
+			  --steps A,B,...          some of the loads: put_1 put_32 put_async_256 get_1 get_32
+			                           get_async_256 mixed_1 mixed_32 lock_1 lock_32 handover_8
+			                           publish_1 publish_50 queue_8 insert_1, and of: start idle heap
+			                           snapshot_none snapshot_leader snapshot_all failover
+			  --places A,B,...         some of client leader follower, where a system has the choice
 			  --rounds N               rounds that are measured
-			  --trials N               how often each trial is made (default 3)
+			  --trials N               how often start, idle, snapshots and failover are measured (default 3)
+			  --idle-seconds N         length of each measurement of the idle time (default 10)
 			  --snapshot-entries N     the size of the state in a snapshot (default 1000000)
 			  --step-millis N          length of a step
 			  --warm-up-seconds MIN MAX
-			                           warm-up of each system; plain Ratis has four times as long,
-			                           jgroups-raft a third
+			                           warm-up of each system
 			  --heap SIZE              -Xmx of each process (default 1g)
 			  --jvm-option OPTION      one more option for all processes; may be repeated
 			  --output FILE            the report (default target/cluster-benchmark.md)
@@ -65,16 +68,15 @@ final class BenchmarkOptions {
 
 	private final List<String> jvmOptions = new ArrayList<>();
 
-	private List<Step> steps = Stream.of(Step.values()).filter((step) -> !step.isTrial()).toList();
+	private List<Step> steps = Stream.of(Step.values()).filter(Step::isLoad).toList();
 
-	private List<Place> places = List.of(Place.values());
+	private List<Place> places = List.of();
 
 	private boolean goals;
 
-	/** Whether trials, and load within our members, are limited to what a goal needs. */
-	private boolean sparing;
+	private @Nullable Path release;
 
-	private @Nullable SystemSpec release;
+	private Duration idle = Duration.ofSeconds(10);
 
 	private int trials = 3;
 
@@ -106,16 +108,25 @@ final class BenchmarkOptions {
 			options.accept(rest.remove(0), rest);
 		}
 		if (options.systems.isEmpty()) {
-			List<String> names = options.goals ? List.of("atomix", "zookeeper", "jgroups") : List.of("ratis", "atomix");
+			List<String> names = options.goals
+					? List.of("atomix", "registry", "persistent", "redisson", "hazelcast", "zookeeper")
+					: List.of("atomix");
 			names.forEach((name) -> options.systems.add(SystemSpec.parse(name)));
 		}
 		if (options.release != null) {
-			options.systems.add(0, options.release);
+			options.addRelease(options.release);
 		}
 		if (options.systems.stream().map(SystemSpec::name).distinct().count() < options.systems.size()) {
 			throw new IllegalArgumentException("Two systems have the same name: use --system TYPE:NAME");
 		}
 		return options;
+	}
+
+	private void addRelease(Path core) {
+		this.systems.add(0, new SystemSpec(Goal.RELEASE.system(), SystemType.ATOMIX, List.of(), core));
+		if (this.goals && this.systems.stream().anyMatch((system) -> system.type() == SystemType.REGISTRY)) {
+			this.systems.add(1, new SystemSpec(Goal.RELEASE_REGISTRY.system(), SystemType.REGISTRY, List.of(), core));
+		}
 	}
 
 	private void accept(String name, List<String> rest) {
@@ -124,15 +135,13 @@ final class BenchmarkOptions {
 			}
 			case "--full" -> full();
 			case "--goals" -> goals();
-			case "--release" -> this.release = SystemSpec.parse("atomix:release:core=" + value(name, rest));
+			case "--release" -> this.release = SystemSpec.requireCore(Path.of(value(name, rest)));
+			case "--idle-seconds" -> this.idle = Duration.ofSeconds(Long.parseLong(value(name, rest)));
 			case "--trials" -> this.trials = Integer.parseInt(value(name, rest));
 			case "--snapshot-entries" -> this.snapshotEntries = Integer.parseInt(value(name, rest));
 			case "--system" -> this.systems.add(SystemSpec.parse(value(name, rest)));
 			case "--steps" -> this.steps = list(value(name, rest), Step::valueOf);
-			case "--places" -> {
-				this.places = list(value(name, rest), Place::valueOf);
-				this.sparing = false;
-			}
+			case "--places" -> this.places = list(value(name, rest), Place::valueOf);
 			case "--rounds" -> this.rounds = Integer.parseInt(value(name, rest));
 			case "--step-millis" -> this.step = Duration.ofMillis(Long.parseLong(value(name, rest)));
 			case "--warm-up-seconds" -> {
@@ -156,11 +165,11 @@ final class BenchmarkOptions {
 
 	private void goals() {
 		this.goals = true;
-		this.sparing = true;
 		this.steps = Goal.steps();
-		this.rounds = 9;
-		this.minWarmUp = Duration.ofSeconds(90);
-		this.maxWarmUp = Duration.ofSeconds(110);
+		this.rounds = 5;
+		this.step = Duration.ofMillis(500);
+		this.minWarmUp = Duration.ofSeconds(25);
+		this.maxWarmUp = Duration.ofSeconds(40);
 	}
 
 	private static String value(String name, List<String> rest) {
@@ -220,13 +229,23 @@ final class BenchmarkOptions {
 	 */
 	List<Place> places(SystemSpec system, Step load) {
 		SystemType type = system.type();
-		List<Place> possible = (type == SystemType.ATOMIX && !load.isTrial()) ? this.places
-				: List.of(type.usualPlace());
-		return possible.stream()
-			.filter((place) -> type.supports(load))
-			.filter((place) -> !this.sparing || (place == type.usualPlace() && !load.isTrial())
-					|| Goal.anyNeeds(new Subject(system.name(), place), load))
-			.toList();
+		if (!this.steps.contains(load) || !type.supports(load) || (this.goals && isSpared(system, load))) {
+			return List.of();
+		}
+		List<Place> chosen = this.places.stream().filter(type.places()::contains).toList();
+		return (load.isLoad() && !chosen.isEmpty()) ? chosen : List.of(type.usualPlace());
+	}
+
+	/**
+	 * Returns whether a run for the goals saves the time of a step. A system that is
+	 * warmed up for one load runs all of them, so that its column is complete.
+	 */
+	private static boolean isSpared(SystemSpec system, Step load) {
+		List<Step> needed = Goal.stepsOf(system.name()).toList();
+		if (needed.isEmpty() || needed.contains(load) || load == Step.IDLE) {
+			return false;
+		}
+		return !(load.isLoad() || load == Step.HEAP) || needed.stream().noneMatch(Step::isLoad);
 	}
 
 	List<Subject> subjects() {
@@ -238,20 +257,16 @@ final class BenchmarkOptions {
 			.toList();
 	}
 
-	Duration minWarmUp(SystemType type) {
-		return scale(this.minWarmUp, type);
+	Duration idle() {
+		return this.idle;
 	}
 
-	Duration maxWarmUp(SystemType type) {
-		return scale(this.maxWarmUp, type);
+	Duration minWarmUp() {
+		return this.minWarmUp;
 	}
 
-	private static Duration scale(Duration warmUp, SystemType type) {
-		return switch (type) {
-			case RATIS -> warmUp.multipliedBy(4);
-			case ATOMIX, ZOOKEEPER -> warmUp;
-			case JGROUPS -> warmUp.dividedBy(3);
-		};
+	Duration maxWarmUp() {
+		return this.maxWarmUp;
 	}
 
 }

@@ -21,19 +21,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
+
+import org.jspecify.annotations.Nullable;
 
 /**
- * The processes of a system: three members, and a client if it has clients.
+ * The processes of a system: its members, its client and its server, as far as it has
+ * them.
  */
 final class Cluster implements AutoCloseable {
-
-	private static final List<String> MEMBERS = List.of("n1", "n2", "n3");
 
 	/** For a restarted member to compile what it has just loaded. */
 	private static final Duration RECOVERY = Duration.ofSeconds(2);
@@ -44,13 +47,32 @@ final class Cluster implements AutoCloseable {
 
 	private final List<String> jvmOptions = new ArrayList<>();
 
-	private final Topology topology = Topology.withFreePorts(MEMBERS);
+	private final List<String> members;
+
+	private final Topology topology;
+
+	private final @Nullable Server server;
+
+	private final Map<String, String> environment = new HashMap<>();
 
 	private final Map<String, Worker> workers = new ConcurrentHashMap<>();
 
+	/** The workers that have filled the map, and so are ready for load. */
+	private final Set<Worker> filled = new HashSet<>();
+
+	/** Stays the same unless it comes to lead, since the others are not warm. */
+	private int follower;
+
+	/**
+	 * Creates a cluster without starting anything.
+	 * @throws IOException if a program that it needs is not installed
+	 */
 	Cluster(SystemSpec system, BenchmarkOptions options, Path parent) throws IOException {
 		this.system = system;
-		this.directory = Files.createDirectories(parent.resolve(system.name()));
+		this.server = system.type().server();
+		this.members = system.type().members();
+		this.topology = Topology.withFreePorts(this.members);
+		this.directory = Files.createTempDirectory(parent, system.name() + "-");
 		this.jvmOptions.add("-Xmx" + options.heap());
 		this.jvmOptions.addAll(options.jvmOptions());
 	}
@@ -60,22 +82,42 @@ final class Cluster implements AutoCloseable {
 	 * @throws IOException if it does not start
 	 */
 	void start() throws IOException {
-		for (String member : MEMBERS) {
+		launchAll();
+		for (Worker worker : this.workers.values()) {
+			worker.awaitReady();
+		}
+		worker(this.system.type().usualPlace());
+	}
+
+	/**
+	 * Launches the members and the client at once, instead of {@link #start()}.
+	 * @return the time until the client has been granted a lock
+	 * @throws IOException if it does not start
+	 */
+	Duration startToFirstAnswer() throws IOException {
+		long begun = System.nanoTime();
+		launchAll();
+		worker(WorkerProcess.CLIENT).awaitReady();
+		worker(WorkerProcess.CLIENT).lockOnce();
+		return Duration.ofNanos(System.nanoTime() - begun);
+	}
+
+	private void launchAll() throws IOException {
+		if (this.server != null) {
+			int port = Topology.withFreePorts(List.of("server")).port("server");
+			this.environment.put(Server.URL_VARIABLE, this.server.start(this.directory, port));
+		}
+		for (String member : this.members) {
 			launch(member);
 		}
-		for (String member : MEMBERS) {
-			worker(member).awaitReady();
+		if (this.system.type().usualPlace() == Place.CLIENT) {
+			launch(WorkerProcess.CLIENT);
 		}
-		awaitLeader();
-		Place place = this.system.type().usualPlace();
-		if (place == Place.CLIENT) {
-			launch(WorkerProcess.CLIENT).awaitReady();
-		}
-		worker(place).fill();
 	}
 
 	private Worker launch(String node) throws IOException {
-		Worker worker = Worker.start(this.system, node, this.topology, this.directory, this.jvmOptions);
+		Worker worker = Worker.start(this.system, node, this.topology, this.directory, this.jvmOptions,
+				this.environment);
 		this.workers.put(node, worker);
 		return worker;
 	}
@@ -84,7 +126,7 @@ final class Cluster implements AutoCloseable {
 		List<String> leaders = new ArrayList<>();
 		Polling.await("a leader of " + this.system.name(), () -> {
 			leaders.clear();
-			for (String member : MEMBERS) {
+			for (String member : this.members) {
 				if (worker(member).isLeader()) {
 					leaders.add(member);
 				}
@@ -110,9 +152,9 @@ final class Cluster implements AutoCloseable {
 		if (step.isTrial()) {
 			return new Sample(trial(worker, step, duration), Duration.ZERO);
 		}
-		Duration before = processorTime();
+		Duration before = processorTimeWithoutCompiler();
 		StepResult result = worker.run(step, duration);
-		return new Sample(result, processorTime().minus(before));
+		return new Sample(result, processorTimeWithoutCompiler().minus(before));
 	}
 
 	private StepResult trial(Worker client, Step step, Duration duration) throws IOException {
@@ -120,10 +162,9 @@ final class Cluster implements AutoCloseable {
 		client.beginProbe();
 		switch (step) {
 			case SNAPSHOT_LEADER -> snapshot(List.of(leader));
-			case SNAPSHOT_ALL -> snapshot(MEMBERS);
+			case SNAPSHOT_ALL -> snapshot(this.members);
 			case FAILOVER -> worker(leader).kill();
-			default -> new CompletableFuture<>().completeOnTimeout(step, 2 * duration.toMillis(), TimeUnit.MILLISECONDS)
-				.join();
+			default -> Polling.sleep(duration.multipliedBy(2));
 		}
 		StepResult result = client.endProbe();
 		if (step == Step.FAILOVER) {
@@ -144,7 +185,7 @@ final class Cluster implements AutoCloseable {
 		worker(Place.CLIENT).ballast(entries);
 		// Followers learn of a commit with the entries after it.
 		worker(Place.CLIENT).fill();
-		snapshot(MEMBERS);
+		snapshot(this.members);
 	}
 
 	private void snapshot(List<String> members) throws IOException {
@@ -157,28 +198,83 @@ final class Cluster implements AutoCloseable {
 	}
 
 	private Worker worker(Place place) throws IOException {
-		return worker(switch (place) {
+		Worker worker = worker(switch (place) {
 			case CLIENT -> WorkerProcess.CLIENT;
 			case LEADER -> awaitLeader();
-			case FOLLOWER -> MEMBERS.get((MEMBERS.indexOf(awaitLeader()) + 1) % MEMBERS.size());
+			case FOLLOWER -> follower();
 		});
+		if (this.filled.add(worker)) {
+			worker.fill();
+		}
+		return worker;
+	}
+
+	private String follower() throws IOException {
+		if (this.members.get(this.follower).equals(awaitLeader())) {
+			this.follower = (this.follower + 1) % this.members.size();
+		}
+		return this.members.get(this.follower);
 	}
 
 	private Worker worker(String node) {
 		return Objects.requireNonNull(this.workers.get(node));
 	}
 
-	private Duration processorTime() throws IOException {
+	/**
+	 * Returns the processor time of all processes so far, with that of the JIT compiler.
+	 */
+	Duration processorTime() {
+		return this.workers.values().stream().map(Worker::processorTime).reduce(serverTime(), Duration::plus);
+	}
+
+	private Duration processorTimeWithoutCompiler() throws IOException {
+		return withoutCompiler(this.workers.keySet()).plus(serverTime());
+	}
+
+	/**
+	 * Returns the mean processor time of the members so far, without the JIT compiler.
+	 * @throws IOException if it cannot be read
+	 */
+	Duration processorTimeOfMember() throws IOException {
+		return withoutCompiler(this.members).dividedBy(this.members.size());
+	}
+
+	private Duration withoutCompiler(Collection<String> nodes) throws IOException {
 		Duration sum = Duration.ZERO;
-		for (Worker worker : this.workers.values()) {
-			sum = sum.plus(worker.processorTime());
+		for (String node : nodes) {
+			sum = sum.plus(worker(node).processorTimeWithoutCompiler());
 		}
 		return sum;
+	}
+
+	private Duration serverTime() {
+		return (this.server != null) ? this.server.processorTime() : Duration.ZERO;
+	}
+
+	/**
+	 * Returns the most bytes of heap that a member uses after a full collection.
+	 * @throws IOException if a process failed
+	 */
+	long largestHeap() throws IOException {
+		long largest = 0;
+		for (String member : this.members) {
+			largest = Math.max(largest, worker(member).reachableHeap());
+		}
+		return largest;
+	}
+
+	void signal(String name) throws IOException {
+		for (Worker worker : this.workers.values()) {
+			worker.signal(name);
+		}
 	}
 
 	@Override
 	public void close() {
 		this.workers.values().parallelStream().forEach(Worker::close);
+		if (this.server != null) {
+			this.server.close();
+		}
 	}
 
 }

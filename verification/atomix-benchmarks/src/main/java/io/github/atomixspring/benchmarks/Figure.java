@@ -33,8 +33,8 @@ enum Figure {
 	/** The longest latency. */
 	LONGEST("longest in ms"),
 
-	/** The processor time of an operation. */
-	PROCESSOR("processor time in µs");
+	/** The one number of a step without latencies, whose title has the unit. */
+	READING("");
 
 	private final String title;
 
@@ -52,7 +52,7 @@ enum Figure {
 			case P50 -> sample.median();
 			case P99 -> sample.result().millisAt(99);
 			case LONGEST -> sample.result().millisAt(100);
-			case PROCESSOR -> sample.processorMicrosPerOperation();
+			case READING -> sample.reading();
 		};
 	}
 

@@ -16,63 +16,106 @@
 
 package io.github.atomixspring.benchmarks;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * What a figure of ours shall be, as a multiple of another one of the same run.
+ * What a figure of ours shall be, as a multiple of the same figure of another system in
+ * the same run, or by itself.
  *
- * @param figure what is compared
  * @param subject our system
- * @param base the system that it is compared with
- * @param bound the least ratio of rates, or the greatest of times
+ * @param base the system that it is compared with, or null if the bound is absolute
+ * @param bound the lowest value for rates, and the highest for all other figures
+ * @param surcharge a step of our system whose figure is added to that of the base, or
+ * null
  */
-record Goal(Figure figure, Subject subject, Step step, Subject base, Step baseStep, double bound) {
+record Goal(Subject subject, Step step, @Nullable Subject base, double bound, @Nullable Step surcharge) {
 
-	private static final Subject OURS = new Subject("atomix", Place.CLIENT);
+	static final Subject FIXED = new Subject("atomix", Place.CLIENT);
 
-	private static final Subject RELEASE = new Subject("release", Place.CLIENT);
+	static final Subject REGISTRY = new Subject("registry", Place.FOLLOWER);
 
-	private static final Subject ZOOKEEPER = new Subject("zookeeper", Place.CLIENT);
+	static final Subject PERSISTENT = new Subject("persistent", Place.FOLLOWER);
 
-	static final List<Goal> ALL = List.of(of(Figure.P50, Step.PUT_1, ZOOKEEPER, 1),
-			new Goal(Figure.P50, new Subject("atomix", Place.LEADER), Step.PUT_1, new Subject("jgroups", Place.LEADER),
-					Step.PUT_1, 1.5),
-			of(Figure.RATE, Step.PUT_32, RELEASE, 2), of(Figure.RATE, Step.PUT_32, ZOOKEEPER, 4),
-			of(Figure.P50, Step.GET_1, ZOOKEEPER, 0.5), of(Figure.RATE, Step.MIXED_32, RELEASE, 2.5),
-			new Goal(Figure.RATE, OURS, Step.MIXED_32, OURS, Step.PUT_32, 1), of(Figure.P50, Step.LOCK_1, RELEASE, 0.6),
-			of(Figure.P50, Step.LOCK_32, RELEASE, 0.6), of(Figure.P50, Step.HANDOVER_8, RELEASE, 0.6),
-			of(Figure.PROCESSOR, Step.PUT_32, RELEASE, 0.55), of(Figure.RATE, Step.PUT_ASYNC_256, RELEASE, 1),
-			of(Figure.LONGEST, Step.FAILOVER, RELEASE, 1),
-			new Goal(Figure.P99, OURS, Step.SNAPSHOT_LEADER, OURS, Step.SNAPSHOT_NONE, 2),
-			new Goal(Figure.P99, OURS, Step.SNAPSHOT_ALL, OURS, Step.SNAPSHOT_NONE, 2));
+	static final Subject RELEASE = new Subject("release", Place.CLIENT);
 
-	private static Goal of(Figure figure, Step step, Subject base, double bound) {
-		return new Goal(figure, OURS, step, base, step, bound);
+	static final Subject RELEASE_REGISTRY = new Subject("release-registry", Place.FOLLOWER);
+
+	static final Subject REDISSON = new Subject("redisson", Place.CLIENT);
+
+	static final Subject HAZELCAST = new Subject("hazelcast", Place.FOLLOWER);
+
+	static final Subject ZOOKEEPER = new Subject("zookeeper", Place.CLIENT);
+
+	static final List<Goal> ALL = all();
+
+	Goal(Subject subject, Step step, @Nullable Subject base, double bound) {
+		this(subject, step, base, bound, null);
 	}
 
-	static boolean anyNeeds(Subject subject, Step step) {
-		return ALL.stream()
-			.anyMatch((goal) -> (goal.subject.equals(subject) && goal.step == step)
-					|| (goal.base.equals(subject) && goal.baseStep == step));
+	private static List<Goal> all() {
+		List<Goal> goals = new ArrayList<>();
+		for (Subject ours : List.of(REGISTRY, PERSISTENT)) {
+			goals.add(new Goal(ours, Step.LOCK_1, REDISSON, 1));
+			goals.add(new Goal(ours, Step.HANDOVER_8, REDISSON, 1));
+			goals.add(new Goal(ours, Step.LOCK_32, REDISSON, 1.5));
+		}
+		List<Step> map = List.of(Step.PUT_1, Step.PUT_32, Step.GET_1, Step.GET_32, Step.MIXED_1, Step.MIXED_32);
+		map.forEach((step) -> goals.add(new Goal(REGISTRY, step, HAZELCAST, 1)));
+		goals.add(new Goal(PERSISTENT, Step.PUT_1, REGISTRY, 1.25, Step.INSERT_1));
+		goals.add(new Goal(PERSISTENT, Step.PUT_32, REGISTRY, 0.6));
+		goals.add(new Goal(PERSISTENT, Step.LOCK_1, REGISTRY, 1));
+		goals.add(new Goal(FIXED, Step.PUT_32, ZOOKEEPER, 4));
+		Stream.concat(map.stream(), Stream.of(Step.PUT_ASYNC_256, Step.LOCK_1, Step.LOCK_32, Step.HANDOVER_8))
+			.forEach((step) -> goals.add(new Goal(FIXED, step, RELEASE, 1)));
+		goals.add(new Goal(FIXED, Step.START, ZOOKEEPER, 1.25));
+		goals.add(new Goal(FIXED, Step.IDLE, RELEASE, 0.25));
+		goals.add(new Goal(REGISTRY, Step.IDLE, RELEASE_REGISTRY, 0.25));
+		List.of(FIXED, REGISTRY, PERSISTENT).forEach((ours) -> goals.add(new Goal(ours, Step.HEAP, null, 25)));
+		goals.add(new Goal(FIXED, Step.FAILOVER, RELEASE, 1));
+		return List.copyOf(goals);
 	}
 
+	/**
+	 * Returns the steps that have a goal.
+	 */
 	static List<Step> steps() {
-		return Stream.of(Step.values()).filter((step) -> anyNeeds(OURS, step)).toList();
+		return ALL.stream()
+			.flatMap((goal) -> Stream.concat(Stream.of(goal.step), Stream.ofNullable(goal.surcharge)))
+			.distinct()
+			.sorted()
+			.toList();
 	}
 
-	boolean isMetBy(double ratio) {
-		return (this.figure == Figure.RATE) ? ratio >= this.bound : ratio <= this.bound;
+	/**
+	 * Returns the steps in which a goal judges a system or compares with it.
+	 */
+	static Stream<Step> stepsOf(String system) {
+		return ALL.stream()
+			.filter((goal) -> goal.subject.system().equals(system)
+					|| (goal.base != null && goal.base.system().equals(system)))
+			.map(Goal::step);
+	}
+
+	boolean isMetBy(double value) {
+		return (this.step.figure() == Figure.RATE) ? value >= this.bound : value <= this.bound;
 	}
 
 	String title() {
-		return this.step.title() + ((this.subject.place() == Place.LEADER) ? ", in the leader, " : ", ")
-				+ this.figure.title();
+		return this.subject.title() + ": " + this.step.title()
+				+ (this.step.isReading() ? "" : ", " + this.step.figure().title());
 	}
 
 	String wanted() {
-		return ((this.figure == Figure.RATE) ? "at least " : "at most ") + Spread.number(this.bound) + " x "
-				+ ((this.baseStep == this.step) ? this.base.title() : this.baseStep.title());
+		String limit = ((this.step.figure() == Figure.RATE) ? "at least " : "at most ") + Spread.number(this.bound);
+		if (this.base == null) {
+			return limit;
+		}
+		return limit + " x " + ((this.surcharge != null)
+				? "(" + this.base.title() + " + " + this.surcharge.title() + ")" : this.base.title());
 	}
 
 }

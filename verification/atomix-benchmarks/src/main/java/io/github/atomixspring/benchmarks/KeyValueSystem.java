@@ -17,6 +17,7 @@
 package io.github.atomixspring.benchmarks;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.Lock;
 
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,13 @@ import org.jspecify.annotations.Nullable;
  * once.
  */
 interface KeyValueSystem extends Node, AutoCloseable {
+
+	/**
+	 * Creates what the keys of the load need before their first use in this process.
+	 * @throws Exception if it cannot be created
+	 */
+	default void createKeys() throws Exception {
+	}
 
 	/**
 	 * Puts a value and waits until it is committed.
@@ -101,6 +109,22 @@ interface KeyValueSystem extends Node, AutoCloseable {
 		 * @throws Exception if that is not known to have happened
 		 */
 		void unlock() throws Exception;
+
+		static BenchmarkLock of(Lock lock) {
+			return new BenchmarkLock() {
+
+				@Override
+				public void lock() {
+					lock.lock();
+				}
+
+				@Override
+				public void unlock() {
+					lock.unlock();
+				}
+
+			};
+		}
 
 	}
 

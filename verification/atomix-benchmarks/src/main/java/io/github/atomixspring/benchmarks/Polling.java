@@ -27,7 +27,7 @@ final class Polling {
 
 	static final Duration LIMIT = Duration.ofMinutes(5);
 
-	private static final Duration INTERVAL = Duration.ofMillis(100);
+	private static final Duration INTERVAL = Duration.ofMillis(50);
 
 	private Polling() {
 	}
@@ -39,6 +39,13 @@ final class Polling {
 				throw new IOException("Waited " + LIMIT.toSeconds() + " s for " + what);
 			}
 			LockSupport.parkNanos(INTERVAL.toNanos());
+		}
+	}
+
+	static void sleep(Duration duration) {
+		long end = System.nanoTime() + duration.toNanos();
+		for (long left = duration.toNanos(); left > 0; left = end - System.nanoTime()) {
+			LockSupport.parkNanos(left);
 		}
 	}
 

@@ -53,7 +53,7 @@ final class Report {
 		if (subjects.size() > 1) {
 			compare(subjects.get(0), subjects.subList(1, subjects.size()));
 		}
-		ownRatios();
+		readings();
 		trials();
 		goals();
 		return this.text.toString();
@@ -61,41 +61,35 @@ final class Report {
 
 	private void compare(Subject base, List<Subject> others) {
 		section("Operations per second as a multiple of " + base.title() + " (median of the rounds' ratios [min..max])",
-				others, (subject, step) -> ratio(subject, step, base, step, Sample::rate));
+				others, (subject, step) -> ratio(subject, step, base, Sample::rate));
 		section("p50 as a multiple of " + base.title() + " (median of the rounds' ratios [min..max])", others,
-				(subject, step) -> ratio(subject, step, base, step, Sample::median));
+				(subject, step) -> ratio(subject, step, base, Sample::median));
 	}
 
 	private void section(String title, List<Subject> subjects, Cell cell) {
-		section(title, subjects, this.steps.stream().filter((step) -> !step.isTrial()).toList(), cell);
+		section(title, subjects, this.steps.stream().filter(Step::isLoad).toList(), cell);
 	}
 
-	private void section(String title, List<Subject> subjects, List<Step> rows, Cell cell) {
-		if (!rows.isEmpty()) {
-			table(title, subjects.stream().map(Subject::title).toList());
+	private void section(String title, List<Subject> candidates, List<Step> rows, Cell cell) {
+		List<Subject> subjects = candidates.stream()
+			.filter((subject) -> rows.stream().anyMatch((step) -> isMeasured(subject, step)))
+			.toList();
+		if (subjects.isEmpty()) {
+			return;
 		}
+		table(title, subjects.stream().map(Subject::title).toList());
 		for (Step step : rows) {
-			row(heads(step.title(), subjects.stream()
-				.map((subject) -> this.measurements.of(subject, step).isEmpty() ? "-" : cell.format(subject, step))
-				.toList()));
+			row(heads(step.title(),
+					subjects.stream()
+						.map((subject) -> isMeasured(subject, step) ? cell.format(subject, step) : "-")
+						.toList()));
 		}
 	}
 
-	/**
-	 * Compares steps of the same system with each other.
-	 */
-	private void ownRatios() {
-		List<Subject> subjects = this.measurements.subjects();
-		table("Steps of one system beside each other (median of the rounds' ratios [min..max])",
-				subjects.stream().map(Subject::title).toList());
-		row(heads("get / put at 32 threads, rate",
-				subjects.stream()
-					.map((subject) -> ratio(subject, Step.GET_32, subject, Step.PUT_32, Sample::rate))
-					.toList()));
-		row(heads("hand-over / put at 1 thread, p50",
-				subjects.stream()
-					.map((subject) -> ratio(subject, Step.HANDOVER_8, subject, Step.PUT_1, Sample::median))
-					.toList()));
+	private void readings() {
+		section("Start, idle time and heap (median [min..max])", this.measurements.subjects(),
+				this.steps.stream().filter(Step::isReading).toList(),
+				(subject, step) -> spread(subject, step, Sample::reading).format());
 	}
 
 	private void trials() {
@@ -107,22 +101,47 @@ final class Report {
 
 	private void goals() {
 		List<Goal> goals = Goal.ALL.stream()
-			.filter((goal) -> !this.measurements.of(goal.subject(), goal.step()).isEmpty()
-					&& !this.measurements.of(goal.base(), goal.baseStep()).isEmpty())
+			.filter((goal) -> isMeasured(goal.subject(), goal.step())
+					&& (goal.base() == null || isMeasured(goal.base(), goal.step()))
+					&& (goal.surcharge() == null || isMeasured(goal.subject(), goal.surcharge())))
 			.toList();
 		if (!goals.isEmpty()) {
 			table("Goals (medians, and the median of the rounds' ratios [min..max])",
 					List.of("wanted", "ours", "other", "ratio", "result"));
+			goals.forEach(this::judge);
+			this.text.append("\nMeasured: %d of %d goals.\n".formatted(goals.size(), Goal.ALL.size()));
 		}
-		for (Goal goal : goals) {
-			List<Double> ours = figures(goal.subject(), goal.step(), goal.figure()::of);
-			List<Double> other = figures(goal.base(), goal.baseStep(), goal.figure()::of);
-			Spread ratio = Spread.ofRatios(ours, other);
-			String result = goal.isMetBy(ratio.median()) ? "met" : "MISSED";
-			boolean sound = isSound(goal.subject(), goal.step()) && isSound(goal.base(), goal.baseStep());
-			row(List.of(goal.title(), goal.wanted(), Spread.number(Spread.of(ours).median()),
-					Spread.number(Spread.of(other).median()), ratio.format(), sound ? result : "OPERATIONS FAILED"));
+	}
+
+	private void judge(Goal goal) {
+		Step step = goal.step();
+		Subject base = goal.base();
+		List<Double> ours = figures(goal.subject(), step, step.figure()::of);
+		double median = Spread.of(ours).median();
+		if (base == null) {
+			row(List.of(goal.title(), goal.wanted(), Spread.number(median), "-", "-", verdict(goal, median)));
+			return;
 		}
+		List<Double> other = new ArrayList<>(figures(base, step, step.figure()::of));
+		Step surcharge = goal.surcharge();
+		if (surcharge != null) {
+			List<Double> added = figures(goal.subject(), surcharge, surcharge.figure()::of);
+			for (int round = 0; round < Math.min(other.size(), added.size()); round++) {
+				other.set(round, other.get(round) + added.get(round));
+			}
+		}
+		Spread ratio = Spread.ofRatios(ours, other);
+		boolean sound = step.isReading() || (isSound(goal.subject(), step) && isSound(base, step));
+		row(List.of(goal.title(), goal.wanted(), Spread.number(median), Spread.number(Spread.of(other).median()),
+				ratio.format(), sound ? verdict(goal, ratio.median()) : "OPERATIONS FAILED"));
+	}
+
+	private static String verdict(Goal goal, double value) {
+		return goal.isMetBy(value) ? "met" : "MISSED";
+	}
+
+	private boolean isMeasured(Subject subject, Step step) {
+		return !this.measurements.of(subject, step).isEmpty();
 	}
 
 	private boolean isSound(Subject subject, Step step) {
@@ -160,9 +179,9 @@ final class Report {
 		return this.measurements.of(subject, step).stream().map(figure::applyAsDouble).toList();
 	}
 
-	private String ratio(Subject subject, Step step, Subject base, Step baseStep, ToDoubleFunction<Sample> figure) {
+	private String ratio(Subject subject, Step step, Subject base, ToDoubleFunction<Sample> figure) {
 		List<Double> figures = figures(subject, step, figure);
-		List<Double> baseFigures = figures(base, baseStep, figure);
+		List<Double> baseFigures = figures(base, step, figure);
 		return (figures.isEmpty() || baseFigures.isEmpty()) ? "-" : Spread.ofRatios(figures, baseFigures).format();
 	}
 

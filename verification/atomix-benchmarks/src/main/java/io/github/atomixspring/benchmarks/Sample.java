@@ -18,13 +18,25 @@ package io.github.atomixspring.benchmarks;
 
 import java.time.Duration;
 
+import org.HdrHistogram.Histogram;
+
 /**
  * What a step measured in one round.
  *
  * @param result what the load saw
  * @param processorTime the processor time of all processes of the system meanwhile
+ * @param reading the number that a step {@linkplain Step#isReading() without latencies}
+ * has measured
  */
-record Sample(StepResult result, Duration processorTime) {
+record Sample(StepResult result, Duration processorTime, double reading) {
+
+	Sample(StepResult result, Duration processorTime) {
+		this(result, processorTime, Double.NaN);
+	}
+
+	static Sample ofReading(double reading) {
+		return new Sample(new StepResult(new Histogram(1), Duration.ZERO, 0, 0, null), Duration.ZERO, reading);
+	}
 
 	double rate() {
 		return this.result.rate();

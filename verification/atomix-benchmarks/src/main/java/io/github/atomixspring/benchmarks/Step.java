@@ -17,7 +17,7 @@
 package io.github.atomixspring.benchmarks;
 
 /**
- * A load: what is done, and how many times at once.
+ * A row of the report: what is done, and how many times at once.
  */
 enum Step {
 
@@ -39,6 +39,9 @@ enum Step {
 	/** Linearizable get, 256 in flight from one thread. */
 	GET_ASYNC_256(Kind.GET_ASYNC, 256, "get, 256 in flight"),
 
+	/** Nine linearizable gets for each put, one thread. */
+	MIXED_1(Kind.MIXED, 1, "90 % get, 10 % put, 1 thread"),
+
 	/** Nine linearizable gets for each put, 32 threads. */
 	MIXED_32(Kind.MIXED, 32, "90 % get, 10 % put, 32 threads"),
 
@@ -59,6 +62,18 @@ enum Step {
 
 	/** Elements through eight queues to another client that waits for them. */
 	QUEUE_8(Kind.QUEUE, 8, "queue hand-off, 8 threads"),
+
+	/** Committed inserts into the database of the archive, one thread. */
+	INSERT_1(Kind.INSERT, 1, "INSERT into the same PostgreSQL, 1 thread"),
+
+	/** The time from the launch of all processes to the client's first lock. */
+	START(Kind.START, 1, "from the start to the first answer, in s"),
+
+	/** The processor time of a member without load. */
+	IDLE(Kind.IDLE, 1, "idle processor time of a member, in ms a minute"),
+
+	/** The largest heap of a member after the loads and a full collection. */
+	HEAP(Kind.HEAP, 1, "largest heap of a member after the loads, in MB"),
 
 	/** Puts of one thread beside a large state. */
 	SNAPSHOT_NONE(Kind.LARGE_STATE, 1, "put, large state, no snapshot"),
@@ -105,11 +120,33 @@ enum Step {
 	}
 
 	/**
+	 * Returns whether this step measures one number and no latencies.
+	 */
+	boolean isReading() {
+		return this.kind == Kind.START || this.kind == Kind.IDLE || this.kind == Kind.HEAP;
+	}
+
+	boolean isLoad() {
+		return !isTrial() && !isReading();
+	}
+
+	/**
+	 * Returns the figure by which goals judge this step.
+	 */
+	Figure figure() {
+		return switch (this) {
+			case PUT_1, GET_1, LOCK_1, HANDOVER_8, INSERT_1 -> Figure.P50;
+			case START, IDLE, HEAP -> Figure.READING;
+			default -> isTrial() ? Figure.LONGEST : Figure.RATE;
+		};
+	}
+
+	/**
 	 * Returns whether systems are warmed up by this step.
-	 * @return false for trials, and for steps that mostly start clients
+	 * @return false for steps without load, and for steps that mostly start clients
 	 */
 	boolean warmsUp() {
-		return !isTrial() && this != PUBLISH_50 && this != QUEUE_8;
+		return isLoad() && this != PUBLISH_50 && this != QUEUE_8;
 	}
 
 	/**
@@ -146,6 +183,18 @@ enum Step {
 
 		/** Each thread puts into a queue of its own, from which another client takes. */
 		QUEUE,
+
+		/** Inserts by JDBC, without the cluster. */
+		INSERT,
+
+		/** A new cluster is started. */
+		START,
+
+		/** The cluster is left alone. */
+		IDLE,
+
+		/** The members collect their garbage. */
+		HEAP,
 
 		/** Puts while the members have many entries, and may write a snapshot. */
 		LARGE_STATE,

@@ -58,7 +58,7 @@ record SystemSpec(String name, SystemType type, List<String> jvmOptions, @Nullab
 	}
 
 	// Java would pass over a wrong jar, and this build would be compared with itself.
-	private static Path requireCore(Path jar) {
+	static Path requireCore(Path jar) {
 		try (JarFile file = new JarFile(jar.toFile())) {
 			if (file.getEntry("io/github/atomixspring/AtomixReplica.class") == null) {
 				throw new IllegalArgumentException(jar + " is not a jar of atomix-core");

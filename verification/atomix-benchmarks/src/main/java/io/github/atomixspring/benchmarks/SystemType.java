@@ -16,70 +16,131 @@
 
 package io.github.atomixspring.benchmarks;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * A system that is measured.
  */
 enum SystemType {
 
-	/** A state machine on Ratis with an entry for each operation. */
-	RATIS,
+	/** Our cluster with fixed members. */
+	ATOMIX(Place.CLIENT, Place.LEADER, Place.FOLLOWER),
 
-	/** Ours. */
-	ATOMIX,
+	/** Our cluster with a registry in PostgreSQL, without persistence. */
+	REGISTRY(Place.FOLLOWER, Place.LEADER),
+
+	/** Our cluster with a registry and an archive in PostgreSQL. */
+	PERSISTENT(Place.FOLLOWER, Place.LEADER),
+
+	/** Redisson on one Redis server. */
+	REDISSON(Place.CLIENT),
+
+	/** The CP subsystem of embedded Hazelcast members. */
+	HAZELCAST(Place.FOLLOWER, Place.LEADER),
 
 	/** Apache ZooKeeper with Curator. */
-	ZOOKEEPER,
+	ZOOKEEPER(Place.CLIENT),
 
 	/** A map on jgroups-raft. */
-	JGROUPS;
+	JGROUPS(Place.LEADER);
 
-	/**
-	 * Returns whether the system can do what a step does.
-	 */
+	private final List<Place> places;
+
+	SystemType(Place... places) {
+		this.places = List.of(places);
+	}
+
 	boolean supports(Step step) {
 		return switch (step.kind()) {
 			case PUT, PUT_ASYNC, GET, GET_ASYNC, MIXED -> true;
 			case LOCK_PAIR, HANDOVER -> this != JGROUPS;
-			case FAILOVER -> this == ATOMIX || this == ZOOKEEPER;
+			case INSERT -> this == PERSISTENT;
+			case IDLE, HEAP -> !members().isEmpty();
+			case START, FAILOVER -> this == ATOMIX || this == ZOOKEEPER;
 			case PUBLISH_TO_ONE, PUBLISH_TO_FIFTY, QUEUE, LARGE_STATE -> this == ATOMIX;
 		};
 	}
 
 	/**
-	 * Returns where the load of this system runs unless it has a choice.
+	 * Returns where the load can run.
+	 */
+	List<Place> places() {
+		return this.places;
+	}
+
+	/**
+	 * Returns where the load runs unless the command line names other places.
 	 */
 	Place usualPlace() {
-		return (this != JGROUPS) ? Place.CLIENT : Place.LEADER;
+		return this.places.get(0);
+	}
+
+	/**
+	 * Returns the names of the members that run in a {@link WorkerProcess}.
+	 */
+	List<String> members() {
+		return (this != REDISSON) ? List.of("n1", "n2", "n3") : List.of();
+	}
+
+	/**
+	 * Returns whether the processes can be suspended while all other systems take a turn.
+	 * Hazelcast waits 25 s for a leader. The others would start an election or lose a
+	 * connection within seconds.
+	 */
+	boolean survivesSuspension() {
+		return this == HAZELCAST;
+	}
+
+	/**
+	 * Returns the options that the system's documentation recommends for the JVM.
+	 */
+	List<String> jvmOptions() {
+		return (this == HAZELCAST) ? HazelcastSystem.JVM_OPTIONS : List.of();
+	}
+
+	/**
+	 * Returns the server that the system needs beside its Java processes.
+	 * @return the server, which has not been started, or null if the system needs none
+	 * @throws IOException if the server is not installed
+	 */
+	@Nullable Server server() throws IOException {
+		return switch (this) {
+			case REGISTRY, PERSISTENT -> new PostgresServer();
+			case REDISSON -> new RedisServer();
+			default -> null;
+		};
 	}
 
 	/**
 	 * Starts a member in this process.
-	 * @param topology the members
 	 * @return the member, which may still wait for others
 	 * @throws Exception if it cannot start
 	 */
 	Node member(Topology topology, String self, Path directory) throws Exception {
 		return switch (this) {
-			case RATIS -> RatisMember.start(topology, self, directory);
-			case ATOMIX -> AtomixSystem.member(topology, self, directory);
+			case ATOMIX -> AtomixSystem.fixedMember(topology, self, directory);
+			case REGISTRY, PERSISTENT -> AtomixSystem.registryMember(topology, self, directory, this == PERSISTENT);
+			case HAZELCAST -> HazelcastSystem.member(topology, self);
 			case ZOOKEEPER -> ZooKeeperMember.start(topology, self, directory);
 			case JGROUPS -> JGroupsSystem.member(topology, self, directory);
+			case REDISSON -> throw new UnsupportedOperationException("Redis is not a Java process");
 		};
 	}
 
 	/**
 	 * Starts a client in this process.
-	 * @param topology the members
 	 * @throws Exception if it cannot start
 	 */
 	KeyValueSystem client(Topology topology) throws Exception {
 		return switch (this) {
-			case RATIS -> RatisSystem.connect(topology);
 			case ATOMIX -> AtomixSystem.client(topology);
+			case REDISSON -> RedissonSystem.connect(Server.urlFromEnvironment());
 			case ZOOKEEPER -> ZooKeeperSystem.connect(topology);
-			case JGROUPS -> throw new UnsupportedOperationException("jgroups-raft is loaded in its leader");
+			default -> throw new UnsupportedOperationException("The load of " + this + " runs in a member");
 		};
 	}
 

@@ -89,6 +89,7 @@ record Topology(Map<String, List<Integer>> ports) {
 	static Topology parse(String text) {
 		Map<String, List<Integer>> ports = new LinkedHashMap<>();
 		Arrays.stream(text.split(","))
+			.filter((part) -> !part.isEmpty())
 			.map((part) -> part.split("="))
 			.forEach((part) -> ports.put(part[0], Arrays.stream(part[1].split(":")).map(Integer::valueOf).toList()));
 		return new Topology(ports);

@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -56,23 +57,25 @@ final class Worker implements AutoCloseable {
 	 * @param topology the members
 	 * @param directory where it keeps its data and log
 	 * @param jvmOptions the options of the virtual machine
+	 * @param environment more environment variables
 	 * @return the process, which may not be ready
 	 * @throws IOException if it cannot be started
 	 */
-	static Worker start(SystemSpec system, String self, Topology topology, Path directory, List<String> jvmOptions)
-			throws IOException {
+	static Worker start(SystemSpec system, String self, Topology topology, Path directory, List<String> jvmOptions,
+			Map<String, String> environment) throws IOException {
 		List<String> command = new ArrayList<>();
 		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
 		// The time of a compiler thread that has ended could not be told from the rest.
 		command.add("-XX:-UseDynamicNumberOfCompilerThreads");
+		command.addAll(system.type().jvmOptions());
 		command.addAll(jvmOptions);
 		command.addAll(system.jvmOptions());
 		command.addAll(List.of("-cp", system.classPath(), WorkerProcess.class.getName(), system.type().name(), self,
 				topology.format(), directory.resolve(self).toString()));
-		Process process = new ProcessBuilder(command)
-			.redirectError(ProcessBuilder.Redirect.appendTo(directory.resolve(self + ".log").toFile()))
-			.start();
-		return new Worker(system.name() + " " + self, process);
+		ProcessBuilder builder = new ProcessBuilder(command)
+			.redirectError(ProcessBuilder.Redirect.appendTo(directory.resolve(self + ".log").toFile()));
+		builder.environment().putAll(environment);
+		return new Worker(system.name() + " " + self, builder.start());
 	}
 
 	void awaitReady() throws IOException {
@@ -89,6 +92,18 @@ final class Worker implements AutoCloseable {
 
 	void fill() throws IOException {
 		ask("fill", Polling.LIMIT);
+	}
+
+	void lockOnce() throws IOException {
+		ask("lock", Polling.LIMIT);
+	}
+
+	/**
+	 * Returns the bytes of heap in use after a full collection.
+	 * @throws IOException if the process has ended
+	 */
+	long reachableHeap() throws IOException {
+		return Long.parseLong(ask("heap", Polling.LIMIT));
 	}
 
 	void ballast(int entries) throws IOException {
@@ -115,19 +130,23 @@ final class Worker implements AutoCloseable {
 		send("snapshot");
 	}
 
+	void signal(String signal) throws IOException {
+		Process kill = new ProcessBuilder("sh", "-c", "kill -" + signal + " " + this.process.pid()).start();
+		if (kill.onExit().join().exitValue() != 0) {
+			throw new IOException("The signal " + signal + " cannot be sent to " + this.name);
+		}
+	}
+
 	void kill() {
 		this.process.destroyForcibly().onExit().join();
 	}
 
-	/**
-	 * Returns the processor time used so far, without that of the JIT compiler.
-	 * @throws IOException if it cannot be read
-	 */
-	Duration processorTime() throws IOException {
-		return this.process.info()
-			.totalCpuDuration()
-			.orElse(Duration.ZERO)
-			.minus(ProcessorTimes.ofCompiler(this.process.pid()));
+	Duration processorTime() {
+		return this.process.info().totalCpuDuration().orElse(Duration.ZERO);
+	}
+
+	Duration processorTimeWithoutCompiler() throws IOException {
+		return processorTime().minus(ProcessorTimes.ofCompiler(this.process.pid()));
 	}
 
 	private String ask(String line, Duration timeout) throws IOException {

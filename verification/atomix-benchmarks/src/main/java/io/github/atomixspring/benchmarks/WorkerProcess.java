@@ -19,6 +19,8 @@ package io.github.atomixspring.benchmarks;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -64,7 +66,7 @@ public final class WorkerProcess {
 			Topology topology = Topology.parse(args[2]);
 			Node node = self.equals(CLIENT) ? type.client(topology) : type.member(topology, self, Path.of(args[3]));
 			new WorkerProcess(node, self).serve(System.out);
-			System.exit(0);
+			Runtime.getRuntime().halt(0);
 		}
 		catch (Exception | LinkageError ex) {
 			LoggerFactory.getLogger(WorkerProcess.class).error("The worker has failed", ex);
@@ -83,6 +85,7 @@ public final class WorkerProcess {
 	private String answer(String[] words) throws Exception {
 		return switch (words[0]) {
 			case "leader" -> Boolean.toString(this.node.isLeader());
+			case "heap" -> Long.toString(reachableHeap());
 			case "run" -> workload().run(Step.valueOf(words[1]), Duration.ofMillis(Long.parseLong(words[2]))).format();
 			case "end-probe" ->
 				Objects.requireNonNull(this.probe).end().get(Polling.LIMIT.toSeconds(), TimeUnit.SECONDS).format();
@@ -96,12 +99,19 @@ public final class WorkerProcess {
 	private void obey(String[] words) throws Exception {
 		switch (words[0]) {
 			case "fill" -> workload().fill();
+			case "lock" -> workload().lockOnce();
 			case "ballast" -> workload().ballast(Integer.parseInt(words[1]));
 			case "probe" -> this.probe = workload().probe();
 			case "snapshot" -> this.node.snapshot();
 			case "catch-up" -> this.node.awaitCaughtUp();
 			default -> throw new IllegalArgumentException("Unknown line " + words[0]);
 		}
+	}
+
+	private static long reachableHeap() {
+		MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+		memory.gc();
+		return memory.getHeapMemoryUsage().getUsed();
 	}
 
 	private Workload workload() {

@@ -16,6 +16,10 @@
 
 package io.github.atomixspring.benchmarks;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
@@ -91,20 +95,27 @@ final class Workload {
 			case PUBLISH_TO_ONE -> publish(step, duration, 1);
 			case PUBLISH_TO_FIFTY -> publish(step, duration, 50);
 			case QUEUE -> handOff(step, duration);
-			case LARGE_STATE, FAILOVER -> throw new IllegalArgumentException(step + " is measured by a probe");
+			case INSERT -> insert(step, duration);
+			case START, IDLE, HEAP, LARGE_STATE, FAILOVER -> throw new IllegalArgumentException(step + " is no load");
 		};
 	}
 
 	/**
 	 * Gives each key a value, so that all gets find one.
+	 * @throws Exception if a key cannot be created
 	 */
-	void fill() {
+	void fill() throws Exception {
+		this.system.createKeys();
 		for (int from = 0; from < KEYS; from += FILLED_AT_ONCE) {
 			IntStream.range(from, from + FILLED_AT_ONCE)
 				.mapToObj((i) -> this.system.putAsync(key(i), this.value))
 				.toList()
 				.forEach(CompletableFuture::join);
 		}
+	}
+
+	void lockOnce() throws Exception {
+		this.system.lock(this.prefix + "-first").lock();
 	}
 
 	void ballast(int entries) {
@@ -142,6 +153,17 @@ final class Workload {
 	private StepResult handOff(Step step, Duration duration) throws InterruptedException {
 		try (BenchmarkQueues queues = this.system.queues(this.prefix + "-queue-")) {
 			return threads(step, duration, (thread, run) -> () -> queues.handOff(thread, this.value));
+		}
+	}
+
+	private StepResult insert(Step step, Duration duration) throws InterruptedException {
+		try (Connection connection = DriverManager.getConnection(Server.urlFromEnvironment());
+				PreparedStatement insert = connection.prepareStatement("insert into baseline (content) values (?)")) {
+			insert.setBytes(1, this.value);
+			return threads(step, duration, (thread, run) -> insert::executeUpdate);
+		}
+		catch (SQLException ex) {
+			throw new IllegalStateException("The database cannot be used", ex);
 		}
 	}
 

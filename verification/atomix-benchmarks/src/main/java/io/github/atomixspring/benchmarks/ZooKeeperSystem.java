@@ -18,6 +18,7 @@ package io.github.atomixspring.benchmarks;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,24 +54,29 @@ final class ZooKeeperSystem implements KeyValueSystem {
 
 	static ZooKeeperSystem connect(Topology topology) throws Exception {
 		String mode = System.getProperty(SERVER, "follower");
-		List<String> servers = new ArrayList<>();
-		for (String member : topology.members()) {
-			int port = topology.port(member);
-			Polling.await(member + " to serve", () -> describe(port).contains("Mode: "));
-			if (describe(port).contains("Mode: " + mode)) {
-				servers.add(Topology.HOST + ":" + port);
-			}
-		}
-		if (servers.isEmpty()) {
+		if (!List.of("follower", "leader").contains(mode)) {
 			throw new IllegalArgumentException(SERVER + " is '" + mode + "': use follower or leader");
 		}
+		List<String> leaders = new ArrayList<>();
+		Polling.await("a server that leads", () -> {
+			for (String member : topology.members()) {
+				if (describe(topology.port(member)).contains("Mode: leader")) {
+					leaders.add(member);
+				}
+			}
+			return !leaders.isEmpty();
+		});
+		List<String> servers = topology.members()
+			.stream()
+			.filter((member) -> leaders.contains(member) == mode.equals("leader"))
+			.map((member) -> Topology.HOST + ":" + topology.port(member))
+			.toList();
 		CuratorFramework curator = CuratorFrameworkFactory.builder()
 			.connectString(String.join(",", servers))
 			.ensembleTracker(false)
 			.retryPolicy(new RetryUntilElapsed(60_000, 20))
 			.build();
 		curator.start();
-		createKeys(curator);
 		return new ZooKeeperSystem(curator);
 	}
 
@@ -79,15 +85,20 @@ final class ZooKeeperSystem implements KeyValueSystem {
 			socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
 			return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
 		}
+		catch (SocketException ex) {
+			// The server is still starting.
+			return ex.toString();
+		}
 	}
 
-	private static void createKeys(CuratorFramework curator) throws Exception {
+	@Override
+	public void createKeys() throws Exception {
 		for (int from = 0; from < Workload.KEYS; from += CREATED_AT_ONCE) {
 			List<CuratorOp> creations = new ArrayList<>();
 			for (int i = from; i < from + CREATED_AT_ONCE; i++) {
-				creations.add(curator.transactionOp().create().forPath("/" + Workload.key(i), new byte[0]));
+				creations.add(this.curator.transactionOp().create().forPath("/" + Workload.key(i), new byte[0]));
 			}
-			curator.transaction().forOperations(creations);
+			this.curator.transaction().forOperations(creations);
 		}
 	}
 

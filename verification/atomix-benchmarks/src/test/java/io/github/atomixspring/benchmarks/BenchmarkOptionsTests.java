@@ -20,9 +20,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 
@@ -38,29 +38,21 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class BenchmarkOptionsTests {
 
 	@Test
-	void bothSystemsByDefault() {
+	void defaultIsAllLoadsOnFixedMembers() {
 		BenchmarkOptions options = BenchmarkOptions.parse();
-		assertThat(options.systems()).extracting(SystemSpec::type).containsExactly(SystemType.RATIS, SystemType.ATOMIX);
-		assertThat(options.steps()).contains(Step.PUT_1, Step.QUEUE_8).noneMatch(Step::isTrial);
-		assertThat(options.places(SystemSpec.parse("ratis"), Step.PUT_1)).containsExactly(Place.CLIENT);
-		assertThat(options.places(SystemSpec.parse("atomix"), Step.PUT_1)).containsExactly(Place.values());
-	}
-
-	@Test
-	void fullWarmsPlainRatisUpForFourMinutes() {
-		BenchmarkOptions options = BenchmarkOptions.parse("--full");
-		assertThat(options.minWarmUp(SystemType.RATIS)).isEqualTo(Duration.ofMinutes(4));
-		assertThat(options.rounds()).isEqualTo(7);
+		assertThat(options.subjects()).containsExactly(Goal.FIXED);
+		assertThat(options.steps()).contains(Step.PUT_1, Step.QUEUE_8).allMatch(Step::isLoad);
 	}
 
 	@Test
 	void variantsHaveNamesAndOptions() {
-		BenchmarkOptions options = BenchmarkOptions.parse("--system", "ratis", "--system", "atomix:fast:-Da=b:c;-Dd=e",
-				"--steps", "put_1,get_32", "--places", "leader", "--rounds", "5");
-		assertThat(options.systems()).containsExactly(new SystemSpec("ratis", SystemType.RATIS, List.of(), null),
+		BenchmarkOptions options = BenchmarkOptions.parse("--system", "redisson", "--system",
+				"atomix:fast:-Da=b:c;-Dd=e", "--steps", "put_1,get_32", "--places", "leader", "--rounds", "5");
+		assertThat(options.systems()).containsExactly(new SystemSpec("redisson", SystemType.REDISSON, List.of(), null),
 				new SystemSpec("fast", SystemType.ATOMIX, List.of("-Da=b:c", "-Dd=e"), null));
 		assertThat(options.steps()).containsExactly(Step.PUT_1, Step.GET_32);
 		assertThat(options.places(SystemSpec.parse("atomix"), Step.PUT_1)).containsExactly(Place.LEADER);
+		assertThat(options.places(SystemSpec.parse("redisson"), Step.PUT_1)).containsExactly(Place.CLIENT);
 		assertThat(options.rounds()).isEqualTo(5);
 	}
 
@@ -75,8 +67,11 @@ class BenchmarkOptionsTests {
 				.forEach((step) -> options.places(system, step)
 					.forEach((place) -> run.add(new Subject(system.name(), place).title() + " " + step))));
 		assertThat(Goal.ALL).allSatisfy((goal) -> assertThat(run).contains(goal.subject().title() + " " + goal.step(),
-				goal.base().title() + " " + goal.baseStep()));
-		assertThat(run).doesNotContain("release SNAPSHOT_ALL", "atomix @follower PUT_1", "jgroups @leader LOCK_1");
+				Objects.requireNonNullElse(goal.base(), goal.subject()).title() + " " + goal.step()));
+		assertThat(run).contains("redisson PUT_1", "zookeeper HEAP")
+			.doesNotContain("release START", "zookeeper FAILOVER");
+		assertThat(run).filteredOn((turn) -> turn.startsWith("release-registry"))
+			.containsExactly("release-registry @follower IDLE");
 	}
 
 	@Test

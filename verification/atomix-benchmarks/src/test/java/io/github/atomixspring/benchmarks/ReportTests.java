@@ -31,7 +31,7 @@ class ReportTests {
 
 	@Test
 	void ratiosAreThoseOfTheRounds() {
-		Subject plain = new Subject("ratis", Place.CLIENT);
+		Subject plain = new Subject("zookeeper", Place.CLIENT);
 		Subject ours = new Subject("atomix", Place.LEADER);
 		Measurements measurements = new Measurements(List.of(plain, ours));
 		for (int round = 1; round <= 3; round++) {
@@ -46,30 +46,41 @@ class ReportTests {
 	}
 
 	@Test
-	void stepsOfOneSystemAreCompared() {
-		Subject ours = new Subject("atomix", Place.CLIENT);
-		Measurements measurements = new Measurements(List.of(ours));
-		measurements.add(ours, Step.PUT_32, sample(10, 4));
-		measurements.add(ours, Step.GET_32, sample(25, 4));
-		String report = new Report(measurements, List.of(Step.values())).format(List.of());
-		assertThat(report).contains("| get / put at 32 threads, rate | **2.50** [2.50..2.50] |")
-			.contains("| hand-over / put at 1 thread, p50 | - |");
+	void goalsAreJudgedIfBothSidesWereMeasured() {
+		Measurements measurements = new Measurements(List.of(Goal.REGISTRY, Goal.REDISSON));
+		for (Step step : List.of(Step.LOCK_1, Step.LOCK_32, Step.HANDOVER_8, Step.PUT_1)) {
+			measurements.add(Goal.REGISTRY, step, sample((step != Step.HANDOVER_8) ? 12 : 0, 2));
+			measurements.add(Goal.REDISSON, step, sample(10, 4));
+		}
+		assertThat(new Report(measurements, Goal.steps()).format(List.of()))
+			.contains("| at most 1.00 x redisson | 2.00 | 4.00 | **0.50** [0.50..0.50] | met |")
+			.contains("| at least 1.50 x redisson | 12.0 | 10.0 | **1.20** [1.20..1.20] | MISSED |")
+			.containsPattern("hand-over.* x redisson .* OPERATIONS FAILED")
+			.contains("Measured: 3 of")
+			.doesNotContain("hazelcast");
 	}
 
 	@Test
-	void goalsAreJudgedIfBothSidesWereMeasured() {
-		Subject ours = new Subject("atomix", Place.CLIENT);
-		Subject other = new Subject("zookeeper", Place.CLIENT);
-		Measurements measurements = new Measurements(List.of(ours, other));
-		for (Step step : List.of(Step.PUT_1, Step.PUT_32, Step.GET_1)) {
-			measurements.add(ours, step, sample((step != Step.GET_1) ? 30 : 0, 2));
-			measurements.add(other, step, sample(10, 4));
-		}
+	void readingsAreJudgedByTheirRatioOrByThemselves() {
+		Measurements measurements = new Measurements(List.of(Goal.FIXED, Goal.REGISTRY, Goal.RELEASE));
+		measurements.add(Goal.FIXED, Step.IDLE, Sample.ofReading(300));
+		measurements.add(Goal.RELEASE, Step.IDLE, Sample.ofReading(1500));
+		measurements.add(Goal.FIXED, Step.HEAP, Sample.ofReading(24));
+		measurements.add(Goal.REGISTRY, Step.HEAP, Sample.ofReading(26));
 		assertThat(new Report(measurements, Goal.steps()).format(List.of()))
-			.contains("| at most 1.00 x zookeeper | 2.00 | 4.00 | **0.50** [0.50..0.50] | met |")
-			.contains("| at least 4.00 x zookeeper | 30.0 | 10.0 | **3.00** [3.00..3.00] | MISSED |")
-			.containsPattern("at most 0.50 x zookeeper .* OPERATIONS FAILED")
-			.doesNotContain("release");
+			.contains("| at most 0.25 x release | 300 | 1,500 | **0.20** [0.20..0.20] | met |")
+			.contains("| at most 25.0 | 24.0 | - | - | met |")
+			.contains("| at most 25.0 | 26.0 | - | - | MISSED |");
+	}
+
+	@Test
+	void persistentPutIsComparedWithAPlainPutPlusAnInsert() {
+		Measurements measurements = new Measurements(List.of(Goal.REGISTRY, Goal.PERSISTENT));
+		measurements.add(Goal.REGISTRY, Step.PUT_1, sample(10, 1));
+		measurements.add(Goal.PERSISTENT, Step.INSERT_1, sample(10, 3));
+		measurements.add(Goal.PERSISTENT, Step.PUT_1, sample(10, 2));
+		assertThat(new Report(measurements, Goal.steps()).format(List.of()))
+			.contains("| 2.00 | 4.00 | **0.50** [0.50..0.50] | met |");
 	}
 
 	@Test

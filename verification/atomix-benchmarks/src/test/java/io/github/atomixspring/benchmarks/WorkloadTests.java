@@ -38,7 +38,8 @@ class WorkloadTests {
 	private static final Duration LONGEST = Duration.ofSeconds(30);
 
 	@ParameterizedTest
-	@EnumSource(value = Step.class, mode = EnumSource.Mode.MATCH_NONE, names = { "SNAPSHOT_.*", "FAILOVER" })
+	@EnumSource(value = Step.class, mode = EnumSource.Mode.MATCH_NONE,
+			names = { "SNAPSHOT_.*", "FAILOVER", "START", "IDLE", "HEAP", "INSERT_1" })
 	void everyStepCompletesOperations(Step step) throws InterruptedException {
 		StepResult result = run(new InMemorySystem(), step, (attempt) -> attempt.latencies().getTotalCount() > 0);
 		assertThat(result.errors()).isZero();

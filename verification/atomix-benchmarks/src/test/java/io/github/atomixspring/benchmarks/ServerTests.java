@@ -16,20 +16,24 @@
 
 package io.github.atomixspring.benchmarks;
 
-import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
-import org.junit.jupiter.api.Test;
+import java.nio.file.Path;
+import java.util.List;
 
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 /**
- * Tests for {@link PlainCommand}.
+ * Tests for {@link Server}.
  */
-class PlainCommandTests {
+class ServerTests {
 
 	@Test
-	void survivesItsMessage() {
-		PlainCommand command = new PlainCommand(PlainCommand.PUT, "key-1", ByteString.copyFromUtf8("value"));
-		assertThat(PlainCommand.parse(command.toMessage().getContent())).isEqualTo(command);
+	void missingProgramIsReportedWithItsPackage(@TempDir Path directory) {
+		assertThatIOException()
+			.isThrownBy(() -> Server.findProgram("no-such-server", List.of(directory), "its-package"))
+			.withMessageContainingAll("no-such-server", "apt-get install its-package", "--system");
 	}
 
 }
