@@ -110,6 +110,14 @@ final class RaftLeader {
 			.hasMajority((voter) -> voter.equals(this.peer.self) || agrees.test(this.followers.get(voter)));
 	}
 
+	long longestSilence() {
+		return this.followers.values()
+			.stream()
+			.mapToLong((follower) -> this.peer.now() - follower.heardAt)
+			.max()
+			.orElse(0);
+	}
+
 	boolean isTransferring() {
 		return !this.transfer.isDone();
 	}

@@ -237,6 +237,13 @@ final class RaftPeer {
 		}
 	}
 
+	long heartbeatAge() {
+		if (this.leadership != null) {
+			return this.leadership.longestSilence();
+		}
+		return (this.leader != null) ? now() - this.leaderHeardAt : Long.MAX_VALUE;
+	}
+
 	boolean isLeaderReady() {
 		return this.leadership != null && this.stateMachine.appliedIndex >= this.leadership.firstIndex;
 	}
@@ -338,6 +345,7 @@ final class RaftPeer {
 			RaftPeer.this.leader = RaftPeer.this.self;
 			RaftPeer.this.leadership = new RaftLeader(RaftPeer.this);
 			RaftPeer.this.leadership.start();
+			RaftPeer.this.host.engine.events().changes().fire();
 		}
 
 	}

@@ -39,6 +39,7 @@ import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.raft.FailureListener;
 import io.github.atomixspring.internal.raft.RaftGroups;
+import io.github.atomixspring.internal.runtime.Poller;
 import io.github.atomixspring.internal.server.ReplicaConnector;
 import io.github.atomixspring.internal.server.ServerConfig;
 import io.github.atomixspring.internal.server.Supervised;
@@ -137,8 +138,15 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 	}
 
 	@Override
-	public void advance(ServerModel current) throws IOException {
+	public void subscribe(Poller poller) {
+		this.node.changes().subscribe(poller::wake);
+		this.engine.events().changes().subscribe(poller::wake);
+	}
+
+	@Override
+	public boolean advance(ServerModel current) throws IOException {
 		this.status = this.node.advance(current);
+		return this.node.isSteady();
 	}
 
 	@Override

@@ -49,6 +49,11 @@ final class ServerModel implements Consensus {
 	}
 
 	@Override
+	public long heartbeatAge(int partition) {
+		return (this.peer != null) ? this.peer.heartbeatAge() : Long.MAX_VALUE;
+	}
+
+	@Override
 	public void openGroups(RaftGroups group) {
 		this.peer = new RaftPeer(this.host, new PeerInfo(this.host.disk.peerId(), this.host.address),
 				this.host.disk.open(group));

@@ -103,6 +103,9 @@ final class StateMachineModel implements RaftLogAccess, AppliedState {
 		if (this.peer.leadership != null && this.peer.leadership.firstIndex == entry.index) {
 			this.gateway.leading(this.state);
 		}
+		if (entry.command == null) {
+			this.peer.host.engine.events().changes().fire();
+		}
 	}
 
 	@Override
@@ -153,6 +156,7 @@ final class StateMachineModel implements RaftLogAccess, AppliedState {
 
 	void notLeading() {
 		this.gateway.notLeading();
+		this.peer.host.engine.events().changes().fire();
 		List<Request> lost = List.copyOf(this.requests.values());
 		this.requests.clear();
 		lost.forEach((request) -> request.index()

@@ -174,13 +174,22 @@ final class ClusterLease {
 	}
 
 	/**
-	 * Returns whether it is time to renew the lease.
+	 * Returns in how many nanoseconds the lease must be renewed, or at most 0 if that is
+	 * due.
 	 * @param group whose lease it is
 	 * @param leader whether this node leads; other nodes renew later, and so only if the
 	 * leader does not
 	 */
-	boolean isDue(String group, boolean leader) {
-		return fullMillis() - remainingMillis(group) >= this.length / ((leader) ? RENEWALS_PER_LEASE : 2);
+	long nanosUntilRenewal(String group, boolean leader) {
+		long used = fullMillis() - remainingMillis(group);
+		return TimeUnit.MILLISECONDS.toNanos(this.length / ((leader) ? RENEWALS_PER_LEASE : 2) - used);
+	}
+
+	/**
+	 * Returns the nanoseconds between two renewals by the leader.
+	 */
+	long renewalInterval() {
+		return TimeUnit.MILLISECONDS.toNanos(this.length / RENEWALS_PER_LEASE);
 	}
 
 	private record Grant(String group, long deadline) {

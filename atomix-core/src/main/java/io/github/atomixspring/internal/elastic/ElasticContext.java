@@ -23,14 +23,18 @@ import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.raft.LogStorage;
 import io.github.atomixspring.internal.raft.ServingEngine;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.Signal;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The components that the parts of an {@link ElasticNode} share.
+ *
+ * @param changes fires when a part has news, and wakes the gossip loop and the supervisor
  */
 record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine engine, RegistryCalls calls,
 		RecordStore store, ClusterLease lease, GossipPeers peers, LocalLog log, SupersededLog superseded,
-		RegistryServingLease servingLease, RegistryProof proof, RegistryAdmission admission, Persistence persistence) {
+		RegistryServingLease servingLease, RegistryProof proof, RegistryAdmission admission, Persistence persistence,
+		Signal changes) {
 
 	static ElasticContext of(MemberConfig member, ElasticConfig config, ServingEngine engine, LogStorage storage,
 			AsyncRegistry registry, @Nullable AsyncArchive archive, GossipClient client) {
@@ -45,10 +49,11 @@ record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine e
 		RegistryProof proof = new RegistryProof(store::view, calls.registryName(),
 				(record) -> record.names(log.peer().id()), scheduler::nanoTime);
 		RegistryAdmission admission = new RegistryAdmission(member, calls.registryName(), log::epoch);
+		Signal changes = new Signal();
 		return new ElasticContext(member, config, engine, calls, store, lease,
-				new GossipPeers(client, lease, proof, member.effectiveElectionTimeout().toNanos(), scheduler), log,
-				superseded, new RegistryServingLease(store, lease, log, admission, config.pauses()), proof, admission,
-				persistence);
+				new GossipPeers(client, lease, proof, member.effectiveElectionTimeout().toNanos(), scheduler, changes),
+				log, superseded, new RegistryServingLease(store, lease, log, admission, config.pauses()), proof,
+				admission, persistence, changes);
 	}
 
 	Scheduler scheduler() {

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.elastic;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,8 @@ import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.ServingEngine;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.LogThrottle;
+import io.github.atomixspring.internal.runtime.Poller;
+import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistrySetupException;
@@ -56,13 +59,19 @@ import org.slf4j.LoggerFactory;
  * <p>
  * The supervisor thread takes the steps. A separate event loop gossips, reads the
  * registry and renews the lease, so that these go on while the supervisor waits for the
- * disk.
+ * disk. Both wake up for news. They poll while the cluster changes, and sleep until
+ * something is due while it is steady.
  */
 public final class ElasticNode implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(ElasticNode.class);
 
-	private static final long ROUND_INTERVAL = TimeUnit.MILLISECONDS.toNanos(50);
+	private static final long BUSY_INTERVAL = TimeUnit.MILLISECONDS.toNanos(50);
+
+	/**
+	 * After how many election timeouts a round runs even if its timer was lost.
+	 */
+	private static final int MAX_ROUND_PAUSE_TIMEOUTS = 4;
 
 	private static final int READS_PER_LEASE = 3;
 
@@ -74,7 +83,7 @@ public final class ElasticNode implements AutoCloseable {
 
 	private final LocalLog log;
 
-	private final VoterChanges changes;
+	private final VoterChanges voterChanges;
 
 	private final Founding founding;
 
@@ -92,6 +101,10 @@ public final class ElasticNode implements AutoCloseable {
 
 	private final EventLoop gossipLoop;
 
+	private final Poller rounds;
+
+	private final Signal steps = new Signal();
+
 	private final LeaderOutage leaderOutage = new LeaderOutage();
 
 	private final LogThrottle warnings;
@@ -101,6 +114,16 @@ public final class ElasticNode implements AutoCloseable {
 	 * named it before that, so a later read that does not name it shows its removal.
 	 */
 	private volatile @Nullable Long voterSince;
+
+	/**
+	 * The record of the last round if the cluster was steady in it, or else null.
+	 */
+	private volatile @Nullable ClusterRecord steadyRecord;
+
+	/**
+	 * Whether the last step of the supervisor has found nothing to do or to wait for.
+	 */
+	private boolean finished;
 
 	/**
 	 * Creates a node that does nothing yet.
@@ -117,7 +140,7 @@ public final class ElasticNode implements AutoCloseable {
 		this.store = this.context.store();
 		this.peers = this.context.peers();
 		this.log = this.context.log();
-		this.changes = new VoterChanges(this.context, exclusion);
+		this.voterChanges = new VoterChanges(this.context, exclusion);
 		this.founding = new Founding(this.context, storage);
 		this.takeover = new Takeover(this.context, this.founding);
 		this.persistenceReporter = new PersistenceReporter(this.context, this.founding);
@@ -127,7 +150,14 @@ public final class ElasticNode implements AutoCloseable {
 		this.finder = new LeaderFinder(this.context);
 		this.gossipLoop = member.scheduler().newEventLoop("atomix-" + member.self().id() + "-gossip");
 		this.warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), member.scheduler()::nanoTime);
+		this.rounds = new Poller(this.gossipLoop, member.scheduler()::nanoTime, BUSY_INTERVAL,
+				this.context.electionTimeouts(MAX_ROUND_PAUSE_TIMEOUTS), this::round);
 		engine.limitBy(this.context.servingLease());
+		engine.events().changes().subscribe(this.rounds::wake);
+		this.context.changes().subscribe(this.rounds::wake);
+		this.context.changes().subscribe(this.steps::fire);
+		this.context.admission().requests().subscribe(this.rounds::wake);
+		this.store.callEnds().subscribe(this::registryCallEnded);
 	}
 
 	/**
@@ -136,30 +166,30 @@ public final class ElasticNode implements AutoCloseable {
 	 * if the registry or the archive cannot work
 	 */
 	public CompletableFuture<Void> start() {
-		return this.store.start()
-			.thenCompose((read) -> this.context.persistence().start())
-			.thenRun(() -> this.gossipLoop.repeat(ROUND_INTERVAL, this::round));
+		return this.store.start().thenCompose((read) -> this.context.persistence().start()).thenRun(this.rounds::start);
 	}
 
-	private void round() {
+	// A renewal or a read that changes nothing is no news.
+	private void registryCallEnded() {
+		ClusterRecord steady = this.steadyRecord;
+		if (steady == null || !steady.equals(this.store.record()) || this.context.calls().problem() != null) {
+			this.context.changes().fire();
+		}
+		else if (steady.voters().size() == 1) {
+			// The fast return compares the registry with the last write that was noted.
+			this.steps.fire();
+		}
+	}
+
+	// Returns after how many nanoseconds the next round is due.
+	private long round() {
 		try {
 			RegistryView view = this.store.view();
 			ClusterRecord record = (view != null) ? view.record() : null;
-			if (view == null || record == null) {
-				this.store.refresh(this.context.electionTimeouts(1));
-				return;
+			if (view != null && record != null) {
+				return round(view, record);
 			}
-			Gossip self = describe(record);
-			this.peers.ask(record, self);
-			Gossip leader = leader(record, self);
-			this.leaderOutage.observe(leader, view.version());
-			if (leader != null) {
-				this.finder.closeStaleLink();
-				if (this.context.proof().mayRenew(leader)) {
-					renew(view, record, self);
-				}
-			}
-			this.store.refresh(maxAge(record, self, leader));
+			this.store.refresh(this.context.electionTimeouts(1));
 		}
 		catch (RuntimeException | Error ex) {
 			// Includes OutOfMemoryError: the lease ends unless the next round runs.
@@ -168,11 +198,62 @@ public final class ElasticNode implements AutoCloseable {
 						ex);
 			}
 		}
+		return BUSY_INTERVAL;
+	}
+
+	private long round(RegistryView view, ClusterRecord record) {
+		Gossip self = describe(record);
+		Gossip leader = leader(record, self);
+		this.leaderOutage.observe(leader, view.version());
+		boolean steady = leader != null && isSteady(record, self, leader);
+		boolean wasSteady = this.steadyRecord != null;
+		this.steadyRecord = (steady) ? record : null;
+		if (wasSteady && !steady) {
+			this.context.changes().fire();
+		}
+		long pause = this.peers.ask(record, self, (steady) ? this.log.heartbeatAge() : Long.MAX_VALUE);
+		if (leader != null) {
+			this.finder.closeStaleLink();
+			if (this.context.proof().mayRenew(leader)) {
+				renew(view, record, self);
+			}
+		}
+		this.store.refresh(maxAge(record, self, leader));
+		if (!steady) {
+			return BUSY_INTERVAL;
+		}
+		// A renewal that is due is under way.
+		long renewal = this.context.lease().nanosUntilRenewal(record.group(), self.lead() != null);
+		return Math.max(BUSY_INTERVAL,
+				Math.min(pause, (renewal > 0) ? renewal : this.context.lease().renewalInterval()));
+	}
+
+	/**
+	 * Returns whether all voters answer, and no node is joining, leaving or without its
+	 * registry.
+	 */
+	private boolean isSteady(ClusterRecord record, Gossip self, Gossip leader) {
+		if (record.joining() != null || record.leaving() != null || ElasticStatusReporter.isPaused(leader)
+				|| this.leaderOutage.problem() != null
+				|| (self.lead() != null && this.context.admission().isWriteRequested())) {
+			return false;
+		}
+		List<Gossip> nodes = new ArrayList<>(this.peers.answers());
+		nodes.add(self);
+		int voters = 0;
+		for (Gossip node : nodes) {
+			if (node.leaving() || node.lacksProof() || !node.connected() || node.revision() > record.revision()
+					|| !node.log().isOpenIn(record.group())) {
+				return false;
+			}
+			voters += (record.names(node.peer().id())) ? 1 : 0;
+		}
+		return voters == record.voters().size();
 	}
 
 	private void renew(RegistryView view, ClusterRecord record, Gossip self) {
 		if (self.log().isOpenIn(record.group()) && this.store.isReady() && !this.context.servingLease().isSurrendered()
-				&& (this.context.lease().isDue(record.group(), self.lead() != null)
+				&& (this.context.lease().nanosUntilRenewal(record.group(), self.lead() != null) <= 0
 						|| (self.lead() != null && this.context.admission().isWriteDue()))) {
 			this.context.lease().renew(view, record.withAbandoned(false), !self.lacksProof());
 		}
@@ -197,7 +278,7 @@ public final class ElasticNode implements AutoCloseable {
 		return new Gossip(this.context.member().cluster(), this.log.peer(), (record != null) ? record.revision() : 0,
 				this.context.engine().knownLevel(), this.context.config().pauses(), leaves,
 				this.context.calls().problem() == null, this.context.lease().remainingMillis(state.group()), state,
-				(record != null) ? this.changes.lead(record, state, leaves) : null, this.context.proof().claim(),
+				(record != null) ? this.voterChanges.lead(record, state, leaves) : null, this.context.proof().claim(),
 				this.context.superseded().end(), this.context.persistence().describe());
 	}
 
@@ -269,6 +350,7 @@ public final class ElasticNode implements AutoCloseable {
 	 * @throws IOException if the server can no longer take part
 	 */
 	public ElasticStatus advance(Consensus node) throws IOException {
+		this.finished = false;
 		RegistryView view = this.store.view();
 		ClusterRecord record = (view != null) ? view.record() : null;
 		boolean named = record != null && record.names(this.log.peer().id());
@@ -279,6 +361,7 @@ public final class ElasticNode implements AutoCloseable {
 		if (record != null && named && !record.epoch().equals(this.log.epoch())
 				&& !this.fastReturn.begin(node, record.epoch())) {
 			this.takeover.begin(node, record.epoch());
+			this.context.changes().fire();
 		}
 		if (view != null) {
 			this.founding.forgetIfOutdated(view);
@@ -301,7 +384,23 @@ public final class ElasticNode implements AutoCloseable {
 			this.context.superseded()
 				.advance(record.epoch().history(), leader != null, status.state() == NodeState.RUNNING);
 		}
+		this.finished &= status.state() == NodeState.RUNNING && status.problem() == null;
 		return status;
+	}
+
+	/**
+	 * Returns whether the next {@linkplain #advance step} can wait for
+	 * {@link #changes()}.
+	 */
+	public boolean isSteady() {
+		return this.finished && this.steadyRecord != null;
+	}
+
+	/**
+	 * Returns what fires when there may be a step to take.
+	 */
+	public Signal changes() {
+		return this.steps;
 	}
 
 	private TakeoverPolicy.@Nullable Decision step(Consensus node, RegistryView view, Gossip self,
@@ -322,10 +421,11 @@ public final class ElasticNode implements AutoCloseable {
 			// adds nodes that have one.
 			if (this.context.proof().mayRenew(leader)) {
 				this.log.openEmpty(node, Objects.requireNonNull(view.record()).epoch());
+				this.context.changes().fire();
 			}
 		}
-		else if (self.lead() != null) {
-			this.changes.advance(node, view, self);
+		else {
+			this.finished = self.lead() == null || this.voterChanges.advance(node, view, self);
 		}
 		return null;
 	}
@@ -338,6 +438,7 @@ public final class ElasticNode implements AutoCloseable {
 	 */
 	public CompletableFuture<Boolean> leave() {
 		this.shutdown.begin();
+		this.context.changes().fire();
 		ClusterRecord record = this.store.record();
 		Gossip self = describe(record);
 		boolean alone = this.peers.answers().isEmpty() && this.context.calls().problem() != null;

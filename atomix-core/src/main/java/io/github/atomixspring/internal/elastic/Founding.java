@@ -313,6 +313,7 @@ final class Founding implements AutoCloseable {
 		Attempt finishWith(CompletableFuture<Plan> result) {
 			this.plan = result
 				.whenComplete((done, failure) -> this.endedAt = Founding.this.context.scheduler().nanoTime());
+			this.plan.whenComplete((done, failure) -> Founding.this.context.changes().fire());
 			return this;
 		}
 

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -32,12 +33,18 @@ import io.github.atomixspring.internal.peer.GossipClient;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.Signal;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Polls other nodes by gossip, and keeps their latest answers. Only answers count, since
  * a node that can call this one but cannot be called is unusable as a peer. May be used
  * by any thread.
+ * <p>
+ * A node whose state changes calls the others, which call it back. Polls between voters
+ * therefore mostly show that a voter is alive, and heartbeats do that too. While the
+ * cluster is steady and its heartbeats arrive, voters only poll to learn of the renewed
+ * lease.
  */
 final class GossipPeers {
 
@@ -47,6 +54,23 @@ final class GossipPeers {
 	 * After how many election timeouts a node is forgotten that no longer calls.
 	 */
 	private static final int FORGET_TIMEOUTS = 10;
+
+	/**
+	 * After how many election timeouts a voter polls the others in spite of heartbeats. A
+	 * leader of any release suspects its address after twice as many.
+	 */
+	private static final int STEADY_TIMEOUTS = 2;
+
+	/**
+	 * By which fraction of an election timeout a heartbeat may be late.
+	 */
+	private static final int HEARTBEAT_TOLERANCE_DIVISOR = 20;
+
+	/**
+	 * The least time between failing calls. Two nodes that get each other's calls, but no
+	 * answers, would otherwise call each other back without a pause.
+	 */
+	private static final long RETRY_DELAY = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private final GossipClient client;
 
@@ -62,9 +86,15 @@ final class GossipPeers {
 
 	private final StayingNodes staying = new StayingNodes(this::uptime);
 
-	private long lastRound;
+	private final Signal changes;
 
-	private volatile long uptime;
+	private final long watchInterval;
+
+	private final long tolerance;
+
+	private final long steadyInterval;
+
+	private volatile Round lastRound;
 
 	/**
 	 * Creates an instance that knows nobody.
@@ -72,11 +102,17 @@ final class GossipPeers {
 	 * @param lease is extended with the remainders that other nodes report
 	 * @param proof learns whether the voters write to the registry of this node
 	 * @param electionTimeout the election timeout in nanoseconds
+	 * @param changes is fired when an answer brings news, or a call is due early
 	 */
-	GossipPeers(GossipClient client, ClusterLease lease, RegistryProof proof, long electionTimeout,
-			Scheduler scheduler) {
+	GossipPeers(GossipClient client, ClusterLease lease, RegistryProof proof, long electionTimeout, Scheduler scheduler,
+			Signal changes) {
 		this.scheduler = scheduler;
-		this.lastRound = scheduler.nanoTime();
+		this.changes = changes;
+		this.lastRound = new Round(scheduler.nanoTime(), 0);
+		this.watchInterval = electionTimeout / 2;
+		this.tolerance = electionTimeout / HEARTBEAT_TOLERANCE_DIVISOR;
+		this.steadyInterval = Math.max(this.watchInterval,
+				Math.min(STEADY_TIMEOUTS * electionTimeout, lease.renewalInterval()));
 		this.client = client;
 		this.lease = lease;
 		this.proof = proof;
@@ -88,36 +124,45 @@ final class GossipPeers {
 	 * polls the nodes that call it. Without a leader, every node polls its callers and
 	 * the former voters as well. Used by one thread.
 	 * @param self what this node says
+	 * @param heartbeatAge the nanoseconds since the last heartbeat, or
+	 * {@link Long#MAX_VALUE} unless the cluster is steady
+	 * @return after how many nanoseconds this method must be called again
 	 */
-	void ask(ClusterRecord record, Gossip self) {
-		long now = this.scheduler.nanoTime();
-		this.uptime += Math.min(now - this.lastRound, this.electionTimeout / 2);
-		this.lastRound = now;
+	long ask(ClusterRecord record, Gossip self, long heartbeatAge) {
+		long uptime = uptime();
+		this.lastRound = new Round(this.scheduler.nanoTime(), uptime);
 		boolean leaderless = self.lead() == null && leader(record) == null;
 		record.othersWithLogs(self.peer())
 			.stream()
 			.filter((voter) -> leaderless || record.names(voter.peer()))
-			.forEach((voter) -> find(voter.toPeer()).wantedAt = this.uptime);
-		if (this.all.values()
-			.removeIf((other) -> this.uptime - other.wantedAt > FORGET_TIMEOUTS * this.electionTimeout)) {
+			.forEach((voter) -> find(voter.toPeer()).wantedAt = uptime);
+		if (this.all.values().removeIf((other) -> uptime - other.wantedAt > FORGET_TIMEOUTS * this.electionTimeout)) {
 			this.client.retain(this.all.values().stream().map((other) -> other.peer.address()).toList());
 		}
-		boolean watchful = record.names(self.peer().id()) || leaderless;
+		boolean voter = record.names(self.peer().id());
+		long pause = maxPause();
 		for (KnownPeer other : this.all.values()) {
 			boolean named = record.names(other.peer.id());
-			if (named || leaderless || self.lead() != null) {
-				other.ask(self, record.group(),
-						((named && watchful) || leaderless) ? this.electionTimeout / 2 : this.electionTimeout);
+			if ((named && voter) || leaderless) {
+				pause = Math.min(pause, other.ask(self, record.group(), this.watchInterval, heartbeatAge));
+			}
+			else if (named || self.lead() != null) {
+				pause = Math.min(pause, other.ask(self, record.group(), this.electionTimeout, Long.MAX_VALUE));
 			}
 			else {
 				other.tried = false;
 			}
 		}
+		return pause;
+	}
+
+	// The time after which a heartbeat is missing.
+	private long maxPause() {
+		return this.watchInterval + this.tolerance;
 	}
 
 	/**
-	 * Records an incoming call, and polls the caller in the next round if its state has
-	 * changed.
+	 * Records an incoming call, and polls the caller at once if its state has changed.
 	 * @param caller what it has said
 	 */
 	void calledBy(Gossip caller) {
@@ -126,12 +171,13 @@ final class GossipPeers {
 			return;
 		}
 		KnownPeer other = find(caller.peer());
-		other.wantedAt = this.uptime;
-		other.calledAt = this.uptime;
+		other.wantedAt = uptime();
+		other.calledAt = other.wantedAt;
 		this.staying.heard(caller);
 		Answer known = other.answer;
-		if (known == null || isNews(known.gossip(), caller)) {
+		if ((known == null || isNews(known.gossip(), caller)) && !other.urgent) {
 			other.urgent = true;
+			this.changes.fire();
 		}
 	}
 
@@ -160,9 +206,14 @@ final class GossipPeers {
 		return this.all.computeIfAbsent(peer.id(), (id) -> new KnownPeer(peer));
 	}
 
+	/**
+	 * Returns whether the other nodes must learn of a change at once.
+	 */
 	private static boolean isNews(Gossip before, Gossip now) {
-		return before.leaving() != now.leaving() || before.log().stage() != now.log().stage()
-				|| (before.lead() == null) != (now.lead() == null) || before.loadsArchive() != now.loadsArchive()
+		return before.leaving() != now.leaving() || before.connected() != now.connected()
+				|| before.lacksProof() != now.lacksProof() || before.log().stage() != now.log().stage()
+				|| !Objects.equals(before.lead(), now.lead()) || before.loadsArchive() != now.loadsArchive()
+				|| (before.archiveProblem() == null) != (now.archiveProblem() == null)
 				|| (now.lead() != null && before.revision() != now.revision());
 	}
 
@@ -175,8 +226,8 @@ final class GossipPeers {
 		return this.all.values()
 			.stream()
 			.sorted(Comparator.<KnownPeer>comparingLong((other) -> other.metAt).reversed())
+			.filter((other) -> now - other.freshUntil < 0)
 			.flatMap((other) -> Stream.ofNullable(other.answer))
-			.filter((answer) -> now - answer.freshUntil() < 0)
 			.map(Answer::gossip)
 			.toList();
 	}
@@ -208,7 +259,7 @@ final class GossipPeers {
 	boolean awaitsFirstAnswers() {
 		return this.all.values()
 			.stream()
-			.anyMatch((other) -> !other.tried && this.uptime - other.wantedAt < 2 * this.electionTimeout);
+			.anyMatch((other) -> !other.tried && uptime() - other.wantedAt < 2 * this.electionTimeout);
 	}
 
 	/**
@@ -218,7 +269,7 @@ final class GossipPeers {
 	long absence(String peer) {
 		KnownPeer other = this.all.get(peer);
 		Long since = (other != null) ? other.absentSince : null;
-		return (since != null) ? this.uptime - since : 0;
+		return (since != null) ? uptime() - since : 0;
 	}
 
 	/**
@@ -227,7 +278,7 @@ final class GossipPeers {
 	 */
 	long silence(String peer) {
 		KnownPeer other = this.all.get(peer);
-		return (other != null) ? this.uptime - other.calledAt : 0;
+		return (other != null) ? uptime() - other.calledAt : 0;
 	}
 
 	StayingNodes staying() {
@@ -258,10 +309,14 @@ final class GossipPeers {
 	 * @return the nanoseconds
 	 */
 	long uptime() {
-		return this.uptime;
+		Round last = this.lastRound;
+		return last.uptime() + Math.min(this.scheduler.nanoTime() - last.at(), maxPause());
 	}
 
-	private record Answer(Gossip question, Gossip gossip, long freshUntil) {
+	private record Round(long at, long uptime) {
+	}
+
+	private record Answer(Gossip question, Gossip gossip) {
 	}
 
 	private final class KnownPeer {
@@ -284,6 +339,8 @@ final class GossipPeers {
 
 		private volatile @Nullable Answer answer;
 
+		private volatile long freshUntil;
+
 		private volatile @Nullable String problem;
 
 		private CompletableFuture<?> call = CompletableFuture.completedFuture(null);
@@ -296,35 +353,55 @@ final class GossipPeers {
 			this.peer = peer;
 		}
 
-		void ask(Gossip self, String group, long interval) {
-			long now = GossipPeers.this.scheduler.leaseTime();
-			boolean due = this.urgent || this.question == null || isNews(this.question, self)
-					|| now - this.askedAt >= interval;
-			if (!due || !this.call.isDone()) {
-				return;
+		/**
+		 * Calls the peer if that is due.
+		 * @return after how many nanoseconds the next call is due or the answer is stale
+		 */
+		long ask(Gossip self, String group, long interval, long heartbeatAge) {
+			long now = GossipPeers.this.scheduler.nanoTime();
+			long sinceQuestion = GossipPeers.this.scheduler.leaseTime() - this.askedAt;
+			if (this.question == null || isNews(this.question, self)) {
+				this.urgent = true;
 			}
+			if (!this.call.isDone()) {
+				return (this.answer != null) ? this.freshUntil - now : Long.MAX_VALUE;
+			}
+			long wait = interval - sinceQuestion;
+			if (this.answer != null && heartbeatAge < maxPause()) {
+				// The heartbeat stands in for an answer. The call is made in the round
+				// that is nearest to its time, which saves a round.
+				this.freshUntil = Math.max(this.freshUntil - now,
+						interval + GossipPeers.this.electionTimeout - heartbeatAge) + now;
+				boolean due = sinceQuestion > GossipPeers.this.steadyInterval - interval / 2;
+				wait = (due) ? 0 : maxPause() - heartbeatAge;
+			}
+			if (this.urgent) {
+				wait = Math.min(wait, (this.failures.get() > 0) ? RETRY_DELAY - sinceQuestion : 0);
+			}
+			if (wait > 0 && this.question != null) {
+				return wait;
+			}
+			call(self, group, interval);
+			return (heartbeatAge < maxPause()) ? maxPause() - heartbeatAge : interval;
+		}
+
+		private void call(Gossip self, String group, long interval) {
+			long askedAt = GossipPeers.this.scheduler.leaseTime();
+			long sentAt = GossipPeers.this.scheduler.nanoTime();
+			long electionTimeout = GossipPeers.this.electionTimeout;
 			this.urgent = false;
 			this.question = self;
-			this.askedAt = now;
+			this.askedAt = askedAt;
 			if (this.absentSince == null) {
 				this.absentSince = uptime();
 			}
-			long electionTimeout = GossipPeers.this.electionTimeout;
-			long sentAt = GossipPeers.this.scheduler.nanoTime();
+			Answer before = (sentAt - this.freshUntil < 0) ? this.answer : null;
+			boolean first = !this.tried;
 			Duration timeout = Duration.ofNanos(Math.max(MIN_TIMEOUT.toNanos(), 2 * electionTimeout));
 			this.call = GossipPeers.this.client.gossip(this.peer.address(), self, timeout)
 				.whenComplete((gossip, failure) -> {
 					this.problem = (failure instanceof PeerProblemException) ? failure.getMessage() : null;
-					if (failure != null || !gossip.peer().equals(this.peer)) {
-						this.answer = null;
-						this.failures.incrementAndGet();
-						return;
-					}
-					GossipPeers.this.proof.heard(gossip, sentAt);
-					if (GossipPeers.this.proof.isForeign(gossip)) {
-						// For the cluster of this registry, that node does not exist.
-						this.problem = "it uses another registry";
-						forgetForeign(gossip, self.claim());
+					if (failure != null || !gossip.peer().equals(this.peer) || isForeign(gossip, self, sentAt)) {
 						this.answer = null;
 						this.failures.incrementAndGet();
 						return;
@@ -333,12 +410,35 @@ final class GossipPeers {
 					GossipPeers.this.staying.heard(gossip);
 					if (gossip.log().isOpenIn(group)) {
 						this.absentSince = null;
-						GossipPeers.this.lease.extend(group, now, gossip.lease());
+						GossipPeers.this.lease.extend(group, askedAt, gossip.lease());
 					}
-					this.answer = new Answer(self, gossip,
-							GossipPeers.this.scheduler.nanoTime() + interval + electionTimeout);
+					this.freshUntil = GossipPeers.this.scheduler.nanoTime() + interval + electionTimeout;
+					this.answer = new Answer(self, gossip);
 				})
 				.whenComplete((gossip, failure) -> this.tried = true);
+			this.call.whenComplete((gossip, failure) -> {
+				if (first || this.urgent || differs(before, this.answer)) {
+					GossipPeers.this.changes.fire();
+				}
+			});
+		}
+
+		// For the cluster of this registry, a node that uses another one does not exist.
+		private boolean isForeign(Gossip gossip, Gossip self, long sentAt) {
+			GossipPeers.this.proof.heard(gossip, sentAt);
+			if (!GossipPeers.this.proof.isForeign(gossip)) {
+				return false;
+			}
+			this.problem = "it uses another registry";
+			forgetForeign(gossip, self.claim());
+			return true;
+		}
+
+		private static boolean differs(@Nullable Answer before, @Nullable Answer now) {
+			if (before == null || now == null) {
+				return before != now;
+			}
+			return isNews(before.gossip(), now.gossip()) || isNews(before.question(), now.question());
 		}
 
 	}

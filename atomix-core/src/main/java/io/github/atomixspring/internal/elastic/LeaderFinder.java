@@ -44,6 +44,7 @@ public final class LeaderFinder {
 	 */
 	public @Nullable String find() {
 		this.context.peers().askAllSoon();
+		this.context.changes().fire();
 		ClusterRecord record = this.context.store().record();
 		Gossip leader = (record != null && this.context.proof().isProven(record.epoch()))
 				? this.context.peers().leader(record) : null;

@@ -82,6 +82,14 @@ final class LocalLog {
 	}
 
 	/**
+	 * Returns the {@link Consensus#heartbeatAge} of the Raft group.
+	 */
+	long heartbeatAge() {
+		Consensus current = this.server;
+		return (current != null) ? current.heartbeatAge(0) : Long.MAX_VALUE;
+	}
+
+	/**
 	 * Prepares the directory for a server.
 	 * @return the group that the server is to open, or null for none
 	 */

@@ -24,6 +24,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistrySetupException;
@@ -60,6 +61,8 @@ final class RecordStore {
 
 	private final Scheduler scheduler;
 
+	private final Signal callEnds = new Signal();
+
 	private volatile CompletableFuture<?> last = CompletableFuture.completedFuture(null);
 
 	private volatile @Nullable RegistryView view;
@@ -85,6 +88,13 @@ final class RecordStore {
 			}
 			return null;
 		});
+	}
+
+	/**
+	 * Returns what fires after each call, whatever its outcome.
+	 */
+	Signal callEnds() {
+		return this.callEnds;
 	}
 
 	@Nullable RegistryView view() {
@@ -176,6 +186,7 @@ final class RecordStore {
 	private synchronized <T> CompletableFuture<T> enqueue(Supplier<CompletableFuture<T>> call) {
 		CompletableFuture<T> next = this.last.handle((answer, failure) -> call).thenCompose(Supplier::get);
 		this.last = next;
+		next.whenComplete((answer, failure) -> this.callEnds.fire());
 		return next;
 	}
 

@@ -25,6 +25,7 @@ import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.LogThrottle;
+import io.github.atomixspring.internal.runtime.Signal;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +51,8 @@ final class RegistryAdmission {
 	private final Supplier<ClusterRecord.@Nullable Epoch> epoch;
 
 	private final AtomicBoolean requested = new AtomicBoolean();
+
+	private final Signal requests = new Signal();
 
 	private final Interval writes;
 
@@ -81,7 +84,7 @@ final class RegistryAdmission {
 		if (claim.proven()) {
 			return null;
 		}
-		this.requested.set(true);
+		requestWrite();
 		return self + ". Node '" + node + "' " + RegistryProof.lack(claim);
 	}
 
@@ -96,7 +99,7 @@ final class RegistryAdmission {
 			return;
 		}
 		if (!claim.copy()) {
-			this.requested.set(true);
+			requestWrite();
 		}
 		else if (this.warnings.isDue("copy")) {
 			logger.warn(
@@ -105,6 +108,23 @@ final class RegistryAdmission {
 					this.member.self().id(), caller.peer().node(), caller.peer().address(), this.member.cluster(),
 					claim.registry(), this.registry);
 		}
+	}
+
+	private void requestWrite() {
+		if (!this.requested.getAndSet(true)) {
+			this.requests.fire();
+		}
+	}
+
+	/**
+	 * Returns what fires when a node begins to wait for a write.
+	 */
+	Signal requests() {
+		return this.requests;
+	}
+
+	boolean isWriteRequested() {
+		return this.requested.get();
 	}
 
 	/**

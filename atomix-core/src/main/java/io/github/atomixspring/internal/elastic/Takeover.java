@@ -72,7 +72,7 @@ final class Takeover {
 
 	private final Founding founding;
 
-	private long leaderSeenAt;
+	private @Nullable Long leaderlessSince;
 
 	private @Nullable Long formerVoterHeardAt;
 
@@ -100,7 +100,7 @@ final class Takeover {
 	 * started.
 	 */
 	void resetTimer() {
-		this.leaderSeenAt = this.context.peers().uptime();
+		this.leaderlessSince = null;
 		this.announced = null;
 	}
 
@@ -119,6 +119,7 @@ final class Takeover {
 		if (decision != this.announced) {
 			// The status reports the decision first, since carrying it out can take long.
 			this.announced = decision;
+			this.context.changes().fire();
 			return decision;
 		}
 		// Sealing is final and a takeover needs the registry, so without it the node
@@ -130,6 +131,7 @@ final class Takeover {
 			logger.warn("Node '{}' finds no leader in cluster '{}', and seals its log for a takeover",
 					this.context.node(), this.context.member().cluster());
 			this.context.log().seal(node);
+			this.context.changes().fire();
 		}
 		else if (decision == TakeoverPolicy.Decision.TAKE_OVER) {
 			claim(view, self, Objects.requireNonNull(record).epoch().history(),
@@ -169,7 +171,10 @@ final class Takeover {
 					&& !node.cannotRestore())) {
 			this.formerVoterHeardAt = now;
 		}
-		long leaderless = now - this.leaderSeenAt;
+		if (this.leaderlessSince == null) {
+			this.leaderlessSince = now;
+		}
+		long leaderless = now - this.leaderlessSince;
 		if (leaderless < this.context.electionTimeouts(TAKEOVER_DELAY_TIMEOUTS) && !record.voters().isEmpty()) {
 			return null;
 		}

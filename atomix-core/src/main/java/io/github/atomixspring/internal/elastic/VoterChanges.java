@@ -150,29 +150,30 @@ final class VoterChanges {
 	 * @param node the server, which leads
 	 * @param view what the registry says
 	 * @param self what this node says
+	 * @return whether the voters are as they should be
 	 */
-	void advance(Consensus node, RegistryView view, Gossip self) {
+	boolean advance(Consensus node, RegistryView view, Gossip self) {
 		RaftStatus status = this.context.log().status();
 		transferLeadershipIfNeeded(node, Objects.requireNonNull(view.record()), self);
 		if (!this.pending.isDone() || !this.context.store().isReady() || status == null) {
-			return;
+			return false;
 		}
 		Attempt attempt = new Attempt(node, status, view);
 		if (!status.leaderReady() || !status.isSettled()) {
-			return;
+			return false;
 		}
 		ClusterRecord record = attempt.record;
 		List<PeerInfo> committed = status.peers();
 		if (!record.agreesWith(committed)) {
 			track(attempt.write(record.settled(committed), view.mark()), "write the voters to the registry",
 					this.failed);
-			return;
+			return false;
 		}
 		this.newcomer = null;
 		ArchiveMark mark = this.persistenceSwitch.firstMark(view, record);
 		if (mark != null) {
 			makePersistent(attempt, mark);
-			return;
+			return false;
 		}
 		Map<String, VoterPlan.State> states = states(record, self.leaving());
 		if (self.leaving()) {
@@ -181,10 +182,13 @@ final class VoterChanges {
 		Map<String, Gossip> spares = spares(record);
 		VoterPlan.Step step = VoterPlan.next(self.peer().id(), states, List.copyOf(spares.keySet()),
 				this.context.config().options().voters());
+		if (step == null) {
+			return true;
+		}
 		// A new leader first polls the spares, since they should be added before a voter
 		// is removed.
-		if (step == null || (step.action() != VoterPlan.Action.ADD && this.context.peers().awaitsFirstAnswers())) {
-			return;
+		if (step.action() != VoterPlan.Action.ADD && this.context.peers().awaitsFirstAnswers()) {
+			return false;
 		}
 		switch (step.action()) {
 			case ADD -> add(attempt, Objects.requireNonNull(spares.get(step.peer())));
@@ -192,6 +196,7 @@ final class VoterChanges {
 			case TRANSFER_LEADERSHIP -> handOver(node, step.peer());
 			case DISSOLVE -> dissolveUnlessAwaited();
 		}
+		return false;
 	}
 
 	// The new revision makes the other nodes read the record.
@@ -230,6 +235,7 @@ final class VoterChanges {
 			.heardWithin(this.context.electionTimeouts(DISSOLVE_DELAY_TIMEOUTS))
 			.isEmpty()) {
 			this.context.servingLease().surrender();
+			this.context.changes().fire();
 		}
 	}
 
@@ -275,6 +281,7 @@ final class VoterChanges {
 			}
 			return this.context.scheduler().delay(this.context.electionTimeouts(1) / 2).thenApply((elapsed) -> false);
 		});
+		this.pending.thenRun(this.context.changes()::fire);
 	}
 
 	/**

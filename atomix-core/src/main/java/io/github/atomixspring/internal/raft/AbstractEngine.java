@@ -57,6 +57,8 @@ public abstract class AbstractEngine implements ServingEngine, GatewayInfo {
 
 	private final Gateway gateway;
 
+	private final DivisionEvents events;
+
 	private volatile Supplier<CompletableFuture<Integer>> founders = () -> CompletableFuture
 		.completedFuture(FeatureLevel.BASE);
 
@@ -73,6 +75,7 @@ public abstract class AbstractEngine implements ServingEngine, GatewayInfo {
 		this.partitions = partitions;
 		this.known = known;
 		this.scheduler = scheduler;
+		this.events = new DivisionEvents(scheduler::nanoTime);
 		this.gateway = new Gateway(this, scheduler, LEADER_WAIT);
 	}
 
@@ -82,6 +85,11 @@ public abstract class AbstractEngine implements ServingEngine, GatewayInfo {
 
 	protected final Scheduler scheduler() {
 		return this.scheduler;
+	}
+
+	@Override
+	public DivisionEvents events() {
+		return this.events;
 	}
 
 	@Override

@@ -36,6 +36,13 @@ public interface Consensus extends ServerHandle {
 	@Nullable RaftStatus status(int partition);
 
 	/**
+	 * Returns how long ago a follower last heard from its leader, or a leader from the
+	 * follower that has been silent for longest. Never waits, like {@link #status}.
+	 * @return the nanoseconds, or {@link Long#MAX_VALUE} if no leader is known
+	 */
+	long heartbeatAge(int partition);
+
+	/**
 	 * Opens the groups of all partitions on a server that has none.
 	 */
 	void openGroups(RaftGroups groups) throws IOException;

@@ -68,6 +68,16 @@ public record DivisionProgress(Role role, boolean campaigning, long start, long 
 				(last != null) ? Math.max(last.getIndex(), flushed) : flushed, flushed, committed, others);
 	}
 
+	/**
+	 * Returns whether the division waits for anything that could stall: an election, a
+	 * flush, a commit, or a follower.
+	 */
+	public boolean isPending() {
+		return this.role == Role.CANDIDATE || this.flushed < this.last
+				|| (this.role == Role.LEADER && (this.committed < this.flushed
+						|| this.others.stream().anyMatch((voter) -> voter.match() < this.committed)));
+	}
+
 	private static @Nullable List<Voter> others(RaftServer.Division division) {
 		RaftConfiguration configuration = division.getRaftConf();
 		DivisionInfo info = division.getInfo();

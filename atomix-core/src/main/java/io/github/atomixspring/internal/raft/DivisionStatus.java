@@ -18,9 +18,12 @@ package io.github.atomixspring.internal.raft;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.Role;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
@@ -53,6 +56,26 @@ final class DivisionStatus {
 				RatisPeers.listOf(configuration), RatisPeers.formerOf(configuration), configuration.getLogEntryIndex(),
 				division.getRaftLog().getLastCommittedIndex(), info.getLastAppliedIndex(),
 				(applied != null) ? applied.getTerm() : -1, followers);
+	}
+
+	/**
+	 * Returns the {@link Consensus#heartbeatAge} of a division.
+	 */
+	static long heartbeatAge(RaftServer.Division division) {
+		RoleInfoProto role = division.getInfo().getRoleInfoProto();
+		long millis = 0;
+		if (role.hasLeaderInfo()) {
+			for (ServerRpcProto follower : role.getLeaderInfo().getFollowerInfoList()) {
+				millis = Math.max(millis, follower.getLastRpcElapsedTimeMs());
+			}
+		}
+		else if (role.hasFollowerInfo() && division.getInfo().getLeaderId() != null) {
+			millis = role.getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs();
+		}
+		else {
+			return Long.MAX_VALUE;
+		}
+		return TimeUnit.MILLISECONDS.toNanos(millis);
 	}
 
 	static Role role(RaftPeerRole role) {

@@ -84,6 +84,7 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 		RatisStateMachine created = create(new SnapshotStore(node(), headroom, this.snapshotCounts), gateway(),
 				failures, knownLevel());
 		created.use(this.carryover);
+		created.reportTo(events());
 		this.headroom = headroom;
 		this.stateMachine = created;
 		return created;

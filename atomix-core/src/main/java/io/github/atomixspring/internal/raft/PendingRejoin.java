@@ -39,9 +39,16 @@ public final class PendingRejoin {
 
 	private final LongSupplier nanoClock;
 
+	private final Runnable requested;
+
 	private volatile @Nullable Request request;
 
-	public PendingRejoin(LongSupplier nanoClock) {
+	/**
+	 * Creates an instance without a request.
+	 * @param requested runs after each request, and must not block
+	 */
+	public PendingRejoin(LongSupplier nanoClock, Runnable requested) {
+		this.requested = requested;
 		this.nanoClock = nanoClock;
 	}
 
@@ -51,6 +58,7 @@ public final class PendingRejoin {
 	 */
 	public void expect(int role) {
 		this.request = new Request(role, false, this.nanoClock.getAsLong());
+		this.requested.run();
 	}
 
 	/**
@@ -67,6 +75,7 @@ public final class PendingRejoin {
 	 */
 	public void begin(int role) {
 		this.request = new Request(role, true, this.nanoClock.getAsLong());
+		this.requested.run();
 	}
 
 	/**

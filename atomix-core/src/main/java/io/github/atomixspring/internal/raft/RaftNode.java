@@ -280,6 +280,20 @@ public final class RaftNode implements Consensus {
 		return (division != null) ? DivisionStatus.of(division) : null;
 	}
 
+	@Override
+	public long heartbeatAge(int partition) {
+		RaftServer.Division division = division(partition);
+		return (division != null) ? DivisionStatus.heartbeatAge(division) : Long.MAX_VALUE;
+	}
+
+	/**
+	 * Sets what to run when a thread of the server has died, which is a
+	 * {@link #problem()}.
+	 */
+	public void whenThreadDies(Runnable listener) {
+		this.threads.deaths().subscribe(listener);
+	}
+
 	/**
 	 * Returns the index of the last entry in the log of a partition. May wait for the
 	 * lock of the log.

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.runtime.Signal;
 import org.apache.ratis.util.AwaitToRun;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -41,6 +42,8 @@ final class RaftThreads extends ThreadGroup {
 
 	private static final String EVICTION_THREAD_SUFFIX = "-cacheEviction-AwaitToRun";
 
+	private final Signal deaths = new Signal();
+
 	private volatile @Nullable String problem;
 
 	private volatile boolean closing;
@@ -61,6 +64,7 @@ final class RaftThreads extends ThreadGroup {
 		}
 		if (isOwn(thread)) {
 			this.problem = "The thread " + thread.getName() + " of the Raft server has ended: " + failure;
+			this.deaths.fire();
 		}
 		super.uncaughtException(thread, failure);
 	}
@@ -71,6 +75,10 @@ final class RaftThreads extends ThreadGroup {
 	 */
 	void expectEnd() {
 		this.closing = true;
+	}
+
+	Signal deaths() {
+		return this.deaths;
 	}
 
 	/**

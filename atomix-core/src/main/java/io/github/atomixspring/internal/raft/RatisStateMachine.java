@@ -39,6 +39,7 @@ import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.UnavailableException;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -92,6 +93,8 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 
 	private volatile Carryover carryover = new Carryover();
 
+	private volatile DivisionEvents events = new DivisionEvents(System::nanoTime);
+
 	private volatile @Nullable String fileProblem;
 
 	private ReplicatedState state;
@@ -137,6 +140,10 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 		this.carryover = newCarryover;
 	}
 
+	void reportTo(DivisionEvents newEvents) {
+		this.events = newEvents;
+	}
+
 	@Override
 	public void initialize(RaftServer server, RaftGroupId groupId, RaftStorage storage) throws IOException {
 		super.initialize(server, groupId, storage);
@@ -170,6 +177,7 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 		load();
 		getLifeCycle().startAndTransition(() -> {
 		});
+		this.events.changes().fire();
 	}
 
 	/**
@@ -251,7 +259,14 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	}
 
 	@Override
+	public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+		this.events.appending(entry.getStateMachineLogEntry().getLogData().size());
+		return super.startTransaction(entry, role);
+	}
+
+	@Override
 	public TransactionContext startTransaction(RaftClientRequest request) {
+		this.events.appending(request.getMessage().getContent().size());
 		return TransactionContext.newBuilder()
 			.setStateMachine(this)
 			.setClientRequest(request)
@@ -498,6 +513,7 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
 		files().configurationApplied(
 				LogEntryProto.newBuilder().setTerm(term).setIndex(index).setConfigurationEntry(configuration).build());
+		this.events.changes().fire();
 	}
 
 	/**
@@ -532,11 +548,13 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 		finally {
 			this.lock.unlock();
 		}
+		this.events.changes().fire();
 	}
 
 	@Override
 	public void notifyNotLeader(Collection<TransactionContext> pendingEntries) {
 		this.listener.notLeading();
+		this.events.changes().fire();
 	}
 
 	/**
@@ -551,6 +569,7 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 		else {
 			this.listener.notLeading();
 		}
+		this.events.changes().fire();
 	}
 
 	private void recordLeaderTerm(RaftGroupMemberId id) {

@@ -75,6 +75,8 @@ public interface ServingEngine {
 
 	ReplicaStatistics statistics();
 
+	DivisionEvents events();
+
 	/**
 	 * Stops serving, and redirects and closes all links. Another group may be served
 	 * later. Does nothing if none is served.

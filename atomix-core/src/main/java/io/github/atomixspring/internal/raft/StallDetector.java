@@ -76,6 +76,8 @@ public final class StallDetector {
 
 	private Map<String, ProgressTimer> matches = new HashMap<>();
 
+	private boolean wasPending;
+
 	private boolean slowFlush;
 
 	private long lastSlow = Long.MIN_VALUE;
@@ -109,11 +111,30 @@ public final class StallDetector {
 	}
 
 	/**
+	 * Evaluates the next observation, which may come long after one in which nothing was
+	 * pending. What is pending now has then been so at least since the last append.
+	 * @param elapsed the nanoseconds since the previous observation
+	 * @param sinceAppend the nanoseconds since the last entry was appended
+	 * @return the stall, or null if there is none
+	 */
+	public @Nullable Stall observe(DivisionProgress progress, long elapsed, long sinceAppend) {
+		long waited = elapsed;
+		if (!this.wasPending && progress.isPending()) {
+			// An older append is not the cause, so the time is unknown.
+			waited = (sinceAppend < elapsed) ? sinceAppend : 0;
+			this.now += elapsed - waited;
+			observe(progress, 0);
+		}
+		this.wasPending = progress.isPending();
+		return observe(progress, waited);
+	}
+
+	/**
 	 * Evaluates the next observation.
 	 * @param elapsed the nanoseconds since the previous one
 	 * @return the stall, or null if there is none
 	 */
-	public @Nullable Stall observe(DivisionProgress progress, long elapsed) {
+	@Nullable Stall observe(DivisionProgress progress, long elapsed) {
 		this.now += elapsed;
 		boolean abandoned = progress.role() == Role.CANDIDATE && !progress.campaigning();
 		if (this.campaign.observe(0, abandoned, elapsed) >= ELECTION_LIMIT * this.unit) {

@@ -49,6 +49,7 @@ import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.RestartPolicy;
 import io.github.atomixspring.internal.runtime.Interval;
+import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
 import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.PersistenceStatus;
@@ -136,7 +137,7 @@ final class ElasticMembership implements Membership {
 	}
 
 	@Override
-	public void advance(RaftNode server) throws IOException {
+	public boolean advance(RaftNode server) throws IOException {
 		ElasticStatus status = this.elasticNode.advance(server);
 		this.context.view().set(status);
 		if (this.watchTimer.isDue()) {
@@ -150,6 +151,12 @@ final class ElasticMembership implements Membership {
 			this.digests.advance(server);
 			keepLogShort();
 		}
+		return this.elasticNode.isSteady();
+	}
+
+	@Override
+	public Signal changes() {
+		return this.elasticNode.changes();
 	}
 
 	// Each new voter replays the log while the rollout waits for it.

@@ -41,6 +41,7 @@ import io.github.atomixspring.internal.raft.PendingRejoin;
 import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.RestartPolicy;
+import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +56,8 @@ final class FixedMembership implements Membership {
 	 * answers keep a member with an outdated directory from voting.
 	 */
 	private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
+
+	private final Signal news = new Signal();
 
 	private final MemberContext context;
 
@@ -85,7 +88,7 @@ final class FixedMembership implements Membership {
 	FixedMembership(MemberContext context, FeatureLevelUpgrader levels, PeerMonitor peers) {
 		this.context = context;
 		this.peers = peers;
-		this.rejoin = new PendingRejoin(context.scheduler()::nanoTime);
+		this.rejoin = new PendingRejoin(context.scheduler()::nanoTime, this.news::fire);
 		this.splitDetector = new SplitClusterDetector(context.config(), context.scheduler()::nanoTime);
 		this.removalCheck = new RemovalCheck(context.storage(), this.rejoin);
 		this.watermarks = new CommitWatermarks(context.storage());
@@ -178,12 +181,19 @@ final class FixedMembership implements Membership {
 	}
 
 	@Override
-	public void advance(RaftNode server) throws IOException {
-		switch (this.context.storage().metadata().phase()) {
+	public boolean advance(RaftNode server) throws IOException {
+		NodeMetadata.Phase phase = this.context.storage().metadata().phase();
+		switch (phase) {
 			case NEW -> findCluster(server);
 			case JOINING -> this.joiner.advance(server);
 			case FORMED -> this.maintenance.advance(server);
 		}
+		return phase == NodeMetadata.Phase.FORMED && !this.rejoin.isExpected();
+	}
+
+	@Override
+	public Signal changes() {
+		return this.news;
 	}
 
 	private void findCluster(RaftNode server) throws IOException {

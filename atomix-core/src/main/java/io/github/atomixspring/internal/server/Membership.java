@@ -20,6 +20,7 @@ import java.io.IOException;
 
 import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
@@ -55,9 +56,15 @@ interface Membership extends MembershipRequests {
 
 	/**
 	 * Does the periodic work that is due.
+	 * @return whether the member is steady, as for {@link Supervised#advance}
 	 * @throws IOException if the server can no longer take part
 	 */
-	void advance(RaftNode server) throws IOException;
+	boolean advance(RaftNode server) throws IOException;
+
+	/**
+	 * Returns what fires when there is new work for {@link #advance}.
+	 */
+	Signal changes();
 
 	/**
 	 * Waits for a bounded time until the cluster can do without this member, while the

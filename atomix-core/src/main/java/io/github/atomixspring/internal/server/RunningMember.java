@@ -84,7 +84,7 @@ final class RunningMember {
 				new PeerRequestHandler(this.context, this.membership, this.levels, backupCalls), filter, metrics);
 		this.supervisor = new Supervisor<>(config,
 				new SupervisedMember(this.context, this.membership, servers, this.levels, headroom, peers));
-		this.stallMonitor = new StallMonitor(config, view, this.supervisor::stalled);
+		this.stallMonitor = new StallMonitor(config, view, engines, this.supervisor::stalled);
 	}
 
 	/**
@@ -192,6 +192,7 @@ final class RunningMember {
 	private void release(long deadline) {
 		this.supervisor.awaitClosed(deadline);
 		this.membership.stopped();
+		this.context.engines().forEach((engine) -> engine.events().unsubscribeAll());
 		this.context.client().close();
 		view().set(NodeState.STOPPED, null);
 		// The directory stays locked until Ratis has closed its files.

@@ -26,9 +26,11 @@ import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.raft.DivisionProgress;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.RaftStatus;
+import io.github.atomixspring.internal.raft.ReplicaEngine;
 import io.github.atomixspring.internal.raft.Stall;
 import io.github.atomixspring.internal.raft.StallDetector;
 import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.Poller;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +40,9 @@ import org.slf4j.LoggerFactory;
  * Checks that the Raft groups of a member make progress, and reports and remedies a
  * stall. It has a thread of its own, because the supervisor sometimes writes to the disk,
  * and the disk may be what has stalled.
+ * <p>
+ * While nothing is pending, it only looks once in each unit of the {@link StallDetector},
+ * which is the least time after which anything counts as stalled.
  */
 final class StallMonitor implements AutoCloseable {
 
@@ -55,6 +60,10 @@ final class StallMonitor implements AutoCloseable {
 
 	private final BiConsumer<RaftNode, String> failed;
 
+	private final List<ReplicaEngine> engines;
+
+	private final long unit;
+
 	private final long interval;
 
 	private final List<StallDetector> detectors = new ArrayList<>();
@@ -70,18 +79,25 @@ final class StallMonitor implements AutoCloseable {
 	private long lastCheck;
 
 	/**
+	 * Whether nothing was pending at the last check.
+	 */
+	private boolean idle;
+
+	/**
 	 * Creates a monitor that is not started.
 	 * @param failed takes a server that must be replaced, and the reason
 	 */
-	StallMonitor(ServerConfig config, MemberView view, BiConsumer<RaftNode, String> failed) {
+	StallMonitor(ServerConfig config, MemberView view, List<ReplicaEngine> engines,
+			BiConsumer<RaftNode, String> failed) {
 		this.self = config.self().id();
 		this.view = view;
+		this.engines = engines;
 		this.failed = failed;
 		Duration timeout = config.effectiveElectionTimeout();
-		long unit = ((timeout.compareTo(MIN_UNIT) > 0) ? timeout : MIN_UNIT).toNanos();
-		this.interval = unit / CHECKS_PER_UNIT;
+		this.unit = ((timeout.compareTo(MIN_UNIT) > 0) ? timeout : MIN_UNIT).toNanos();
+		this.interval = this.unit / CHECKS_PER_UNIT;
 		for (int partition = 0; partition < config.partitions(); partition++) {
-			this.detectors.add(new StallDetector(unit, config.directory().toString()));
+			this.detectors.add(new StallDetector(this.unit, config.directory().toString()));
 		}
 		this.scheduler = config.scheduler();
 		this.loop = this.scheduler.newEventLoop("atomix-" + this.self + "-stall-watch");
@@ -89,7 +105,12 @@ final class StallMonitor implements AutoCloseable {
 
 	void start() {
 		this.lastCheck = this.scheduler.nanoTime();
-		this.loop.schedule(this.interval, () -> this.loop.repeat(this.interval, this::check));
+		Poller poller = new Poller(this.loop, this.scheduler::nanoTime, this.interval, this.unit, this::check);
+		for (ReplicaEngine engine : this.engines) {
+			engine.events().changes().subscribe(poller::stayAwake);
+			engine.events().writes().subscribe(poller::stayAwake);
+		}
+		poller.start();
 	}
 
 	@Override
@@ -97,12 +118,13 @@ final class StallMonitor implements AutoCloseable {
 		this.loop.stop();
 	}
 
-	private void check() {
+	private long check() {
 		long now = this.scheduler.nanoTime();
 		// A longer gap means that this process was paused, and nothing could make
 		// progress.
-		long elapsed = Math.min(now - this.lastCheck, 2 * this.interval);
+		long elapsed = Math.min(now - this.lastCheck, (this.idle) ? this.unit : 2 * this.interval);
 		this.lastCheck = now;
+		this.idle = false;
 		RaftNode server = this.view.server();
 		try {
 			resetIfReplaced(server);
@@ -112,6 +134,7 @@ final class StallMonitor implements AutoCloseable {
 			// The server is being closed, and the next check sees its successor.
 			logger.debug("The server of node '{}' cannot be watched just now", this.self, ex);
 		}
+		return (this.idle) ? this.unit : this.interval;
 	}
 
 	// A takeover gives the same server another group.
@@ -127,9 +150,14 @@ final class StallMonitor implements AutoCloseable {
 
 	private @Nullable String check(RaftNode server, long elapsed) {
 		String problem = null;
+		boolean pending = false;
 		for (int partition = 0; partition < this.detectors.size(); partition++) {
 			DivisionProgress progress = server.progress(partition);
-			Stall stall = (progress != null) ? this.detectors.get(partition).observe(progress, elapsed) : null;
+			long sinceAppend = this.engines.get(partition).events().nanosSinceLastAppend();
+			Stall stall = (progress != null) ? this.detectors.get(partition).observe(progress, elapsed, sinceAppend)
+					: null;
+			pending |= (progress != null) ? progress.isPending() : server.status(partition) != null;
+			pending |= missesHeartbeats(server, partition);
 			if (stall != null) {
 				String text = (this.detectors.size() > 1) ? "Partition " + partition + ": " + stall.problem()
 						: stall.problem();
@@ -137,7 +165,14 @@ final class StallMonitor implements AutoCloseable {
 				problem = (problem != null) ? problem : text;
 			}
 		}
+		this.idle = !pending;
 		return problem;
+	}
+
+	// An election may follow. Heartbeats come at least twice in a unit.
+	private boolean missesHeartbeats(RaftNode server, int partition) {
+		long age = server.heartbeatAge(partition);
+		return age != Long.MAX_VALUE && age > this.unit / 2 + this.interval;
 	}
 
 	private void remedy(RaftNode server, int partition, Stall stall, String text) {

@@ -22,6 +22,7 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.raft.FailureListener;
 import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.ServerHandle;
+import io.github.atomixspring.internal.runtime.Poller;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,11 @@ import org.jspecify.annotations.Nullable;
  * @param <S> the type of its servers
  */
 public interface Supervised<S extends ServerHandle> {
+
+	/**
+	 * Has the events of the member wake the supervisor. Called once, before all else.
+	 */
+	void subscribe(Poller supervisor);
 
 	/**
 	 * Prepares the directory for the next server.
@@ -58,9 +64,11 @@ public interface Supervised<S extends ServerHandle> {
 
 	/**
 	 * Does the periodic work while a server works.
+	 * @return whether the member is steady: it waits for nothing, so the next call can
+	 * wait for an event, or else for a second
 	 * @throws IOException if the server can no longer take part
 	 */
-	void advance(S server) throws IOException;
+	boolean advance(S server) throws IOException;
 
 	/**
 	 * Does the periodic work while there is no server.

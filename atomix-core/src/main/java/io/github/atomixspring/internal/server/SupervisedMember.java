@@ -25,6 +25,8 @@ import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.RaftNodeFactory;
 import io.github.atomixspring.internal.raft.ReplicaEngine;
+import io.github.atomixspring.internal.runtime.Poller;
+import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.internal.storage.Headroom;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,8 @@ final class SupervisedMember implements Supervised<RaftNode> {
 
 	private final FileMonitor files;
 
+	private final Signal threadDeaths = new Signal();
+
 	SupervisedMember(MemberContext context, Membership membership, RaftNodeFactory servers, FeatureLevelUpgrader levels,
 			Headroom headroom, PeerMonitor peers) {
 		this.context = context;
@@ -56,6 +60,17 @@ final class SupervisedMember implements Supervised<RaftNode> {
 		this.headroom = headroom;
 		this.space = new SpaceMonitor(context, headroom, peers, levels);
 		this.files = new FileMonitor(context.storage(), context.engines().get(0).carryover(), context.scheduler());
+	}
+
+	@Override
+	public void subscribe(Poller supervisor) {
+		this.threadDeaths.subscribe(supervisor::wake);
+		this.membership.changes().subscribe(supervisor::wake);
+		for (ReplicaEngine engine : this.context.engines()) {
+			engine.events().changes().subscribe(supervisor::wake);
+			// Writes can use up the headroom within a second.
+			engine.events().writes().subscribe(supervisor::stayAwake);
+		}
 	}
 
 	@Override
@@ -72,6 +87,7 @@ final class SupervisedMember implements Supervised<RaftNode> {
 
 	@Override
 	public void attach(RaftNode server) {
+		server.whenThreadDies(this.threadDeaths::fire);
 		this.context.view().setServer(server);
 		this.membership.started(server);
 	}
@@ -83,10 +99,11 @@ final class SupervisedMember implements Supervised<RaftNode> {
 	}
 
 	@Override
-	public void advance(RaftNode server) throws IOException {
+	public boolean advance(RaftNode server) throws IOException {
 		this.space.check(server, this.context.engines().size());
-		this.membership.advance(server);
+		boolean steady = this.membership.advance(server);
 		this.levels.advance();
+		return steady && this.headroom.shortage() == null;
 	}
 
 	@Override

@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.ServerHandle;
 import io.github.atomixspring.internal.runtime.BackOff;
 import io.github.atomixspring.internal.runtime.EventLoop;
+import io.github.atomixspring.internal.runtime.Poller;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,7 +44,9 @@ public final class Supervisor<S extends ServerHandle> {
 
 	private static final Logger logger = LoggerFactory.getLogger(Supervisor.class);
 
-	private static final long TICK_INTERVAL = TimeUnit.MILLISECONDS.toNanos(100);
+	private static final long BUSY_INTERVAL = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private static final long IDLE_INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(40);
 
@@ -52,6 +55,8 @@ public final class Supervisor<S extends ServerHandle> {
 	private final Supervised<S> member;
 
 	private final EventLoop loop;
+
+	private final Poller poller;
 
 	private final ServerCloser closer;
 
@@ -72,6 +77,8 @@ public final class Supervisor<S extends ServerHandle> {
 		this.config = config;
 		this.member = member;
 		this.loop = config.scheduler().newEventLoop("atomix-" + config.self().id() + "-supervisor");
+		this.poller = new Poller(this.loop, config.scheduler()::nanoTime, BUSY_INTERVAL, IDLE_INTERVAL,
+				() -> (tick()) ? IDLE_INTERVAL : BUSY_INTERVAL);
 		this.closer = new ServerCloser(config.self().id(), config.scheduler());
 		this.backOff = new BackOff(config.scheduler()::nanoTime);
 	}
@@ -81,8 +88,9 @@ public final class Supervisor<S extends ServerHandle> {
 	 * @throws AtomixException if the server cannot start
 	 */
 	public void start() {
+		this.member.subscribe(this.poller);
 		startServer();
-		this.loop.repeat(TICK_INTERVAL, this::tick);
+		this.poller.start();
 	}
 
 	private void startServer() {
@@ -121,17 +129,20 @@ public final class Supervisor<S extends ServerHandle> {
 	private void failed(int source, Failure found) {
 		if (!this.halted && source == this.generation && this.failure.compareAndSet(null, found)) {
 			this.member.report(NodeState.FAILED, found.reason());
+			this.poller.wake();
 		}
 	}
 
-	private void tick() {
+	// Returns whether the member is steady.
+	private boolean tick() {
+		boolean steady = false;
 		try {
 			S current = this.server;
 			if (current == null) {
 				this.member.idle();
 			}
 			else if (this.failure.get() == null) {
-				supervise(current);
+				steady = supervise(current);
 			}
 			if (this.failure.get() != null) {
 				recover();
@@ -141,21 +152,21 @@ public final class Supervisor<S extends ServerHandle> {
 			// An OutOfMemoryError also calls for a new server.
 			failed(this.generation, new Failure(String.valueOf(ex), ex, 0));
 		}
+		return steady && this.failure.get() == null;
 	}
 
-	private void supervise(S current) throws IOException {
+	private boolean supervise(S current) throws IOException {
 		String problem = current.problem();
 		if (problem != null) {
 			failed(this.generation, new Failure(problem, null, 0));
-			return;
+			return false;
 		}
 		String reason = this.member.reasonToRestart(current);
 		if (reason != null) {
 			restart(reason);
+			return false;
 		}
-		else {
-			this.member.advance(current);
-		}
+		return this.member.advance(current);
 	}
 
 	/**
@@ -191,6 +202,7 @@ public final class Supervisor<S extends ServerHandle> {
 		try {
 			startServer();
 			logger.info("Node '{}' was restarted", this.config.self().id());
+			this.poller.wake();
 		}
 		catch (RuntimeException | Error ex) {
 			String reason = (ex instanceof AtomixException) ? String.valueOf(ex.getMessage()) : ex.toString();
@@ -235,6 +247,7 @@ public final class Supervisor<S extends ServerHandle> {
 			this.member.detach();
 			this.server = null;
 			this.closer.close(current::close);
+			this.closer.whenDone(this.poller::wake);
 		}
 	}
 

@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.link.LinkAcceptor;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.raft.DivisionEvents;
 import io.github.atomixspring.internal.raft.EngineStatus;
 import io.github.atomixspring.internal.raft.FailureListener;
 import io.github.atomixspring.internal.raft.LeadershipCheck;
@@ -57,6 +58,8 @@ import org.jspecify.annotations.Nullable;
  * An engine whose state is the list of all applied texts.
  */
 final class CountingEngine implements ReplicaEngine {
+
+	private final DivisionEvents events = new DivisionEvents(System::nanoTime);
 
 	private final ClientId clientId = ClientId.randomId();
 
@@ -173,6 +176,11 @@ final class CountingEngine implements ReplicaEngine {
 	public ReplicaStatistics statistics() {
 		return new ReplicaStatistics(ReplicaStatistics.GatewayStatistics.NONE,
 				ReplicaStatistics.SnapshotStatistics.NONE, 0);
+	}
+
+	@Override
+	public DivisionEvents events() {
+		return this.events;
 	}
 
 	@Override

@@ -25,6 +25,7 @@ import io.github.atomixspring.internal.gateway.PartitionBackups;
 import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.link.LinkAcceptor;
 import io.github.atomixspring.internal.link.LocalReader;
+import io.github.atomixspring.internal.raft.DivisionEvents;
 import io.github.atomixspring.internal.raft.EngineStatus;
 import io.github.atomixspring.internal.raft.FailureListener;
 import io.github.atomixspring.internal.raft.LeadershipCheck;
@@ -128,6 +129,11 @@ final class DecoratedEngine implements ReplicaEngine {
 	@Override
 	public ReplicaStatistics statistics() {
 		return this.engine.statistics();
+	}
+
+	@Override
+	public DivisionEvents events() {
+		return this.engine.events();
 	}
 
 	@Override

@@ -27,6 +27,7 @@ import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.raft.FailureListener;
 import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.ServerHandle;
+import io.github.atomixspring.internal.runtime.Poller;
 import io.github.atomixspring.testing.VirtualTime;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +83,21 @@ class SupervisorTests {
 	}
 
 	@Test
+	void steadyMemberIsAdvancedOnceASecondAndAfterEvents() {
+		this.member.steady = true;
+		this.time.runFor(TICK.multipliedBy(2));
+		this.member.steps = 0;
+		this.time.runFor(Duration.ofMinutes(1));
+		assertThat(this.member.steps).isEqualTo(60);
+		this.member.poller.wake();
+		this.time.runFor(Duration.ofMillis(1));
+		assertThat(this.member.steps).isEqualTo(61);
+		this.member.last().failures.failed("The log has failed", null);
+		this.time.runFor(Duration.ofMillis(10));
+		assertThat(this.member.events).containsExactly("start", "detach", "close");
+	}
+
+	@Test
 	void plannedRestartNeedsNoPause() {
 		this.member.reasonToRestart = "gets a vote";
 		this.time.runFor(TICK.multipliedBy(3));
@@ -130,6 +146,12 @@ class SupervisorTests {
 
 		private String problem = "";
 
+		private Poller poller;
+
+		private boolean steady;
+
+		private int steps;
+
 		private @Nullable String reasonToRestart;
 
 		private @Nullable IOException startFailure;
@@ -165,7 +187,14 @@ class SupervisorTests {
 		}
 
 		@Override
-		public void advance(Server server) {
+		public void subscribe(Poller supervisor) {
+			this.poller = supervisor;
+		}
+
+		@Override
+		public boolean advance(Server server) {
+			this.steps++;
+			return this.steady;
 		}
 
 		@Override
