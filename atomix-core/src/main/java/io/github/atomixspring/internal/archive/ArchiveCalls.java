@@ -19,15 +19,11 @@ package io.github.atomixspring.internal.archive;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.ClusterArchive.Piece;
-import io.github.atomixspring.registry.RegistryException;
 
 /**
  * Calls an archive with a timeout, and counts the calls. Thread-safe.
@@ -53,11 +49,7 @@ public final class ArchiveCalls implements AsyncArchive {
 	 * Describes the failure of a call for a person.
 	 */
 	public static String describe(Throwable failure) {
-		Throwable cause = AtomixException.unwrap(failure);
-		if (cause instanceof TimeoutException || cause instanceof RejectedExecutionException) {
-			return "There was no answer within " + TIMEOUT_SECONDS + " s";
-		}
-		return (cause instanceof RegistryException) ? String.valueOf(cause.getMessage()) : cause.toString();
+		return StoreFailures.describe(failure, TIMEOUT_SECONDS);
 	}
 
 	@Override

@@ -17,16 +17,14 @@
 package io.github.atomixspring.internal.elastic;
 
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
+import io.github.atomixspring.internal.archive.StoreFailures;
 import io.github.atomixspring.internal.link.KeyRole;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.registry.RegistryEntry;
-import io.github.atomixspring.registry.RegistryException;
 import io.github.atomixspring.registry.RegistrySetupException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -250,7 +248,8 @@ final class KeyEntry {
 	private void failed(Throwable failure) {
 		RegistrySetupException setup = (failure instanceof RegistrySetupException found)
 				? new RegistrySetupException(task() + found.problem(), found.action() + alternatives(), found) : null;
-		String text = (setup != null) ? setup.getMessage() : task() + describe(failure) + alternatives();
+		String text = (setup != null) ? setup.getMessage()
+				: task() + StoreFailures.describe(failure, CALL_TIMEOUT_SECONDS) + alternatives();
 		if (this.problem == null) {
 			logger.warn("Node '{}': {}", this.owner.node(), text);
 			logger.debug("The exchange of keys has failed", failure);
@@ -279,13 +278,6 @@ final class KeyEntry {
 						+ "or give all nodes an SSL bundle (atomix.ssl.bundle), or set "
 						+ "atomix.security.insecure=true on all members if the network is protected in another way"
 				: "";
-	}
-
-	private static String describe(Throwable failure) {
-		if (failure instanceof TimeoutException || failure instanceof RejectedExecutionException) {
-			return "There was no answer within " + CALL_TIMEOUT_SECONDS + " s";
-		}
-		return (failure instanceof RegistryException) ? String.valueOf(failure.getMessage()) : failure.toString();
 	}
 
 	synchronized void close() {

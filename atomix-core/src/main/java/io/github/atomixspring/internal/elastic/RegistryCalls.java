@@ -20,18 +20,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.archive.StoreFailures;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.RegistryEntry;
-import io.github.atomixspring.registry.RegistryException;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -129,10 +127,7 @@ final class RegistryCalls implements AutoCloseable {
 	}
 
 	private void failed(Throwable failure, boolean write) {
-		String text = (failure instanceof RegistryException) ? failure.getMessage() : failure.toString();
-		if (failure instanceof TimeoutException || failure instanceof RejectedExecutionException) {
-			text = "There was no answer within " + TIMEOUT_SECONDS + " s";
-		}
+		String text = StoreFailures.describe(failure, TIMEOUT_SECONDS);
 		if (this.problem == null) {
 			logger.warn("Node '{}' cannot use its registry ({}): {}", this.node, this.registry, text);
 			logger.debug("The call of the registry has failed", failure);
