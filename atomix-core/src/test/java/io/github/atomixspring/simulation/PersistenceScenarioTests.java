@@ -53,6 +53,20 @@ class PersistenceScenarioTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void aStopAtAnyMomentOfTheStartReleasesTheLease() {
+		this.cluster = new Cluster(this.world, "app", SHORT_LEASE);
+		for (int millis = 0; millis < 200; millis += 2) {
+			ServerInstance node = this.cluster.startServer();
+			assertThat(this.world.time.runUntil(node::isLeader, Duration.ofSeconds(2)))
+				.as("The start after a stop %d ms into the leadership", millis - 2)
+				.isTrue();
+			this.world.time.runFor(Duration.ofMillis(millis));
+			node.stop();
+			await(() -> !node.isAlive());
+		}
+	}
+
+	@Test
 	void theOnlyVoterWakesUpAfterItsSuccessorBeganAndNeedsNoBackup() {
 		ServerInstance frozen = form(1, SHORT_LEASE).get(0);
 		frozen.freeze(Duration.ofSeconds(30));

@@ -139,6 +139,13 @@ final class Handshake {
 	}
 
 	/**
+	 * Returns whether a request to open a session was sent and not answered.
+	 */
+	boolean isOpening() {
+		return this.token != null;
+	}
+
+	/**
 	 * The session is open.
 	 * @return the time of the lease before the request was sent first
 	 */

@@ -65,7 +65,9 @@ final class SessionProtocol {
 	void beginStop(CompletableFuture<Void> done) {
 		this.whenClosed = done;
 		this.operations.failUnsent();
-		if (!this.liveness.isOpen()) {
+		// A session that was asked for is closed once it is open. Left behind, it would
+		// make the last node of a cluster keep the lease, and the next one wait for that.
+		if (!this.liveness.isOpen() && !this.handshake.isOpening()) {
 			closed();
 		}
 		else if (this.connection.isReady()) {
