@@ -81,14 +81,9 @@ final class Takeover {
 	private ClusterRecord.@Nullable Epoch epoch;
 
 	/**
-	 * Whether the last claim follows a cluster whose nodes have all shut down.
+	 * What the registry said before the last claim.
 	 */
-	private boolean followsShutdown;
-
-	/**
-	 * Whether the epoch before the claimed one was persistent.
-	 */
-	private boolean followsArchive;
+	private @Nullable RegistryView replaced;
 
 	Takeover(ElasticContext context, Founding founding) {
 		this.founding = founding;
@@ -128,7 +123,8 @@ final class Takeover {
 			return decision;
 		}
 		if (decision == TakeoverPolicy.Decision.SEAL) {
-			logger.warn("Node '{}' finds no leader in cluster '{}', and seals its log for a takeover",
+			logger.warn(
+					"Node '{}' stops waiting for an election in cluster '{}', and prepares to continue without the missing instances",
 					this.context.node(), this.context.member().cluster());
 			this.context.log().seal(node);
 			this.context.changes().fire();
@@ -236,8 +232,7 @@ final class Takeover {
 	 */
 	private void claim(RegistryView view, Gossip self, long history, @Nullable ArchiveMark mark, boolean restored) {
 		ClusterRecord record = view.record();
-		this.followsArchive = view.mark() != null;
-		this.followsShutdown = record != null && record.voters().isEmpty() && isReleased(view);
+		this.replaced = view;
 		if (record != null && this.context.proof().isCopy()) {
 			// Its voters belong to the original, and must not be kept as former ones.
 			record = record.settled(List.of());
@@ -271,18 +266,24 @@ final class Takeover {
 		else if (!begun.lossy()) {
 			logger.info("{}{}", text, (inherits) ? " with all writes that the previous epoch acknowledged" : "");
 		}
-		else if (this.followsArchive && !inherits) {
+		else if (inherits) {
+			logger.warn("{} after more than half of the voters were lost: the last writes may be missing,"
+					+ " and all sessions end", text);
+		}
+		else {
+			logEmptyStart(text, this.replaced);
+		}
+	}
+
+	private static void logEmptyStart(String text, @Nullable RegistryView replaced) {
+		if (replaced != null && replaced.mark() != null) {
 			logger.warn("{} without data, since its archive was given up or persistence is turned off", text);
 		}
-		else if (this.followsShutdown && !inherits) {
+		else if (replaced != null && replaced.record() != null && isReleased(replaced)) {
 			logger.info("{} without data, since all its nodes had shut down", text);
 		}
 		else {
-			logger.warn("{}{}", text,
-					(inherits)
-							? " after more than half of the voters were lost: the last writes may be missing,"
-									+ " and all sessions end"
-							: " without data, since no voter of the previous epoch is left");
+			logger.warn("{} without data, since no voter of the previous epoch is left", text);
 		}
 	}
 
