@@ -20,6 +20,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +34,13 @@ final class ThreadEventLoop implements EventLoop {
 
 	private static final Logger logger = LoggerFactory.getLogger(ThreadEventLoop.class);
 
+	private static final long IDLE_TIMEOUT = TimeUnit.SECONDS.toNanos(1);
+
 	private final String name;
 
 	private final ScheduledThreadPoolExecutor executor;
+
+	private final AtomicBoolean wakesSoon = new AtomicBoolean();
 
 	private volatile @Nullable Thread thread;
 
@@ -58,7 +63,7 @@ final class ThreadEventLoop implements EventLoop {
 	 * another one.
 	 */
 	ThreadEventLoop endingWhenIdle() {
-		this.executor.setKeepAliveTime(1, TimeUnit.SECONDS);
+		this.executor.setKeepAliveTime(IDLE_TIMEOUT, TimeUnit.NANOSECONDS);
 		this.executor.allowCoreThreadTimeOut(true);
 		return this;
 	}
@@ -66,6 +71,7 @@ final class ThreadEventLoop implements EventLoop {
 	@Override
 	public Registration schedule(long delayNanos, Runnable task) {
 		try {
+			avoidWakeUps(delayNanos);
 			ScheduledFuture<?> scheduled = this.executor.schedule(() -> run(task), delayNanos, TimeUnit.NANOSECONDS);
 			return () -> scheduled.cancel(false);
 		}
@@ -73,6 +79,17 @@ final class ThreadEventLoop implements EventLoop {
 			// The loop has stopped, and drops this task like those that were waiting.
 			return () -> {
 			};
+		}
+	}
+
+	// The executor wakes its thread for each task that becomes the first in its queue,
+	// such
+	// as the timeout of each operation. An empty task stays in front of those. A thread
+	// that
+	// ends when it is idle wakes up that often anyway.
+	private void avoidWakeUps(long delayNanos) {
+		if (delayNanos > IDLE_TIMEOUT && this.executor.allowsCoreThreadTimeOut() && !this.wakesSoon.getAndSet(true)) {
+			this.executor.schedule(() -> this.wakesSoon.set(false), IDLE_TIMEOUT, TimeUnit.NANOSECONDS);
 		}
 	}
 

@@ -16,12 +16,16 @@
 
 package io.github.atomixspring.internal.runtime;
 
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
 
+import io.github.atomixspring.primitive.Registration;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -65,6 +69,20 @@ class SystemSchedulerTests {
 		assertThatExceptionOfType(RuntimeException.class)
 			.isThrownBy(this.scheduler.orTimeout(new CompletableFuture<>(), MILLI)::join)
 			.withCauseInstanceOf(TimeoutException.class);
+	}
+
+	@Test
+	void timeoutsThatAreCanceledDoNotWakeTheTimer() {
+		CompletableFuture<Long> timer = new CompletableFuture<>();
+		this.scheduler.schedule(0, () -> timer.complete(Thread.currentThread().getId()));
+		ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+		long id = timer.join();
+		for (int i = 0; i < 200; i++) {
+			Registration timeout = this.scheduler.schedule(TIMEOUT, () -> this.ran.add("timeout"));
+			LockSupport.parkNanos(MILLI / 2);
+			timeout.close();
+		}
+		assertThat(threads.getThreadInfo(id).getWaitedCount()).isLessThan(30);
 	}
 
 	@Test
