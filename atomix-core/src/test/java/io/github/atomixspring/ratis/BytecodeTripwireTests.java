@@ -139,6 +139,13 @@ class BytecodeTripwireTests {
 	}
 
 	@Test
+	void pollingForCommits() throws IOException {
+		assertThat(MethodDigest.of("server.impl.StateMachineUpdater#waitForCommit",
+				"server.impl.StateMachineUpdater#notifyUpdater", "util.AwaitForSignal#signal"))
+			.isEqualTo("418fa60f");
+	}
+
+	@Test
 	void closeOfAFailedLog() throws IOException {
 		assertThat(MethodDigest.of("server.raftlog.segmented.SegmentedRaftLogWorker#addIOTask",
 				"server.raftlog.segmented.SegmentedRaftLogWorker#run"))

@@ -19,12 +19,14 @@ package io.github.atomixspring.internal.raft;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.AwaitForSignal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +43,8 @@ final class ApplyThread {
 	private static final long LOAD_TIMEOUT_SECONDS = 30;
 
 	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+	private static final int FIRST_JAVA_THAT_WARNS_OF_FINAL_FIELDS = 26;
 
 	private ApplyThread() {
 	}
@@ -86,15 +90,41 @@ final class ApplyThread {
 		}
 	}
 
+	/**
+	 * Lets the thread sleep until an entry is committed. Ratis loses a signal that comes
+	 * just before the thread waits, and therefore polls ten times a second.
+	 */
+	static void stopPolling(RaftServer.Division division) {
+		if (Runtime.version().feature() >= FIRST_JAVA_THAT_WARNS_OF_FINAL_FIELDS) {
+			return;
+		}
+		try {
+			Object updater = updaterOf(division);
+			Field field = field(updater, "awaitForSignal");
+			if (!(field.get(updater) instanceof StickySignal)) {
+				AwaitForSignal replaced = (AwaitForSignal) field.get(updater);
+				field.set(updater, new StickySignal(updater));
+				replaced.signal();
+			}
+		}
+		catch (ReflectiveOperationException ex) {
+			warn(ex);
+		}
+	}
+
 	private static Object updaterOf(RaftServer.Division division) throws ReflectiveOperationException {
 		Object state = read(division, "state");
 		return method(state, "getStateMachineUpdater").invoke(state);
 	}
 
 	private static Object read(Object owner, String name) throws ReflectiveOperationException {
+		return field(owner, name).get(owner);
+	}
+
+	private static Field field(Object owner, String name) throws NoSuchFieldException {
 		Field field = owner.getClass().getDeclaredField(name);
 		field.setAccessible(true);
-		return field.get(owner);
+		return field;
 	}
 
 	private static Method method(Object owner, String name) throws NoSuchMethodException {
@@ -106,6 +136,37 @@ final class ApplyThread {
 	private static void warn(ReflectiveOperationException failure) {
 		logger.warn("Atomix cannot access the Ratis thread that applies the log: use the Apache Ratis version that "
 				+ "the starter depends on", failure);
+	}
+
+	/**
+	 * A signal that is kept until the thread waits for it.
+	 */
+	private static final class StickySignal extends AwaitForSignal {
+
+		/**
+		 * Only matters if a commit is not signaled at all.
+		 */
+		private static final long MAX_WAIT_SECONDS = 3;
+
+		// The first permit stands for signals that went to the replaced object.
+		private final Semaphore signals = new Semaphore(1);
+
+		StickySignal(Object name) {
+			super(name);
+		}
+
+		@Override
+		public boolean await(long time, TimeUnit unit) throws InterruptedException {
+			return this.signals.tryAcquire(MAX_WAIT_SECONDS, TimeUnit.SECONDS);
+		}
+
+		@Override
+		public void signal() {
+			if (this.signals.availablePermits() == 0) {
+				this.signals.release();
+			}
+		}
+
 	}
 
 }

@@ -101,6 +101,7 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	public void serve(RaftServer.Division division, String newClusterId, LeadershipCheck check) {
 		RatisStateMachine served = (RatisStateMachine) division.getStateMachine();
 		served.started();
+		ApplyThread.stopPolling(division);
 		this.clusterId = newClusterId;
 		this.log = new DivisionLog(division, served, check, scheduler());
 		resumeServing();
