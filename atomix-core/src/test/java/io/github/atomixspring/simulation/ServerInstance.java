@@ -84,6 +84,8 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 
 	@Nullable ElasticStatus status;
 
+	long gossipCalls;
+
 	/**
 	 * When the session was closed, and the node began to leave.
 	 */
@@ -222,6 +224,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 
 	@Override
 	public CompletableFuture<Gossip> gossip(String to, Gossip self, Duration timeout) {
+		this.gossipCalls++;
 		Gossip question = this.world.trace.transmit(GOSSIP, self);
 		ServerInstance other = this.world.network.at(to);
 		return this.world.network.call(this, to, timeout, (callee) -> {

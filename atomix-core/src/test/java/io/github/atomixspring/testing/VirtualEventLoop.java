@@ -50,6 +50,8 @@ public final class VirtualEventLoop implements EventLoop {
 
 	private boolean stopped;
 
+	private long tasks;
+
 	VirtualEventLoop(VirtualTime time, VirtualProcess process, String name) {
 		this.time = time;
 		this.process = process;
@@ -84,7 +86,15 @@ public final class VirtualEventLoop implements EventLoop {
 			this.time.requeue(task, this.process.trueTimeOf(task.dueUptime));
 			return false;
 		}
+		this.tasks++;
 		return true;
+	}
+
+	/**
+	 * Returns how many tasks have run.
+	 */
+	public long tasks() {
+		return this.tasks;
 	}
 
 	/**
