@@ -52,6 +52,8 @@ import io.github.atomixspring.map.TreeOptions;
 import io.github.atomixspring.messaging.DistributedMessageBus;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
+import io.github.atomixspring.messaging.Messaging;
+import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -377,6 +379,11 @@ abstract sealed class AbstractNode implements Atomix permits AtomixReplica, Atom
 	@Override
 	public final <T> DistributedTaskQueue<T> taskQueue(String name, TaskQueueOptions<T> options) {
 		return this.registry.taskQueue(name, options);
+	}
+
+	@Override
+	public final TaskQueueAdmin taskQueueAdmin() {
+		return Messaging.createTaskQueueAdmin(this.sessions);
 	}
 
 	@Override

@@ -41,6 +41,7 @@ import io.github.atomixspring.map.TreeOptions;
 import io.github.atomixspring.messaging.DistributedMessageBus;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
+import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -398,6 +399,14 @@ public interface Atomix extends AutoCloseable {
 	 * @return the task queue
 	 */
 	<T> DistributedTaskQueue<T> taskQueue(String name, TaskQueueOptions<T> options);
+
+	/**
+	 * Returns the means to list, retry and delete the tasks of all task queues.
+	 * @return the administration of the task queues
+	 */
+	default TaskQueueAdmin taskQueueAdmin() {
+		throw new UnsupportedOperationException(getClass().getName() + " cannot administer task queues");
+	}
 
 	/**
 	 * Returns a message bus.

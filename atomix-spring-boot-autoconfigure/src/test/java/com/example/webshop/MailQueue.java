@@ -39,7 +39,7 @@ class MailQueue {
 		this.mails.submit(mail);
 	}
 
-	@TaskListener(queue = "mails", concurrency = "4", maxDeliveries = "5", deadLetters = "failed-mails")
+	@TaskListener(queue = "mails", concurrency = "4", maxAttempts = "10", backoff = "10s")
 	void send(Mail mail) {
 		this.gateway.send(mail);
 	}

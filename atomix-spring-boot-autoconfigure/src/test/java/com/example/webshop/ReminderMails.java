@@ -43,7 +43,7 @@ class ReminderMails {
 	// end::explicit[]
 
 	// tag::handler[]
-	@TaskListener(queue = "receipts", deadLetters = "failed-receipts", errorHandler = "mailErrors")
+	@TaskListener(queue = "receipts", maxAttempts = "10", errorHandler = "mailErrors")
 	void sendReceipt(Mail mail) {
 		this.gateway.send(mail);
 	}

@@ -16,7 +16,12 @@
 
 package io.github.atomixspring.messaging;
 
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**
@@ -56,6 +61,23 @@ abstract class AbstractDeliveredTask<T> implements Task<T> {
 	@Override
 	public final boolean isHeld() {
 		return this.delivery.isHeld();
+	}
+
+	@Override
+	public final CompletableFuture<Boolean> retryAfter(Duration pause, Throwable failure) {
+		return fail(false, TaskOptions.millis(Objects.requireNonNull(pause, "'pause' must not be null")), failure);
+	}
+
+	@Override
+	public final CompletableFuture<Boolean> deadLetter(Throwable failure) {
+		return fail(true, 0, failure);
+	}
+
+	private CompletableFuture<Boolean> fail(boolean dead, long pause, Throwable failure) {
+		Objects.requireNonNull(failure, "'failure' must not be null");
+		TaskMessages.Fail command = new TaskMessages.Fail(this.queue, fencingToken(), dead, pause,
+				TaskFailures.describe(failure, this.session.scheduler().wallMillis()));
+		return this.session.expose(this.delivery.settle(command, Duration.ZERO));
 	}
 
 }

@@ -38,6 +38,27 @@ public interface AsyncDistributedTaskQueue<T> {
 	CompletableFuture<Void> submit(T task);
 
 	/**
+	 * See {@link DistributedTaskQueue#submit(Object, TaskOptions)}.
+	 * @param task the task
+	 * @param options when and how to submit it
+	 * @return a future that completes when the cluster has stored the task. With
+	 * {@link TaskOptions#afterCommit()}, do not wait for it inside the transaction. After
+	 * a rollback, it fails with a {@link java.util.concurrent.CancellationException}
+	 */
+	default CompletableFuture<Void> submit(T task, TaskOptions options) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support task options");
+	}
+
+	/**
+	 * See {@link DistributedTaskQueue#cancel(String)}.
+	 * @param key the key of the task
+	 * @return whether the call was in time
+	 */
+	default CompletableFuture<Boolean> cancel(String key) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
+	}
+
+	/**
 	 * See {@link DistributedTaskQueue#submitAndAwait(Object)}. Ending the future early
 	 * only ends the wait.
 	 * @param task the task

@@ -49,6 +49,36 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	void submit(T task);
 
 	/**
+	 * Submits a task for later, with a key, or after the commit of a transaction.
+	 * @param task the task
+	 * @param options when and how to submit it
+	 * @throws io.github.atomixspring.primitive.LimitExceededException if the queue is at
+	 * its capacity; the task was not submitted
+	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the response
+	 * was lost: the task may have been submitted
+	 * @throws io.github.atomixspring.primitive.CommandRejectedException if the task has a
+	 * delay or a key, and the cluster has not reached feature level 4
+	 */
+	default void submit(T task, TaskOptions options) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support task options");
+	}
+
+	/**
+	 * Cancels the task that has a key. Whether it is delayed, pending, waiting for a
+	 * retry or dead, it is removed. If a consumer has it, that consumer is not
+	 * interrupted, but the task is not retried. This takes effect at once, also in a
+	 * transaction.
+	 * @param key the key of the task
+	 * @return true if the call was in time, so that the task has never been delivered and
+	 * never will be. False if it has been delivered before, or if there is no such task
+	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the response
+	 * was lost: the task may have been canceled
+	 */
+	default boolean cancel(String key) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
+	}
+
+	/**
 	 * Submits a task and waits indefinitely until it is done.
 	 * @param task the task
 	 * @throws InterruptedException if the thread is interrupted. If that happens during
@@ -56,8 +86,9 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * @throws io.github.atomixspring.primitive.LimitExceededException as for
 	 * {@link #submit(Object)}
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the session of
-	 * this node was lost, this object was closed or the queue was destroyed during the
-	 * call. The task may have been submitted, and may be processed
+	 * this node was lost, this object was closed, the queue was destroyed, or the task
+	 * was deleted or moved to the dead-letter queue during the call. The task may have
+	 * been submitted, and may be processed
 	 */
 	void submitAndAwait(T task) throws InterruptedException;
 
@@ -92,7 +123,8 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	Registration consume(ConsumerOptions options, TaskHandler<T> handler);
 
 	/**
-	 * Counts the tasks. The read is linearizable.
+	 * Counts the tasks, except for the delayed and dead ones, which
+	 * {@link TaskQueueAdmin} counts. The read is linearizable.
 	 * @return the numbers
 	 */
 	TaskQueueStatistics statistics();

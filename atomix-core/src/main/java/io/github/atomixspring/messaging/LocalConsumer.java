@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Assignment;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
@@ -41,6 +42,8 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * One consumer of this node with its deliveries, in the mailbox of its primitive.
@@ -50,6 +53,8 @@ import org.jspecify.annotations.Nullable;
  * registers again, and starts with nothing.
  */
 final class LocalConsumer {
+
+	private static final Logger logger = LoggerFactory.getLogger(LocalConsumer.class);
 
 	private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -236,7 +241,12 @@ final class LocalConsumer {
 		if (failure instanceof UnknownOutcomeException unknown) {
 			delivery.markOutcomeUnknown(unknown);
 		}
-		if (result != null || failure instanceof CommandRejectedException) {
+		if (command instanceof TaskMessages.Fail fail && TaskFeatureLevel.isTooLow(failure)) {
+			logger.warn("Task {} of the queue '{}' has failed, and will be delivered again in a moment. {}",
+					delivery.assignment().id(), this.id.name(), TaskFeatureLevel.REQUIREMENT);
+			settle(delivery, new TaskMessages.Settle(this.id, fail.token(), false), PAUSE);
+		}
+		else if (result != null || failure instanceof CommandRejectedException) {
 			this.deliveries.remove(delivery.assignment().token(), delivery);
 			delivery.settled(result instanceof Result.Flag taken && taken.value());
 		}

@@ -19,6 +19,7 @@ package io.github.atomixspring.messaging;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.session.PrimitiveSession;
+import io.github.atomixspring.session.Sessions;
 
 /**
  * Makes topics, task queues and message buses.
@@ -71,6 +72,15 @@ public final class Messaging {
 	 */
 	public static DistributedMessageBus createMessageBus(PrimitiveSession session, String name, Runnable onClose) {
 		return AbstractPrimitive.open(new MessageBusProxy(session, name, onClose));
+	}
+
+	/**
+	 * Creates the administration of the task queues.
+	 * @param sessions the sessions of the node
+	 * @return the administration
+	 */
+	public static TaskQueueAdmin createTaskQueueAdmin(Sessions sessions) {
+		return new SessionTaskQueueAdmin(sessions);
 	}
 
 }

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.messaging;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -62,8 +63,8 @@ public interface Task<T> {
 
 	/**
 	 * Acknowledges that the task is done. Does not wait for the cluster, and is retried
-	 * until the cluster has confirmed it. Only the first call of this method or of
-	 * {@link #fail()} counts.
+	 * until the cluster has confirmed it. Only the first call of this method or of one
+	 * that reports a failure counts.
 	 * @return a future of whether the cluster accepted the call from this consumer. It is
 	 * false if the task had gone to another consumer, which will process it again, or had
 	 * already been completed or failed. It fails with
@@ -79,5 +80,28 @@ public interface Task<T> {
 	 * @return as for {@link #complete()}
 	 */
 	CompletableFuture<Boolean> fail();
+
+	/**
+	 * Reports that the task has failed, and has it delivered again after a pause. During
+	 * the pause the cluster keeps the task, and this consumer is free for others. Below
+	 * feature level 4, this logs a warning and acts like {@link #fail()}.
+	 * @param pause the least time before the next delivery
+	 * @param failure the reason, which operators can see
+	 * @return as for {@link #complete()}
+	 */
+	default CompletableFuture<Boolean> retryAfter(Duration pause, Throwable failure) {
+		return fail();
+	}
+
+	/**
+	 * Reports that the task has failed for good. It stays in the dead-letter queue until
+	 * an {@linkplain TaskQueueAdmin operator} retries or deletes it. Below feature level
+	 * 4, this logs a warning and acts like {@link #fail()}.
+	 * @param failure the reason, which operators can see
+	 * @return as for {@link #complete()}
+	 */
+	default CompletableFuture<Boolean> deadLetter(Throwable failure) {
+		return fail();
+	}
 
 }

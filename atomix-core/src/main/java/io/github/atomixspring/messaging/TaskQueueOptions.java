@@ -27,9 +27,9 @@ import io.github.atomixspring.internal.protocol.TaskMessages;
  *
  * @param <T> the type of the tasks
  * @param codec the codec of the tasks
- * @param capacity the maximum number of tasks that wait for a consumer, by default
- * 100,000. The first caller that creates the primitive fixes this value for the whole
- * cluster
+ * @param capacity the maximum number of tasks that are pending, delayed or dead, by
+ * default 100,000. The first caller that creates the primitive fixes this value for the
+ * whole cluster
  * @since 0.1.0
  */
 public record TaskQueueOptions<T>(Codec<T> codec, long capacity) {
@@ -53,8 +53,8 @@ public record TaskQueueOptions<T>(Codec<T> codec, long capacity) {
 
 	/**
 	 * Returns these options with another capacity.
-	 * @param newCapacity the maximum number of tasks that wait for a consumer, which must
-	 * be positive
+	 * @param newCapacity the maximum number of tasks that are pending, delayed or dead,
+	 * which must be positive
 	 * @return the options
 	 */
 	public TaskQueueOptions<T> withCapacity(long newCapacity) {

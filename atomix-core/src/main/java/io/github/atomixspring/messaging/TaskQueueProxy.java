@@ -19,6 +19,9 @@ package io.github.atomixspring.messaging;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
@@ -33,13 +36,17 @@ import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.runtime.CallerTransaction;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
+import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +59,13 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	private static final Logger logger = LoggerFactory.getLogger(TaskQueueProxy.class);
 
+	private static final Duration CATCH_UP_RETRY_PAUSE = Duration.ofSeconds(5);
+
 	private static final ConsumerOptions ONE = ConsumerOptions.parallel(1);
+
+	private static final Optional<CallerTransaction> TRANSACTION = ServiceLoader
+		.load(CallerTransaction.class, TaskQueueProxy.class.getClassLoader())
+		.findFirst();
 
 	private final Encoding<T> encoding;
 
@@ -85,6 +98,89 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	}
 
 	@Override
+	public void submit(T task, TaskOptions options) {
+		byte[] bytes = encode(task);
+		if (submitAfterCommit(bytes, options) == null) {
+			await(schedule(bytes, options));
+		}
+	}
+
+	/**
+	 * Puts off a task to the commit of the caller's transaction. Nothing waits for the
+	 * cluster then, because the thread still holds its database connection.
+	 * @return the outcome, or null if the task is to be submitted now
+	 */
+	private @Nullable CompletableFuture<Receipt> submitAfterCommit(byte[] task, TaskOptions options) {
+		if (!Objects.requireNonNull(options, "'options' must not be null").transactional() || isClosed()) {
+			return null;
+		}
+		CompletableFuture<Boolean> committed = new CompletableFuture<>();
+		CallerTransaction transaction = TRANSACTION.orElseThrow(() -> new IllegalStateException(
+				"TaskOptions.afterCommit() needs atomix-spring-boot-starter, which knows the caller's transaction"));
+		if (!transaction.whenCompleted(committed::complete)) {
+			return null;
+		}
+		CompletableFuture<Receipt> outcome = committed.thenCompose((commit) -> commit ? schedule(task, options)
+				: CompletableFuture.failedFuture(new CancellationException("The transaction was not committed")));
+		return outcome.whenComplete((receipt, failure) -> {
+			if (failure != null && committed.join()) {
+				Throwable reason = AtomixException.unwrap(failure);
+				logger.error("A transaction was committed, but its task for {} with {} {}", this, options,
+						(reason instanceof UnknownOutcomeException) ? "may be lost" : "is lost", reason);
+			}
+		});
+	}
+
+	private CompletableFuture<Receipt> schedule(byte[] task, TaskOptions options) {
+		long now = session().scheduler().wallMillis();
+		long delay = options.delayMillis(now);
+		if (delay == 0 && options.key() == null) {
+			return submitBytes(task);
+		}
+		return TaskFeatureLevel.explained(name(), operations()
+			.submit(new TaskMessages.Schedule(id(), task, delay, now + delay, options.key()), Receipt.class));
+	}
+
+	@Override
+	public boolean cancel(String key) {
+		return await(withdraw(key));
+	}
+
+	private CompletableFuture<Boolean> withdraw(String key) {
+		return TaskFeatureLevel.explained(name(),
+				operations().flag(new TaskMessages.Withdraw(id(), TaskOptions.checkKey(key))));
+	}
+
+	@Override
+	protected void open() {
+		super.open();
+		if (session().state() == SessionState.CONNECTED) {
+			catchUp();
+		}
+	}
+
+	/**
+	 * Tells a queue with delayed tasks the time, because replicated time may have stood
+	 * still while this node was not connected.
+	 */
+	private void catchUp() {
+		session().query(new TaskMessages.Count(id(), true), ReadConsistency.LINEARIZABLE)
+			.thenCompose((counts) -> (((TaskMessages.Counts) counts).delayed() > 0)
+					? session().submit(new TaskMessages.CatchUp(id(), session().scheduler().wallMillis()))
+					: CompletableFuture.completedFuture(counts))
+			.whenComplete((result, failure) -> {
+				if (failure != null) {
+					logger.debug("The delays of {} could not be compared with the clock", this, failure);
+					session().schedule(CATCH_UP_RETRY_PAUSE, () -> {
+						if (!isClosed() && session().state() == SessionState.CONNECTED) {
+							catchUp();
+						}
+					});
+				}
+			});
+	}
+
+	@Override
 	public void submitAndAwait(T task) throws InterruptedException {
 		checkOpen();
 		this.requests.await(request(task), null).ifPresent(this::requireDone);
@@ -99,7 +195,8 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	private boolean requireDone(int status) {
 		if (status != Receipt.DONE) {
-			throw this.requests.unknown("the queue was destroyed", null);
+			throw this.requests
+				.unknown("the queue was destroyed, or the task was deleted or moved to the dead-letter queue", null);
 		}
 		return true;
 	}
@@ -247,6 +344,9 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	protected void handle(long id, SessionState state) {
 		this.requests.onState(state);
 		this.localConsumers.onState(id, state);
+		if (state == SessionState.CONNECTED) {
+			catchUp();
+		}
 	}
 
 	@Override
@@ -263,6 +363,19 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 		@Override
 		public CompletableFuture<Void> submit(T task) {
 			return session().expose(submitTask(task).thenApply((receipt) -> null));
+		}
+
+		@Override
+		public CompletableFuture<Void> submit(T task, TaskOptions options) {
+			byte[] bytes = encode(task);
+			CompletableFuture<Receipt> deferred = submitAfterCommit(bytes, options);
+			return session()
+				.expose(((deferred != null) ? deferred : schedule(bytes, options)).thenApply((receipt) -> null));
+		}
+
+		@Override
+		public CompletableFuture<Boolean> cancel(String key) {
+			return session().expose(withdraw(key));
 		}
 
 		@Override

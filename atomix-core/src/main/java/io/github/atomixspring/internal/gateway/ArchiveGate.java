@@ -22,6 +22,7 @@ import java.util.function.LongSupplier;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import org.jspecify.annotations.Nullable;
@@ -156,8 +157,10 @@ public final class ArchiveGate {
 	 * wait, since they are needed most while the archive fails.
 	 */
 	Barrier forQuery(long index, Query query) {
-		return (query instanceof Query.ListSessions || query instanceof Query.Inspect) ? Barrier.NONE
-				: forPrimitive(index, query.target());
+		boolean monitoring = query instanceof Query.ListSessions || query instanceof Query.Inspect
+				|| query instanceof TaskMessages.Page
+				|| (query instanceof TaskMessages.Count count && count.monitoring());
+		return monitoring ? Barrier.NONE : forPrimitive(index, query.target());
 	}
 
 	/**

@@ -45,7 +45,9 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 		NavigableMapMessages.Poll, NavigableMapMessages.ClearRange, TreeMessages.Update, TreeMessages.Remove,
 		GroupMessages.Join, GroupMessages.Leave, GroupMessages.Remove, GroupMessages.Attach, GroupMessages.Detach,
 		GroupMessages.Send, GroupMessages.Settle, GroupMessages.Forget, GroupMessages.Inquire, MultimapMessages.Put,
-		MultimapMessages.Remove, MultimapMessages.Replace, MultimapMessages.Clear, RenewalMessages.Renew {
+		MultimapMessages.Remove, MultimapMessages.Replace, MultimapMessages.Clear, RenewalMessages.Renew,
+		TaskMessages.Schedule, TaskMessages.Withdraw, TaskMessages.Fail, TaskMessages.Retry, TaskMessages.Delete,
+		TaskMessages.CatchUp {
 
 	/**
 	 * Returns the primitive the command is for.

@@ -84,6 +84,16 @@ public final class FeatureLevel {
 	public static final int LOCK_AGES = 4;
 
 	/**
+	 * Tasks can have a delay and a key, and each task queue has a dead-letter queue.
+	 */
+	public static final int DELAYED_TASKS = 4;
+
+	/**
+	 * Deliveries to sessions that are already dead are avoided, or are not counted.
+	 */
+	public static final int FAIR_DELIVERY_COUNTS = 4;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
 	public static final int LATEST = SESSION_TOTALS;

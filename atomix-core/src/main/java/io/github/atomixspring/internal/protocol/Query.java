@@ -36,7 +36,7 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 		SetMessages.Contains, SetMessages.Size, SetMessages.Page, QueueMessages.Size, QueueMessages.Contains,
 		QueueMessages.Page, NavigableMapMessages.RangePage, NavigableMapMessages.RangeSize, TreeMessages.Get,
 		TreeMessages.Children, GroupMessages.Info, MultimapMessages.Size, MultimapMessages.Contains,
-		MultimapMessages.Page, MultimapMessages.Keys {
+		MultimapMessages.Page, MultimapMessages.Keys, TaskMessages.Page {
 
 	/**
 	 * Returns the primitive the query is for, or null if it is for the whole state.

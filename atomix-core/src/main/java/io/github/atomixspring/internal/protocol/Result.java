@@ -35,7 +35,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 		SemaphoreMessages.State, LongMessages.Versioned, TransactionMessages.Outcome, ReceiptMessages.Receipt,
 		DeliveryMessages.Assignments, TaskMessages.Counts, BarrierMessages.Reply, BarrierMessages.State, Result.Values,
 		QueueMessages.Reply, TreeMessages.Outcome, TreeMessages.Listing, GroupMessages.Joined, GroupMessages.State,
-		GroupMessages.Sent {
+		GroupMessages.Sent, TaskMessages.Listing {
 
 	/**
 	 * Returns about how many bytes the result takes beside its fixed part.

@@ -16,7 +16,12 @@
 
 package io.github.atomixspring.internal.protocol;
 
+import java.util.List;
+
+import com.fasterxml.jackson.annotation.JsonFormat;
+import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Messages of task queues.
@@ -24,7 +29,7 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 public final class TaskMessages {
 
 	/**
-	 * The setting of the greatest number of tasks that wait for a consumer.
+	 * The setting of the greatest number of tasks that are pending, delayed or dead.
 	 */
 	public static final String CAPACITY = "capacity";
 
@@ -37,6 +42,21 @@ public final class TaskMessages {
 	 * The greatest number of tasks that a consumer takes at a time.
 	 */
 	public static final int MAX_PARALLELISM = 1_000;
+
+	/**
+	 * The greatest number of characters in a key.
+	 */
+	public static final int MAX_KEY_LENGTH = 256;
+
+	/**
+	 * The greatest number of tasks in a {@link Listing}.
+	 */
+	public static final int MAX_PAGE_SIZE = 100;
+
+	/**
+	 * The id that stands for all dead tasks of a queue.
+	 */
+	public static final long ALL_DEAD = 0;
 
 	private TaskMessages() {
 	}
@@ -72,14 +92,237 @@ public final class TaskMessages {
 	}
 
 	/**
+	 * Submits a task with a delay or a key. Answers {@link ReceiptMessages.Receipt} with
+	 * the id of the task.
+	 *
+	 * @param delay the delay, or zero
+	 * @param dueAt when the delay ends by the wall clock of the sender
+	 * @param key withdraws the task that has this key, and passes to the new one
+	 */
+	@JsonTypeName("200")
+	public record Schedule(PrimitiveId target, byte[] task, long delay, long dueAt,
+			@Nullable String key) implements Command {
+		public Schedule {
+			RequiredFields.check(target, task);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.DELAYED_TASKS;
+		}
+
+	}
+
+	/**
+	 * Makes sure that the task with a key is not delivered from now on. Answers
+	 * {@link Result.Flag}: whether there was one that had never been delivered.
+	 */
+	@JsonTypeName("201")
+	public record Withdraw(PrimitiveId target, String key) implements Command, Releasing {
+		public Withdraw {
+			RequiredFields.check(target, key);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.DELAYED_TASKS;
+		}
+
+	}
+
+	/**
+	 * Ends an assignment that has failed. Answers {@link Result.Flag}: whether it was in
+	 * force. It is taken while memory is short, or consumers could not drain the queue.
+	 *
+	 * @param token the token of the assignment
+	 * @param dead whether the task goes to the dead-letter queue
+	 * @param delay the pause before the task is assigned again, if it is not dead
+	 */
+	@JsonTypeName("202")
+	public record Fail(PrimitiveId target, long token, boolean dead, long delay, Failure failure) implements Command {
+		public Fail {
+			RequiredFields.check(target, failure);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.DELAYED_TASKS;
+		}
+
+		@Override
+		public boolean shrinks() {
+			return true;
+		}
+
+	}
+
+	/**
+	 * Makes a delayed or dead task pending. Answers {@link Result.Number}: how many there
+	 * were.
+	 *
+	 * @param id the id of the task, or {@link #ALL_DEAD}
+	 */
+	@JsonTypeName("203")
+	public record Retry(PrimitiveId target, long id) implements Command {
+		public Retry {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.DELAYED_TASKS;
+		}
+
+		@Override
+		public boolean shrinks() {
+			return true;
+		}
+
+	}
+
+	/**
+	 * Deletes a task that is not assigned. Answers {@link Result.Number}: how many there
+	 * were.
+	 *
+	 * @param id the id of the task, or {@link #ALL_DEAD}
+	 */
+	@JsonTypeName("204")
+	public record Delete(PrimitiveId target, long id) implements Command, Releasing {
+		public Delete {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.DELAYED_TASKS;
+		}
+
+	}
+
+	/**
+	 * Shortens the delays that the sender's node has set by the time for which replicated
+	 * time has stood still. Answers {@link Result.Done}.
+	 *
+	 * @param now the wall clock of the sender
+	 */
+	@JsonTypeName("205")
+	public record CatchUp(PrimitiveId target, long now) implements Command {
+		public CatchUp {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.DELAYED_TASKS;
+		}
+
+		@Override
+		public boolean shrinks() {
+			return true;
+		}
+
+	}
+
+	/**
+	 * Why a task has failed.
+	 *
+	 * @param exception the class and the message
+	 * @param stackTrace the stack trace, or an empty string if it is not kept
+	 * @param time the wall clock of the consumer
+	 */
+	@JsonFormat(shape = Shape.ARRAY)
+	public record Failure(String exception, String stackTrace, long time) {
+
+		/**
+		 * The greatest number of characters in {@link #exception()}.
+		 */
+		public static final int MAX_EXCEPTION_LENGTH = 300;
+
+		/**
+		 * The greatest number of characters in {@link #stackTrace()}.
+		 */
+		public static final int MAX_STACK_TRACE_LENGTH = 8_000;
+
+		public Failure {
+			RequiredFields.check(exception, stackTrace);
+		}
+
+		public Failure withoutStackTrace() {
+			return new Failure(this.exception, "", this.time);
+		}
+
+		public int length() {
+			return this.exception.length() + this.stackTrace.length();
+		}
+
+	}
+
+	/**
+	 * Lists tasks. Answers {@link Listing}.
+	 *
+	 * @param state the name of a {@code TaskState}
+	 * @param offset how many tasks to skip
+	 * @param limit the greatest number of tasks to list
+	 */
+	@JsonTypeName("200")
+	public record Page(PrimitiveId target, String state, int offset, int limit) implements Query {
+		public Page {
+			RequiredFields.check(target, state);
+		}
+
+	}
+
+	/**
+	 * A page of tasks.
+	 */
+	@JsonTypeName("200")
+	public record Listing(List<Listed> tasks) implements Result {
+		public Listing {
+			tasks = List.copyOf(tasks);
+		}
+
+		@Override
+		public long weight() {
+			return this.tasks.stream().mapToLong(Listed::weight).sum();
+		}
+
+	}
+
+	/**
+	 * A task as an operator sees it.
+	 *
+	 * @param preview the first bytes of the task
+	 * @param size the number of all its bytes
+	 * @param dueAt when its delay ends by the wall clock, or zero
+	 */
+	@JsonFormat(shape = Shape.ARRAY)
+	public record Listed(long id, @Nullable String key, byte[] preview, int size, int deliveries, long dueAt,
+			@Nullable Failure failure) {
+		public Listed {
+			RequiredFields.check(preview);
+		}
+
+		long weight() {
+			return this.preview.length + ((this.key != null) ? this.key.length() : 0)
+					+ ((this.failure != null) ? this.failure.length() : 0);
+		}
+
+	}
+
+	/**
 	 * Counts the tasks. Answers {@link Counts}.
 	 *
 	 * @param target the queue
+	 * @param monitoring whether the answer need not wait for the archive
 	 */
 	@JsonTypeName("71")
-	public record Count(PrimitiveId target) implements Query {
+	public record Count(PrimitiveId target, boolean monitoring) implements Query {
 		public Count {
 			RequiredFields.check(target);
+		}
+
+		public Count(PrimitiveId target) {
+			this(target, false);
 		}
 
 	}
@@ -87,12 +330,13 @@ public final class TaskMessages {
 	/**
 	 * The numbers of tasks and consumers.
 	 *
-	 * @param pending the tasks that wait
+	 * @param pending the tasks that are due and wait for a consumer
 	 * @param running the tasks that are assigned
 	 * @param completed the tasks done since the queue was created
 	 */
 	@JsonTypeName("72")
-	public record Counts(long pending, long running, long completed, int consumers) implements Result {
+	public record Counts(long pending, long running, long completed, int consumers, long delayed,
+			long dead) implements Result {
 
 	}
 

@@ -105,4 +105,10 @@ interface Context {
 	 */
 	String node(long session);
 
+	/**
+	 * Returns whether a session has not been heard for more than half of its timeout. It
+	 * has then missed a keep-alive, and its node is probably dead.
+	 */
+	boolean isSilent(long session);
+
 }

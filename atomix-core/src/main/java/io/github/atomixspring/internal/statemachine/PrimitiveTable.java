@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.ObjLongConsumer;
@@ -107,13 +108,9 @@ final class PrimitiveTable {
 			return command;
 		}
 		if (command instanceof TransactionMessages.Commit commit) {
-			return commit.writes()
-				.stream()
-				.filter((write) -> this.commandLevels.applyAsInt(write) > this.context.level())
-				.findFirst()
-				.orElse(null);
+			return commit.writes().stream().map(this::later).filter(Objects::nonNull).findFirst().orElse(null);
 		}
-		return null;
+		return (command instanceof RenewalMessages.Renew renew) ? later(renew.command()) : null;
 	}
 
 	private Result commit(TransactionMessages.Commit commit, int bytes, SessionRecord session) {

@@ -94,9 +94,15 @@ final class Receipts {
 	 * @param context the rest of the state
 	 */
 	void done(@Nullable Request request, long number, Context context) {
+		end(request, number, Receipt.DONE, context);
+	}
+
+	/**
+	 * Tells the one who awaits something, if anyone does, how it has ended.
+	 */
+	void end(@Nullable Request request, long number, int status, Context context) {
 		if (request != null && take(request, number)) {
-			context.send(request.session(),
-					new ReceiptMessages.Ended(this.service.id(), request.number(), Receipt.DONE));
+			context.send(request.session(), new ReceiptMessages.Ended(this.service.id(), request.number(), status));
 			context.left(this.service.id(), request.session());
 		}
 	}

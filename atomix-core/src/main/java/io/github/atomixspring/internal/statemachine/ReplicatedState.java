@@ -188,7 +188,7 @@ public final class ReplicatedState {
 			refuse(refusal);
 		}
 		else if (item instanceof LogEntry.Begin begin && isBelow(begin.floor())) {
-			endSessions();
+			endSessionsOf(this);
 			this.number = Math.max(this.number, begin.floor());
 			this.sessions.skip(begin.floor());
 		}
@@ -256,6 +256,17 @@ public final class ReplicatedState {
 	 */
 	public void endSessions() {
 		this.sessions.ids().forEach(this::end);
+	}
+
+	/**
+	 * Ends all sessions of this state or of a backup, without passing tasks from one of
+	 * them to the next if the level of this cluster allows that.
+	 */
+	private void endSessionsOf(ReplicatedState state) {
+		if (this.level >= FeatureLevel.FAIR_DELIVERY_COUNTS) {
+			state.primitives.stopDelivering();
+		}
+		state.endSessions();
 	}
 
 	/**
@@ -331,7 +342,7 @@ public final class ReplicatedState {
 		ReplicatedState backup;
 		try {
 			backup = current.complete();
-			backup.endSessions();
+			endSessionsOf(backup);
 		}
 		catch (RuntimeException ex) {
 			// The one who asks for it misses it in the answer.
@@ -696,6 +707,12 @@ public final class ReplicatedState {
 		public String node(long session) {
 			SessionRecord state = ReplicatedState.this.sessions.get(session);
 			return (state != null) ? state.node() : "";
+		}
+
+		@Override
+		public boolean isSilent(long session) {
+			SessionRecord state = ReplicatedState.this.sessions.get(session);
+			return state == null || state.deadline() - time() < state.timeout() / 2;
 		}
 
 	}

@@ -144,8 +144,8 @@ abstract class Service {
 	}
 
 	/**
-	 * Called before all sessions of a state from the archive are ended one by one, so
-	 * that nothing is passed from one of them to the next.
+	 * Called before all sessions are ended one by one, so that nothing is passed from one
+	 * of them to the next.
 	 */
 	void stopDelivering() {
 	}

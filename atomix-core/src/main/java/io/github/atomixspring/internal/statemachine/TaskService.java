@@ -17,12 +17,15 @@
 package io.github.atomixspring.internal.statemachine;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonFormat.Shape;
@@ -32,12 +35,16 @@ import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Assignment;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.OmitIfNull;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TaskMessages;
+import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
+import io.github.atomixspring.internal.statemachine.QueuedTask.Delay;
 import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -49,20 +56,32 @@ import org.jspecify.annotations.Nullable;
  * not arrive loses nothing. What a consumer leaves unfinished goes back to its place in
  * the line; what has failed goes to its end, so that it cannot keep others from their
  * turn.
+ * <p>
+ * A key belongs to one task at most. A task that loses its key is withdrawn: it is
+ * removed, or, if a consumer has it, is not assigned again.
  */
 final class TaskService extends Service {
 
+	/**
+	 * How many dead tasks a queue may have before further ones lose their stack traces.
+	 */
+	static final int MAX_STACK_TRACES = 1_000;
+
+	private static final int PREVIEW_BYTES = 1_000;
+
 	private final Receipts receipts = new Receipts(this);
 
-	/**
-	 * The tasks that wait, by their places in the line.
-	 */
-	private final TreeMap<Long, Task> pending = new TreeMap<>();
+	private final TaskBacklog backlog;
 
 	/**
 	 * The tasks that are assigned, by token.
 	 */
 	private final TreeMap<Long, Running> running = new TreeMap<>();
+
+	/**
+	 * The tokens of the assigned tasks that have a key and are not withdrawn.
+	 */
+	private final TreeMap<String, Long> runningKeys = new TreeMap<>();
 
 	private final Waiters<Consumer> consumers = new Waiters<>();
 
@@ -72,7 +91,7 @@ final class TaskService extends Service {
 	private final LinkedHashSet<Request> ready = new LinkedHashSet<>();
 
 	/**
-	 * The id of the first task since this queue was created.
+	 * The id from which on every awaited task that is no longer here was done.
 	 */
 	private long born = Long.MAX_VALUE;
 
@@ -80,23 +99,47 @@ final class TaskService extends Service {
 
 	TaskService(PrimitiveId id) {
 		super(id);
+		this.backlog = new TaskBacklog(id);
 	}
 
 	@Override
 	Result apply(Command command, long session, Context context) {
+		Result result = perform(command, session, context);
+		assign(context);
+		return result;
+	}
+
+	private Result perform(Command command, long session, Context context) {
 		if (command instanceof TaskMessages.Submit submit) {
 			return submit(submit, new Request(session, submit.request()), context);
 		}
+		if (command instanceof TaskMessages.Schedule schedule) {
+			return schedule(schedule, session, context);
+		}
+		if (command instanceof TaskMessages.Withdraw withdraw) {
+			return new Result.Flag(withdraw(withdraw.key(), context));
+		}
 		if (command instanceof TaskMessages.Settle settle) {
 			return new Result.Flag(settle(session, settle.token(), settle.done(), context));
+		}
+		if (command instanceof TaskMessages.Fail fail) {
+			return fail(fail, session, context);
+		}
+		if (command instanceof TaskMessages.Retry retry) {
+			return retry(retry.id(), context);
+		}
+		if (command instanceof TaskMessages.Delete delete) {
+			return delete(delete.id(), context);
+		}
+		if (command instanceof TaskMessages.CatchUp catchUp) {
+			this.backlog.catchUp(context.node(session), catchUp.now(), context);
+			return new Result.Done();
 		}
 		if (command instanceof DeliveryMessages.Consume consume) {
 			return consume(new Request(session, consume.consumer()), consume.parallelism(), context);
 		}
 		if (command instanceof DeliveryMessages.Cancel cancel) {
-			boolean known = cancel(new Request(session, cancel.consumer()));
-			assign(context);
-			return new Result.Flag(known);
+			return new Result.Flag(cancel(new Request(session, cancel.consumer()), false, context));
 		}
 		Result result = this.receipts.apply(command, session, this.born);
 		return (result != null) ? result : misfit(command);
@@ -107,22 +150,116 @@ final class TaskService extends Service {
 		if (awaited != null) {
 			return awaited;
 		}
-		long capacity = setting(TaskMessages.CAPACITY, TaskMessages.DEFAULT_CAPACITY);
-		if (this.pending.size() >= capacity) {
-			return ErrorCode.LIMIT.failure("The task queue '" + id().name() + "' has " + capacity + " pending tasks");
+		if (this.backlog.size() >= capacity()) {
+			return full();
 		}
 		if (submit.awaited() && this.receipts.isFull()) {
 			return ErrorCode.LIMIT
 				.failure("The task queue '" + id().name() + "' has " + Waiters.LIMIT + " tasks that are awaited");
 		}
+		QueuedTask task = newTask(submit.awaited() ? request : null, submit.task(), null, context);
+		this.backlog.add(task, context);
+		if (submit.awaited()) {
+			this.receipts.await(request, task.id());
+		}
+		return new Receipt(task.id(), submit.awaited() ? Receipt.AWAITED : Receipt.DONE);
+	}
+
+	private Result schedule(TaskMessages.Schedule schedule, long session, Context context) {
+		String key = schedule.key();
+		if (schedule.delay() < 0 || (key != null && key.length() > TaskMessages.MAX_KEY_LENGTH)) {
+			return ErrorCode.ILLEGAL.failure("The delay of a task is negative, or its key is too long");
+		}
+		if (this.backlog.size() >= capacity() && (key == null || this.backlog.withKey(key) == null)) {
+			return full();
+		}
+		if (key != null) {
+			withdraw(key, context);
+		}
+		QueuedTask task = newTask(null, schedule.task(), key, context);
+		this.backlog.add((schedule.delay() > 0)
+				? task.delayed(delay(schedule.delay(), schedule.dueAt(), session, context)) : task, context);
+		return new Receipt(task.id(), Receipt.DONE);
+	}
+
+	private QueuedTask newTask(@Nullable Request request, byte[] content, @Nullable String key, Context context) {
 		long id = context.nextNumber();
 		this.born = Math.min(this.born, id);
-		this.pending.put(id, new Task(id, id, 0, submit.awaited() ? request : null, submit.task()));
-		if (submit.awaited()) {
-			this.receipts.await(request, id);
+		return new QueuedTask(id, id, 0, request, content, key, null, null, false);
+	}
+
+	private static Delay delay(long millis, long dueAt, long session, Context context) {
+		// Stamps are rounded down, so the delay needs one more millisecond to never end
+		// early.
+		return new Delay(deadline(Math.max(millis, millis + 1), context), dueAt, context.node(session));
+	}
+
+	private long capacity() {
+		return setting(TaskMessages.CAPACITY, TaskMessages.DEFAULT_CAPACITY);
+	}
+
+	private Result full() {
+		String queue = "The task queue '" + id().name() + "' has ";
+		if (this.backlog.size() == this.backlog.pending().size()) {
+			// Results are part of the state, so this must stay the text of earlier
+			// releases.
+			return ErrorCode.LIMIT.failure(queue + capacity() + " pending tasks");
 		}
-		assign(context);
-		return new Receipt(id, submit.awaited() ? Receipt.AWAITED : Receipt.DONE);
+		return ErrorCode.LIMIT.failure(queue + "reached its capacity of " + capacity() + " tasks, with "
+				+ this.backlog.pending().size() + " pending, " + this.backlog.delayed().size() + " delayed and "
+				+ this.backlog.dead().size() + " dead ones. Retry or delete dead tasks, or submit fewer tasks");
+	}
+
+	/**
+	 * Withdraws the task that has a key.
+	 * @return whether there was one that had never been delivered
+	 */
+	private boolean withdraw(String key, Context context) {
+		this.runningKeys.remove(key);
+		QueuedTask task = this.backlog.withKey(key);
+		if (task == null) {
+			return false;
+		}
+		this.backlog.remove(task, context);
+		return !task.wasDelivered();
+	}
+
+	private boolean isWithdrawn(long token, QueuedTask task) {
+		return task.key() != null && !Objects.equals(this.runningKeys.get(task.key()), token);
+	}
+
+	private Result retry(long id, Context context) {
+		List<QueuedTask> tasks = select(id).stream().filter((task) -> task.dead() || task.delay() != null).toList();
+		for (QueuedTask task : tasks) {
+			this.backlog.remove(task, context);
+			this.backlog.append(task.dead() ? task.withDeliveries(0) : task, context);
+		}
+		return new Result.Number(tasks.size());
+	}
+
+	private Result delete(long id, Context context) {
+		List<QueuedTask> tasks = select(id);
+		for (QueuedTask task : tasks) {
+			this.backlog.remove(task, context);
+			endWait(task, context);
+		}
+		return new Result.Number(tasks.size());
+	}
+
+	private List<QueuedTask> select(long id) {
+		return (id == TaskMessages.ALL_DEAD) ? List.copyOf(this.backlog.dead()) : this.backlog.withId(id);
+	}
+
+	/**
+	 * Tells the one who awaits a task, if anyone does, that it is not going to be done.
+	 */
+	private void endWait(QueuedTask task, Context context) {
+		if (this.receipts.isAwaited(task.request(), task.id())) {
+			// A waiter that misses the event and asks must not hear that the task is
+			// done.
+			this.born = Math.max(this.born, task.id() + 1);
+			this.receipts.end(task.request(), task.id(), Receipt.LOST, context);
+		}
 	}
 
 	private Result consume(Request request, int parallelism, Context context) {
@@ -141,69 +278,138 @@ final class TaskService extends Service {
 		List<Assignment> assignments = new ArrayList<>();
 		Consumer consumer = this.consumers.get(request);
 		if (consumer != null) {
-			consumer.tasks.forEach((token, task) -> assignments.add(assignment(token, task)));
+			consumer.tokens.forEach((token) -> assignments.add(assignment(token, running(token).task())));
 		}
 		return new DeliveryMessages.Assignments(assignments);
 	}
 
-	private static Assignment assignment(long token, Task task) {
+	private static Assignment assignment(long token, QueuedTask task) {
 		return new Assignment(token, task.id(), task.deliveries());
 	}
 
-	private boolean settle(long session, long token, boolean done, Context context) {
+	private Running running(long token) {
+		return Objects.requireNonNull(this.running.get(token));
+	}
+
+	private boolean isAssigned(long token, long session) {
 		Running assigned = this.running.get(token);
-		if (assigned == null || assigned.consumer().session() != session) {
+		return assigned != null && assigned.consumer().session() == session;
+	}
+
+	private boolean settle(long session, long token, boolean done, Context context) {
+		if (!isAssigned(token, session)) {
 			return false;
 		}
-		this.running.remove(token);
-		Task task = assigned.task();
+		QueuedTask task = running(token).task();
+		boolean wanted = unassign(token);
 		if (done) {
 			this.completed++;
 			this.receipts.done(task.request(), task.id(), context);
 		}
-		else {
-			Task last = task.moved(context.nextNumber());
-			this.pending.put(last.position(), last);
+		else if (wanted) {
+			this.backlog.append(task, context);
 		}
-		Consumer consumer = this.consumers.get(assigned.consumer());
-		if (consumer != null) {
-			consumer.tasks.remove(token);
-			this.ready.add(assigned.consumer());
-		}
-		assign(context);
 		return true;
 	}
 
-	private boolean cancel(Request request) {
+	private Result fail(TaskMessages.Fail fail, long session, Context context) {
+		Failure failure = fail.failure();
+		if (fail.delay() < 0 || failure.exception().length() > Failure.MAX_EXCEPTION_LENGTH
+				|| failure.stackTrace().length() > Failure.MAX_STACK_TRACE_LENGTH) {
+			return ErrorCode.ILLEGAL.failure("The delay of a task is negative, or its failure is too long");
+		}
+		if (!isAssigned(fail.token(), session)) {
+			return new Result.Flag(false);
+		}
+		boolean keepsStackTrace = fail.dead() && this.backlog.dead().size() < MAX_STACK_TRACES;
+		QueuedTask task = running(fail.token()).task()
+			.failed(keepsStackTrace ? failure : failure.withoutStackTrace(), fail.dead());
+		if (!unassign(fail.token())) {
+			return new Result.Flag(true);
+		}
+		if (fail.dead()) {
+			this.backlog.add(task, context);
+			endWait(task, context);
+		}
+		else {
+			this.backlog.add(task.delayed(delay(fail.delay(), failure.time() + fail.delay(), session, context)),
+					context);
+		}
+		return new Result.Flag(true);
+	}
+
+	/**
+	 * Ends an assignment.
+	 * @return whether the task is still wanted, which means that it was not withdrawn
+	 */
+	private boolean unassign(long token) {
+		Running assigned = running(token);
+		boolean wanted = !isWithdrawn(token, assigned.task());
+		this.running.remove(token);
+		if (wanted && assigned.task().key() != null) {
+			this.runningKeys.remove(assigned.task().key());
+		}
+		Consumer consumer = this.consumers.get(assigned.consumer());
+		if (consumer != null) {
+			consumer.tokens.remove(token);
+			this.ready.add(assigned.consumer());
+		}
+		return wanted;
+	}
+
+	private boolean cancel(Request request, boolean sessionEnded, Context context) {
 		Consumer consumer = this.consumers.remove(request);
 		if (consumer == null) {
 			return false;
 		}
 		this.ready.remove(request);
-		consumer.tasks.forEach((token, task) -> {
-			this.running.remove(token);
-			this.pending.put(task.position(), task);
-		});
+		for (long token : consumer.tokens) {
+			Running assigned = running(token);
+			QueuedTask task = assigned.task();
+			if (unassign(token)) {
+				this.backlog.add(
+						(sessionEnded && assigned.doubtful()) ? task.withDeliveries(task.deliveries() - 1) : task,
+						context);
+			}
+		}
 		return true;
 	}
 
 	private void assign(Context context) {
-		while (!this.pending.isEmpty() && !this.ready.isEmpty()) {
+		while (!this.backlog.pending().isEmpty() && !this.ready.isEmpty()) {
 			Request request = this.ready.iterator().next();
 			this.ready.remove(request);
 			Consumer consumer = this.consumers.get(request);
 			if (consumer != null) {
-				Task task = this.pending.pollFirstEntry().getValue().delivered();
+				QueuedTask task = this.backlog.takeFirstPending(context).delivered();
 				long token = context.nextNumber();
-				this.running.put(token, new Running(task, request));
-				consumer.tasks.put(token, task);
-				if (consumer.tasks.size() < consumer.parallelism) {
+				// A first delivery always counts, so that a count of 1 proves that the
+				// task
+				// has not run before.
+				boolean doubtful = task.deliveries() > 1 && context.level() >= FeatureLevel.FAIR_DELIVERY_COUNTS
+						&& context.isSilent(request.session());
+				start(token, new Running(task, request, doubtful), consumer, false);
+				if (consumer.tokens.size() < consumer.parallelism) {
 					this.ready.add(request);
 				}
 				context.send(request.session(),
 						new DeliveryMessages.Assigned(id(), request.number(), assignment(token, task), task.content()));
 			}
 		}
+	}
+
+	private void start(long token, Running assigned, Consumer consumer, boolean withdrawn) {
+		this.running.put(token, assigned);
+		consumer.tokens.add(token);
+		if (assigned.task().key() != null && !withdrawn) {
+			this.runningKeys.put(assigned.task().key(), token);
+		}
+	}
+
+	@Override
+	void timeOut(Bytes key, long deadline, Context context) {
+		this.backlog.releaseDue(context);
+		assign(context);
 	}
 
 	@Override
@@ -215,13 +421,14 @@ final class TaskService extends Service {
 	void release(long session, Context context) {
 		this.receipts.release(session);
 		if (this.consumers.hasSession(session)) {
-			this.consumers.requests(session).forEach(this::cancel);
+			this.consumers.requests(session).forEach((request) -> cancel(request, true, context));
 			assign(context);
 		}
 	}
 
 	@Override
 	void destroy(Context context) {
+		this.backlog.stopTimer(context);
 		this.receipts.destroy(Receipt.LOST, context);
 		Event destroyed = new Event.Destroyed(id());
 		TreeSet<Long> concerned = new TreeSet<>(listeners());
@@ -231,16 +438,21 @@ final class TaskService extends Service {
 
 	@Override
 	Result.Summary summary(Context context) {
-		return summaryOf(0, new Result.Figure("pending", this.pending.size()),
+		return summaryOf(0, new Result.Figure("pending", this.backlog.pending().size()),
 				new Result.Figure("running", this.running.size()), new Result.Figure("completed", this.completed),
-				new Result.Figure("consumers", this.consumers.size()));
+				new Result.Figure("consumers", this.consumers.size()),
+				new Result.Figure("delayed", this.backlog.delayed().size()),
+				new Result.Figure("dead", this.backlog.dead().size()));
 	}
 
 	@Override
 	Result read(Query query, Context context) {
 		if (query instanceof TaskMessages.Count) {
-			return new TaskMessages.Counts(this.pending.size(), this.running.size(), this.completed,
-					this.consumers.size());
+			return new TaskMessages.Counts(this.backlog.pending().size(), this.running.size(), this.completed,
+					this.consumers.size(), this.backlog.delayed().size(), this.backlog.dead().size());
+		}
+		if (query instanceof TaskMessages.Page page) {
+			return list(page);
 		}
 		if (query instanceof DeliveryMessages.Content content) {
 			Running assigned = this.running.get(content.token());
@@ -251,9 +463,31 @@ final class TaskService extends Service {
 		return misfit(query);
 	}
 
+	private Result list(TaskMessages.Page page) {
+		Stream<QueuedTask> tasks = switch (page.state()) {
+			case "PENDING" -> this.backlog.pending().stream();
+			case "DELAYED" -> this.backlog.delayed().stream();
+			case "RUNNING" -> this.running.values().stream().map(Running::task);
+			case "DEAD" -> this.backlog.dead().stream();
+			default -> null;
+		};
+		if (tasks == null || page.offset() < 0 || page.limit() < 1 || page.limit() > TaskMessages.MAX_PAGE_SIZE) {
+			return ErrorCode.ILLEGAL.failure("The state, the offset or the limit of a page of tasks is not valid");
+		}
+		return new TaskMessages.Listing(
+				tasks.skip(page.offset()).limit(page.limit()).map(TaskService::listed).toList());
+	}
+
+	private static TaskMessages.Listed listed(QueuedTask task) {
+		int size = task.content().length;
+		return new TaskMessages.Listed(task.id(), task.key(),
+				Arrays.copyOf(task.content(), Math.min(size, PREVIEW_BYTES)), size, task.deliveries(),
+				(task.delay() != null) ? task.delay().dueAt() : 0, task.failure());
+	}
+
 	@Override
 	boolean isEmpty() {
-		return this.pending.isEmpty() && this.running.isEmpty() && this.consumers.isEmpty();
+		return this.backlog.size() == 0 && this.running.isEmpty() && this.consumers.isEmpty();
 	}
 
 	@Override
@@ -273,17 +507,19 @@ final class TaskService extends Service {
 		List<ConsumerEntry> entries = new ArrayList<>(this.consumers.size());
 		this.consumers.forEach((request, consumer) -> entries.add(new ConsumerEntry(request, consumer.parallelism)));
 		Part head = new Part(this.born, this.completed, entries, List.copyOf(this.ready));
-		List<TaskEntry> tasks = new ArrayList<>(this.pending.size() + this.running.size());
-		this.running.forEach((token, assigned) -> tasks.add(entry(assigned.task(), token, assigned.consumer())));
-		this.pending.values().forEach((task) -> tasks.add(entry(task, 0, null)));
-		return new SnapshotChunks<>(head, tasks, (task) -> task.content().length, Tasks::new);
+		List<TaskEntry> tasks = new ArrayList<>(this.backlog.size() + this.running.size());
+		this.running.forEach((token, assigned) -> tasks.add(entry(assigned.task(), token, assigned)));
+		this.backlog.all().forEach((task) -> tasks.add(entry(task, 0, null)));
+		return new SnapshotChunks<>(head, tasks, TaskEntry::size, Tasks::new);
 	}
 
-	private TaskEntry entry(Task task, long token, @Nullable Request consumer) {
+	private TaskEntry entry(QueuedTask task, long token, @Nullable Running assigned) {
 		Request request = task.request();
 		boolean awaited = this.receipts.isAwaited(request, task.id());
+		Details details = new Details(task.key(), task.delay(), task.failure(), task.dead(),
+				assigned != null && isWithdrawn(token, task), assigned != null && assigned.doubtful());
 		return new TaskEntry(task.id(), task.position(), task.deliveries(), awaited ? request : null, task.content(),
-				token, consumer);
+				token, (assigned != null) ? assigned.consumer() : null, details.equals(Details.NONE) ? null : details);
 	}
 
 	@Override
@@ -297,59 +533,41 @@ final class TaskService extends Service {
 			return;
 		}
 		for (TaskEntry entry : ((Tasks) part).tasks()) {
-			Task task = new Task(entry.id(), entry.position(), entry.deliveries(), entry.request(), entry.content());
+			Details details = Objects.requireNonNullElse(entry.details(), Details.NONE);
+			QueuedTask task = new QueuedTask(entry.id(), entry.position(), entry.deliveries(), entry.request(),
+					entry.content(), details.key(), details.delay(), details.failure(), details.dead());
 			if (entry.request() != null) {
 				this.receipts.await(entry.request(), entry.id());
 			}
 			Request owner = entry.consumer();
 			Consumer consumer = (owner != null) ? this.consumers.get(owner) : null;
 			if (owner != null && consumer != null) {
-				this.running.put(entry.token(), new Running(task, owner));
-				consumer.tasks.put(entry.token(), task);
+				start(entry.token(), new Running(task, owner, details.doubtful()), consumer, details.withdrawn());
 			}
 			else {
-				this.pending.put(task.position(), task);
+				this.backlog.add(task, context);
 			}
 		}
-	}
-
-	/**
-	 * A task.
-	 *
-	 * @param position its place in the line
-	 * @param deliveries how often it was assigned
-	 * @param request the request of the one who awaits it, or null
-	 * @param content the task itself
-	 */
-	private record Task(long id, long position, int deliveries, @Nullable Request request, byte[] content) {
-
-		Task delivered() {
-			return new Task(this.id, this.position,
-					(this.deliveries != Integer.MAX_VALUE) ? this.deliveries + 1 : this.deliveries, this.request,
-					this.content);
-		}
-
-		Task moved(long newPosition) {
-			return new Task(this.id, newPosition, this.deliveries, this.request, this.content);
-		}
-
 	}
 
 	/**
 	 * A task that is assigned.
+	 *
+	 * @param doubtful whether the consumer's session was already silent, so that the
+	 * delivery does not count if the session ends
 	 */
-	private record Running(Task task, Request consumer) {
+	private record Running(QueuedTask task, Request consumer, boolean doubtful) {
 
 	}
 
 	/**
-	 * A consumer and what it has, by token.
+	 * A consumer and the tokens of its tasks.
 	 */
 	private static final class Consumer {
 
 		private final int parallelism;
 
-		private final TreeMap<Long, Task> tasks = new TreeMap<>();
+		private final TreeSet<Long> tokens = new TreeSet<>();
 
 		Consumer(int parallelism) {
 			this.parallelism = parallelism;
@@ -360,7 +578,7 @@ final class TaskService extends Service {
 	/**
 	 * A task queue without its tasks.
 	 *
-	 * @param born the id of its first task
+	 * @param born see {@link TaskService#born}
 	 * @param completed how many tasks are done
 	 * @param ready those that can take a task, in the order of their turns
 	 */
@@ -398,10 +616,27 @@ final class TaskService extends Service {
 	 * @param content the task itself
 	 * @param token the token of the assignment, or zero
 	 * @param consumer who has it, or null
+	 * @param details what earlier releases do not know, or null if there is nothing
 	 */
 	@JsonFormat(shape = Shape.ARRAY)
 	record TaskEntry(long id, long position, int deliveries, @Nullable Request request, byte[] content, long token,
-			@Nullable Request consumer) {
+			@Nullable Request consumer, @OmitIfNull @Nullable Details details) {
+
+		int size() {
+			Failure failure = (this.details != null) ? this.details.failure() : null;
+			return this.content.length + ((failure != null) ? failure.length() : 0);
+		}
+
+	}
+
+	/**
+	 * What a task can have from {@link FeatureLevel#DELAYED_TASKS} on.
+	 */
+	@JsonFormat(shape = Shape.ARRAY)
+	record Details(@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
+			boolean withdrawn, boolean doubtful) {
+
+		static final Details NONE = new Details(null, null, null, false, false, false);
 
 	}
 

@@ -551,7 +551,7 @@ public abstract class DeclaredPrimitive {
 	public static class TaskQueue extends Single {
 
 		/**
-		 * Maximum number of tasks that wait for a consumer. Defaults to 100000.
+		 * Maximum number of tasks that are pending, delayed or dead. Defaults to 100000.
 		 */
 		private @Nullable Long capacity;
 

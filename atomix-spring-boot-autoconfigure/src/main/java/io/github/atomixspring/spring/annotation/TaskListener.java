@@ -92,13 +92,41 @@ public @interface TaskListener {
 	Acknowledgement acknowledgement() default Acknowledgement.AUTOMATIC;
 
 	/**
+	 * Maximum number of attempts for a task, including the first, across all instances.
+	 * Supports placeholders. After that, the task stays in the dead-letter queue of its
+	 * task queue until an operator retries or deletes it. An attempt also counts if its
+	 * instance has crashed, or could not read the task. By default there is no limit.
+	 * @return the number, at least 1
+	 */
+	String maxAttempts() default "";
+
+	/**
+	 * Pause after the first failed attempt, such as {@code 10s}. It doubles with each
+	 * further attempt, up to {@link #maxBackoff()}. Supports placeholders. Defaults to
+	 * one second if {@link #maxAttempts()} or {@link #maxBackoff()} is set. If none of
+	 * the three is set, a failed task is delivered again within a second.
+	 * @return the duration
+	 */
+	String backoff() default "";
+
+	/**
+	 * Longest pause between two attempts. Supports placeholders. Defaults to one hour, or
+	 * to {@link #backoff()} if that is longer.
+	 * @return the duration
+	 */
+	String maxBackoff() default "";
+
+	/**
 	 * Maximum number of delivery attempts for a task, across all instances. Supports
 	 * placeholders. A task that fails on the last attempt, or is delivered again after
 	 * it, is moved to the {@linkplain #deadLetters() dead-letter queue}. If there is
 	 * none, the task is logged and dropped. The same applies to a task that cannot be
 	 * read as the parameter type of the method. By default there is no limit.
 	 * @return the number, at least 1
+	 * @deprecated in favor of {@link #maxAttempts()}, which keeps the task and its
+	 * failure
 	 */
+	@Deprecated(since = "0.1.0")
 	String maxDeliveries() default "";
 
 	/**
@@ -106,7 +134,10 @@ public @interface TaskListener {
 	 * Supports placeholders and SpEL expressions. It is a task queue with the same
 	 * element type.
 	 * @return the name of the task queue
+	 * @deprecated in favor of {@link #maxAttempts()}, which uses the dead-letter queue
+	 * that each task queue has
 	 */
+	@Deprecated(since = "0.1.0")
 	String deadLetters() default "";
 
 	/**

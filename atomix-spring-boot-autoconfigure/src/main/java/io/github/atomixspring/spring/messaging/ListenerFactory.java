@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.time.Duration;
 import java.util.Locale;
 
 import io.github.atomixspring.Atomix;
@@ -29,6 +30,7 @@ import org.springframework.beans.factory.BeanNotOfRequiredTypeException;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -119,6 +121,24 @@ record ListenerFactory(Atomix atomix, ListenerPrimitives primitives, Configurabl
 		}
 		throw method.invalid("has the " + attribute + " '" + resolved + "'" + from(value, resolved),
 				"Use a number from " + least + " to " + greatest);
+	}
+
+	Duration duration(ListenerMethod method, String attribute, String value, Duration defaultValue) {
+		if (value.isEmpty()) {
+			return defaultValue;
+		}
+		String resolved = text(method, attribute, value).trim();
+		try {
+			Duration duration = DurationFormatterUtils.detectAndParse(resolved);
+			if (duration.compareTo(Duration.ZERO) > 0) {
+				return duration;
+			}
+		}
+		catch (IllegalArgumentException ex) {
+			// It is told below.
+		}
+		throw method.invalid("has the " + attribute + " '" + resolved + "'" + from(value, resolved),
+				"Use a positive duration with a unit, such as 10s");
 	}
 
 	boolean isTrue(ListenerMethod method, String attribute, String value) {

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.KeepAliveThread;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -61,6 +64,8 @@ public class MessageListeners implements SmartLifecycle {
 	private final boolean autoStartup;
 
 	private final ReentrantLock lock = new ReentrantLock();
+
+	private final List<Consumer<String>> queueObservers = new CopyOnWriteArrayList<>();
 
 	private volatile Map<String, AbstractListenerContainer> containers = Map.of();
 
@@ -125,18 +130,60 @@ public class MessageListeners implements SmartLifecycle {
 	 */
 	public <T> ListenerContainer addTaskListener(String id, DistributedTaskQueue<T> queue,
 			TaskListenerOptions<T> options, TaskHandler<T> handler) {
+		return addTaskListener(id, queue, options, null, handler);
+	}
+
+	/**
+	 * Adds a listener for a task queue that retries failed tasks with growing pauses.
+	 * @param <T> the type of the tasks
+	 * @param id the id, unique in the application
+	 * @param queue the task queue
+	 * @param options how the listener processes tasks
+	 * @param retries the limit and the pauses, or null to leave retries to the options
+	 * @param handler processes the tasks
+	 * @return its container
+	 * @throws IllegalStateException if there is a listener with this id
+	 */
+	public <T> ListenerContainer addTaskListener(String id, DistributedTaskQueue<T> queue,
+			TaskListenerOptions<T> options, @Nullable TaskRetries retries, TaskHandler<T> handler) {
 		Assert.notNull(handler, "'handler' must not be null");
-		return addTaskListener(id, queue, options, (task) -> {
+		return addTaskListener(id, queue, options, retries, (task) -> {
 			handler.handle(task);
 			return null;
 		}, true);
 	}
 
 	<T> ListenerContainer addTaskListener(String id, DistributedTaskQueue<T> queue, TaskListenerOptions<T> options,
-			TaskMethod<T> method, boolean starts) {
+			@Nullable TaskRetries retries, TaskMethod<T> method, boolean starts) {
 		Assert.notNull(queue, "'queue' must not be null");
 		Assert.notNull(options, "'options' must not be null");
-		return add(new TaskListenerContainer<>(id, queue, options, method, this.shutdownTimeout), starts, true);
+		Assert.isTrue(retries == null || (options.maxDeliveries() == 0 && options.deadLetters() == null),
+				"'retries' cannot be combined with 'maxDeliveries' or 'deadLetters' in the options");
+		ListenerContainer added = add(
+				new TaskListenerContainer<>(id, queue, options, retries, method, this.shutdownTimeout), starts, true);
+		this.queueObservers.forEach((observer) -> observer.accept(queue.name()));
+		return added;
+	}
+
+	/**
+	 * Returns the names of the task queues that have a listener here, in order.
+	 */
+	List<String> taskQueues() {
+		return this.containers.values()
+			.stream()
+			.flatMap((container) -> (container instanceof TaskListenerContainer<?> tasks) ? Stream.of(tasks.queueName())
+					: Stream.empty())
+			.distinct()
+			.sorted()
+			.toList();
+	}
+
+	/**
+	 * Tells an observer, at least once, of each task queue that has or gets a listener.
+	 */
+	void observeTaskQueues(Consumer<String> observer) {
+		this.queueObservers.add(observer);
+		taskQueues().forEach(observer);
 	}
 
 	<T> ListenerContainer addTopicListener(String id, DistributedTopic<T> topic, TopicListener<T> listener,

@@ -16,11 +16,13 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.UnreadableTask;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A task that tells when it was settled.
@@ -33,14 +35,18 @@ final class SettledTask<T> implements Task<T> {
 
 	private final Runnable onSettled;
 
+	private final @Nullable TaskRetries retries;
+
 	private volatile boolean settled;
 
 	/**
 	 * Creates a task.
 	 * @param task the task as it was handed over
 	 * @param onSettled called each time that it is settled
+	 * @param retries what follows a failure, or null to deliver the task again at once
 	 */
-	SettledTask(Task<T> task, Runnable onSettled) {
+	SettledTask(Task<T> task, Runnable onSettled, @Nullable TaskRetries retries) {
+		this.retries = retries;
 		this.task = task;
 		this.onSettled = onSettled;
 	}
@@ -94,7 +100,28 @@ final class SettledTask<T> implements Task<T> {
 
 	@Override
 	public CompletableFuture<Boolean> fail() {
-		return settled(this.task.fail());
+		return fail(new IllegalStateException("The listener has called Task.fail()"));
+	}
+
+	/**
+	 * Reports a failure, with the consequence that the listener's retries have for it.
+	 */
+	CompletableFuture<Boolean> fail(Throwable failure) {
+		if (this.retries == null) {
+			return settled(this.task.fail());
+		}
+		boolean last = this.retries.maxAttempts() > 0 && deliveryCount() >= this.retries.maxAttempts();
+		return last ? deadLetter(failure) : retryAfter(this.retries.pauseAfter(deliveryCount()), failure);
+	}
+
+	@Override
+	public CompletableFuture<Boolean> retryAfter(Duration pause, Throwable failure) {
+		return settled(this.task.retryAfter(pause, failure));
+	}
+
+	@Override
+	public CompletableFuture<Boolean> deadLetter(Throwable failure) {
+		return settled(this.task.deadLetter(failure));
 	}
 
 	private CompletableFuture<Boolean> settled(CompletableFuture<Boolean> taken) {

@@ -39,7 +39,7 @@ public interface TaskErrorHandler {
 	 * @param failure what the listener has thrown, or a
 	 * {@link io.github.atomixspring.codec.CodecException} if the task cannot be read
 	 * @return what to do with the task. {@link Decision#RETRY} only applies until the
-	 * maximum number of deliveries is reached
+	 * maximum number of attempts is reached
 	 */
 	Decision handle(Task<?> task, Throwable failure);
 
@@ -49,13 +49,12 @@ public interface TaskErrorHandler {
 	enum Decision {
 
 		/**
-		 * Move the task to the end of the queue, and deliver it again.
+		 * Deliver the task again, after the backoff of the listener if it has one.
 		 */
 		RETRY,
 
 		/**
-		 * Move the task to the dead-letter queue. If there is none, that is logged and
-		 * the task is delivered again.
+		 * Move the task to the dead-letter queue, without further attempts.
 		 */
 		DEAD_LETTER,
 

@@ -33,6 +33,7 @@ import io.github.atomixspring.spring.messaging.RunningCalls.Call;
 import io.github.atomixspring.spring.messaging.TaskErrorHandler.Decision;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a listener a consumer of a task queue.
@@ -51,14 +52,27 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 
 	private final TaskListenerOptions<T> options;
 
+	private final @Nullable TaskRetries retries;
+
+	/**
+	 * The maximum number of attempts, or 0 for no limit.
+	 */
+	private final int maxAttempts;
+
 	private final TaskMethod<T> method;
 
 	TaskListenerContainer(String id, DistributedTaskQueue<T> queue, TaskListenerOptions<T> options,
-			TaskMethod<T> method, Duration shutdownTimeout) {
+			@Nullable TaskRetries retries, TaskMethod<T> method, Duration shutdownTimeout) {
 		super(id, "task queue '" + queue.name() + "'", shutdownTimeout);
 		this.queue = queue;
 		this.options = options;
+		this.retries = retries;
+		this.maxAttempts = (retries != null) ? retries.maxAttempts() : options.maxDeliveries();
 		this.method = method;
+	}
+
+	String queueName() {
+		return this.queue.name();
 	}
 
 	@Override
@@ -83,14 +97,16 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		Call call = run.beginCall();
 		if (call != null) {
 			// With explicit acknowledgement a task runs until somebody settles it.
-			SettledTask<T> handed = new SettledTask<>(task, call::end);
+			SettledTask<T> handed = new SettledTask<>(task, call::end, this.retries);
 			call.run(() -> receiver.accept(handed));
 		}
 	}
 
 	private void handle(SettledTask<T> task) {
-		if (this.options.isExhausted(task.deliveryCount())) {
-			giveUp(task, "was already delivered " + (task.deliveryCount() - 1) + " times");
+		if (this.maxAttempts > 0 && task.deliveryCount() > this.maxAttempts) {
+			String reason = "was already delivered " + (task.deliveryCount() - 1) + " times";
+			giveUp(task, reason, new IllegalStateException("The task " + reason
+					+ ", and its last consumer has stopped without an answer. The task may have crashed it"));
 			return;
 		}
 		try {
@@ -129,17 +145,17 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		if (decision == Decision.DROP) {
 			task.complete();
 		}
-		else if (this.options.isLast(task.deliveryCount())) {
-			giveUp(task, reason(task, failure) + " on delivery attempt " + task.deliveryCount());
+		else if (this.maxAttempts > 0 && task.deliveryCount() >= this.maxAttempts) {
+			giveUp(task, reason(task, failure) + " on delivery attempt " + task.deliveryCount(), failure);
 		}
-		else if (decision == Decision.DEAD_LETTER && this.options.deadLetters() != null) {
-			giveUp(task, reason(task, failure));
+		else if (decision != Decision.DEAD_LETTER) {
+			task.fail(failure);
+		}
+		else if (this.options.deadLetters() != null) {
+			giveUp(task, reason(task, failure), failure);
 		}
 		else {
-			if (decision == Decision.DEAD_LETTER) {
-				logger.error(this + " has no dead-letter queue: task " + task.id() + " will be redelivered");
-			}
-			task.fail();
+			deadLetter(task, reason(task, failure), failure);
 		}
 	}
 
@@ -174,7 +190,25 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		return Decision.RETRY;
 	}
 
-	private void giveUp(SettledTask<T> task, String reason) {
+	private void giveUp(SettledTask<T> task, String reason, Throwable failure) {
+		if (this.retries != null) {
+			deadLetter(task, reason, failure);
+		}
+		else {
+			moveOrDrop(task, reason);
+		}
+	}
+
+	private void deadLetter(SettledTask<T> task, String reason, Throwable failure) {
+		logger.error(this + " moves task " + task.id() + ", which " + reason + ", to the dead-letter queue");
+		task.deadLetter(failure);
+	}
+
+	/**
+	 * Does what the deprecated options {@code maxDeliveries} and {@code deadLetters} ask
+	 * for.
+	 */
+	private void moveOrDrop(SettledTask<T> task, String reason) {
 		DistributedTaskQueue<T> deadLetters = this.options.deadLetters();
 		if (deadLetters == null) {
 			logger.error(this + " drops task " + task.id() + ", which " + reason + "; there is no dead-letter queue");

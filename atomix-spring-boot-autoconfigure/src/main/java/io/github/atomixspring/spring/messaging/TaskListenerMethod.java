@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 import io.github.atomixspring.messaging.ConsumerOptions;
@@ -31,9 +32,14 @@ import org.springframework.core.ResolvableType;
 /**
  * A method with {@link TaskListener @TaskListener}.
  */
+@SuppressWarnings("deprecation")
 final class TaskListenerMethod implements AnnotatedListener {
 
 	private static final int MAX_CONCURRENCY = 1_000;
+
+	private static final Duration DEFAULT_BACKOFF = Duration.ofSeconds(1);
+
+	private static final Duration DEFAULT_MAX_BACKOFF = Duration.ofHours(1);
 
 	private final TaskListener annotation;
 
@@ -62,6 +68,11 @@ final class TaskListenerMethod implements AnnotatedListener {
 			throw method.invalid("uses explicit acknowledgment, but has no Task parameter to acknowledge with",
 					"Add a parameter of the type Task<" + this.type.type().toClass().getSimpleName()
 							+ ">, or leave the acknowledgement automatic");
+		}
+		if (hasRetries() && !(annotation.maxDeliveries().isEmpty() && annotation.deadLetters().isEmpty())) {
+			throw method.invalid("combines 'maxAttempts' or a backoff with 'maxDeliveries' or 'deadLetters'",
+					"Remove 'maxDeliveries' and 'deadLetters'. After 'maxAttempts', a task goes to the dead-letter "
+							+ "queue that each task queue has");
 		}
 		if (!annotation.deadLetters().isEmpty() && annotation.maxDeliveries().isEmpty()
 				&& annotation.errorHandler().isEmpty()) {
@@ -123,9 +134,29 @@ final class TaskListenerMethod implements AnnotatedListener {
 						this.annotation.acknowledgement()),
 				maxDeliveries(factory), deadLetters(factory, name),
 				factory.errorHandler(this.method, this.annotation.errorHandler(), TaskErrorHandler.class));
+		TaskRetries retries = hasRetries() ? retries(factory) : null;
 		boolean starts = factory.isTrue(this.method, "autoStartup", this.annotation.autoStartup());
 		factory.add(this.method, this.annotation.id(),
-				(id) -> factory.listeners().addTaskListener(id, queue, options, this::invoke, starts));
+				(id) -> factory.listeners().addTaskListener(id, queue, options, retries, this::invoke, starts));
+	}
+
+	private boolean hasRetries() {
+		return !(this.annotation.maxAttempts() + this.annotation.backoff() + this.annotation.maxBackoff()).isEmpty();
+	}
+
+	private TaskRetries retries(ListenerFactory factory) {
+		String attempts = this.annotation.maxAttempts();
+		Duration backoff = factory.duration(this.method, "backoff", this.annotation.backoff(), DEFAULT_BACKOFF);
+		Duration maxBackoff = factory.duration(this.method, "maxBackoff", this.annotation.maxBackoff(),
+				(backoff.compareTo(DEFAULT_MAX_BACKOFF) > 0) ? backoff : DEFAULT_MAX_BACKOFF);
+		if (maxBackoff.compareTo(backoff) < 0) {
+			throw this.method.invalid(
+					"has the maxBackoff " + maxBackoff + ", which is shorter than its backoff " + backoff,
+					"Set 'maxBackoff' to at least 'backoff'");
+		}
+		return new TaskRetries(
+				attempts.isEmpty() ? 0 : factory.number(this.method, "maxAttempts", attempts, 1, Integer.MAX_VALUE),
+				backoff, maxBackoff);
 	}
 
 	private int maxDeliveries(ListenerFactory factory) {

@@ -61,7 +61,9 @@ public record TaskListenerOptions<T>(ConsumerOptions consumer, int maxDeliveries
 	 * @param newDeadLetters the dead-letter queue for tasks that have used up their
 	 * attempts, or null to log and drop them
 	 * @return the options
+	 * @deprecated in favor of {@link TaskRetries}
 	 */
+	@Deprecated(since = "0.1.0")
 	public TaskListenerOptions<T> withMaxDeliveries(int newMaxDeliveries,
 			@Nullable DistributedTaskQueue<T> newDeadLetters) {
 		return new TaskListenerOptions<>(this.consumer, newMaxDeliveries, newDeadLetters, this.errorHandler);
@@ -78,14 +80,6 @@ public record TaskListenerOptions<T>(ConsumerOptions consumer, int maxDeliveries
 
 	boolean isAutomatic() {
 		return this.consumer.acknowledgement() == Acknowledgement.AUTOMATIC;
-	}
-
-	boolean isLast(int delivery) {
-		return this.maxDeliveries > 0 && delivery >= this.maxDeliveries;
-	}
-
-	boolean isExhausted(int delivery) {
-		return this.maxDeliveries > 0 && delivery > this.maxDeliveries;
 	}
 
 }

@@ -275,6 +275,7 @@ class TaskListenerTests {
 	}
 
 	@Test
+	@SuppressWarnings("deprecation")
 	void listenersAreAddedByCode() {
 		List<String> done = new CopyOnWriteArrayList<>();
 		DistributedTaskQueue<String> dead = cluster.replica().taskQueue("by-code-dead", String.class);

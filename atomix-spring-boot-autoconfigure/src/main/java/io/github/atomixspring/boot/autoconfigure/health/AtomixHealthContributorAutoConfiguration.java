@@ -29,6 +29,7 @@ import io.github.atomixspring.spring.fencing.ForeignTokens;
 import io.github.atomixspring.spring.health.AtomixClusterHealthIndicator;
 import io.github.atomixspring.spring.health.AtomixRegistryHealthIndicator;
 import io.github.atomixspring.spring.health.AtomixSessionHealthIndicator;
+import io.github.atomixspring.spring.messaging.TaskQueueMonitor;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.JobsHealthIndicator;
 
@@ -73,7 +74,8 @@ public final class AtomixHealthContributorAutoConfiguration {
 	@ConditionalOnMissingBean(name = { "atomixHealthIndicator", "atomixHealthContributor" })
 	@SuppressWarnings("deprecation")
 	CompositeHealthContributor atomixHealthContributor(Atomix atomix, ObjectProvider<SingleNode> singleNode,
-			ObjectProvider<ForeignTokens> foreignTokens, ObjectProvider<ClusterJobs> clusterJobs) {
+			ObjectProvider<ForeignTokens> foreignTokens, ObjectProvider<ClusterJobs> clusterJobs,
+			ObjectProvider<TaskQueueMonitor> taskQueues) {
 		Map<String, HealthIndicator> contributors = new LinkedHashMap<>();
 		if (atomix instanceof AtomixReplica replica) {
 			SingleNode single = singleNode.getIfAvailable();
@@ -101,6 +103,11 @@ public final class AtomixHealthContributorAutoConfiguration {
 		HealthIndicator warnings = () -> Health.up().withDetail("problems", NodeProblem.describeAll(atomix)).build();
 		CompositeHealthContributor node = new HealthWithOptionalPart(CompositeHealthContributor.fromMap(contributors),
 				"warnings", warnings, () -> !NodeProblem.describeAll(atomix).isEmpty());
+		TaskQueueMonitor tasks = taskQueues.getIfAvailable();
+		if (tasks != null) {
+			node = new HealthWithOptionalPart(node, "tasks", new TasksHealthIndicator(tasks),
+					() -> !tasks.queues().isEmpty());
+		}
 		ClusterJobs jobs = clusterJobs.getIfAvailable();
 		if (jobs == null) {
 			return node;
