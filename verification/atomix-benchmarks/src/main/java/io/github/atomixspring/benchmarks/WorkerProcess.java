@@ -66,7 +66,7 @@ public final class WorkerProcess {
 			Topology topology = Topology.parse(args[2]);
 			Node node = self.equals(CLIENT) ? type.client(topology) : type.member(topology, self, Path.of(args[3]));
 			new WorkerProcess(node, self).serve(System.out);
-			Runtime.getRuntime().halt(0);
+			System.exit(0);
 		}
 		catch (Exception | LinkageError ex) {
 			LoggerFactory.getLogger(WorkerProcess.class).error("The worker has failed", ex);
