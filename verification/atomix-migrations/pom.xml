@@ -21,7 +21,7 @@
 			<artifactId>atomix-spring-boot-starter-test</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- Only to compile against. That of Hazelcast is the last whose free edition has the CP Subsystem. -->
+		<!-- Only to compile against, except for JobRunr. That of Hazelcast is the last whose free edition has the CP Subsystem. -->
 		<dependency>
 			<groupId>com.hazelcast</groupId>
 			<artifactId>hazelcast</artifactId>
@@ -79,7 +79,6 @@
 					<!-- What was migrated runs without them, and none of them ever starts. -->
 					<classpathDependencyExcludes>
 						<exclude>com.hazelcast:hazelcast</exclude>
-						<exclude>org.jobrunr:jobrunr</exclude>
 						<exclude>org.springframework.cloud:spring-cloud-kubernetes-commons</exclude>
 						<exclude>org.springframework.integration:spring-integration-core</exclude>
 					</classpathDependencyExcludes>

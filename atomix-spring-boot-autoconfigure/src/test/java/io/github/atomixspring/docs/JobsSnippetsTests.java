@@ -16,7 +16,10 @@
 
 package io.github.atomixspring.docs;
 
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.sql.DataSource;
@@ -28,8 +31,10 @@ import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobExecution;
+import io.github.atomixspring.spring.schedule.JobHandler;
 import io.github.atomixspring.spring.schedule.JobOutcome;
 import io.github.atomixspring.spring.schedule.JobRun;
+import io.github.atomixspring.spring.schedule.JobSchedule;
 import io.github.atomixspring.spring.schedule.MissedTicks;
 import io.github.atomixspring.spring.schedule.NoSuchJobException;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
@@ -45,13 +50,19 @@ import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
 import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.timeout;
 
 /**
  * The examples of {@code docs/guides/jobs.md}, and those of jobs in
@@ -62,6 +73,8 @@ class JobsSnippetsTests {
 
 	private final ApplicationContextRunner runner = SharedNode.contextRunner()
 		.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class));
+
+	private final Mailer mailer = mock(Mailer.class);
 
 	@Test
 	void jobIsOperated() {
@@ -100,6 +113,104 @@ class JobsSnippetsTests {
 						context.getBean(JdbcTemplate.class).queryForList("select attempt from booking", Integer.class))
 					.containsExactly(2);
 			});
+	}
+
+	@Test
+	void jobsAreRegisteredAndSchedulesAreStored() {
+		this.runner.withBean(Imports.class)
+			.withBean("tenant-report", TenantReport.class)
+			.withBean(Subscriptions.class)
+			.withBean(Mailer.class, () -> this.mailer)
+			.withUserConfiguration(Database.class)
+			.run((context) -> {
+				ClusterJobs jobs = context.getBean(ClusterJobs.class);
+				new TransactionTemplate(context.getBean(JdbcTransactionManager.class))
+					.executeWithoutResult((status) -> {
+						context.publishEvent(new Subscribed(17, ZoneId.of("Asia/Tokyo")));
+						assertThat(jobs.jobs()).noneMatch((job) -> job.name().equals("report-17"));
+					});
+				jobs.runNow("report-17");
+				then(this.mailer).should(timeout(60_000)).sendReport(17, "pdf");
+				then(this.mailer).should(timeout(60_000)).importPrices("south");
+				context.getBean(Subscriptions.class).unsubscribe(17);
+				assertThat(jobs.jobs()).noneMatch((job) -> job.name().equals("report-17"));
+			});
+	}
+
+	interface Mailer {
+
+		void sendReport(long tenantId, String format);
+
+		void importPrices(String region);
+
+	}
+
+	static class Imports {
+
+		Imports(ClusterJobs jobs, Mailer prices) {
+			List<String> regions = List.of("north", "south");
+			// tag::register[]
+			for (String region : regions) {
+				JobSchedule schedule = JobSchedule.fixedRate(Duration.ofMinutes(15)).timeout(Duration.ofMinutes(10));
+				jobs.register("prices-" + region, schedule, (run) -> prices.importPrices(region));
+			}
+			// end::register[]
+		}
+
+	}
+
+	// tag::handler[]
+	record ReportRequest(long tenantId, String format) {
+
+	}
+
+	@Component("tenant-report")
+	static class TenantReport implements JobHandler<ReportRequest> {
+
+		private final Mailer mailer;
+
+		TenantReport(Mailer mailer) {
+			this.mailer = mailer;
+		}
+
+		@Override
+		public void run(ReportRequest request, JobRun run) {
+			this.mailer.sendReport(request.tenantId(), request.format());
+		}
+
+	}
+	// end::handler[]
+
+	record Subscribed(long tenantId, ZoneId zone) {
+
+	}
+
+	static class Subscriptions {
+
+		private final ClusterJobs jobs;
+
+		Subscriptions(ClusterJobs jobs) {
+			this.jobs = jobs;
+		}
+
+		// tag::stored[]
+		void subscribe(long tenantId, ZoneId zone) {
+			JobSchedule mondays = JobSchedule.cron("0 0 8 * * MON", zone);
+			this.jobs.schedule("report-" + tenantId, mondays, "tenant-report", new ReportRequest(tenantId, "pdf"));
+		}
+
+		void unsubscribe(long tenantId) {
+			this.jobs.unschedule("report-" + tenantId);
+		}
+		// end::stored[]
+
+		// tag::after-commit[]
+		@TransactionalEventListener
+		void on(Subscribed event) {
+			subscribe(event.tenantId(), event.zone());
+		}
+		// end::after-commit[]
+
 	}
 
 	static class Reports {

@@ -24,10 +24,14 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.example.Billing;
+import com.example.RecordingMailer;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.test.AutoConfigureAtomix;
 import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
+import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
+import io.github.atomixspring.spring.schedule.JobInfo;
 import io.github.atomixspring.spring.schedule.NoSuchJobException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,6 +97,24 @@ class MigratedApplicationTests {
 		awaitEntries("refused", "settled");
 	}
 
+	@Test
+	void ordersAreConfirmedRemindedAndReported(@Autowired AtomixOrders orders, @Autowired RecordingMailer mailer,
+			@Autowired ClusterJobs jobs, @Autowired @Primitive("reminders") DistributedTaskQueue<Long> reminders) {
+		orders.placed(1, "a@example.com", Instant.now().plus(Duration.ofDays(3)));
+		orders.placed(2, "b@example.com", Instant.now().plusSeconds(1));
+		orders.paid(1);
+		orders.subscribe(17, "*/5 * * * * *", ZoneId.of("Europe/Berlin"));
+		orders.subscribe(18, "0 8 * * 1", ZoneId.of("Europe/Berlin"));
+		await().atMost(Duration.ofMinutes(1))
+			.untilAsserted(() -> assertThat(mailer.mails()).contains("refused", "confirmation 1 to a@example.com",
+					"confirmation 2 to b@example.com", "reminder 2", "report 17"));
+		orders.unsubscribe(17);
+		assertThat(reminders.cancel("order-1")).as("whether the reminder was still waiting").isFalse();
+		assertThat(jobs.jobs()).filteredOn((job) -> job.name().startsWith("report-"))
+			.extracting(JobInfo::schedule)
+			.containsExactly("cron 0 0 8 * * 1 (Europe/Berlin)");
+	}
+
 	private void awaitEntries(String... entries) {
 		await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(this.billing.entries).contains(entries));
 	}
@@ -102,7 +124,7 @@ class MigratedApplicationTests {
 	@EnableScheduling
 	@EnableResilientMethods
 	@Import({ AtomixAccounts.class, AtomixInvoices.class, AtomixReminders.class, AtomixSettlement.class,
-			RecordingBilling.class })
+			AtomixOrders.class, AtomixOrderWorkers.class, RecordingBilling.class, RecordingMailer.class })
 	static class Application {
 
 	}

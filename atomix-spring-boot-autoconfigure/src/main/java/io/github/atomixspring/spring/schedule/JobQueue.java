@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JobQueue {
 
-	private static final int THREADS_FOR_SHORT_RUNS = 4;
+	private static final int THREADS_FOR_SHORT_RUNS = 3;
 
 	private static final Duration LONG_RUN = Duration.ofMillis(200);
 
