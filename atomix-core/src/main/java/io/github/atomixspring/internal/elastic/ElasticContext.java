@@ -30,11 +30,12 @@ import org.jspecify.annotations.Nullable;
  * The components that the parts of an {@link ElasticNode} share.
  *
  * @param changes fires when a part has news, and wakes the gossip loop and the supervisor
+ * @param electionTimeout the election timeout in nanoseconds
  */
 record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine engine, RegistryCalls calls,
 		RecordStore store, ClusterLease lease, GossipPeers peers, LocalLog log, SupersededLog superseded,
 		RegistryServingLease servingLease, RegistryProof proof, RegistryAdmission admission, Persistence persistence,
-		Signal changes) {
+		Signal changes, long electionTimeout) {
 
 	static ElasticContext of(MemberConfig member, ElasticConfig config, ServingEngine engine, LogStorage storage,
 			AsyncRegistry registry, @Nullable AsyncArchive archive, GossipClient client) {
@@ -50,10 +51,11 @@ record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine e
 				(record) -> record.names(log.peer().id()), scheduler::nanoTime);
 		RegistryAdmission admission = new RegistryAdmission(member, calls.registryName(), log::epoch);
 		Signal changes = new Signal();
+		long electionTimeout = member.effectiveElectionTimeout().toNanos();
 		return new ElasticContext(member, config, engine, calls, store, lease,
-				new GossipPeers(client, lease, proof, member.effectiveElectionTimeout().toNanos(), scheduler, changes),
-				log, superseded, new RegistryServingLease(store, lease, log, admission, config.pauses()), proof,
-				admission, persistence, changes);
+				new GossipPeers(client, lease, proof, electionTimeout, scheduler, changes), log, superseded,
+				new RegistryServingLease(store, lease, log, admission, config.pauses()), proof, admission, persistence,
+				changes, electionTimeout);
 	}
 
 	Scheduler scheduler() {
@@ -69,7 +71,7 @@ record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine e
 	 * protocol scale with it.
 	 */
 	long electionTimeouts(int count) {
-		return count * this.member.effectiveElectionTimeout().toNanos();
+		return count * this.electionTimeout;
 	}
 
 }

@@ -27,7 +27,6 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NodeState;
-import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.archive.AsyncArchive;
 import io.github.atomixspring.internal.elastic.AsyncRegistry;
@@ -47,6 +46,7 @@ import io.github.atomixspring.internal.raft.FormerPeers;
 import io.github.atomixspring.internal.raft.PeerReconnector;
 import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.RaftNode;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.raft.RestartPolicy;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.Signal;
@@ -149,7 +149,7 @@ final class ElasticMembership implements Membership {
 			}
 			this.formerPeers.advance(server);
 			this.digests.advance(server);
-			keepLogShort();
+			keepLogShort(server);
 		}
 		return this.elasticNode.isSteady();
 	}
@@ -160,9 +160,10 @@ final class ElasticMembership implements Membership {
 	}
 
 	// Each new voter replays the log while the rollout waits for it.
-	private void keepLogShort() {
-		NodeStatus status = this.context.view().status();
-		if (status.leader() != null && status.appliedIndex() - status.snapshotIndex() > MAX_REPLAYED_ENTRIES
+	private void keepLogShort(RaftNode server) {
+		RaftStatus status = server.status(0);
+		if (status != null && status.leader() != null
+				&& status.appliedIndex() - this.context.engines().get(0).status().snapshotIndex() > MAX_REPLAYED_ENTRIES
 				&& this.snapshotTimer.isDue()) {
 			// A failure shows in the log and the status.
 			this.context.engines().get(0).takeSnapshot();

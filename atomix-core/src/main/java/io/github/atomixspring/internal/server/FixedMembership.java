@@ -20,8 +20,10 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MembershipException;
@@ -58,6 +60,12 @@ final class FixedMembership implements Membership {
 	private static final Duration START_TIMEOUT = Duration.ofSeconds(5);
 
 	private final Signal news = new Signal();
+
+	/**
+	 * Whether each member was in a cluster when it last called, while this one is in
+	 * none.
+	 */
+	private final Map<String, Boolean> callers = new ConcurrentHashMap<>();
 
 	private final MemberContext context;
 
@@ -204,6 +212,7 @@ final class FixedMembership implements Membership {
 			server.openGroups(groups(metadata));
 			serve(server);
 			showPhase(metadata);
+			this.news.fire();
 		}
 	}
 
@@ -214,7 +223,14 @@ final class FixedMembership implements Membership {
 
 	@Override
 	public void describedTo(DescribeRequest request) {
-		this.splitDetector.heard(request, this.context.storage().metadata().clusterId());
+		String clusterId = this.context.storage().metadata().clusterId();
+		this.splitDetector.heard(request, clusterId);
+		// A member that has just started, or formed the cluster, is asked back at once.
+		Boolean inCluster = request.clusterId() != null;
+		if (clusterId == null && this.context.memberList().find(request.node()).isPresent()
+				&& !inCluster.equals(this.callers.put(request.node(), inCluster))) {
+			this.news.fire();
+		}
 	}
 
 	@Override

@@ -22,6 +22,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,6 +37,7 @@ import io.github.atomixspring.internal.peer.DescribeRequest;
 import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +57,8 @@ final class PeerMonitor {
 	private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
 	private static final long MAX_ANSWER_AGE = TimeUnit.SECONDS.toNanos(2);
+
+	private final Signal news = new Signal();
 
 	private final MemberList memberList;
 
@@ -93,11 +97,20 @@ final class PeerMonitor {
 	 * @return the recent answers to earlier requests, by node id
 	 */
 	Map<String, NodeDescription> poll(DescribeRequest request) {
+		return poll(request, 0);
+	}
+
+	/**
+	 * Asks the other members that were not asked lately, without waiting for them.
+	 * @param pause the least nanoseconds between two requests to a member
+	 * @return the recent answers to earlier requests, by node id
+	 */
+	Map<String, NodeDescription> poll(DescribeRequest request, long pause) {
 		List<Member> others = this.memberList.others();
 		forgetAllBut(others);
-		others.forEach((member) -> ask(member, request));
+		others.forEach((member) -> ask(member, request, pause));
 		long now = this.scheduler.nanoTime();
-		this.answers.values().removeIf((answer) -> now - answer.askedAt() > MAX_ANSWER_AGE);
+		this.answers.values().removeIf((answer) -> now - answer.askedAt() > MAX_ANSWER_AGE + pause);
 		Map<String, NodeDescription> result = new HashMap<>();
 		this.answers.forEach((id, answer) -> result.put(id, answer.description()));
 		return result;
@@ -108,16 +121,40 @@ final class PeerMonitor {
 		Stream.of(this.calls, this.answers, this.refusals).forEach((known) -> known.keySet().retainAll(ids));
 	}
 
-	private CompletableFuture<NodeDescription> ask(Member member, DescribeRequest request) {
-		Call call = this.calls.get(member.id());
-		if (call == null || call.answer().isDone()) {
-			if (call != null) {
-				collect(member.id(), call);
+	/**
+	 * Returns what fires when an answer says something new about the cluster or the
+	 * headroom of a member.
+	 */
+	Signal news() {
+		return this.news;
+	}
+
+	private CompletableFuture<NodeDescription> ask(Member member, DescribeRequest request, long pause) {
+		Call last = this.calls.get(member.id());
+		long now = this.scheduler.nanoTime();
+		if (last != null) {
+			if (!last.answer().isDone()) {
+				return last.answer();
 			}
-			call = new Call(this.scheduler.nanoTime(), this.describer.describe(member, request, TIMEOUT));
-			this.calls.put(member.id(), call);
+			collect(member.id(), last);
+			if (now - last.askedAt() < pause) {
+				return last.answer();
+			}
 		}
-		return call.answer();
+		Answer before = this.answers.get(member.id());
+		CompletableFuture<NodeDescription> answer = this.describer.describe(member, request, TIMEOUT);
+		this.calls.put(member.id(), new Call(now, answer));
+		answer.thenAccept((description) -> {
+			if (before == null || isNews(before.description(), description)) {
+				this.news.fire();
+			}
+		});
+		return answer;
+	}
+
+	private static boolean isNews(NodeDescription before, NodeDescription now) {
+		return !Objects.equals(before.clusterId(), now.clusterId())
+				|| (before.shortages() == null) != (now.shortages() == null);
 	}
 
 	private void collect(String node, Call done) {
@@ -184,7 +221,7 @@ final class PeerMonitor {
 
 	private void rollCall(PeerInfo peer) {
 		Member member = this.memberList.member(peer);
-		ask(member, this.view.requestWithoutMembers()).whenComplete((answer, failure) -> {
+		ask(member, this.view.requestWithoutMembers(), 0).whenComplete((answer, failure) -> {
 			if (failure == null && answer.peer().equals(peer.id())) {
 				this.missedCalls.remove(peer.id());
 				return;

@@ -21,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.internal.peer.Admission;
@@ -49,6 +50,11 @@ final class SpaceMonitor {
 
 	private static final long INTERVAL = TimeUnit.SECONDS.toNanos(1);
 
+	/**
+	 * While all voters have room, they are asked in every second interval.
+	 */
+	private static final long RELAXED_PAUSE = INTERVAL * 3 / 2;
+
 	private static final long TRANSFER_INTERVAL = TimeUnit.SECONDS.toNanos(10);
 
 	private static final long TRANSFER_TIMEOUT_MILLIS = 3000;
@@ -65,6 +71,10 @@ final class SpaceMonitor {
 
 	private final Interval transferTimer;
 
+	private final AtomicBoolean hasNews = new AtomicBoolean();
+
+	private boolean allHaveRoom;
+
 	SpaceMonitor(MemberContext context, Headroom headroom, PeerMonitor peers, FeatureLevelUpgrader levels) {
 		this.headroom = headroom;
 		this.view = context.view();
@@ -72,6 +82,7 @@ final class SpaceMonitor {
 		this.levels = levels;
 		this.timer = context.interval(INTERVAL);
 		this.transferTimer = context.interval(TRANSFER_INTERVAL);
+		peers.news().subscribe(() -> this.hasNews.set(true));
 	}
 
 	/**
@@ -79,7 +90,7 @@ final class SpaceMonitor {
 	 */
 	void check(RaftNode server, int partitions) {
 		this.headroom.measure();
-		if (!this.timer.isDue()) {
+		if (!this.timer.isDue() && !this.hasNews.getAndSet(false)) {
 			return;
 		}
 		server.compactLogs();
@@ -101,7 +112,8 @@ final class SpaceMonitor {
 			led.forEach(this::allowRefusals);
 		}
 		if (!others.isEmpty()) {
-			decide(server, led, others, this.peers.poll(this.view.requestWithoutMembers()));
+			long pause = (this.allHaveRoom && this.headroom.shortage() == null) ? RELAXED_PAUSE : 0;
+			decide(server, led, others, this.peers.poll(this.view.requestWithoutMembers(), pause));
 		}
 	}
 
@@ -140,6 +152,7 @@ final class SpaceMonitor {
 				withRoom.add(answer);
 			}
 		}
+		this.allHaveRoom = withRoom.size() == others.size();
 		boolean selfHasRoom = this.headroom.shortage() == null;
 		if (!selfHasRoom && withRoom.size() >= majority && this.transferTimer.isDue()) {
 			led.forEach((partition) -> transferLeadership(server, partition, withRoom));

@@ -49,6 +49,8 @@ final class SupervisedMember implements Supervised<RaftNode> {
 
 	private final FileMonitor files;
 
+	private final PeerMonitor peers;
+
 	private final Signal threadDeaths = new Signal();
 
 	SupervisedMember(MemberContext context, Membership membership, RaftNodeFactory servers, FeatureLevelUpgrader levels,
@@ -58,6 +60,7 @@ final class SupervisedMember implements Supervised<RaftNode> {
 		this.servers = servers;
 		this.levels = levels;
 		this.headroom = headroom;
+		this.peers = peers;
 		this.space = new SpaceMonitor(context, headroom, peers, levels);
 		this.files = new FileMonitor(context.storage(), context.engines().get(0).carryover(), context.scheduler());
 	}
@@ -65,6 +68,7 @@ final class SupervisedMember implements Supervised<RaftNode> {
 	@Override
 	public void subscribe(Poller supervisor) {
 		this.threadDeaths.subscribe(supervisor::wake);
+		this.peers.news().subscribe(supervisor::wake);
 		this.membership.changes().subscribe(supervisor::wake);
 		for (ReplicaEngine engine : this.context.engines()) {
 			engine.events().changes().subscribe(supervisor::wake);

@@ -137,6 +137,20 @@ class PeerMonitorTests {
 	}
 
 	@Test
+	void pollWithAPauseReusesAnAnswerAndOnlyNewsIsSignaled() {
+		long pause = Duration.ofSeconds(2).toNanos();
+		List<Long> news = new ArrayList<>();
+		this.answerOfB = answer(MEMBERS.get(1));
+		this.monitor.news().subscribe(() -> news.add(this.time.now()));
+		for (int second = 0; second < 6; second++) {
+			assertThat(this.monitor.poll(POLL, pause).containsKey("b")).isEqualTo(second > 0);
+			this.time.runFor(Duration.ofSeconds(1));
+		}
+		assertThat(this.requestsToB).hasSize(3);
+		assertThat(news).containsOnly(0L);
+	}
+
+	@Test
 	void answerExpiresByTheTimeOfItsRequest() {
 		this.answerOfB = new CompletableFuture<>();
 		this.monitor.poll(POLL);
