@@ -70,12 +70,9 @@ public final class StartFailures {
 			if (text.contains("already locked")) {
 				return new StorageLockedException(directory, "another node", failure);
 			}
-			if (text.contains("NO_SPACE") || text.contains("No space left")) {
-				return new StorageException(directory, "has no free space left on its disk", "Make room", failure);
-			}
-			if (text.contains("Read-only file system")) {
-				return new StorageException(directory, "is on a disk that is read-only",
-						"Make the disk writable again; it may have become read-only because of an I/O error", failure);
+			StorageException disk = ofDisk(directory, text, failure);
+			if (disk != null) {
+				return disk;
 			}
 			if (isDamage(cause, text)) {
 				return new StorageException(directory, "has a damaged Raft log or snapshot (" + root(failure) + ")",
@@ -93,8 +90,21 @@ public final class StartFailures {
 	 * Returns the exception for a file or a directory that cannot be read or written.
 	 */
 	public static StorageException unusable(Path path, IOException cause) {
-		return new StorageException(path, "cannot be read or written (" + cause + ")",
+		StorageException disk = ofDisk(path, String.valueOf(cause.getMessage()), cause);
+		return (disk != null) ? disk : new StorageException(path, "cannot be read or written (" + cause + ")",
 				"Free up disk space, repair the disk, or correct the permissions", cause);
+	}
+
+	// A full or read-only disk reads the same, whichever step of a start finds it first.
+	private static @Nullable StorageException ofDisk(Path directory, String text, Throwable failure) {
+		if (text.contains("NO_SPACE") || text.contains("No space left")) {
+			return new StorageException(directory, "has no free space left on its disk", "Make room", failure);
+		}
+		if (text.contains("Read-only file system")) {
+			return new StorageException(directory, "is on a disk that is read-only",
+					"Make the disk writable again; it may have become read-only because of an I/O error", failure);
+		}
+		return null;
 	}
 
 	private static boolean isDamage(Throwable cause, String text) {
