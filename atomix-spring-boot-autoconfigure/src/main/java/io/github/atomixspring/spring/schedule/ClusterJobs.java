@@ -261,7 +261,7 @@ public class ClusterJobs
 					&& nodes.stream().noneMatch((node) -> node.offers(name, state.handler()));
 			JobDefinition own = this.definitions.get(name);
 			Duration missedAfter = (own != null) ? own.settings().missedAfter() : state.missedAfter();
-			statuses.add(JobStatus.of(name, state, state.overdue(now).compareTo(missedAfter) > 0, lacksHandler, null));
+			statuses.add(JobStatus.of(name, state, now, missedAfter, lacksHandler, null));
 		});
 		return statuses;
 	}

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.spring.schedule;
 
-import java.time.Duration;
-
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -30,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 final class JobDeclaration {
 
 	private static final Log logger = LogFactory.getLog(JobDeclaration.class);
-
-	private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
 
 	private final JobStore store;
 
@@ -75,7 +71,7 @@ final class JobDeclaration {
 	void nodesChanged(@Nullable JobState state) {
 		JobDefinition own = this.job;
 		if (own != null && (state == null || !state.schedule().equals(own.schedule()) || this.check.isShared()
-				|| isAhead(state))) {
+				|| state.isAhead(this.clock.now()))) {
 			this.mustReview = true;
 		}
 	}
@@ -184,15 +180,11 @@ final class JobDeclaration {
 			return "Job '" + own.name() + "' of this instance does not run, because a stored schedule of the handler '"
 					+ state.handler() + "' has the same name. Rename the job, or delete the stored schedule";
 		}
-		return (isAhead(state))
+		return (state.isAhead(this.clock.now()))
 				? "Job '" + own.name() + "' was scheduled by an instance whose clock was ahead, and waits until "
 						+ "the clocks of the cluster reach that time. Correct the clocks or, if they are right, reset "
 						+ "the job with the operation 'forget'"
 				: null;
-	}
-
-	private boolean isAhead(JobState state) {
-		return state.previous().isAfter(this.clock.now().plus(CLOCK_TOLERANCE));
 	}
 
 }

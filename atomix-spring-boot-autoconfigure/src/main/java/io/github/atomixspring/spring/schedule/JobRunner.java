@@ -409,8 +409,7 @@ final class JobRunner {
 		}
 		String handler = state.handler();
 		boolean lacksHandler = handler != null && this.node.isMissing(handler);
-		return JobStatus.of(this.name, state, state.overdue(now).compareTo(missedAfter(state)) > 0, lacksHandler,
-				localProblem());
+		return JobStatus.of(this.name, state, now, missedAfter(state), lacksHandler, localProblem());
 	}
 
 	private record Claim(JobDefinition job, ClaimedRun run) {

@@ -39,6 +39,8 @@ final class JobState {
 	 */
 	private static final int MAX_TRIMMED = 100;
 
+	private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+
 	private static final String HANDLER_PREFIX = "handler/";
 
 	private Schedule schedule = Schedule.of(List.of());
@@ -397,8 +399,11 @@ final class JobState {
 		return this.mode;
 	}
 
-	Instant previous() {
-		return this.previous;
+	/**
+	 * Returns whether the job was planned by a clock that was ahead.
+	 */
+	boolean isAhead(Instant now) {
+		return this.previous.isAfter(now.plus(CLOCK_TOLERANCE));
 	}
 
 	@Nullable ClaimedRun running() {

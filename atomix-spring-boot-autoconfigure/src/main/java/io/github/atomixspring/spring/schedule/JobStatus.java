@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.time.Duration;
 import java.time.Instant;
 
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ public record JobStatus(String name, String schedule, boolean paused, boolean re
 		@Nullable JobExecution running, @Nullable JobExecution last, @Nullable Instant lastSuccess,
 		@Nullable String handler, int consecutiveFailures, boolean failing, @Nullable String problem) {
 
-	static JobStatus of(String name, JobState state, boolean overdue, boolean lacksHandler,
+	static JobStatus of(String name, JobState state, Instant now, Duration missedAfter, boolean lacksHandler,
 			@Nullable String localProblem) {
 		JobInfo info = state.describe(name);
 		JobExecution last = info.last();
@@ -51,7 +52,11 @@ public record JobStatus(String name, String schedule, boolean paused, boolean re
 			problem = "No instance that runs jobs has a JobHandler bean named '" + state.handler()
 					+ "'. Deploy that bean, or delete the schedule";
 		}
-		else if (problem == null && overdue) {
+		else if (problem == null && state.handler() != null && state.isAhead(now)) {
+			problem = "The schedule was planned by an instance whose clock was ahead, and waits until the clocks of "
+					+ "the cluster reach that time. Correct the clocks, delete the schedule and save it again";
+		}
+		else if (problem == null && state.overdue(now).compareTo(missedAfter) > 0) {
 			problem = "The run scheduled for " + info.next() + " has not started yet";
 		}
 		else if (problem == null && last != null && last.outcome() != JobOutcome.SUCCEEDED) {

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -42,6 +43,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledForJreRange;
+import org.junit.jupiter.api.condition.JRE;
 
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -295,6 +298,23 @@ class JobsFromCodeTests {
 		assertThat(jobs.job("stuck-0").last().outcome()).isEqualTo(JobOutcome.TIMED_OUT);
 		jobs.register("other", JobSchedule.once(), JobRun::ensureHeld);
 		awaitRuns(jobs, "other", 1);
+	}
+
+	@Test
+	@EnabledForJreRange(min = JRE.JAVA_21)
+	void runsUseVirtualThreadsIfTheApplicationDoes() {
+		ClusterJobs jobs = start(0, List.of("spring.threads.virtual.enabled=true"));
+		jobs.register("virtual", DAILY, (run) -> this.calls.list().add(Thread.currentThread().toString()));
+		awaitRuns(jobs, "virtual", 1);
+		assertThat(this.calls.list()).singleElement().asString().startsWith("VirtualThread");
+	}
+
+	@Test
+	void scheduleThatWasSavedByAWrongClockIsReported() {
+		ClusterJobs jobs = start(0, Reports.class);
+		new ClusterJobs(nodes.get(1), Clock.offset(Clock.systemUTC(), DAY), Thread::new, 10, DAY).schedule("ahead",
+				DAILY, "report", new Tenant(1, "pdf"));
+		await().untilAsserted(() -> assertThat(health(jobs).get("problems").toString()).contains("clock was ahead"));
 	}
 
 	private ClusterJobs start(int node, Class<?>... beans) {
