@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import java.lang.reflect.Method;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
@@ -24,18 +26,23 @@ import io.github.atomixspring.AtomixReplica;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.SpringProperties;
+import org.springframework.util.ObjectUtils;
 
 /**
  * Starts the node when it is made and stops it when it is destroyed, so that beans can
  * use it from their initialization to their destruction. In between it stops and starts
  * with the context, before and after everything of the application that may use it. A
  * start opens the port and does not wait for fixed members; with a registry there is a
- * {@link StartupWait}.
+ * {@link StartupWait}. The auto-configured replica does both in the background, until the
+ * first bean asks its {@link ReplicaHolder} for it.
  * <p>
  * That is for the one node of an application. Of several, the one that is injected starts
  * before other beans are made, and stops with the context.
@@ -54,6 +61,8 @@ class AtomixLifecycle
 
 	private volatile boolean stopsWhenDestroyed;
 
+	private volatile boolean startedInBackground;
+
 	AtomixLifecycle(ObjectProvider<Atomix> atomix, ConfigurableApplicationContext context) {
 		this.atomix = atomix;
 		this.context = context;
@@ -61,19 +70,17 @@ class AtomixLifecycle
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (bean instanceof Atomix node && isOnlyNode()) {
+		if (bean instanceof Atomix node && !this.startedInBackground && isOnlyNode()) {
 			this.stopsWhenDestroyed = true;
 			if (!endsWithRefresh()) {
-				startOrClose(node);
+				startOrClose(node, this::registryProperties);
 			}
 		}
 		return bean;
 	}
 
-	private void awaitCluster(Atomix node) {
-		if (node instanceof AtomixReplica replica && replica.registryStatus().isPresent()) {
-			StartupWait.await(replica, this.context.getBean(AtomixProperties.class).getRegistry());
-		}
+	private RegistryProperties registryProperties() {
+		return this.context.getBean(AtomixProperties.class).getRegistry();
 	}
 
 	private boolean isOnlyNode() {
@@ -92,11 +99,13 @@ class AtomixLifecycle
 	}
 
 	// A bean whose initialization fails is not destroyed.
-	private void startOrClose(Atomix node) {
+	private static void startOrClose(Atomix node, Supplier<RegistryProperties> registry) {
 		boolean started = false;
 		try {
 			node.start();
-			awaitCluster(node);
+			if (node instanceof AtomixReplica replica && replica.registryStatus().isPresent()) {
+				StartupWait.await(replica, registry.get());
+			}
 			started = true;
 		}
 		finally {
@@ -112,6 +121,15 @@ class AtomixLifecycle
 	 */
 	@Override
 	public void initialize(ListableBeanFactory beanFactory) {
+		if (canStartInBackground()) {
+			ReplicaHolder holder = beanFactory.getBean(ReplicaHolder.BEAN_NAME, ReplicaHolder.class);
+			this.startedInBackground = true;
+			this.stopsWhenDestroyed = true;
+			// The background thread must not ask for beans while this one creates them.
+			RegistryProperties registry = registryProperties();
+			holder.startInBackground((replica) -> startOrClose(replica, () -> registry));
+			return;
+		}
 		Atomix node = this.atomix.getObject();
 		if (endsWithRefresh()) {
 			TrainingRun.runIfRecorded();
@@ -119,6 +137,25 @@ class AtomixLifecycle
 		else if (!node.isRunning()) {
 			node.start();
 		}
+	}
+
+	/**
+	 * Returns whether the node is the auto-configured replica as it was defined, and has
+	 * not been created. A test may have replaced it, and an application may have made it
+	 * depend on other beans.
+	 */
+	private boolean canStartInBackground() {
+		ConfigurableListableBeanFactory beans = this.context.getBeanFactory();
+		String name = ReplicaHolder.REPLICA_BEAN_NAME;
+		return !endsWithRefresh() && beans.containsBeanDefinition(ReplicaHolder.BEAN_NAME) && isOnlyNode()
+				&& beans.containsBeanDefinition(name) && !beans.containsSingleton(name)
+				&& isUnchanged(beans.getMergedBeanDefinition(name));
+	}
+
+	private static boolean isUnchanged(BeanDefinition definition) {
+		Method factory = (definition instanceof RootBeanDefinition root) ? root.getResolvedFactoryMethod() : null;
+		return factory != null && factory.getDeclaringClass() == ReplicaConfiguration.class
+				&& ObjectUtils.isEmpty(definition.getDependsOn());
 	}
 
 	@Override
@@ -154,7 +191,7 @@ class AtomixLifecycle
 
 	@Override
 	public boolean requiresDestruction(Object bean) {
-		return bean instanceof Atomix;
+		return bean instanceof Atomix && !this.startedInBackground;
 	}
 
 	@Override

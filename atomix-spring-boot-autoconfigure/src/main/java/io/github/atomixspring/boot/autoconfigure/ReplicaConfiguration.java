@@ -35,6 +35,7 @@ import org.springframework.boot.context.properties.PropertyMapper;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
@@ -45,10 +46,18 @@ import org.springframework.core.env.Environment;
 @ConditionalOnMissingBean(Atomix.class)
 class ReplicaConfiguration {
 
-	@Bean(destroyMethod = "close")
-	AtomixReplica atomix(AtomixProperties properties, AtomixConnectionDetails connectionDetails, NodeTls nodeTls,
-			AtomixThreads threads, @Nullable ClusterRegistry registryBean, @Nullable ClusterArchive archive,
-			Environment environment, ObjectProvider<AtomixReplicaCustomizer> customizers) {
+	// The holder closes it, after the beans that were created while it started.
+	@Bean(name = ReplicaHolder.REPLICA_BEAN_NAME, destroyMethod = "")
+	AtomixReplica atomix(ReplicaHolder holder) {
+		return holder.get();
+	}
+
+	@Bean(ReplicaHolder.BEAN_NAME)
+	@Lazy
+	ReplicaHolder atomixReplicaHolder(AtomixProperties properties, AtomixConnectionDetails connectionDetails,
+			NodeTls nodeTls, AtomixThreads threads, @Nullable ClusterRegistry registryBean,
+			@Nullable ClusterArchive archive, Environment environment,
+			ObjectProvider<AtomixReplicaCustomizer> customizers) {
 		TlsConfig tls = nodeTls.create(connectionDetails);
 		ClusterRegistry registry = RegistrySettings.choose(properties, connectionDetails, registryBean);
 		if (registry == null) {
@@ -77,7 +86,7 @@ class ReplicaConfiguration {
 		map.from(properties.getNode()::getBindHost).as(String::trim).to(builder::bindHost);
 		map.from(properties.getRaft()::getSnapshotThreshold).to(builder::snapshotThreshold);
 		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
-		return builder.build();
+		return new ReplicaHolder(builder.build());
 	}
 
 	private static AtomixReplica.Builder withMembers(AtomixProperties properties, List<Member> members, boolean tls) {
