@@ -87,6 +87,10 @@ final class AtomixSystem implements KeyValueSystem {
 	}
 
 	private static String nameIn(int partition) {
+		if (partitions() == 1) {
+			// Placement is internal, and an earlier release has it in another package.
+			return "benchmark-0";
+		}
 		return IntStream.iterate(0, (i) -> i + 1)
 			.mapToObj((i) -> "benchmark-" + i)
 			.filter((name) -> Placement.partitionOf(name, partitions()) == partition)
@@ -103,8 +107,8 @@ final class AtomixSystem implements KeyValueSystem {
 	}
 
 	/**
-	 * Starts an instance with a registry, and waits until all instances vote and the
-	 * cluster is as persistent as it should be.
+	 * Starts an instance with a registry, and waits until it votes and the cluster is as
+	 * persistent as it should be.
 	 */
 	static AtomixSystem registryMember(Topology topology, String self, Path directory, boolean persistent)
 			throws IOException {
@@ -118,8 +122,7 @@ final class AtomixSystem implements KeyValueSystem {
 		}
 		AtomixSystem system = member(builder, topology, self, directory);
 		AtomixReplica replica = (AtomixReplica) system.atomix;
-		Polling.await("all instances to vote",
-				() -> replica.registryStatus().orElseThrow().voters().size() == topology.members().size());
+		Polling.await("this instance to vote", () -> replica.registryStatus().orElseThrow().voter());
 		if (persistent) {
 			Polling.await("the archive to be in use",
 					() -> replica.persistenceStatus().orElseThrow().state() == PersistenceStatus.State.ON);

@@ -73,6 +73,8 @@ final class Cluster implements AutoCloseable {
 		this.members = system.type().members();
 		this.topology = Topology.withFreePorts(this.members);
 		this.directory = Files.createTempDirectory(parent, system.name() + "-");
+		this.jvmOptions
+			.addAll(List.of("-cp", WorkerClassPath.of(system, System.getProperty("java.class.path"), this.directory)));
 		this.jvmOptions.add("-Xmx" + options.heap());
 		this.jvmOptions.addAll(options.jvmOptions());
 	}

@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.benchmarks;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -68,11 +67,6 @@ record SystemSpec(String name, SystemType type, List<String> jvmOptions, @Nullab
 		catch (IOException ex) {
 			throw new IllegalArgumentException(jar + " cannot be read as a jar of atomix-core", ex);
 		}
-	}
-
-	String classPath() {
-		String own = System.getProperty("java.class.path");
-		return (this.core != null) ? this.core + File.pathSeparator + own : own;
 	}
 
 }

@@ -70,8 +70,8 @@ final class Worker implements AutoCloseable {
 		command.addAll(system.type().jvmOptions());
 		command.addAll(jvmOptions);
 		command.addAll(system.jvmOptions());
-		command.addAll(List.of("-cp", system.classPath(), WorkerProcess.class.getName(), system.type().name(), self,
-				topology.format(), directory.resolve(self).toString()));
+		command.addAll(List.of(WorkerProcess.class.getName(), system.type().name(), self, topology.format(),
+				directory.resolve(self).toString()));
 		ProcessBuilder builder = new ProcessBuilder(command)
 			.redirectError(ProcessBuilder.Redirect.appendTo(directory.resolve(self + ".log").toFile()));
 		builder.environment().putAll(environment);

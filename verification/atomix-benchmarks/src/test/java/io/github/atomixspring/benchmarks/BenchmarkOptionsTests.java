@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.benchmarks;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,7 +59,7 @@ class BenchmarkOptionsTests {
 	void goalsRunAllThatIsCompared(@TempDir Path directory) throws IOException {
 		Path core = jar(directory, "io/github/atomixspring/AtomixReplica.class");
 		BenchmarkOptions options = BenchmarkOptions.parse("--goals", "--release", core.toString());
-		assertThat(options.systems().get(0).classPath()).startsWith(core + File.pathSeparator);
+		assertThat(options.systems().get(0).core()).isEqualTo(core);
 		List<String> run = new ArrayList<>();
 		options.systems()
 			.forEach((system) -> options.steps()
