@@ -44,7 +44,8 @@ final class BackupCommand {
 
 	private static final String FORCE = "--force";
 
-	private static final JsonMapper MAPPER = JsonMapper.shared();
+	// Not static, since each start of the sample asks this class to parse its arguments.
+	private final JsonMapper mapper = JsonMapper.shared();
 
 	private final HttpClient client = HttpClient.newBuilder().connectTimeout(TIMEOUT).build();
 
@@ -103,9 +104,9 @@ final class BackupCommand {
 		try {
 			HttpResponse<String> response = send(HttpRequest.newBuilder(endpoint(leader, "/" + this.operation))
 				.header("Content-Type", "application/json")
-				.POST(HttpRequest.BodyPublishers.ofString(
-						MAPPER.writeValueAsString(new TreeMap<>(Map.of("force", this.force, "name", this.name))))));
-			JsonNode body = MAPPER.readTree(response.body());
+				.POST(HttpRequest.BodyPublishers.ofString(this.mapper
+					.writeValueAsString(new TreeMap<>(Map.of("force", this.force, "name", this.name))))));
+			JsonNode body = this.mapper.readTree(response.body());
 			boolean done = body.path("outcome").asString("").equals("DONE");
 			((done) ? out : err).println(leader + ": " + body.path("message").asString(explain(response.statusCode())));
 			return (done) ? 0 : 1;
@@ -120,7 +121,7 @@ final class BackupCommand {
 		for (URI node : this.nodes) {
 			try {
 				HttpResponse<String> response = send(HttpRequest.newBuilder(endpoint(node, "")).GET());
-				JsonNode body = (response.statusCode() == 200) ? MAPPER.readTree(response.body()) : null;
+				JsonNode body = (response.statusCode() == 200) ? this.mapper.readTree(response.body()) : null;
 				if (body == null) {
 					err.println(node + ": " + explain(response.statusCode()));
 				}
