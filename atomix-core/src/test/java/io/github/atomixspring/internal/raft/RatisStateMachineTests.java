@@ -40,6 +40,11 @@ import io.github.atomixspring.primitive.UnavailableException;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
@@ -86,6 +91,27 @@ class RatisStateMachineTests {
 		this.listener.full = true;
 		this.stateMachine.whenApplied(5, new Task());
 		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(() -> apply(2));
+	}
+
+	@Test
+	void leaderAndFollowerSignalAGrowingLogButNotSingleSmallEntries() {
+		DivisionEvents events = new DivisionEvents(System::nanoTime);
+		AtomicInteger signals = new AtomicInteger();
+		events.writes().subscribe(signals::incrementAndGet);
+		this.stateMachine.reportTo(events);
+		ByteString data = ByteString.copyFrom(new byte[10_000]);
+		this.stateMachine.startTransaction(LogEntryProto.newBuilder()
+			.setStateMachineLogEntry(StateMachineLogEntryProto.newBuilder().setLogData(data))
+			.build(), RaftPeerRole.FOLLOWER);
+		assertThat(signals).hasValue(0);
+		this.stateMachine.startTransaction(RaftClientRequest.newBuilder()
+			.setClientId(ClientId.randomId())
+			.setServerId(RaftPeerId.valueOf("n1"))
+			.setGroupId(RaftGroupId.randomId())
+			.setType(RaftClientRequest.writeRequestType())
+			.setMessage(Message.valueOf(data))
+			.build());
+		assertThat(signals).hasValue(1);
 	}
 
 	private void apply(long index) {

@@ -55,6 +55,16 @@ class StallDetectorTests {
 	}
 
 	@Test
+	void flushThatBeganBetweenTwoRareObservationsCountsFromItsAppend() {
+		assertThat(this.detector.observe(follower(10, 10), 10 * TENTH, 10 * TENTH)).isNull();
+		assertThat(this.detector.observe(follower(12, 11), 10 * TENTH, 7 * TENTH)).isNull();
+		for (int tenths = 8; tenths <= 20; tenths++) {
+			assertThat(this.detector.observe(follower(12, 11), TENTH, tenths * TENTH)).isNull();
+		}
+		assertThat(this.detector.observe(follower(12, 11), TENTH, 21 * TENTH)).isNotNull();
+	}
+
+	@Test
 	void diskThatIsSlowOnceInAWhileIsNotSlow() {
 		for (long index = 10; index < 20; index++) {
 			assertThat(lookFor(1.5, leader(index + 10, index, index, voter("n2", index + 10)))).isNull();
