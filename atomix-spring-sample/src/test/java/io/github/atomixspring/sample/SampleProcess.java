@@ -296,7 +296,7 @@ public final class SampleProcess implements AutoCloseable {
 		return send(request(path).GET(), REQUEST_TIMEOUT).join();
 	}
 
-	Reply put(String path, String body) {
+	public Reply put(String path, String body) {
 		return send(request(path).header("Content-Type", "text/plain").PUT(HttpRequest.BodyPublishers.ofString(body)),
 				REQUEST_TIMEOUT)
 			.join();

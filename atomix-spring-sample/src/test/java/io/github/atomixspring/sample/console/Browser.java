@@ -27,7 +27,9 @@ import java.util.Map;
 import io.github.atomixspring.sample.Limits;
 import org.awaitility.core.ConditionFactory;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -87,6 +89,14 @@ final class Browser implements AutoCloseable {
 			.get(0);
 	}
 
+	/**
+	 * Presses a button or follows a link with the keyboard, which works while rows move.
+	 */
+	void press(String selector) {
+		patiently(selector).ignoreException(StaleElementReferenceException.class)
+			.untilAsserted(() -> find(selector).sendKeys(Keys.ENTER));
+	}
+
 	WebElement focused() {
 		return this.driver.switchTo().activeElement();
 	}
@@ -101,6 +111,26 @@ final class Browser implements AutoCloseable {
 
 	void awaitText(String selector, String part) {
 		patiently(selector).untilAsserted(() -> assertThat(text(selector)).contains(part));
+	}
+
+	void awaitNoText(String selector, String part) {
+		patiently(selector).untilAsserted(() -> assertThat(text(selector)).doesNotContain(part));
+	}
+
+	/**
+	 * Waits for 40 refreshes, prints how long the last ones took, and returns the size of
+	 * the last answer.
+	 */
+	long measureRefreshes(String load) {
+		String requests = "performance.getEntriesByType('resource').filter((each) => each.name.includes('/state'))";
+		evaluate("performance.clearResourceTimings()");
+		patiently("refreshes").pollInterval(Duration.ofSeconds(1))
+			.until(() -> (Long) evaluate(requests + ".length") > 40);
+		Number median = (Number) evaluate(
+				requests + ".slice(-21).map((each) => each.duration).sort((a, b) => a - b)[10]");
+		long bytes = (Long) evaluate(requests + ".at(-1).decodedBodySize");
+		System.out.println("MEASURED a refresh with " + load + ": " + median.intValue() + " ms, " + bytes + " bytes");
+		return bytes;
 	}
 
 	void awaitExactText(String selector, String expected) {
@@ -118,7 +148,16 @@ final class Browser implements AutoCloseable {
 		return this.driver.manage().logs().get(LogType.BROWSER).getAll();
 	}
 
-	void screenshot(Path file) throws IOException {
+	/**
+	 * Takes a screenshot for the documentation, which {@code -Ddocs.update} puts in its
+	 * place.
+	 */
+	void screenshot(String name, String colorScheme, int width, int height) throws IOException {
+		prefer(colorScheme);
+		resize(width, height);
+		evaluate("document.activeElement.blur()");
+		Path file = Path.of((System.getProperty("docs.update") != null) ? "../docs/images" : "target/screenshots",
+				"console-" + name + ".png");
 		Files.createDirectories(file.getParent());
 		Files.write(file, this.driver.getScreenshotAs(OutputType.BYTES));
 	}

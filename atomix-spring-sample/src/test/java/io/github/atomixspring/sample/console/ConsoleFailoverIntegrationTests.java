@@ -48,7 +48,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Watches three processes with 10,000 locks in a browser while they are killed. Takes the
- * screenshots of the documentation, which {@code -Ddocs.update} puts in their place.
+ * screenshots of failures for the documentation.
  */
 @Tag("long")
 @EnabledIf(Browser.INSTALLED)
@@ -81,26 +81,22 @@ class ConsoleFailoverIntegrationTests {
 		confirm("take-snapshot", "took a snapshot");
 		confirm("transfer-leadership", "was handed to");
 		await().atMost(Limits.TIMEOUT).until(() -> !leader().equals(watcher));
-		measureRefreshes();
+		assertThat(this.browser.measureRefreshes("10,000 locks")).isLessThan(50_000);
 		this.browser.awaitText("#verdict", "Healthy");
-		screenshot("light", "light", 1280, 1200);
-		screenshot("phone", "light", 390, 1100);
-		this.browser.evaluate("document.getElementById('elections').scrollIntoView()");
-		screenshot("phone-locks", "dark", 390, 1100);
-		this.browser.evaluate("scrollTo(0, 0)");
 
 		String killed = leader();
 		assertThat(killed).isNotEqualTo(watcher);
 		this.members.get(killed).killSoon();
 		assertAgreement(watcher, (state) -> state.contains("no answer") && state.contains("leader"));
-		this.browser.awaitText("#events", "Instance '" + killed + "' has disconnected");
 		this.browser.awaitText("#verdict", "Needs attention");
-		screenshot("dark", "dark", 1280, 1200);
+		this.browser.screenshot("cluster", "dark", 1280, 800);
+		this.browser.press("[href='#overview']");
+		this.browser.awaitText("#events", "Instance '" + killed + "' has disconnected");
 
 		IDS.stream().filter((id) -> !id.equals(watcher)).forEach((id) -> this.members.get(id).killSoon());
 		this.browser.awaitText("#verdict", "Too few instances");
 		this.browser.awaitText("#problems", "not connected");
-		screenshot("no-majority", "light", 1280, 800);
+		this.browser.screenshot("no-majority", "light", 1280, 1000);
 		// Someone who only comes now sees the holders, too.
 		this.browser.open(this.webPorts.get(watcher), "/");
 		this.browser.awaitText("#locks", "catalog-import");
@@ -120,9 +116,10 @@ class ConsoleFailoverIntegrationTests {
 			this.webPorts.put(id, SampleProcesses.freePort());
 			this.members.put(id, this.processes.start(id, this.root, SampleProcess.sampleWith(BusyShop.class),
 					List.of("--atomix.node.id=" + id, "--atomix.cluster.members=" + all, "--atomix.cluster.name=shop",
-							"--spring.application.name=reports", "--atomix.storage.directory=" + id,
+							"--spring.application.name=orders", "--atomix.storage.directory=" + id,
 							"--atomix.session.timeout=15s", "--atomix.session.operation-timeout=1m",
-							"--atomix.console.allow-operations=true", "--server.port=" + this.webPorts.get(id))));
+							"--shop.locks=10000", "--atomix.console.allow-operations=true",
+							"--server.port=" + this.webPorts.get(id))));
 		}
 		this.members.values().forEach((member) -> member.awaitHealthy(Limits.TIMEOUT));
 	}
@@ -130,6 +127,7 @@ class ConsoleFailoverIntegrationTests {
 	private void open(String member) {
 		this.browser.open(this.webPorts.get(member), "/");
 		this.browser.awaitText("#locks .count", "10,00");
+		this.browser.press("[href='#cluster-details']");
 	}
 
 	private String leader() {
@@ -141,18 +139,6 @@ class ConsoleFailoverIntegrationTests {
 		this.browser.find("#confirm").click();
 		this.browser.awaitText("#outcome", outcome);
 		this.browser.find("#dismiss").click();
-	}
-
-	private void measureRefreshes() {
-		String requests = "performance.getEntriesByType('resource').filter((each) => each.name.includes('/state'))";
-		await().atMost(Limits.TIMEOUT)
-			.pollInterval(Duration.ofSeconds(1))
-			.until(() -> (Long) this.browser.evaluate(requests + ".length") > 40);
-		Number median = (Number) this.browser
-			.evaluate(requests + ".slice(-21).map((each) => each.duration).sort((a, b) => a - b)[10]");
-		Long bytes = (Long) this.browser.evaluate(requests + ".at(-1).decodedBodySize");
-		System.out.println("MEASURED a refresh with 10,000 locks: " + median.intValue() + " ms, " + bytes + " bytes");
-		assertThat(bytes).isLessThan(50_000);
 	}
 
 	/**
@@ -205,14 +191,6 @@ class ConsoleFailoverIntegrationTests {
 			.forEach((each) -> state.append(
 					" " + each.path("id").asString() + " " + each.path("status").path("role").asString("no answer")));
 		return state.toString().toLowerCase(Locale.ROOT);
-	}
-
-	private void screenshot(String name, String colorScheme, int width, int height) throws IOException {
-		this.browser.prefer(colorScheme);
-		this.browser.resize(width, height);
-		this.browser
-			.screenshot(Path.of((System.getProperty("docs.update") != null) ? "../docs/images" : "target/screenshots",
-					"console-" + name + ".png"));
 	}
 
 }

@@ -16,14 +16,28 @@
 
 package io.github.atomixspring.sample.console;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.messaging.TaskOptions;
+import io.github.atomixspring.sample.Limits;
 import io.github.atomixspring.sample.SampleProcesses;
+import io.github.atomixspring.spring.annotation.TaskListener;
+import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
+import jakarta.servlet.Filter;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.ServletRequest;
+import jakarta.servlet.ServletResponse;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,8 +52,10 @@ import org.springframework.context.annotation.Import;
 import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
+import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Clicks through the console in a real browser.
@@ -49,7 +65,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
 		properties = { "atomix.console.allow-operations=true", "atomix.session.timeout=1m", "sample.settlement-cron=-",
 				"server.servlet.context-path=/shop" })
-@Import(ConsoleIntegrationTests.Jobs.class)
+@Import({ ConsoleIntegrationTests.Failures.class, ConsoleIntegrationTests.NoSnapshots.class })
 @DirtiesContext
 class ConsoleIntegrationTests {
 
@@ -64,6 +80,12 @@ class ConsoleIntegrationTests {
 	@Autowired
 	private Atomix atomix;
 
+	@Autowired
+	private ClusterJobs jobs;
+
+	@Autowired
+	private Failures failures;
+
 	@DynamicPropertySource
 	static void member(DynamicPropertyRegistry registry) {
 		String address = "127.0.0.1:" + SampleProcesses.freePort();
@@ -73,28 +95,55 @@ class ConsoleIntegrationTests {
 
 	@Test
 	void operatorClicksThrough(@LocalServerPort int port) {
+		long token = this.atomix.lock(MARKUP).async().lock().join().fencingToken();
 		IntStream.range(0, 60)
 			.mapToObj((number) -> this.atomix.lock("order-" + number).async().lock())
 			.toList()
 			.forEach(CompletableFuture::join);
-		long token = this.atomix.lock(MARKUP).async().lock().join().fencingToken();
-		this.atomix.taskQueue("mails", String.class).submit("hello");
+		this.atomix.taskQueue("mails", String.class).submit(MARKUP, TaskOptions.now().withKey(MARKUP));
+		this.atomix.taskQueue("mails", String.class).submit("later", TaskOptions.after(Duration.ofHours(3)));
+		this.atomix.lock("atomix:own").async().lock().join();
 		this.atomix.queue("returns", String.class).addAll(List.of("tea", "cups"));
+		await().atMost(Limits.TIMEOUT).until(() -> this.jobs.find("archive", 0, 1).total() == 1);
+		for (int failed = 1; failed <= 2; failed++) {
+			this.jobs.runNow("archive");
+			await().atMost(Limits.TIMEOUT)
+				.until(() -> this.jobs.find("archive", 0, 1).jobs().get(0).consecutiveFailures(),
+						Predicate.isEqual(failed));
+		}
 		this.browser.open(port, "/shop/");
 		this.browser.awaitText("#elections", "atomix-sample");
-		this.browser.awaitText("#locks tbody tr > *", MARKUP + " n1 " + token);
-		assertThat(this.browser.evaluate("document.querySelector('main img, main i')")).isNull();
-		// A member that does not answer in time has no role in that view.
-		this.browser.awaitExactText(".member header > *", "n1 Leader");
-		assertThat(this.browser.text("#tasks tbody tr > *")).isEqualTo("mails 1 0 0 None");
+		this.browser.awaitText("#locks tbody tr:first-child > *", MARKUP + " n1 ");
+		assertThat(this.browser.text("#locks tbody tr:first-child > *")).containsPattern(" n1 \\d+ (s|min) – " + token);
+		assertThat(this.browser.text("#application")).isEqualTo("atomix-sample");
 		assertThat(this.browser.text("#queues tbody tr > *")).isEqualTo("returns 2 0");
-		assertThat(this.browser.text("#sessions")).contains(String.valueOf(this.atomix.session().id()));
+		assertThat(this.browser.text("#panels")).doesNotContain("atomix:");
+
+		showsFailuresAsText();
 		fitsAPhone();
+		operatesTasksAndAJob();
 		releasesALockByKeyboard();
 		findsALock();
-		operatesAJob();
+		showsClusterDetailsWithoutForbiddenButtons();
 		freezesAndChangesColors();
-		assertThat(this.browser.complaints()).isEmpty();
+		assertThat(this.browser.complaints()).singleElement().asString().contains("take-snapshot", "403");
+	}
+
+	private void showsFailuresAsText() {
+		this.browser.awaitText("#problems", "Job 'archive' has failed");
+		this.browser.awaitText("#problems", "Task queue 'mails' has 1 dead task");
+		this.browser.press("[aria-label='History: archive']");
+		this.browser.press("[aria-label='Tasks: mails']");
+		this.browser.press("[aria-label^='Stack trace']");
+		this.browser.press("[aria-label^='Details: mails']");
+		assertThat(this.browser.text("#verdict h2")).isEqualTo("Needs attention");
+		assertThat(this.browser.text("#jobs .inset tbody tr:first-child > *"))
+			.containsPattern("\\d\\d:\\d\\d:\\d\\dstarted by hand [\\d,]+ m?s n1 Failed");
+		assertThat(this.browser.text("#jobs pre")).contains(MARKUP, "Failures.archive(");
+		assertThat(this.browser.text("#tasks .inset tbody th")).startsWith(MARKUP);
+		assertThat(this.browser.text("#tasks pre.payload")).contains("<img src=x>");
+		assertThat(this.browser.text("#tasks pre:not(.payload)")).contains(MARKUP, "Failures.send(");
+		assertThat(this.browser.evaluate("document.querySelector('main img, main i')")).isNull();
 	}
 
 	private void fitsAPhone() {
@@ -105,7 +154,7 @@ class ConsoleIntegrationTests {
 	}
 
 	private void releasesALockByKeyboard() {
-		this.browser.find("[aria-label='Run now: archive']").sendKeys(Keys.TAB);
+		this.browser.find("[aria-label='Tasks: mails']").sendKeys(Keys.ENTER, Keys.TAB);
 		// Its row moves down, and the focus has to go with it.
 		this.atomix.lock("order-1").async().lock();
 		this.browser.awaitText("#locks tbody tr:first-child", "order-1");
@@ -129,18 +178,31 @@ class ConsoleIntegrationTests {
 	private void findsALock() {
 		this.browser.find("#locks footer button").click();
 		this.browser.awaitText("#locks footer", "50 of 6");
-		assertThat(this.browser.text("#locks")).doesNotContain("order-9");
-		this.browser.find("#filter").sendKeys("ORDER-9");
-		this.browser.awaitText("#locks tbody tr:only-child", "order-9");
+		assertThat(this.browser.text("#locks")).doesNotContain("order-59");
+		this.browser.find("#filter").sendKeys("ORDER-59");
+		this.browser.awaitText("#locks tbody tr:only-child", "order-59");
 		this.browser.find("#filter").clear();
 	}
 
-	private void operatesAJob() {
-		confirm("pause-job");
-		this.browser.awaitText("#jobs", "Paused");
-		confirm("resume-job");
-		confirm("run-job");
+	private void operatesTasksAndAJob() {
+		this.failures.over = true;
+		confirm("pause-job", "was paused");
+		confirm("retry-task", "is delivered now");
+		this.browser.awaitExactText("#tasks .inset thead th:first-child", "Delayed task");
+		confirm("delete-task", "was deleted");
+		confirm("resume-job", "was resumed");
+		confirm("run-job", "was triggered");
 		this.browser.awaitText("#jobs", "Succeeded");
+		this.browser.awaitExactText("#tasks > table > tbody > tr:first-child > *", "mails 0 0 1 0 1 Tasks");
+		this.browser.awaitExactText("#problems", "Instance 'n1' has the only copy of the data, on its disk. "
+				+ "That is fine for development. In production, use a registry or three members");
+	}
+
+	private void showsClusterDetailsWithoutForbiddenButtons() {
+		this.browser.press("[href='#cluster-details']");
+		// A member that does not answer in time has no role in that view.
+		this.browser.awaitExactText(".member header > *, .member button", "n1 Leader Verify digests");
+		assertThat(this.browser.text("#sessions")).contains(String.valueOf(this.atomix.session().id()));
 	}
 
 	private void freezesAndChangesColors() {
@@ -153,15 +215,42 @@ class ConsoleIntegrationTests {
 		assertThat(this.browser.find("body").getCssValue("background-color")).isEqualTo(light);
 	}
 
-	private void confirm(String operation) {
-		this.browser.find("[data-action*=" + operation + "]").sendKeys(Keys.ENTER);
-		this.browser.find("#confirm").click();
+	private void confirm(String operation, String outcome) {
+		this.browser.press("[data-action*=" + operation + "]");
+		this.browser.press("#confirm");
+		this.browser.awaitText("#outcome", outcome);
+		this.browser.press("#dismiss");
 	}
 
-	static class Jobs {
+	static class Failures {
+
+		volatile boolean over;
 
 		@ClusterScheduled(name = "archive", fixedRate = "1d", initialDelay = "1d")
 		void archive() {
+			Assert.state(this.over, MARKUP);
+		}
+
+		@TaskListener(queue = "mails", maxAttempts = "1")
+		void send(String mail) {
+			Assert.state(this.over, MARKUP);
+		}
+
+	}
+
+	/**
+	 * Refuses one operation, as a rule of Spring Security would.
+	 */
+	static class NoSnapshots implements Filter {
+
+		@Override
+		public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
+				throws IOException, ServletException {
+			if (((HttpServletRequest) request).getRequestURI().endsWith("/take-snapshot")) {
+				((HttpServletResponse) response).sendError(HttpServletResponse.SC_FORBIDDEN);
+				return;
+			}
+			chain.doFilter(request, response);
 		}
 
 	}

@@ -18,12 +18,15 @@ package io.github.atomixspring.boot.autoconfigure.console;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.Inventory;
 import io.github.atomixspring.cluster.MemberReport;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
-import io.github.atomixspring.spring.schedule.JobInfo;
+import io.github.atomixspring.spring.schedule.JobPage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ClusterView(Instant time, @Nullable String application, String node, boolean client, boolean operations,
 		Consensus consensus, List<MemberReport> members, @Nullable RegistryStatus registry,
-		@Nullable PersistenceStatus persistence, Part<Inventory> inventory, Part<List<JobInfo>> jobs,
+		@Nullable PersistenceStatus persistence, Part<Inventory> inventory, Part<JobPage> jobs,
 		List<RecentEvents.Entry> events) {
 
 	/**
@@ -54,6 +57,16 @@ record ClusterView(Instant time, @Nullable String application, String node, bool
 	 * @param problem why it is missing, or null
 	 */
 	record Part<T>(@Nullable T value, @Nullable String problem) {
+
+		/**
+		 * Returns an answer, or why it has failed or is not there at the deadline.
+		 */
+		static <T> CompletableFuture<Part<T>> until(Scheduler scheduler, long deadline, CompletableFuture<T> answer) {
+			CompletableFuture<Part<T>> part = answer.thenApply((value) -> new Part<>(value, null))
+				.exceptionally((ex) -> new Part<>(null, String.valueOf(AtomixException.unwrap(ex).getMessage())));
+			return scheduler.completeOnTimeout(part, new Part<>(null, "The cluster did not answer in time"),
+					deadline - scheduler.nanoTime());
+		}
 
 	}
 

@@ -31,16 +31,14 @@ import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.NodePersistence;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
-import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
-import io.github.atomixspring.spring.schedule.JobInfo;
+import io.github.atomixspring.spring.schedule.JobPage;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -74,19 +72,15 @@ final class ClusterWatch implements SmartLifecycle {
 
 	private final @Nullable String application;
 
-	private final Supplier<@Nullable ClusterJobs> jobs;
+	private final SharedQuery<JobPage> jobs;
 
 	private @Nullable EventLoop loop;
-
-	private @Nullable CompletableFuture<List<JobInfo>> jobsQuery;
-
-	private long jobsDeadline;
 
 	ClusterWatch(Atomix atomix, @Nullable String application, Supplier<@Nullable ClusterJobs> jobs) {
 		this.atomix = atomix;
 		this.application = application;
-		this.jobs = jobs;
 		this.scheduler = Schedulers.of(atomix);
+		this.jobs = new SharedQuery<>(this.scheduler, TIMEOUT, (filter) -> find(jobs.get(), filter));
 		this.events = new RecentEvents(this.scheduler::nanoTime, this.scheduler::wallMillis);
 	}
 
@@ -102,7 +96,6 @@ final class ClusterWatch implements SmartLifecycle {
 		if (this.loop != null) {
 			this.loop.stop();
 			this.loop = null;
-			this.jobsQuery = null;
 		}
 	}
 
@@ -118,30 +111,34 @@ final class ClusterWatch implements SmartLifecycle {
 	ClusterView view(String filter, boolean operations) {
 		long began = this.scheduler.nanoTime();
 		Inspector inspector = this.atomix.inspector();
-		CompletableFuture<Part<Inventory>> inventory = until(began + TIMEOUT.toNanos(),
+		long deadline = began + TIMEOUT.toNanos();
+		CompletableFuture<Part<Inventory>> inventory = Part.until(this.scheduler, deadline,
 				inspector.overview(filter, ROWS));
-		CompletableFuture<Part<List<JobInfo>>> jobs = askForJobs();
+		CompletableFuture<Part<JobPage>> matchingJobs = this.jobs.ask(filter);
+		// The banner and the events do not depend on the filter.
+		CompletableFuture<Part<Inventory>> wholeInventory = (filter.isEmpty()) ? inventory
+				: Part.until(this.scheduler, deadline, inspector.overview("", ROWS));
+		CompletableFuture<Part<JobPage>> allJobs = (filter.isEmpty()) ? matchingJobs : this.jobs.ask("");
 		ClusterReport report = inspector.members(TIMEOUT);
 		this.events.observe("members", began, Facts.ofMembers(report));
 		NodeStatus own = observeNode();
 		Session session = this.atomix.session();
 		RegistryStatus registry = this.atomix.registryStatus().orElse(null);
 		PersistenceStatus persistence = NodePersistence.statusOf(this.atomix).orElse(null);
-		Consensus consensus = Consensus.of(own, report, session.state(), registry, persistence,
+		List<String> warnings = ApplicationWarnings.of(allJobs.join(), wholeInventory.join(),
 				NodeProblem.describeAll(this.atomix));
+		Consensus consensus = Consensus.of(own, report, session.state(), registry, persistence, warnings);
 		if (own == null) {
 			this.events.observe("leader", began, Facts.ofLeader(consensus.leader(), consensus.term()));
 		}
-		Inventory found = inventory.join().value();
+		Inventory found = wholeInventory.join().value();
 		if (found != null) {
 			this.events.observe("sessions", began, Facts.ofSessions(found));
-			if (filter.isEmpty()) {
-				this.events.observe("elections", began, Facts.ofElections(found));
-			}
+			this.events.observe("elections", began, Facts.ofElections(found));
 		}
 		return new ClusterView(Instant.ofEpochMilli(this.scheduler.wallMillis()), this.application, session.node(),
 				own == null, operations, consensus, report.members(), registry, persistence, inventory.join(),
-				jobs.join(), this.events.newestFirst());
+				matchingJobs.join(), this.events.newestFirst());
 	}
 
 	private @Nullable NodeStatus observeNode() {
@@ -156,35 +153,8 @@ final class ClusterWatch implements SmartLifecycle {
 		return status;
 	}
 
-	private CompletableFuture<Part<List<JobInfo>>> askForJobs() {
-		ClusterJobs available = this.jobs.get();
-		return (available != null) ? askForJobs(available)
-				: CompletableFuture.completedFuture(new Part<>(List.of(), null));
-	}
-
-	/**
-	 * Asks once for all pages: without a leader, the call blocks for the operation
-	 * timeout.
-	 * @return the answer
-	 */
-	private synchronized CompletableFuture<Part<List<JobInfo>>> askForJobs(ClusterJobs available) {
-		if (this.loop == null) {
-			return CompletableFuture.completedFuture(new Part<>(null, "The application is not running"));
-		}
-		if (this.jobsQuery == null || this.jobsQuery.isDone()) {
-			// The query may wait, and must not hold up the observations.
-			this.jobsQuery = CompletableFuture.supplyAsync(available::jobs,
-					(query) -> DelayedTasks.schedule(this.scheduler, Duration.ZERO, query));
-			this.jobsDeadline = this.scheduler.nanoTime() + TIMEOUT.toNanos();
-		}
-		return until(this.jobsDeadline, this.jobsQuery);
-	}
-
-	private <T> CompletableFuture<Part<T>> until(long deadline, CompletableFuture<T> answer) {
-		CompletableFuture<Part<T>> part = answer.thenApply((value) -> new Part<>(value, null))
-			.exceptionally((ex) -> new Part<>(null, String.valueOf(AtomixException.unwrap(ex).getMessage())));
-		return this.scheduler.completeOnTimeout(part, new Part<>(null, "No answer from a leader"),
-				deadline - this.scheduler.nanoTime());
+	private static JobPage find(@Nullable ClusterJobs jobs, String filter) {
+		return (jobs != null) ? jobs.find(filter, 0, ROWS) : new JobPage(List.of(), 0, 0);
 	}
 
 }

@@ -19,6 +19,7 @@ package io.github.atomixspring.boot.autoconfigure.console;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
+import org.springframework.util.StringUtils;
 
 /**
  * Answers the requests of the page, whichever web framework brings them. Its methods
@@ -34,21 +36,24 @@ import org.springframework.http.HttpStatus;
  */
 final class Console {
 
-	/**
-	 * The files of the page, with their media types.
-	 */
-	static final Map<String, String> FILES = Map.of("index.html", "text/html", "console.css", "text/css", "console.js",
-			"text/javascript", "views.js", "text/javascript", "dom.js", "text/javascript", "icon.svg", "image/svg+xml");
+	static final List<String> FILES = List.of("index.html", "console.css", "icon.svg", "console.js", "views.js",
+			"jobs.js", "primitives.js", "cluster.js", "panels.js", "format.js", "dom.js");
+
+	private static final Map<String, String> MEDIA_TYPES = Map.of("html", "text/html", "css", "text/css", "svg",
+			"image/svg+xml", "js", "text/javascript");
 
 	private final String path;
 
 	private final ClusterWatch watch;
 
+	private final DetailQueries details;
+
 	private final @Nullable ConsoleOperations operations;
 
-	Console(String path, ClusterWatch watch, @Nullable ConsoleOperations operations) {
+	Console(String path, ClusterWatch watch, DetailQueries details, @Nullable ConsoleOperations operations) {
 		this.path = path;
 		this.watch = watch;
+		this.details = details;
 		this.operations = operations;
 	}
 
@@ -79,6 +84,8 @@ final class Console {
 			return switch (name) {
 				case "state" -> ConsoleResponse
 					.json(this.watch.view(parameters.getOrDefault("filter", ""), this.operations != null));
+				case "history" -> ConsoleResponse.json(this.details.history(parameters.getOrDefault("job", "")));
+				case "tasks" -> ConsoleResponse.json(this.details.tasks(parameters.getOrDefault("queue", "")));
 				default -> file(name);
 			};
 		}
@@ -88,7 +95,7 @@ final class Console {
 	}
 
 	private ConsoleResponse file(String name) {
-		String type = FILES.get(name);
+		String type = (FILES.contains(name)) ? MEDIA_TYPES.get(StringUtils.getFilenameExtension(name)) : null;
 		if (type == null) {
 			return ConsoleResponse.text(HttpStatus.NOT_FOUND, "The console has no such file");
 		}

@@ -56,8 +56,9 @@ class ConsoleConfiguration {
 					"the application has no separate management port",
 					"Add spring-boot-starter-actuator, and set 'management.server.port' to another port than 'server.port'");
 		}
-		return new Console(properties.validatedPath(), watch, (properties.isAllowOperations())
-				? new ConsoleOperations(atomix, jobs::getIfAvailable, watch.events()) : null);
+		return new Console(properties.validatedPath(), watch, new DetailQueries(atomix, jobs::getIfAvailable),
+				(properties.isAllowOperations()) ? new ConsoleOperations(atomix, jobs::getIfAvailable, watch.events())
+						: null);
 	}
 
 	private static boolean lacksManagementServer(ApplicationContext context) {
@@ -72,8 +73,9 @@ class ConsoleConfiguration {
 
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-			Console.FILES.keySet().forEach((file) -> hints.resources().registerResource(Console.resource(file)));
-			new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), ClusterView.class);
+			Console.FILES.forEach((file) -> hints.resources().registerResource(Console.resource(file)));
+			new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), ClusterView.class,
+					DetailQueries.History.class, DetailQueries.Tasks.class);
 		}
 
 	}

@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
@@ -28,6 +30,7 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NotLeadingException;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
@@ -90,6 +93,10 @@ final class ConsoleOperations {
 			case "pause-job" -> job(arguments, ClusterJobs::pause, "was paused");
 			case "resume-job" -> job(arguments, ClusterJobs::resume, "was resumed");
 			case "run-job" -> job(arguments, ClusterJobs::runNow, "was triggered");
+			case "retry-task" -> task(arguments, this.atomix.taskQueueAdmin()::retry, "is delivered now");
+			case "delete-task" -> task(arguments, this.atomix.taskQueueAdmin()::delete, "was deleted");
+			case "retry-dead-tasks" -> deadTasks(arguments, this.atomix.taskQueueAdmin()::retryDead, "retried");
+			case "delete-dead-tasks" -> deadTasks(arguments, this.atomix.taskQueueAdmin()::deleteDead, "deleted");
 			default -> throw new IllegalArgumentException("The console has no such operation");
 		};
 	}
@@ -113,6 +120,23 @@ final class ConsoleOperations {
 		Assert.state(available != null, "This application has no ClusterJobs bean");
 		operation.accept(available, name);
 		return "Job '" + name + "' " + done;
+	}
+
+	private String task(Map<String, String> arguments, BiFunction<String, Long, CompletableFuture<Boolean>> operation,
+			String done) {
+		String queue = required(arguments, "name");
+		String id = required(arguments, "task");
+		Assert.isTrue(id.matches("\\d{1,18}"), "'task' must be the id of a task");
+		String task = "Task " + id + " of queue '" + queue + "' ";
+		Assert.state(await(operation.apply(queue, Long.parseLong(id))),
+				() -> task + "has been delivered or deleted meanwhile: nothing was done");
+		return task + done;
+	}
+
+	private String deadTasks(Map<String, String> arguments, Function<String, CompletableFuture<Long>> operation,
+			String done) {
+		String queue = required(arguments, "name");
+		return "All dead tasks of queue '" + queue + "' were " + done + ": " + await(operation.apply(queue));
 	}
 
 	private AtomixReplica replica() {
@@ -149,7 +173,7 @@ final class ConsoleOperations {
 			return ConsoleResponse.text(HttpStatus.BAD_REQUEST, message);
 		}
 		if (failure instanceof IllegalStateException || failure instanceof NotLeadingException
-				|| failure instanceof NoSuchJobException) {
+				|| failure instanceof NoSuchJobException || failure instanceof CommandRejectedException) {
 			return ConsoleResponse.text(HttpStatus.CONFLICT, message);
 		}
 		if (failure instanceof UnavailableException) {

@@ -1,15 +1,20 @@
 // Asks the application for the state, keeps what was last known, and carries out operations.
 
+import { sample, WINDOW } from './cluster.js';
 import { h, update } from './dom.js';
 import * as views from './views.js';
 
 const INTERVAL = 500;
+const DETAILS_INTERVAL = 2000;
 const MIN_PAUSE = 100;
 const STATE_TIMEOUT = 3000;
 const OPERATION_TIMEOUT = 30000;
 const THEME = 'atomix-console-theme';
 
 const element = (id) => document.getElementById(id);
+
+// Histories of jobs and lists of tasks by their path: { value, time, problem, asked, isShown }.
+const details = new Map();
 
 const page = {
 	state: null,
@@ -23,10 +28,29 @@ const page = {
 	heard: new Map(),
 	samples: [],
 	expanded: new Set(),
+	showsCluster: false,
+	// When each listed lock was granted, by its token and name.
+	grantTimes: new Map(),
+	// Whether the user may perform each operation that a view has offered; null until that is known.
+	permissions: new Map(),
+	isAllowed(operation) {
+		if (this.state.operations && !this.permissions.has(operation)) {
+			this.permissions.set(operation, null);
+		}
+		return this.state.operations && this.permissions.get(operation) === true;
+	},
+	details(path) {
+		details.set(path, Object.assign(details.get(path) ?? { asked: -Infinity }, { isShown: true }));
+		return details.get(path);
+	},
 };
 
 /** The application has answered, but not as hoped. */
 class Refusal extends Error {
+	constructor(message, status) {
+		super(message);
+		this.status = status;
+	}
 }
 
 async function request(path, timeout, options = {}) {
@@ -43,13 +67,19 @@ async function request(path, timeout, options = {}) {
 		return response;
 	}
 	if (response.status === 401 || response.type === 'opaqueredirect') {
-		throw new Refusal('You are signed out: reload the page');
+		throw new Refusal('You are signed out: reload the page', 401);
 	}
 	if (response.headers.get('Content-Type')?.startsWith('text/plain')) {
-		throw new Refusal(await response.text());
+		throw new Refusal(await response.text(), response.status);
 	}
-	throw new Refusal(response.status === 403 ? 'You are not allowed to do this' : `The request failed with the status ${response.status}`);
+	throw new Refusal(response.status === 403 ? 'You are not allowed to do this' : `The request failed with the status ${response.status}`, response.status);
 }
+
+async function post(operation, parameters, csrf, timeout) {
+	return request(`operations/${operation}`, timeout, { method: 'POST', body: new URLSearchParams({ ...parameters, ...csrf }) });
+}
+
+const describe = (error) => (error instanceof Refusal ? error.message : 'The application does not answer');
 
 async function poll() {
 	const began = performance.now();
@@ -57,6 +87,8 @@ async function poll() {
 		if (!page.frozen && !document.hidden) {
 			await refresh();
 			render();
+			await checkPermissions();
+			loadDetails();
 		}
 	}
 	finally {
@@ -73,14 +105,67 @@ async function refresh() {
 		}
 	}
 	catch (error) {
-		page.failure = error instanceof Refusal ? error.message : 'The application does not answer: try the console of another node';
+		page.failure = describe(error) + (error instanceof Refusal ? '' : ': try the console of another instance');
 	}
+}
+
+/** Sends each new operation once as a dry run, which meets the same security rules as the real one. */
+async function checkPermissions() {
+	const unknown = [...page.permissions.keys()].filter((operation) => page.permissions.get(operation) === null);
+	if (unknown.length === 0 || page.failure) {
+		return;
+	}
+	// One after the other, because each request may replace the CSRF token.
+	for (const operation of unknown) {
+		page.permissions.set(operation, await isPermitted(operation));
+	}
+	render();
+}
+
+/** Returns null without an answer, so that the next poll asks again. */
+async function isPermitted(operation) {
+	let csrf;
+	try {
+		csrf = await (await request('csrf', STATE_TIMEOUT)).json();
+		await post(operation, { 'dry-run': true }, csrf, STATE_TIMEOUT);
+		return true;
+	}
+	catch (error) {
+		if (!(error instanceof Refusal) || error.status >= 500) {
+			return null;
+		}
+		// Any other refusal is a mistake in the setup, which pressing the button explains.
+		return !(csrf && [401, 403].includes(error.status));
+	}
+}
+
+async function loadDetails() {
+	const isDue = ({ asked }) => (page.frozen ? asked === -Infinity : performance.now() - asked > DETAILS_INTERVAL);
+	await Promise.all([...details].filter(([, part]) => isDue(part)).map(async ([path, part]) => {
+		part.asked = performance.now();
+		try {
+			const { value, problem } = await (await request(path, STATE_TIMEOUT)).json();
+			Object.assign(part, { problem }, value && { value, time: page.state.time });
+		}
+		catch (error) {
+			part.problem = describe(error);
+		}
+		render();
+	}));
+}
+
+/** The cluster counts the age of a lock up to its latest log entry, so the earliest estimate is the best. */
+function grantTimes({ value, time }) {
+	return new Map(value.primitives.filter(({ figures }) => 'heldMillis' in figures).map(({ token, name, figures }) => {
+		const key = `${token} ${name}`;
+		return [key, Math.min(page.grantTimes.get(key) ?? Infinity, Date.parse(time) - figures.heldMillis)];
+	}));
 }
 
 function accept(state, filter) {
 	if (filter !== page.filter && state.inventory.value) {
-		const count = Object.values(state.inventory.value.counts).reduce((sum, each) => sum + each, 0);
-		update(element('matches'), `Matching primitives: ${count}`);
+		const count = Object.values(state.inventory.value.counts).reduce((sum, each) => sum + each, state.jobs.value?.total ?? 0);
+		update(element('matches'), `Matches: ${count}`);
 	}
 	Object.assign(page, { state, filter, failure: null });
 	for (const part of ['inventory', 'jobs']) {
@@ -88,21 +173,29 @@ function accept(state, filter) {
 			page[part] = { value: state[part].value, time: state.time, filter };
 		}
 	}
+	page.grantTimes = page.inventory ? grantTimes(page.inventory) : page.grantTimes;
 	page.heard = new Map(state.members.map(({ member, status }) => [
 		member.id, status ? { time: state.time, lastIndex: status.lastIndex } : page.heard.get(member.id)]));
 	const at = performance.now();
-	page.samples = [...page.samples.filter((sample) => at - sample.at < views.WINDOW), views.sample(state, at)];
+	page.samples = [...page.samples.filter((each) => at - each.at < WINDOW), sample(state, at)];
 }
 
 function render() {
 	const verdict = views.verdict(page);
 	// A hidden page asks nothing, so its tab must not go on saying that all is well.
-	document.title = `${document.hidden ? '' : `${verdict.title} · `}${page.state?.consensus.cluster ?? 'Atomix'} console`;
+	document.title = `${document.hidden ? '' : `${verdict.title} · `}${page.state?.application ?? 'Atomix'} console`;
 	document.body.dataset.severity = verdict.severity;
 	document.body.classList.toggle('outdated', Boolean(page.failure));
 	update(element('verdict'), h('h2', verdict.title), h('p', verdict.detail));
+	page.showsCluster = location.hash === '#cluster-details';
+	for (const [view, isShown] of [['overview', !page.showsCluster], ['cluster-details', page.showsCluster]]) {
+		element(`${view}-view`).hidden = !isShown;
+		document.querySelector(`nav [href="#${view}"]`).setAttribute('aria-current', isShown ? 'page' : 'false');
+	}
 	if (page.state) {
+		details.forEach((part) => { part.isShown = false; });
 		Object.entries(views.regions(page)).forEach(([id, content]) => update(element(id), content));
+		details.forEach((part, path) => part.isShown || details.delete(path));
 	}
 }
 
@@ -128,9 +221,9 @@ async function perform(action) {
 	tell('INFO', 'Waiting for the cluster');
 	try {
 		const csrf = await (await request('csrf', OPERATION_TIMEOUT)).json();
-		const body = new URLSearchParams({ ...action.parameters, ...csrf });
-		const response = await request(`operations/${action.operation}`, OPERATION_TIMEOUT, { method: 'POST', body });
+		const response = await post(action.operation, action.parameters, csrf, OPERATION_TIMEOUT);
 		tell('GOOD', await response.text());
+		details.forEach((part) => { part.asked = -Infinity; });
 	}
 	catch (error) {
 		tell('CRITICAL', error instanceof Refusal ? error.message : 'No answer. The operation may have taken effect: check before you repeat it');
@@ -171,6 +264,7 @@ document.addEventListener('click', ({ target }) => {
 			page.expanded.add(button.dataset.expand);
 		}
 		render();
+		loadDetails();
 	}
 	else {
 		buttons[button?.id]?.();
@@ -179,5 +273,6 @@ document.addEventListener('click', ({ target }) => {
 
 poll();
 document.addEventListener('visibilitychange', render);
+window.addEventListener('hashchange', render);
 systemIsDark.addEventListener('change', applyTheme);
 applyTheme();

@@ -1,0 +1,79 @@
+// The panel of jobs, with the history of each.
+
+import { h } from './dom.js';
+import { badge, clock, excerpt, name, NONE, number, relative, timeSpan, words } from './format.js';
+import { button, expandable, FIRST_ROWS, lastKnown, onDemand, panel, table, toggle } from './panels.js';
+
+const OUTCOMES = { RUNNING: 'INFO', SUCCEEDED: 'GOOD', MISSED: 'WARNING', SKIPPED: 'WARNING' };
+
+const outcome = (run) => badge(OUTCOMES[run.outcome] ?? 'CRITICAL', words(run.outcome));
+
+export function jobs(page) {
+	const { state } = page;
+	const found = page.jobs?.value;
+	const columns = {
+		Name: (job) => [name(job.name), h('small.line', job.schedule, job.handler && [' · ', name(job.handler)])],
+		'Next run': (job) => nextRun(job, state),
+		'Last run': (job) => lastRun(job, state),
+		Actions: (job) => h('div.actions', actions(page, job), toggle(page, `history ${job.name}`, 'History', job.name)),
+	};
+	const details = (job) => page.expanded.has(`history ${job.name}`) && history(page, job.name);
+	return panel('jobs', 'Jobs', found?.total ?? null,
+		state.jobs.problem && lastKnown(state.jobs.problem, page.jobs),
+		found?.total === 0 && h('p.empty', page.jobs.filter ? 'No job matches the filter.' : 'There is no job. Add @ClusterScheduled to a @Scheduled method to see it here.'),
+		found?.total > 0 && expandable(page, 'jobs', found.jobs, found.total, FIRST_ROWS, (shown) => table('Jobs', columns, shown, details)));
+}
+
+function nextRun({ paused, requested, next }, state) {
+	if (paused || requested) {
+		return paused ? badge('WARNING', 'Paused') : badge('INFO', 'Requested');
+	}
+	return next ? [relative(next, state), h('small.line', clock(next))] : NONE;
+}
+
+function lastRun({ running, last, consecutiveFailures, problem }, state) {
+	const runs = [running, last].filter(Boolean).map((run) => h('div', outcome(run), ' ',
+		h('small', relative(run.ended ?? run.started ?? run.planned, state), run.started && [' on ', name(run.node)])));
+	// A problem that only repeats the outcome says less than the message of the run.
+	const note = problem && !problem.endsWith(last?.outcome) ? problem : last?.message;
+	return runs.length === 0 && !note ? NONE : [runs,
+		consecutiveFailures > 1 && h('small.line', `${number(consecutiveFailures)} failures in a row`),
+		note && excerpt(note)];
+}
+
+function actions(page, job) {
+	const action = (label, operation, question, consequence) => button(page, label, operation, { name: job.name }, question, consequence);
+	return job.paused ? action('Resume', 'resume-job', `Resume “${job.name}”?`, 'It runs on its schedule again.') : [
+		action('Pause', 'pause-job', `Pause “${job.name}”?`, 'No instance starts it until it is resumed. A run in progress continues.'),
+		action('Run now', 'run-job', `Run “${job.name}” now?`, 'One instance runs it once, in addition to its schedule.'),
+	];
+}
+
+function history(page, job) {
+	return onDemand(page, `history?${new URLSearchParams({ job })}`, ({ runs, stackTraces }) => {
+		const items = runs.map((run) => ({ ...run, id: `${run.planned} ${run.number} ${run.attempt}`, stackTrace: stackTraces[run.fencingToken] || null }));
+		const traceId = (run) => `trace ${run.fencingToken}`;
+		const columns = {
+			Planned: (run) => [clock(run.planned), h('small.line', kindOfRun(run))],
+			Duration: (run) => duration(run, page.state),
+			Instance: (run) => (run.started ? name(run.node) : NONE),
+			Outcome: (run) => [outcome(run), run.message && excerpt(run.message)],
+			Actions: (run) => run.stackTrace && toggle(page, traceId(run), 'Stack trace', clock(run.planned)),
+		};
+		const trace = (run) => run.stackTrace && page.expanded.has(traceId(run)) && h('pre', { tabindex: 0 }, run.stackTrace);
+		return items.length === 0 ? h('p.empty', 'The job has not run yet.')
+			: expandable(page, `runs ${job}`, items, items.length, FIRST_ROWS, (shown) => table(`History of ${job}`, columns, shown, trace));
+	});
+}
+
+function kindOfRun({ manual, attempt, ticks }) {
+	return [manual && 'started by hand', attempt > 1 && `attempt ${attempt}`, ticks > 1 && `first of ${number(ticks)} runs`].filter(Boolean).join(' · ');
+}
+
+function duration({ started, ended }, state) {
+	if (!started) {
+		return NONE;
+	}
+	const millis = Math.max(0, Date.parse(ended ?? state.time) - Date.parse(started));
+	return millis < 2000 ? `${number(millis)} ms` : timeSpan(millis);
+}

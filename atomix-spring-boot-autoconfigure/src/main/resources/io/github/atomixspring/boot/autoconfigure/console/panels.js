@@ -1,0 +1,66 @@
+// The building blocks of both views: panels, tables and buttons.
+
+import { h } from './dom.js';
+import { clock, number } from './format.js';
+
+export const FIRST_ROWS = 5;
+
+export function panel(id, title, count, ...content) {
+	return h('section.panel.card', { id, 'data-key': id, 'aria-label': title },
+		h('h2', title, count !== null && [' ', h('span.count', number(count))]), content);
+}
+
+/** Returns a button for an operation, unless the user may not perform it. */
+export function button(page, label, operation, parameters, question, consequence) {
+	const subject = [parameters.name, parameters.task].filter(Boolean).join(', task ');
+	return page.isAllowed(operation) && h('button', {
+		'data-key': operation,
+		'aria-label': subject ? `${label}: ${subject}` : null,
+		'data-action': JSON.stringify({ label, operation, parameters, question, consequence }),
+	}, label);
+}
+
+/** Returns a button that adds its id to the expanded parts of the page, or removes it. */
+export function toggle(page, id, label, subject) {
+	return h('button', { 'data-expand': id, 'aria-expanded': String(page.expanded.has(id)), 'aria-label': subject && `${label}: ${subject}` }, label);
+}
+
+/** Shows the first items, and the others on request. */
+export function expandable(page, id, items, total, first, show, hint = '. Filter to find the others.') {
+	const open = page.expanded.has(id);
+	const shown = open ? items : items.slice(0, first);
+	return [show(shown), items.length > first && h('footer',
+		h('small', `${number(shown.length)} of ${number(total)}`, open && total > shown.length && hint),
+		toggle(page, id, open ? 'Show fewer' : 'Show more'))];
+}
+
+/**
+ * The roles keep it a table for screen readers where a phone lays it out as a list. What 'details'
+ * returns for an item is shown below its row.
+ */
+export function table(title, columns, items, details = () => null) {
+	const cells = Object.entries(columns).filter(([, cell]) => cell);
+	const rows = (item) => {
+		const key = [item.type, item.name, item.partition, item.id].join();
+		const below = details(item);
+		return [
+			h('tr', { role: 'row', 'data-key': key }, cells.map(([label, cell], i) => (i === 0
+				? h('th', { role: 'rowheader', scope: 'row' }, cell(item)) : h('td', { role: 'cell', 'data-label': label }, cell(item))))),
+			below && h('tr.details', { role: 'row', 'data-key': `details ${key}` }, h('td', { role: 'cell', colspan: cells.length }, below)),
+		];
+	};
+	return h('table', { role: 'table', 'aria-label': title },
+		h('thead', h('tr', { role: 'row' }, cells.map(([label]) => h('th', { role: 'columnheader', scope: 'col', 'data-label': label },
+			label === 'Actions' ? h('span.unseen', label) : label)))),
+		h('tbody', items.map(rows)));
+}
+
+export function lastKnown(problem, known) {
+	return h('p.notice', `${problem}. `, known ? `Showing the state as of ${clock(known.time)}.` : 'Nothing is known yet.');
+}
+
+/** Shows data that is only requested from the application while it is on the page. */
+export function onDemand(page, path, show) {
+	const { value, time, problem } = page.details(path);
+	return h('div.inset', problem && lastKnown(problem, value && { time }), value ? show(value) : !problem && h('p.empty', 'Loading'));
+}
