@@ -188,6 +188,16 @@ enum Scenario {
 	PERSISTENT_KILL_ALL(3, Restores::killAll, Trait.SHORT_LEASE),
 
 	/**
+	 * All are killed twice while delayed tasks fall due and are canceled.
+	 */
+	PERSISTENT_TASKS(3, DelayedTasks::killAllTwice, Trait.SHORT_LEASE, Trait.LIGHT_LOAD),
+
+	/**
+	 * Nothing goes wrong, and it is measured how late delayed tasks are.
+	 */
+	PERSISTENT_TASK_LATENESS(3, DelayedTasks::lateness, Trait.LIGHT_LOAD),
+
+	/**
 	 * Two of three are killed at once.
 	 */
 	PERSISTENT_KILL_MOST(3, Restores::killMost, Trait.SHORT_LEASE),

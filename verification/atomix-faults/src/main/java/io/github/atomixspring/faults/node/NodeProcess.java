@@ -58,10 +58,13 @@ public final class NodeProcess {
 
 	private final OwnLock lock;
 
+	private final DelayedTaskLoad tasks;
+
 	private NodeProcess(PrintStream out, NodeConfig config) {
 		this.out = out;
 		this.node = Node.start(config);
 		this.loads = new Loads(this.node.atomix(), this.node.reader(), config);
+		this.tasks = new DelayedTaskLoad(this.node.atomix(), config);
 		this.lock = new OwnLock(this.node.atomix(), config.id() + "-" + config.incarnation());
 	}
 
@@ -171,6 +174,15 @@ public final class NodeProcess {
 			case "put-expiring" -> done(expiring().put(this.lines.value(request.argument(), String.class), "v",
 					Duration.parse(this.lines.value(request.argument(), String.class))));
 			case "has-expiring" -> done(expiring().containsKey(this.lines.value(request.argument(), String.class)));
+			case "consume-tasks" -> {
+				this.tasks.consume();
+				yield done(null);
+			}
+			case "submit-tasks" -> {
+				this.tasks.submit(this.lines.value(request.argument(), DelayedTaskLoad.Order.class));
+				yield done(null);
+			}
+			case "count-tasks" -> this.tasks.remaining();
 			case "visit" -> done(this.node.visitors().visit());
 			case "visit-unpublished" ->
 				done(this.node.visitors().visitUnpublished(this.lines.value(request.argument(), Boolean.class)));
