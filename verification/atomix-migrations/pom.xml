@@ -21,6 +21,29 @@
 			<artifactId>atomix-spring-boot-starter-test</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<!-- The outbox of the messaging guide. -->
+		<dependency>
+			<groupId>org.springframework.modulith</groupId>
+			<artifactId>spring-modulith-events-jdbc</artifactId>
+			<version>2.1.1</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.modulith</groupId>
+			<artifactId>spring-modulith-events-jackson</artifactId>
+			<version>2.1.1</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-jdbc</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>com.h2database</groupId>
+			<artifactId>h2</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<!-- Only to compile against, except for JobRunr. That of Hazelcast is the last whose free edition has the CP Subsystem. -->
 		<dependency>
 			<groupId>com.hazelcast</groupId>

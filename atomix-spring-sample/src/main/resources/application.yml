@@ -11,12 +11,13 @@ atomix:
 server.address: 127.0.0.1          # this sample has no authentication
 
 management:
-  endpoints.web.exposure.include: health, info, atomix, atomixjobs
+  endpoints.web.exposure.include: health, info, atomix, atomixjobs, atomixtasks
   endpoint.health.show-details: always
 
 sample:
   report-interval: 5s
   settlement-cron: 0 * * * * *
+  reminder-backoff: 2s
   counter-file: data/fenced-counter
 
 logging.level:

@@ -24,6 +24,7 @@ import java.util.List;
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.testing.FreePorts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ import static org.awaitility.Awaitility.await;
  * Tests delayed tasks on a fixed member, whose replicated time stands still while it is
  * down.
  */
+@Tag("slow")
 class DelayedTasksIntegrationTests {
 
 	private final Member member = new Member("n1", "127.0.0.1", FreePorts.find(1).get(0));
@@ -52,7 +54,7 @@ class DelayedTasksIntegrationTests {
 
 	@Test
 	void taskWhoseTimeHasPassedDuringTheDowntimeIsDueAfterTheRestart() {
-		Duration delay = Duration.ofSeconds(2);
+		Duration delay = Duration.ofSeconds(3);
 		Instant overdue;
 		try (AtomixReplica replica = start()) {
 			DistributedTaskQueue<String> queue = replica.taskQueue("q", String.class);
@@ -60,17 +62,16 @@ class DelayedTasksIntegrationTests {
 			queue.submit("soon", TaskOptions.after(delay));
 			overdue = Instant.now().plus(delay).plusSeconds(1);
 		}
-		await().until(() -> Instant.now().isAfter(overdue));
+		await().atMost(Duration.ofMinutes(1)).until(() -> Instant.now().isAfter(overdue));
 		try (AtomixReplica replica = start()) {
 			DistributedTaskQueue<String> queue = replica.taskQueue("q", String.class);
 			TaskQueueAdmin admin = replica.taskQueueAdmin();
-			// These round trips take less of replicated time than the delay would.
-			for (int i = 0; i < 3; i++) {
-				queue.cancel("nothing");
-			}
+			// In replicated time alone, this task would be due first.
+			queue.submit("marker", TaskOptions.after(delay.dividedBy(2)));
+			await().atMost(Duration.ofMinutes(1)).until(() -> admin.queue("q").join().pending() == 2);
 			assertThat(admin.tasks("q", TaskState.PENDING, 0, 10).join()).extracting(TaskInfo::payload)
-				.containsExactly("soon");
-			assertThat(admin.queues().join()).containsExactly(new TaskQueueSummary("q", 1, 1, 0, 0, 0, 0));
+				.containsExactly("soon", "marker");
+			assertThat(admin.queues().join()).containsExactly(new TaskQueueSummary("q", 2, 1, 0, 0, 0, 0));
 		}
 	}
 

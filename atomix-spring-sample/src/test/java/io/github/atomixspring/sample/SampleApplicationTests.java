@@ -17,6 +17,7 @@
 package io.github.atomixspring.sample;
 
 import java.nio.file.Path;
+import java.util.List;
 
 import io.github.atomixspring.boot.test.AutoConfigureAtomix;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,8 @@ import static org.awaitility.Awaitility.await;
  * Tests for the requests that the sample answers, with a node of the test.
  */
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,
-		properties = "management.endpoint.atomixjobs.access=unrestricted")
+		properties = { "management.endpoint.atomixjobs.access=unrestricted",
+				"management.endpoint.atomixtasks.access=unrestricted", "sample.reminder-backoff=10ms" })
 @AutoConfigureAtomix
 class SampleApplicationTests {
 
@@ -76,6 +78,43 @@ class SampleApplicationTests {
 		assertThat(this.mvc.get().uri("/actuator/health/atomix/jobs")).bodyJson()
 			.extractingPath("details.jobs")
 			.isEqualTo(1);
+	}
+
+	@Test
+	void reminderIsSetAndCanceled() {
+		assertThat(this.mvc.put().uri("/reminders/tea?in=1h")).hasStatus(HttpStatus.ACCEPTED);
+		assertThat(this.mvc.get().uri("/actuator/atomixtasks/reminders?state=delayed")).bodyJson()
+			.extractingPath("tasks[?(@.key == 'tea')].payload")
+			.asArray()
+			.containsExactly("{\"name\":\"tea\",\"fail\":false}");
+		assertThat(this.mvc.delete().uri("/reminders/tea")).hasBodyTextEqualTo("true");
+		assertThat(this.mvc.delete().uri("/reminders/tea")).hasBodyTextEqualTo("false");
+	}
+
+	@Test
+	void failedReminderIsShownAndOperated() {
+		String queue = "/actuator/atomixtasks/reminders";
+		assertThat(this.mvc.put().uri("/reminders/coffee?in=0s&fail=true")).hasStatus(HttpStatus.ACCEPTED);
+		for (String operation : List.of("/retry-dead", "/delete-dead")) {
+			await().atMost(Limits.TIMEOUT)
+				.untilAsserted(() -> assertThat(this.mvc.get().uri("/actuator/atomixtasks")).bodyJson()
+					.extractingPath("queues[0].dead")
+					.isEqualTo(1));
+			assertThat(this.mvc.get().uri(queue)).bodyJson()
+				.extractingPath("tasks[0].failure.exception")
+				.asString()
+				.contains("'coffee' was asked to fail");
+			assertThat(this.mvc.post().uri(queue + "/delete").contentType(MediaType.APPLICATION_JSON))
+				.hasStatus(HttpStatus.BAD_REQUEST);
+			assertThat(this.mvc.post()
+				.uri(queue + "/delete")
+				.contentType(MediaType.APPLICATION_JSON)
+				.content("{\"id\": 1}")).bodyJson().extractingPath("changed").isEqualTo(0);
+			assertThat(this.mvc.post().uri(queue + operation).contentType(MediaType.APPLICATION_JSON)).bodyJson()
+				.extractingPath("changed")
+				.isEqualTo(1);
+		}
+		assertThat(this.mvc.get().uri(queue + "?offset=-1")).hasStatus(HttpStatus.BAD_REQUEST);
 	}
 
 	@Test

@@ -57,7 +57,7 @@ class DelayedTaskServiceTests {
 	private StateLog log = StateLog.atLatestLevel(false);
 
 	private long open(String node) {
-		return this.log.open(node, 100 * HOUR);
+		return this.log.open(node, 24 * HOUR);
 	}
 
 	private long consumer(long session) {
@@ -271,7 +271,7 @@ class DelayedTaskServiceTests {
 		long session = open("a");
 		schedule(session, HOUR, 0, null);
 		this.log.submit(session, new Command.Destroy(QUEUE));
-		assertThat(this.log.state().nextDeadline()).isEqualTo(100 * HOUR);
+		assertThat(this.log.state().nextDeadline()).isEqualTo(24 * HOUR);
 	}
 
 }

@@ -36,13 +36,13 @@ final class DelayedTasks {
 
 	private static final int DELIVERIES_BEFORE_A_KILL = 1_000;
 
-	private static final Order THROUGH_KILLS = new Order(0, TASKS, 10_000, 110_000, 10);
+	private static final Order THROUGH_KILLS = new Order(0, TASKS, 10_000, 110_000, 10, 100);
 
-	private static final Order FAR_OFF = new Order(0, TASKS, 3_600_000, 7_200_000, 0);
+	private static final Order FAR_OFF = new Order(0, TASKS, 3_600_000, 7_200_000, 0, 100);
 
-	private static final Order WARM_UP = new Order(TASKS, 1_000, 1_000, 6_000, 0);
+	private static final Order WARM_UP = new Order(TASKS, 1_000, 1_000, 6_000, 0, 10);
 
-	private static final Order MEASURED = new Order(2 * TASKS, 1_000, 2_000, 22_000, 0);
+	private static final Order MEASURED = new Order(2 * TASKS, 1_000, 10_000, 25_000, 0, 1);
 
 	private static final Duration MAX_LATENESS = Duration.ofMillis(100);
 

@@ -43,8 +43,6 @@ public final class DelayedTaskLoad {
 
 	private static final int PARALLELISM = 32;
 
-	private static final int SUBMITS_IN_FLIGHT = 100;
-
 	/**
 	 * How long before or after its time a task is canceled at most, so that both can win.
 	 */
@@ -94,7 +92,7 @@ public final class DelayedTaskLoad {
 				CompletableFuture.delayedExecutor(cancelAt - System.nanoTime(), TimeUnit.NANOSECONDS)
 					.execute(() -> cancel(task));
 			}
-			if (inFlight.size() == SUBMITS_IN_FLIGHT || i == order.count() - 1) {
+			if (inFlight.size() == order.batchSize() || i == order.count() - 1) {
 				inFlight.forEach(CompletableFuture::join);
 				inFlight.clear();
 			}
@@ -120,8 +118,11 @@ public final class DelayedTaskLoad {
 	 *
 	 * @param first the number of the first task
 	 * @param canceledPercent how many of them to cancel at about their time
+	 * @param batchSize how many to submit at once. The wait behind the others adds to the
+	 * lateness of a task
 	 */
-	public record Order(int first, int count, long minDelayMillis, long maxDelayMillis, int canceledPercent) {
+	public record Order(int first, int count, long minDelayMillis, long maxDelayMillis, int canceledPercent,
+			int batchSize) {
 
 	}
 
