@@ -55,6 +55,13 @@
 			<groupId>org.postgresql</groupId>
 			<artifactId>postgresql</artifactId>
 			<scope>runtime</scope>
+			<exclusions>
+				<!-- Curator brings another version of these annotations. -->
+				<exclusion>
+					<groupId>org.checkerframework</groupId>
+					<artifactId>checker-qual</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 		<!-- For the jar of an earlier release, which runs with the libraries of this build. -->
 		<dependency>
