@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.keyform;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param unset the offsets of a {@link KeyForm} for each key, in their order
  */
-@JsonFormat(shape = JsonFormat.Shape.ARRAY)
 public record KeyForms(List<List<Integer>> unset) {
 
 	public KeyForms {

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import io.github.atomixspring.cluster.BackupException;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
@@ -35,7 +33,6 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
  * @param restored how many pieces the partition has received
  * @param primitives how many primitives the partition has
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record BackupReply(int outcome, String text, long index, int restored, int primitives) {
 
 	/**

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param version the version of the protocol
  * @param piece the piece, or null to ask for the read index
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record BackupRequest(int version, String cluster, String clusterId, int partition,
 		LogEntry.@Nullable Restore piece) {
 

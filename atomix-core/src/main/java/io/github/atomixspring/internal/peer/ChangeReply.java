@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import io.github.atomixspring.internal.runtime.Texts;
 
 /**
@@ -27,7 +25,6 @@ import io.github.atomixspring.internal.runtime.Texts;
  * means {@link #AGAIN}
  * @param text the reason of a failure
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record ChangeReply(int outcome, String text) {
 
 	/**

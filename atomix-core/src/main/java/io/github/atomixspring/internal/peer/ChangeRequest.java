@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * @param kind {@link #BY_ADDRESS}, {@link #ADD_LISTENER}, {@link #PROMOTE} or
  * {@link #DEMOTE}
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record ChangeRequest(int version, String cluster, String clusterId, String node, @Nullable String address,
 		boolean forced, boolean repeated, int partition, int kind) {
 

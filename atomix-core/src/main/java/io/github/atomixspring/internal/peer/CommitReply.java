@@ -16,16 +16,12 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-
 /**
  * Answers a {@link CommitRequest}.
  *
  * @param index the commit index that the peer last reported, up to which its disk had the
  * log, or -1 if none is known
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record CommitReply(long index) {
 
 }

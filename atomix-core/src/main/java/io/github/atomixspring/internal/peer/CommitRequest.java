@@ -16,13 +16,9 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-
 /**
  * Asks a member for the last commit index that it has heard from another peer.
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record CommitRequest(String group, String peer) {
 
 }

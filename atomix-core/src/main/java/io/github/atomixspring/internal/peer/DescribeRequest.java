@@ -18,8 +18,6 @@ package io.github.atomixspring.internal.peer;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain NodeDescription#describe(List) text form}; empty if they are not to be
  * compared
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record DescribeRequest(int version, String cluster, @Nullable String clusterId, String node,
 		List<String> members) {
 

@@ -20,8 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +40,6 @@ import org.jspecify.annotations.Nullable;
  * @param archive what it does about the archive, or null if it cannot use one and does
  * not turn persistence off either
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record Gossip(String cluster, PeerInfo peer, long revision, int level, boolean pauses, boolean leaving,
 		boolean connected, long lease, Log log, @Nullable Lead lead, @Nullable RegistryClaim claim,
 		@Nullable Position superseded, @Nullable Archive archive) {
@@ -97,7 +94,6 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	 * @param formerVoters the voters of the old configuration during joint consensus
 	 * @param upToTerm whether the node has applied an entry of its current term
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Log(@Nullable String group, int stage, long term, long index, List<String> voters,
 			List<String> formerVoters, boolean upToTerm) {
 
@@ -143,7 +139,6 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	 * @param term the term of its last entry
 	 * @param index the index of its last entry, or -1 for none
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Position(long history, long term, long index) implements Comparable<Position> {
 
 		/**
@@ -177,7 +172,6 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	 * @param size the bytes in the archive, if it leads
 	 * @param problem why it cannot write to the archive, or null
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Archive(int mode, boolean loading, boolean stuck, long lag, long size, @Nullable String problem) {
 
 		/**
@@ -205,7 +199,6 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	 * @param newcomer the peer that is being added as a voter, or null
 	 * @param spares the peers that could be added as voters
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Lead(long term, int level, boolean full, @Nullable String newcomer, List<String> spares) {
 
 		public Lead {

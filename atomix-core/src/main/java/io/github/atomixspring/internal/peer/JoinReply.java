@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param reason why it is not, or null
  * @param leader the id of the node to ask instead, or null
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record JoinReply(boolean accepted, @Nullable String reason, @Nullable String leader) {
 
 	public static JoinReply yes() {

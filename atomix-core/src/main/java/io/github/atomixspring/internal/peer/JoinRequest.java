@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  * @param address the address of the node as {@code host:port}; null from an earlier
  * release
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record JoinRequest(int version, String cluster, String clusterId, String node, String peer, int partition,
 		int role, @Nullable String address) {
 

@@ -16,16 +16,12 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-
 /**
  * Answers a {@link LevelRequest}.
  *
  * @param peer the peer id of the member that answers
  * @param level the feature level for which its directory is marked
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record LevelReply(String peer, int level) {
 
 	/**

@@ -16,14 +16,10 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-
 /**
  * Asks a member to mark its directory for a feature level. Software that does not support
  * the level refuses the directory from then on.
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record LevelRequest(String cluster, String clusterId, int level) {
 
 	/**

@@ -21,8 +21,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.MemoryStatus;
 import io.github.atomixspring.cluster.NodeState;
@@ -59,7 +57,6 @@ import org.jspecify.annotations.Nullable;
  * @param memoryLimit up to how many such bytes it accepts writes, or 0
  * @param memoryShortage why it refuses writes for lack of memory, or null
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record NodeDescription(int version, String cluster, @Nullable String clusterId, String node, String peer,
 		String phase, List<PeerInfo> peers, List<String> members, String state, @Nullable String problem, String role,
 		@Nullable String leader, long term, long lastIndex, long commitIndex, long appliedIndex, long snapshotIndex,

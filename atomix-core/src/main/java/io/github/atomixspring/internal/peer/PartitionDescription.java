@@ -18,8 +18,6 @@ package io.github.atomixspring.internal.peer;
 
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import io.github.atomixspring.cluster.PartitionStatus;
 import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.StateDigest;
@@ -33,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  * @param snapshotIndex the index of the last snapshot, or -1
  * @param digestIndex the index at which the digest was computed
  */
-@JsonFormat(shape = Shape.ARRAY)
 record PartitionDescription(int partition, String role, @Nullable String leader, long term, long lastIndex,
 		long commitIndex, long appliedIndex, long snapshotIndex, long digestIndex, @Nullable String digest) {
 

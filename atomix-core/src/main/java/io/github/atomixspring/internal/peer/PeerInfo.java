@@ -16,9 +16,6 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-
 /**
  * A Raft peer, which is one incarnation of a node.
  *
@@ -27,7 +24,6 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
  * @param address the address as {@code host:port}
  * @param listener whether the peer has no vote
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record PeerInfo(String id, String address, boolean listener) {
 
 	private static final String COLON = "%3A";

@@ -16,9 +16,6 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-
 /**
  * Tells a member that it is promoted or demoted, for which it rejoins as a new
  * incarnation. A listener does that at once, and a voter as soon as it has been removed.
@@ -28,7 +25,6 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
  * @param role {@link JoinRequest#VOTER} or {@link JoinRequest#LISTENER}, or
  * {@link JoinRequest#AS_BEFORE} to cancel a rejoin
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record ReturnRequest(int version, String cluster, String clusterId, String peer, int role) {
 
 	/**

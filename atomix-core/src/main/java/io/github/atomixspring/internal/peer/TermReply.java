@@ -16,15 +16,11 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-
 /**
  * Answers a {@link TermRequest}.
  *
  * @param term the term, or -1 if another incarnation was asked
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record TermReply(long term) {
 
 }

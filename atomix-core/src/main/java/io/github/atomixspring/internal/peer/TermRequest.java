@@ -16,15 +16,11 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-
 /**
  * Asks a member for its term.
  *
  * @param peer the peer id of the incarnation that is asked
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record TermRequest(String group, String peer) {
 
 }

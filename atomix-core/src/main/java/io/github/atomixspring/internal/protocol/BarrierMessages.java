@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
-
 /**
  * Messages of cyclic barriers. Without {@link Command.Create} all of them are refused.
  */
@@ -34,7 +32,7 @@ public final class BarrierMessages {
 	 * @param target the barrier
 	 * @param arrival the number of the arrival, unique in the session
 	 */
-	@JsonTypeName("27")
+	@Kind(27)
 	public record Arrive(PrimitiveId target, long arrival) implements Command {
 		public Arrive {
 			RequiredFields.check(target);
@@ -49,7 +47,7 @@ public final class BarrierMessages {
 	 * @param target the barrier
 	 * @param arrival the number of the arrival
 	 */
-	@JsonTypeName("28")
+	@Kind(28)
 	public record Leave(PrimitiveId target, long arrival) implements Command, Releasing {
 		public Leave {
 			RequiredFields.check(target);
@@ -63,7 +61,7 @@ public final class BarrierMessages {
 	 *
 	 * @param target the barrier
 	 */
-	@JsonTypeName("29")
+	@Kind(29)
 	public record Reset(PrimitiveId target) implements Command {
 		public Reset {
 			RequiredFields.check(target);
@@ -78,7 +76,7 @@ public final class BarrierMessages {
 	 * @param session the session of an arrival to look for, or zero
 	 * @param arrival the number of the arrival
 	 */
-	@JsonTypeName("22")
+	@Kind(22)
 	public record Info(PrimitiveId target, long session, long arrival) implements Query {
 		public Info {
 			RequiredFields.check(target);
@@ -94,7 +92,7 @@ public final class BarrierMessages {
 	 * @param broken whether the barrier was broken
 	 * @param index how many were still to come at the arrival
 	 */
-	@JsonTypeName("22")
+	@Kind(22)
 	public record Ended(PrimitiveId source, long arrival, boolean broken, int index) implements Event {
 		public Ended {
 			RequiredFields.check(source);
@@ -107,7 +105,7 @@ public final class BarrierMessages {
 	 *
 	 * @param status one of the constants
 	 */
-	@JsonTypeName("22")
+	@Kind(22)
 	public record Reply(int status) implements Result {
 
 		/**
@@ -133,7 +131,7 @@ public final class BarrierMessages {
 	 * @param waiting how many parties wait
 	 * @param known whether the arrival asked for waits
 	 */
-	@JsonTypeName("23")
+	@Kind(23)
 	public record State(int waiting, boolean broken, boolean known) implements Result {
 
 	}

@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,7 +40,7 @@ public final class BusMessages {
 	 * @param request the number of the request, unique in the session
 	 * @param consumer the name of the consumers
 	 */
-	@JsonTypeName("78")
+	@Kind(78)
 	public record Send(PrimitiveId target, long request, String consumer, byte[] message) implements Command {
 		public Send {
 			RequiredFields.check(target, consumer, message);
@@ -58,7 +57,7 @@ public final class BusMessages {
 	 * @param failed whether the consumer failed
 	 * @param content the reply, or null for none; if the consumer failed, why
 	 */
-	@JsonTypeName("79")
+	@Kind(79)
 	public record Reply(PrimitiveId target, long token, boolean failed, byte @Nullable [] content) implements Command {
 		public Reply {
 			RequiredFields.check(target);
@@ -74,7 +73,7 @@ public final class BusMessages {
 	 * @param status one of the constants
 	 * @param content the reply or the reason of the failure, or null
 	 */
-	@JsonTypeName("73")
+	@Kind(73)
 	public record Replied(PrimitiveId source, long request, int status, byte @Nullable [] content) implements Event {
 
 		/**

@@ -18,17 +18,11 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a session sends to the gateway of the leader. A link carries one session.
  */
-@JsonFormat(shape = Shape.ARRAY)
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
 public sealed interface ClientFrame {
 
 	/**
@@ -44,7 +38,7 @@ public sealed interface ClientFrame {
 	 * @param leases whether the node keeps to the history and the lease that it is told
 	 * @param claim what the node says about its registry, or null if it has none
 	 */
-	@JsonTypeName("1")
+	@Kind(1)
 	record Hello(int version, String cluster, @Nullable String clusterId, String node, int partitions, boolean leases,
 			@Nullable RegistryClaim claim) implements ClientFrame {
 		public Hello {
@@ -67,7 +61,7 @@ public sealed interface ClientFrame {
 	 * @param timeout the timeout in milliseconds
 	 * @param revision the {@link Revision} of the session; 0 from an earlier release
 	 */
-	@JsonTypeName("2")
+	@Kind(2)
 	record Open(String token, String node, long timeout, int revision) implements ClientFrame {
 		public Open {
 			RequiredFields.check(token, node);
@@ -88,7 +82,7 @@ public sealed interface ClientFrame {
 	 * @param eventsSeen the number up to which the session has all events
 	 * @param revision the {@link Revision} of the session; 0 from an earlier release
 	 */
-	@JsonTypeName("3")
+	@Kind(3)
 	record Resume(long session, long eventsSeen, int revision) implements ClientFrame {
 		public Resume(long session, long eventsSeen) {
 			this(session, eventsSeen, 0);
@@ -105,7 +99,7 @@ public sealed interface ClientFrame {
 	 * @param eventsSeen the number up to which the session has all events
 	 * @param commands the commands, with consecutive numbers
 	 */
-	@JsonTypeName("4")
+	@Kind(4)
 	record Submit(long session, long acknowledged, long eventsSeen, List<Sequenced> commands) implements ClientFrame {
 		public Submit {
 			commands = List.copyOf(commands);
@@ -123,7 +117,7 @@ public sealed interface ClientFrame {
 	 * once
 	 * @param independent whether it need not show any command that is still unanswered
 	 */
-	@JsonTypeName("5")
+	@Kind(5)
 	record Ask(long id, boolean linearizable, long minIndex, byte[] query, boolean independent) implements ClientFrame {
 		public Ask {
 			RequiredFields.check(query);
@@ -139,7 +133,7 @@ public sealed interface ClientFrame {
 	 * @param acknowledged the sequence number up to which the session has all answers
 	 * @param eventsSeen the number up to which the session has all events
 	 */
-	@JsonTypeName("6")
+	@Kind(6)
 	record KeepAlive(long session, long number, long acknowledged, long eventsSeen) implements ClientFrame {
 
 	}
@@ -149,7 +143,7 @@ public sealed interface ClientFrame {
 	 *
 	 * @param session the id of the session
 	 */
-	@JsonTypeName("7")
+	@Kind(7)
 	record Close(long session) implements ClientFrame {
 
 	}

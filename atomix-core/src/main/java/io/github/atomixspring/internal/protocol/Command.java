@@ -18,17 +18,10 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.JsonTypeName;
-
 /**
  * A command on a primitive. Its answer is a {@link Result}. Durations are milliseconds of
  * replicated time; zero means none.
  */
-@JsonFormat(shape = Shape.ARRAY)
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
 public sealed interface Command extends Operation permits Command.Create, Command.Destroy, Command.Listen,
 		Command.Unlisten, LockMessages.Acquire, LockMessages.Release, LockMessages.ForceRelease,
 		ElectionMessages.Campaign, ElectionMessages.Resign, ElectionMessages.Anoint, ElectionMessages.Promote,
@@ -77,7 +70,7 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	 *
 	 * @param configuration pairs of name and value, sorted by name
 	 */
-	@JsonTypeName("1")
+	@Kind(1)
 	record Create(PrimitiveId target, List<Setting> configuration) implements Command {
 		public Create {
 			RequiredFields.check(target);
@@ -89,7 +82,7 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	/**
 	 * Deletes a primitive. Answers {@link Result.Flag}: whether it existed.
 	 */
-	@JsonTypeName("2")
+	@Kind(2)
 	record Destroy(PrimitiveId target) implements Command, Releasing {
 		public Destroy {
 			RequiredFields.check(target);
@@ -101,7 +94,7 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	 * Starts to send the events of a primitive to the session. Answers
 	 * {@link Result.Done}.
 	 */
-	@JsonTypeName("3")
+	@Kind(3)
 	record Listen(PrimitiveId target) implements Command, Releasing {
 		public Listen {
 			RequiredFields.check(target);
@@ -113,7 +106,7 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	 * Stops to send the events of a primitive to the session. Answers
 	 * {@link Result.Done}.
 	 */
-	@JsonTypeName("4")
+	@Kind(4)
 	record Unlisten(PrimitiveId target) implements Command, Releasing {
 		public Unlisten {
 			RequiredFields.check(target);

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param value the expected value for {@link #VALUE}; null expects none
  * @param version the expected version for {@link #VERSION}
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record Condition(int kind, byte @Nullable [] value, long version) {
 
 	/**

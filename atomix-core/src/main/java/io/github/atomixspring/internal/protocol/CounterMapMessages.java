@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
-
 /**
  * Messages of counter maps, beside those of maps, whose values are numbers of eight bytes
  * here. A key without a number counts as zero.
@@ -33,7 +31,7 @@ public final class CounterMapMessages {
 	 * @param target the map
 	 * @param delta what to add
 	 */
-	@JsonTypeName("50")
+	@Kind(50)
 	public record Add(PrimitiveId target, byte[] key, long delta) implements Command {
 		public Add {
 			RequiredFields.check(target, key);
@@ -49,7 +47,7 @@ public final class CounterMapMessages {
 	 * @param expected the expected number
 	 * @param value the new number
 	 */
-	@JsonTypeName("51")
+	@Kind(51)
 	public record CompareAndSet(PrimitiveId target, byte[] key, long expected, long value) implements Command {
 		public CompareAndSet {
 			RequiredFields.check(target, key);

@@ -18,10 +18,6 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
-
 /**
  * Messages by which work is handed to consumers: tasks, and requests of the message bus.
  */
@@ -38,7 +34,7 @@ public final class DeliveryMessages {
 	 * @param name what it consumes; empty where there is only one
 	 * @param parallelism how much it takes at a time; at least one
 	 */
-	@JsonTypeName("74")
+	@Kind(74)
 	public record Consume(PrimitiveId target, long consumer, String name, int parallelism) implements Command {
 		public Consume {
 			RequiredFields.check(target, name);
@@ -56,7 +52,7 @@ public final class DeliveryMessages {
 	 *
 	 * @param consumer the number of the consumer
 	 */
-	@JsonTypeName("75")
+	@Kind(75)
 	public record Cancel(PrimitiveId target, long consumer) implements Command, Releasing {
 		public Cancel {
 			RequiredFields.check(target);
@@ -70,7 +66,7 @@ public final class DeliveryMessages {
 	 *
 	 * @param token the token of the assignment
 	 */
-	@JsonTypeName("70")
+	@Kind(70)
 	public record Content(PrimitiveId target, long token) implements Query {
 		public Content {
 			RequiredFields.check(target);
@@ -84,7 +80,7 @@ public final class DeliveryMessages {
 	 * @param consumer the number of the consumer
 	 * @param content what was handed over
 	 */
-	@JsonTypeName("72")
+	@Kind(72)
 	public record Assigned(PrimitiveId source, long consumer, Assignment assignment, byte[] content) implements Event {
 		public Assigned {
 			RequiredFields.check(source, assignment, content);
@@ -100,7 +96,7 @@ public final class DeliveryMessages {
 	/**
 	 * What a consumer has.
 	 */
-	@JsonTypeName("71")
+	@Kind(71)
 	public record Assignments(List<Assignment> assignments) implements Result {
 		public Assignments {
 			assignments = List.copyOf(assignments);
@@ -115,7 +111,6 @@ public final class DeliveryMessages {
 	 * @param id the number of what is assigned, the same each time
 	 * @param delivery how often it was assigned, this time included
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Assignment(long token, long id, int delivery) {
 
 	}

@@ -18,9 +18,6 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +35,7 @@ public final class ElectionMessages {
 	 * @param target the election
 	 * @param candidate the name of the candidate
 	 */
-	@JsonTypeName("7")
+	@Kind(7)
 	public record Campaign(PrimitiveId target, String candidate) implements Command {
 		public Campaign {
 			RequiredFields.check(target, candidate);
@@ -53,7 +50,7 @@ public final class ElectionMessages {
 	 * @param target the election
 	 * @param candidate the name of the candidate
 	 */
-	@JsonTypeName("8")
+	@Kind(8)
 	public record Resign(PrimitiveId target, String candidate) implements Command, Releasing {
 		public Resign {
 			RequiredFields.check(target, candidate);
@@ -67,7 +64,7 @@ public final class ElectionMessages {
 	 * @param target the election
 	 * @param candidate the name of the candidate
 	 */
-	@JsonTypeName("9")
+	@Kind(9)
 	public record Anoint(PrimitiveId target, String candidate) implements Command {
 		public Anoint {
 			RequiredFields.check(target, candidate);
@@ -81,7 +78,7 @@ public final class ElectionMessages {
 	 * @param target the election
 	 * @param candidate the name of the candidate
 	 */
-	@JsonTypeName("10")
+	@Kind(10)
 	public record Promote(PrimitiveId target, String candidate) implements Command {
 		public Promote {
 			RequiredFields.check(target, candidate);
@@ -95,7 +92,7 @@ public final class ElectionMessages {
 	 * @param target the election
 	 * @param candidate the name of the candidate
 	 */
-	@JsonTypeName("11")
+	@Kind(11)
 	public record Evict(PrimitiveId target, String candidate) implements Command, Releasing {
 		public Evict {
 			RequiredFields.check(target, candidate);
@@ -108,7 +105,7 @@ public final class ElectionMessages {
 	 *
 	 * @param target the election
 	 */
-	@JsonTypeName("2")
+	@Kind(2)
 	public record Info(PrimitiveId target) implements Query {
 		public Info {
 			RequiredFields.check(target);
@@ -122,7 +119,7 @@ public final class ElectionMessages {
 	 * @param source the election
 	 * @param evicted the candidate of this session that was evicted, or null
 	 */
-	@JsonTypeName("5")
+	@Kind(5)
 	public record Changed(PrimitiveId source, Leadership leadership, @Nullable String evicted) implements Event {
 		public Changed {
 			RequiredFields.check(source, leadership);
@@ -146,7 +143,7 @@ public final class ElectionMessages {
 	 * @param base the hash code of the list of candidates before
 	 * @param kept the parts of that list with which the new one begins, in order
 	 */
-	@JsonTypeName("8")
+	@Kind(8)
 	public record Delta(PrimitiveId source, Leadership rest, @Nullable String evicted, int base,
 			List<Range> kept) implements Event {
 		public Delta {
@@ -167,7 +164,6 @@ public final class ElectionMessages {
 	 * @param from the index of its first element
 	 * @param to the index after its last one
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Range(int from, int to) {
 	}
 
@@ -179,7 +175,7 @@ public final class ElectionMessages {
 	 * @param leaderSession the session of the candidate, or zero
 	 * @param candidates all candidates, the leader first
 	 */
-	@JsonTypeName("11")
+	@Kind(11)
 	public record Leadership(@Nullable String leader, @Nullable String leaderNode, long leaderSession, long term,
 			List<String> candidates) implements Result {
 		public Leadership {

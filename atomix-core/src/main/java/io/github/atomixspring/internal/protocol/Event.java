@@ -16,18 +16,12 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An event of a primitive, for the sessions that listen to it or are concerned by it.
  */
-@JsonFormat(shape = Shape.ARRAY)
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
 public sealed interface Event permits Event.Resync, Event.Destroyed, Event.EntryChanged, LockMessages.Granted,
 		LockMessages.Lost, ElectionMessages.Changed, ElectionMessages.Delta, LongMessages.Changed,
 		SemaphoreMessages.Granted, ReceiptMessages.Ended, TopicMessages.Published, DeliveryMessages.Assigned,
@@ -49,7 +43,7 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 	/**
 	 * Events before this one were dropped: reload everything that was kept by events.
 	 */
-	@JsonTypeName("1")
+	@Kind(1)
 	record Resync() implements Event {
 
 		@Override
@@ -62,7 +56,7 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 	/**
 	 * The primitive was destroyed.
 	 */
-	@JsonTypeName("2")
+	@Kind(2)
 	record Destroyed(PrimitiveId source) implements Event {
 		public Destroyed {
 			RequiredFields.check(source);
@@ -80,7 +74,7 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 	 * @param value the value after, or null
 	 * @param spellings the unset fields of the key, or null
 	 */
-	@JsonTypeName("6")
+	@Kind(6)
 	record EntryChanged(PrimitiveId source, int kind, byte[] key, byte @Nullable [] old, byte @Nullable [] value,
 			long version, @OmitIfNull @Nullable KeyForms spellings) implements Event {
 

@@ -18,9 +18,6 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +43,7 @@ public final class GroupMessages {
 	 * @param persistent whether it stays when the session ends
 	 * @param metadata what it tells of itself
 	 */
-	@JsonTypeName("90")
+	@Kind(90)
 	public record Join(PrimitiveId target, String member, boolean persistent,
 			List<Attribute> metadata) implements Command {
 		public Join {
@@ -63,7 +60,7 @@ public final class GroupMessages {
 	 * @param target the group
 	 * @param member the id of the member
 	 */
-	@JsonTypeName("91")
+	@Kind(91)
 	public record Leave(PrimitiveId target, String member) implements Command, Releasing {
 		public Leave {
 			RequiredFields.check(target, member);
@@ -77,7 +74,7 @@ public final class GroupMessages {
 	 * @param target the group
 	 * @param member the id of the member
 	 */
-	@JsonTypeName("92")
+	@Kind(92)
 	public record Remove(PrimitiveId target, String member) implements Command, Releasing {
 		public Remove {
 			RequiredFields.check(target, member);
@@ -93,7 +90,7 @@ public final class GroupMessages {
 	 * @param member the id of the member
 	 * @param channel the name of the channel
 	 */
-	@JsonTypeName("93")
+	@Kind(93)
 	public record Attach(PrimitiveId target, String member, String channel) implements Command {
 		public Attach {
 			RequiredFields.check(target, member, channel);
@@ -108,7 +105,7 @@ public final class GroupMessages {
 	 * @param member the id of the member
 	 * @param channel the name of the channel
 	 */
-	@JsonTypeName("94")
+	@Kind(94)
 	public record Detach(PrimitiveId target, String member, String channel) implements Command, Releasing {
 		public Detach {
 			RequiredFields.check(target, member, channel);
@@ -128,7 +125,7 @@ public final class GroupMessages {
 	 * @param execution what the sender waits for
 	 * @param chance decides which consumer gets it if it is {@link #RANDOM}
 	 */
-	@JsonTypeName("95")
+	@Kind(95)
 	public record Send(PrimitiveId target, long number, String channel, int delivery, @Nullable String member,
 			int execution, long chance, byte[] content) implements Command {
 
@@ -190,7 +187,7 @@ public final class GroupMessages {
 	 * @param kind the kind of {@link Outcome}
 	 * @param content the reply, or null
 	 */
-	@JsonTypeName("96")
+	@Kind(96)
 	public record Settle(PrimitiveId target, String member, String channel, long message, int kind,
 			byte @Nullable [] content) implements Command {
 		public Settle {
@@ -206,7 +203,7 @@ public final class GroupMessages {
 	 * @param target the group
 	 * @param number the number of the request
 	 */
-	@JsonTypeName("97")
+	@Kind(97)
 	public record Forget(PrimitiveId target, long number) implements Command, Releasing {
 		public Forget {
 			RequiredFields.check(target);
@@ -220,7 +217,7 @@ public final class GroupMessages {
 	 * @param target the group
 	 * @param number the number of the request
 	 */
-	@JsonTypeName("98")
+	@Kind(98)
 	public record Inquire(PrimitiveId target, long number) implements Command {
 		public Inquire {
 			RequiredFields.check(target);
@@ -234,7 +231,7 @@ public final class GroupMessages {
 	 * @param target the group
 	 * @param member the only member of interest, or null for all
 	 */
-	@JsonTypeName("90")
+	@Kind(90)
 	public record Info(PrimitiveId target, @Nullable String member) implements Query {
 		public Info {
 			RequiredFields.check(target);
@@ -251,7 +248,7 @@ public final class GroupMessages {
 	 * @param member the member as it is now, or was last
 	 * @param leader who leads after the change
 	 */
-	@JsonTypeName("90")
+	@Kind(90)
 	public record Changed(PrimitiveId source, int kind, long version, Member member, Leader leader) implements Event {
 
 		/**
@@ -291,7 +288,7 @@ public final class GroupMessages {
 	 * @param execution what the sender waits for
 	 * @param sender the node that sent it
 	 */
-	@JsonTypeName("91")
+	@Kind(91)
 	public record Delivered(PrimitiveId source, String member, long entering, String channel, long message,
 			int execution, String sender, byte[] content) implements Event {
 		public Delivered {
@@ -311,7 +308,7 @@ public final class GroupMessages {
 	 * @param source the group
 	 * @param number the number of the request
 	 */
-	@JsonTypeName("92")
+	@Kind(92)
 	public record Completed(PrimitiveId source, long number, List<Outcome> outcomes) implements Event {
 		public Completed {
 			RequiredFields.check(source);
@@ -331,7 +328,7 @@ public final class GroupMessages {
 	 * @param status one of the constants
 	 * @param outcomes the outcomes if it is done
 	 */
-	@JsonTypeName("92")
+	@Kind(92)
 	public record Sent(int status, List<Outcome> outcomes) implements Result {
 
 		/**
@@ -383,7 +380,6 @@ public final class GroupMessages {
 	 * @param kind one of the constants
 	 * @param content the reply, or null
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Outcome(String member, int kind, byte @Nullable [] content) {
 
 		private long weight() {
@@ -422,7 +418,7 @@ public final class GroupMessages {
 	 * @param member the member, or the one of another session that has its id
 	 * @param entered whether it is the member of this session
 	 */
-	@JsonTypeName("90")
+	@Kind(90)
 	public record Joined(Member member, boolean entered) implements Result {
 		public Joined {
 			RequiredFields.check(member);
@@ -442,7 +438,7 @@ public final class GroupMessages {
 	 * @param members the members in the order in which they came
 	 * @param leader who leads
 	 */
-	@JsonTypeName("91")
+	@Kind(91)
 	public record State(long version, List<Member> members, Leader leader) implements Result {
 		public State {
 			members = List.copyOf(members);
@@ -465,7 +461,6 @@ public final class GroupMessages {
 	 * @param persistent whether it stays when the session ends
 	 * @param metadata what it tells of itself
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Member(String id, long number, String node, long session, boolean persistent,
 			List<Attribute> metadata) {
 		public Member {
@@ -489,7 +484,6 @@ public final class GroupMessages {
 	/**
 	 * One thing that a member tells of itself.
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Attribute(String name, String value) {
 		public Attribute {
 			RequiredFields.check(name, value);
@@ -503,7 +497,6 @@ public final class GroupMessages {
 	 * @param member the id of the member, or null
 	 * @param term the term, or the last one if nobody leads
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Leader(@Nullable String member, long term) {
 
 	}

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
-
 /**
  * Messages of generators of ids.
  */
@@ -33,7 +31,7 @@ public final class IdMessages {
 	 * @param target the generator
 	 * @param count how many, from 1 to {@link #MAX_COUNT}
 	 */
-	@JsonTypeName("110")
+	@Kind(110)
 	public record Reserve(PrimitiveId target, int count) implements Command {
 
 		/**

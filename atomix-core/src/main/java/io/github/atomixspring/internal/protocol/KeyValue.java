@@ -16,9 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-
 /**
  * An entry of a map.
  *
@@ -26,7 +23,6 @@ import com.fasterxml.jackson.annotation.JsonFormat.Shape;
  * @param value the encoded value
  * @param version the version, or zero where it has no meaning
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record KeyValue(byte[] key, byte[] value, long version) {
 	public KeyValue {
 		RequiredFields.check(key, value);

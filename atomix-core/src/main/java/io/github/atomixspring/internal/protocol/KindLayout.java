@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,8 +54,8 @@ final class KindLayout implements Layout {
 	 * Returns the number of a record's kind, or null if it has none.
 	 */
 	static @Nullable String kindOf(Class<?> type) {
-		JsonTypeName kind = type.getAnnotation(JsonTypeName.class);
-		return (kind != null) ? kind.value() : null;
+		Kind kind = type.getAnnotation(Kind.class);
+		return (kind != null) ? Integer.toString(kind.value()) : null;
 	}
 
 	@Override

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
-
 /**
  * Messages of count-down latches. Without {@link Command.Create} all of them are refused.
  */
@@ -31,7 +29,7 @@ public final class LatchMessages {
 	 *
 	 * @param target the latch
 	 */
-	@JsonTypeName("24")
+	@Kind(24)
 	public record CountDown(PrimitiveId target) implements Command {
 		public CountDown {
 			RequiredFields.check(target);
@@ -46,7 +44,7 @@ public final class LatchMessages {
 	 * @param target the latch
 	 * @param number the number of the wait, unique in the session
 	 */
-	@JsonTypeName("25")
+	@Kind(25)
 	public record Await(PrimitiveId target, long number) implements Command {
 		public Await {
 			RequiredFields.check(target);
@@ -60,7 +58,7 @@ public final class LatchMessages {
 	 * @param target the latch
 	 * @param number the number of the wait
 	 */
-	@JsonTypeName("26")
+	@Kind(26)
 	public record Leave(PrimitiveId target, long number) implements Command, Releasing {
 		public Leave {
 			RequiredFields.check(target);
@@ -73,7 +71,7 @@ public final class LatchMessages {
 	 *
 	 * @param target the latch
 	 */
-	@JsonTypeName("21")
+	@Kind(21)
 	public record Get(PrimitiveId target) implements Query {
 		public Get {
 			RequiredFields.check(target);
@@ -87,7 +85,7 @@ public final class LatchMessages {
 	 * @param source the latch
 	 * @param number the number of the wait
 	 */
-	@JsonTypeName("21")
+	@Kind(21)
 	public record Opened(PrimitiveId source, long number) implements Event {
 		public Opened {
 			RequiredFields.check(source);

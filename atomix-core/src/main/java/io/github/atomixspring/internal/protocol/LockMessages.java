@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +35,7 @@ public final class LockMessages {
 	 * @param queue whether to wait if the lock is held
 	 * @param lease the longest time the lock is held, from the grant; zero for no limit
 	 */
-	@JsonTypeName("5")
+	@Kind(5)
 	public record Acquire(PrimitiveId target, long acquisition, boolean queue, long lease) implements Command {
 		public Acquire {
 			RequiredFields.check(target);
@@ -50,7 +49,7 @@ public final class LockMessages {
 	 * @param target the lock
 	 * @param acquisition the number of the acquisition
 	 */
-	@JsonTypeName("6")
+	@Kind(6)
 	public record Release(PrimitiveId target, long acquisition) implements Command, Releasing {
 		public Release {
 			RequiredFields.check(target);
@@ -65,7 +64,7 @@ public final class LockMessages {
 	 * @param target the lock
 	 * @param token the fencing token
 	 */
-	@JsonTypeName("19")
+	@Kind(19)
 	public record ForceRelease(PrimitiveId target, long token) implements Command, Releasing {
 		public ForceRelease {
 			RequiredFields.check(target);
@@ -78,7 +77,7 @@ public final class LockMessages {
 	 *
 	 * @param target the lock
 	 */
-	@JsonTypeName("1")
+	@Kind(1)
 	public record Info(PrimitiveId target) implements Query {
 		public Info {
 			RequiredFields.check(target);
@@ -93,7 +92,7 @@ public final class LockMessages {
 	 * @param acquisition the number of the acquisition
 	 * @param token the fencing token
 	 */
-	@JsonTypeName("3")
+	@Kind(3)
 	public record Granted(PrimitiveId source, long acquisition, long token) implements Event {
 		public Granted {
 			RequiredFields.check(source);
@@ -108,7 +107,7 @@ public final class LockMessages {
 	 * @param acquisition the number of the acquisition
 	 * @param token the fencing token
 	 */
-	@JsonTypeName("4")
+	@Kind(4)
 	public record Lost(PrimitiveId source, long acquisition, long token) implements Event {
 		public Lost {
 			RequiredFields.check(source);
@@ -122,7 +121,7 @@ public final class LockMessages {
 	 * @param status one of the constants
 	 * @param token the fencing token if granted, else zero
 	 */
-	@JsonTypeName("8")
+	@Kind(8)
 	public record Reply(int status, long token) implements Result {
 
 		/**
@@ -147,7 +146,7 @@ public final class LockMessages {
 	 *
 	 * @param status one of the constants
 	 */
-	@JsonTypeName("9")
+	@Kind(9)
 	public record Released(int status) implements Result {
 
 		/**
@@ -175,7 +174,7 @@ public final class LockMessages {
 	 * @param token the fencing token
 	 * @param queueLength the number of waiters
 	 */
-	@JsonTypeName("10")
+	@Kind(10)
 	public record State(boolean held, @Nullable String node, long session, long token,
 			int queueLength) implements Result {
 

@@ -18,11 +18,6 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.JsonTypeName;
-
 /**
  * One entry of the replicated log: what the leader's gateway merged of all its sessions.
  *
@@ -30,7 +25,6 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
  * @param stamp the replicated time of the entry in milliseconds, as the leader counts it
  * @param items what happens, in order
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record LogEntry(int version, long stamp, List<Item> items) {
 
 	public LogEntry {
@@ -45,8 +39,6 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	/**
 	 * A part of an entry.
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
-	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
 	public sealed interface Item {
 
 		/**
@@ -65,7 +57,7 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	 * @param node the name of the node
 	 * @param timeout the timeout in milliseconds
 	 */
-	@JsonTypeName("1")
+	@Kind(1)
 	public record Open(String token, String node, long timeout) implements Item {
 		public Open {
 			RequiredFields.check(token, node);
@@ -80,7 +72,7 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	 * @param acknowledged the sequence number up to which the session has all answers
 	 * @param eventsSeen the number up to which the session has all events
 	 */
-	@JsonTypeName("2")
+	@Kind(2)
 	public record Batch(long session, long acknowledged, long eventsSeen, List<Sequenced> commands) implements Item {
 		public Batch {
 			commands = List.copyOf(commands);
@@ -95,7 +87,7 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	 * @param acknowledged the sequence number up to which the session has all answers
 	 * @param eventsSeen the number up to which the session has all events
 	 */
-	@JsonTypeName("3")
+	@Kind(3)
 	public record KeepAlive(long session, long acknowledged, long eventsSeen) implements Item {
 
 	}
@@ -105,7 +97,7 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	 *
 	 * @param session the id of the session
 	 */
-	@JsonTypeName("4")
+	@Kind(4)
 	public record Close(long session) implements Item {
 
 	}
@@ -113,7 +105,7 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	/**
 	 * Makes every member compute the digest of its state.
 	 */
-	@JsonTypeName("5")
+	@Kind(5)
 	public record Verify() implements Item {
 
 	}
@@ -127,7 +119,7 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	 * @param number the number of the part, from 0 on without a gap
 	 * @param content the parts of a snapshot in it
 	 */
-	@JsonTypeName("6")
+	@Kind(6)
 	public record Restore(String backup, boolean forced, int number, boolean last,
 			List<byte[]> content) implements Item {
 		public Restore {
@@ -148,7 +140,7 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	 *
 	 * @param next the level, which is the one after that of the cluster
 	 */
-	@JsonTypeName("7")
+	@Kind(7)
 	public record Raise(int next) implements Item {
 
 	}
@@ -165,7 +157,7 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	 * @param last the number of the last command
 	 * @param code the code of the error
 	 */
-	@JsonTypeName("8")
+	@Kind(8)
 	public record Refusal(long session, long acknowledged, long eventsSeen, long first, long last, int code,
 			String reason) implements Item {
 
@@ -192,7 +184,7 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 	 *
 	 * @param floor what they go on above
 	 */
-	@JsonTypeName("9")
+	@Kind(9)
 	public record Begin(long floor) implements Item {
 
 		@Override

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
-
 /**
  * Messages of numbers.
  */
@@ -32,7 +30,7 @@ public final class LongMessages {
 	 * @param target the number
 	 * @param delta what to add
 	 */
-	@JsonTypeName("16")
+	@Kind(16)
 	public record Add(PrimitiveId target, long delta) implements Command {
 		public Add {
 			RequiredFields.check(target);
@@ -47,7 +45,7 @@ public final class LongMessages {
 	 * @param value the new number
 	 * @param timeToLive the time to live; zero for none
 	 */
-	@JsonTypeName("17")
+	@Kind(17)
 	public record Set(PrimitiveId target, long value, long timeToLive) implements Command {
 		public Set {
 			RequiredFields.check(target);
@@ -62,7 +60,7 @@ public final class LongMessages {
 	 * @param expected the expected number
 	 * @param value the new number
 	 */
-	@JsonTypeName("18")
+	@Kind(18)
 	public record CompareAndSet(PrimitiveId target, long expected, long value) implements Command {
 		public CompareAndSet {
 			RequiredFields.check(target);
@@ -75,7 +73,7 @@ public final class LongMessages {
 	 *
 	 * @param target the number
 	 */
-	@JsonTypeName("8")
+	@Kind(8)
 	public record Get(PrimitiveId target) implements Query {
 		public Get {
 			RequiredFields.check(target);
@@ -88,7 +86,7 @@ public final class LongMessages {
 	 *
 	 * @param target the number
 	 */
-	@JsonTypeName("110")
+	@Kind(110)
 	public record GetVersioned(PrimitiveId target) implements Query {
 		public GetVersioned {
 			RequiredFields.check(target);
@@ -104,7 +102,7 @@ public final class LongMessages {
 	 * @param old the number before
 	 * @param value the number after
 	 */
-	@JsonTypeName("7")
+	@Kind(7)
 	public record Changed(PrimitiveId source, boolean reset, long old, long value, long version) implements Event {
 		public Changed {
 			RequiredFields.check(source);
@@ -119,7 +117,7 @@ public final class LongMessages {
 	 * @param old the number before
 	 * @param value the number after
 	 */
-	@JsonTypeName("6")
+	@Kind(6)
 	public record Updated(boolean updated, long old, long value) implements Result {
 
 	}
@@ -130,7 +128,7 @@ public final class LongMessages {
 	 * @param value the number
 	 * @param version the version, or zero if it was never written since it exists
 	 */
-	@JsonTypeName("110")
+	@Kind(110)
 	public record Versioned(long value, long version) implements Result {
 
 	}

@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +45,7 @@ public final class MapMessages {
 	 * @param wantOld whether the old value is part of the answer; it always is when the
 	 * condition failed
 	 */
-	@JsonTypeName("12")
+	@Kind(12)
 	public record Update(PrimitiveId target, byte[] key, byte @Nullable [] value, long timeToLive, Condition condition,
 			boolean wantOld) implements Command {
 		public Update {
@@ -66,7 +65,7 @@ public final class MapMessages {
 	 * @param target the map
 	 * @param timeToLive the time to live; zero for the default of the map
 	 */
-	@JsonTypeName("13")
+	@Kind(13)
 	public record PutAll(PrimitiveId target, List<KeyValue> entries, long timeToLive) implements Command {
 		public PutAll {
 			RequiredFields.check(target);
@@ -80,7 +79,7 @@ public final class MapMessages {
 	 *
 	 * @param target the map
 	 */
-	@JsonTypeName("14")
+	@Kind(14)
 	public record Clear(PrimitiveId target) implements Command {
 		public Clear {
 			RequiredFields.check(target);
@@ -101,7 +100,7 @@ public final class MapMessages {
 	 * @param target the map
 	 * @param spellings the unset fields of the keys, or null
 	 */
-	@JsonTypeName("3")
+	@Kind(3)
 	public record Get(PrimitiveId target, List<byte[]> keys, @Nullable KeyForms spellings) implements Query {
 		public Get {
 			RequiredFields.check(target);
@@ -119,7 +118,7 @@ public final class MapMessages {
 	 *
 	 * @param target the map
 	 */
-	@JsonTypeName("4")
+	@Kind(4)
 	public record Size(PrimitiveId target) implements Query {
 		public Size {
 			RequiredFields.check(target);
@@ -132,7 +131,7 @@ public final class MapMessages {
 	 *
 	 * @param target the map
 	 */
-	@JsonTypeName("5")
+	@Kind(5)
 	public record ContainsValue(PrimitiveId target, byte[] value) implements Query {
 		public ContainsValue {
 			RequiredFields.check(target, value);
@@ -148,7 +147,7 @@ public final class MapMessages {
 	 * @param after the key before the page, or null for the first page
 	 * @param limit the largest number of entries
 	 */
-	@JsonTypeName("6")
+	@Kind(6)
 	public record Page(PrimitiveId target, byte @Nullable [] after, int limit) implements Query {
 		public Page {
 			RequiredFields.check(target);

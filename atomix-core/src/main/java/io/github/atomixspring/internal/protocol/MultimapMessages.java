@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +39,7 @@ public final class MultimapMessages {
 	 * @param natural whether a multimap that is not created yet has the natural order of
 	 * values
 	 */
-	@JsonTypeName("42")
+	@Kind(42)
 	public record Put(PrimitiveId target, byte[] key, List<byte[]> values, long timeToLive,
 			boolean natural) implements Command {
 		public Put {
@@ -55,7 +54,7 @@ public final class MultimapMessages {
 	 *
 	 * @param target the multimap
 	 */
-	@JsonTypeName("43")
+	@Kind(43)
 	public record Remove(PrimitiveId target, byte[] key, byte[] value) implements Command {
 		public Remove {
 			RequiredFields.check(target, key, value);
@@ -79,7 +78,7 @@ public final class MultimapMessages {
 	 * @param natural whether a multimap that is not created yet has the natural order of
 	 * values
 	 */
-	@JsonTypeName("44")
+	@Kind(44)
 	public record Replace(PrimitiveId target, byte[] key, List<byte[]> values, long timeToLive,
 			boolean natural) implements Command {
 		public Replace {
@@ -99,7 +98,7 @@ public final class MultimapMessages {
 	 *
 	 * @param target the multimap
 	 */
-	@JsonTypeName("45")
+	@Kind(45)
 	public record Clear(PrimitiveId target) implements Command {
 		public Clear {
 			RequiredFields.check(target);
@@ -119,7 +118,7 @@ public final class MultimapMessages {
 	 * @param key the key, or null for all
 	 * @param spellings the unset fields of the key, or null
 	 */
-	@JsonTypeName("36")
+	@Kind(36)
 	public record Size(PrimitiveId target, byte @Nullable [] key, @Nullable KeyForms spellings) implements Query {
 		public Size {
 			RequiredFields.check(target);
@@ -139,7 +138,7 @@ public final class MultimapMessages {
 	 * @param value the value, or null for any
 	 * @param spellings the unset fields of the key and the value, or null
 	 */
-	@JsonTypeName("37")
+	@Kind(37)
 	public record Contains(PrimitiveId target, byte @Nullable [] key, byte @Nullable [] value,
 			@Nullable KeyForms spellings) implements Query {
 		public Contains {
@@ -164,7 +163,7 @@ public final class MultimapMessages {
 	 * @param limit the largest number of entries
 	 * @param spellings the unset fields of the key, or null
 	 */
-	@JsonTypeName("38")
+	@Kind(38)
 	public record Page(PrimitiveId target, @Nullable KeyValue after, boolean within, int limit,
 			@Nullable KeyForms spellings) implements Query {
 		public Page {
@@ -186,7 +185,7 @@ public final class MultimapMessages {
 	 * @param after the key before the page, or null for the first page
 	 * @param limit the largest number of keys
 	 */
-	@JsonTypeName("39")
+	@Kind(39)
 	public record Keys(PrimitiveId target, byte @Nullable [] after, int limit) implements Query {
 		public Keys {
 			RequiredFields.check(target);

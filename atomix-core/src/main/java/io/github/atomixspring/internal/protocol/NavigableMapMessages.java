@@ -16,9 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +33,7 @@ public final class NavigableMapMessages {
 	 *
 	 * @param target the map
 	 */
-	@JsonTypeName("52")
+	@Kind(52)
 	public record Poll(PrimitiveId target, Range range, boolean last) implements Command {
 		public Poll {
 			RequiredFields.check(target, range);
@@ -54,7 +51,7 @@ public final class NavigableMapMessages {
 	 *
 	 * @param target the map
 	 */
-	@JsonTypeName("53")
+	@Kind(53)
 	public record ClearRange(PrimitiveId target, Range range) implements Command {
 		public ClearRange {
 			RequiredFields.check(target, range);
@@ -76,7 +73,7 @@ public final class NavigableMapMessages {
 	 * @param descending whether to begin with the last entry
 	 * @param limit the largest number of entries
 	 */
-	@JsonTypeName("50")
+	@Kind(50)
 	public record RangePage(PrimitiveId target, Range range, boolean descending, int limit) implements Query {
 		public RangePage {
 			RequiredFields.check(target, range);
@@ -89,7 +86,7 @@ public final class NavigableMapMessages {
 	 *
 	 * @param target the map
 	 */
-	@JsonTypeName("51")
+	@Kind(51)
 	public record RangeSize(PrimitiveId target, Range range) implements Query {
 		public RangeSize {
 			RequiredFields.check(target, range);
@@ -105,7 +102,6 @@ public final class NavigableMapMessages {
 	 * @param to the upper bound, or null for none
 	 * @param toInclusive whether the upper bound belongs to it
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Range(byte @Nullable [] from, boolean fromInclusive, byte @Nullable [] to, boolean toInclusive) {
 
 		/**

@@ -16,15 +16,11 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-
 /**
  * An event with its number in the session.
  *
  * @param number the number, consecutive from 1
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record NumberedEvent(long number, Event event) {
 	public NumberedEvent {
 		RequiredFields.check(event);

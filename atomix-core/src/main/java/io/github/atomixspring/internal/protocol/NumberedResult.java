@@ -16,16 +16,12 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-
 /**
  * The answer to a command.
  *
  * @param sequence the number of the command
  * @param result the answer
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record NumberedResult(long sequence, Result result) {
 	public NumberedResult {
 		RequiredFields.check(result);

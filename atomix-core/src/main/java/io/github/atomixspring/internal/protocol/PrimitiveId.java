@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import io.github.atomixspring.primitive.PrimitiveType;
 
 /**
@@ -25,7 +23,6 @@ import io.github.atomixspring.primitive.PrimitiveType;
  *
  * @param type the code of the type
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record PrimitiveId(int type, String name) implements Comparable<PrimitiveId> {
 
 	/**

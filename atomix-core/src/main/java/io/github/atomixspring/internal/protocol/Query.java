@@ -18,17 +18,11 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.Comparator;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A query. Its answer is a {@link Result}.
  */
-@JsonFormat(shape = Shape.ARRAY)
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
 public sealed interface Query extends Operation permits Query.Inspect, Query.ListPrimitives, Query.ListSessions,
 		LockMessages.Info, ElectionMessages.Info, MapMessages.Get, MapMessages.Size, MapMessages.ContainsValue,
 		MapMessages.Page, ValueMessages.Get, LongMessages.Get, SemaphoreMessages.Info, LongMessages.GetVersioned,
@@ -48,7 +42,7 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 	 *
 	 * @param type the code of a type, or zero for all
 	 */
-	@JsonTypeName("9")
+	@Kind(9)
 	record ListPrimitives(int type) implements Query {
 
 		@Override
@@ -61,7 +55,7 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 	/**
 	 * Lists the open sessions. Answers {@link Result.Sessions}.
 	 */
-	@JsonTypeName("10")
+	@Kind(10)
 	record ListSessions() implements Query {
 
 		@Override
@@ -81,7 +75,7 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 	 * @param overview whether to leave out the primitives of Atomix itself, and to order
 	 * the others by urgency. Earlier releases ignore it
 	 */
-	@JsonTypeName("190")
+	@Kind(190)
 	record Inspect(String filter, int limit, boolean overview) implements Query {
 
 		/**

@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +46,7 @@ public final class QueueMessages {
 	 * @param target the queue
 	 * @param settings the configuration of a queue that is not created yet
 	 */
-	@JsonTypeName("33")
+	@Kind(33)
 	public record Offer(PrimitiveId target, List<byte[]> elements, List<Setting> settings) implements Command {
 		public Offer {
 			RequiredFields.check(target);
@@ -64,7 +63,7 @@ public final class QueueMessages {
 	 * @param number the number of the request, unique in the session
 	 * @param settings the configuration of a queue that is not created yet
 	 */
-	@JsonTypeName("34")
+	@Kind(34)
 	public record Put(PrimitiveId target, long number, byte[] element, List<Setting> settings) implements Command {
 		public Put {
 			RequiredFields.check(target, element);
@@ -79,7 +78,7 @@ public final class QueueMessages {
 	 * @param target the queue
 	 * @param limit the largest number of elements
 	 */
-	@JsonTypeName("35")
+	@Kind(35)
 	public record Poll(PrimitiveId target, int limit) implements Command {
 		public Poll {
 			RequiredFields.check(target);
@@ -100,7 +99,7 @@ public final class QueueMessages {
 	 * @param collects whether the taker collects an element that it had to wait for.
 	 * Means nothing below {@link FeatureLevel#COLLECTING}
 	 */
-	@JsonTypeName("36")
+	@Kind(36)
 	public record Take(PrimitiveId target, long number, boolean collects) implements Command {
 		public Take {
 			RequiredFields.check(target);
@@ -119,7 +118,7 @@ public final class QueueMessages {
 	 * @param target the queue
 	 * @param number the number of the request
 	 */
-	@JsonTypeName("37")
+	@Kind(37)
 	public record Settle(PrimitiveId target, long number) implements Command, Releasing {
 		public Settle {
 			RequiredFields.check(target);
@@ -134,7 +133,7 @@ public final class QueueMessages {
 	 * @param target the queue
 	 * @param number the number of the request
 	 */
-	@JsonTypeName("38")
+	@Kind(38)
 	public record Withdraw(PrimitiveId target, long number) implements Command, Releasing {
 		public Withdraw {
 			RequiredFields.check(target);
@@ -147,7 +146,7 @@ public final class QueueMessages {
 	 *
 	 * @param target the queue
 	 */
-	@JsonTypeName("39")
+	@Kind(39)
 	public record RemoveFirst(PrimitiveId target, byte[] element) implements Command {
 		public RemoveFirst {
 			RequiredFields.check(target, element);
@@ -166,7 +165,7 @@ public final class QueueMessages {
 	 *
 	 * @param target the queue
 	 */
-	@JsonTypeName("40")
+	@Kind(40)
 	public record RemoveAt(PrimitiveId target, List<Long> positions) implements Command {
 		public RemoveAt {
 			RequiredFields.check(target);
@@ -185,7 +184,7 @@ public final class QueueMessages {
 	 *
 	 * @param target the queue
 	 */
-	@JsonTypeName("41")
+	@Kind(41)
 	public record Clear(PrimitiveId target) implements Command {
 		public Clear {
 			RequiredFields.check(target);
@@ -203,7 +202,7 @@ public final class QueueMessages {
 	 *
 	 * @param target the queue
 	 */
-	@JsonTypeName("33")
+	@Kind(33)
 	public record Size(PrimitiveId target) implements Query {
 		public Size {
 			RequiredFields.check(target);
@@ -216,7 +215,7 @@ public final class QueueMessages {
 	 *
 	 * @param target the queue
 	 */
-	@JsonTypeName("34")
+	@Kind(34)
 	public record Contains(PrimitiveId target, List<byte[]> elements) implements Query {
 		public Contains {
 			RequiredFields.check(target);
@@ -234,7 +233,7 @@ public final class QueueMessages {
 	 * @param after the position before the page, or zero for the first page
 	 * @param limit the largest number of elements
 	 */
-	@JsonTypeName("35")
+	@Kind(35)
 	public record Page(PrimitiveId target, long after, int limit) implements Query {
 		public Page {
 			RequiredFields.check(target);
@@ -249,7 +248,7 @@ public final class QueueMessages {
 	 * @param number the number of the request
 	 * @param element the element that was taken, or null if one was put
 	 */
-	@JsonTypeName("30")
+	@Kind(30)
 	public record Granted(PrimitiveId source, long number, byte @Nullable [] element) implements Event {
 		public Granted {
 			RequiredFields.check(source);
@@ -269,7 +268,7 @@ public final class QueueMessages {
 	 * @param source the queue
 	 * @param number the number of the request
 	 */
-	@JsonTypeName("31")
+	@Kind(31)
 	public record Ready(PrimitiveId source, long number) implements Event {
 		public Ready {
 			RequiredFields.check(source);
@@ -283,7 +282,7 @@ public final class QueueMessages {
 	 * @param status one of the constants
 	 * @param element the element that was taken, or null
 	 */
-	@JsonTypeName("30")
+	@Kind(30)
 	public record Reply(int status, byte @Nullable [] element) implements Result {
 
 		/**

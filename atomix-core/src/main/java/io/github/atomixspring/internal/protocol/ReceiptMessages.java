@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
-
 /**
  * Messages of requests that are answered at once and end later: a published message that
  * all subscribers are to receive, a task that is to be done.
@@ -33,7 +31,7 @@ public final class ReceiptMessages {
 	 * @param request the number of the request, unique in the session
 	 * @param number the number of the receipt
 	 */
-	@JsonTypeName("70")
+	@Kind(70)
 	public record Check(PrimitiveId target, long request, long number) implements Command {
 		public Check {
 			RequiredFields.check(target);
@@ -47,7 +45,7 @@ public final class ReceiptMessages {
 	 *
 	 * @param request the number of the request
 	 */
-	@JsonTypeName("71")
+	@Kind(71)
 	public record Forget(PrimitiveId target, long request) implements Command, Releasing {
 		public Forget {
 			RequiredFields.check(target);
@@ -61,7 +59,7 @@ public final class ReceiptMessages {
 	 * @param request the number of the request
 	 * @param status a status of {@link Receipt}
 	 */
-	@JsonTypeName("70")
+	@Kind(70)
 	public record Ended(PrimitiveId source, long request, int status) implements Event {
 		public Ended {
 			RequiredFields.check(source);
@@ -75,7 +73,7 @@ public final class ReceiptMessages {
 	 * @param number the number under which it was taken; it only increases
 	 * @param status one of the constants
 	 */
-	@JsonTypeName("70")
+	@Kind(70)
 	public record Receipt(long number, int status) implements Result {
 
 		/**

@@ -18,8 +18,6 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.regex.Pattern;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import io.github.atomixspring.internal.runtime.Texts;
 
 /**
@@ -35,7 +33,6 @@ import io.github.atomixspring.internal.runtime.Texts;
  * @param copy whether the node has seen that cluster renew its lease while the entry
  * stayed the same
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record RegistryClaim(String registry, String clusterId, long history, long clock, boolean proven, boolean copy) {
 
 	private static final int MAX_TEXT = 256;

@@ -18,8 +18,6 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +42,7 @@ public final class RenewalMessages {
 	 * @param spellings the unset fields of the keys and then the values of the command,
 	 * or null
 	 */
-	@JsonTypeName("112")
+	@Kind(112)
 	public record Renew(PrimitiveId target, List<Renewal> keys, List<Renewal> values, Command command,
 			@Nullable KeyForms spellings) implements Command {
 		public Renew {
@@ -87,7 +85,6 @@ public final class RenewalMessages {
 	 * only what was stored below that level is what this key stands for
 	 * @param spellings the unset fields of the former and the present bytes, or null
 	 */
-	@JsonFormat(shape = JsonFormat.Shape.ARRAY)
 	public record Renewal(byte[] former, byte[] present, boolean shared, @Nullable KeyForms spellings) {
 		public Renewal {
 			RequiredFields.check(former, present);

@@ -18,17 +18,11 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The answer to a command or query.
  */
-@JsonFormat(shape = Shape.ARRAY)
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
 public sealed interface Result permits Result.Failure, Result.Inspection, Result.Done, Result.Flag, Result.Number,
 		Result.Updated, Result.Entries, Result.Primitives, Result.Sessions, LockMessages.Reply, LockMessages.Released,
 		LockMessages.State, ElectionMessages.Leadership, LongMessages.Updated, SemaphoreMessages.Reply,
@@ -50,7 +44,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 * @param code a code of {@link ErrorCode}
 	 * @param message the reason
 	 */
-	@JsonTypeName("1")
+	@Kind(1)
 	record Failure(int code, String message) implements Result {
 		public Failure {
 			RequiredFields.check(message);
@@ -66,7 +60,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	/**
 	 * It was done.
 	 */
-	@JsonTypeName("2")
+	@Kind(2)
 	record Done() implements Result {
 
 	}
@@ -76,7 +70,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 *
 	 * @param value the answer
 	 */
-	@JsonTypeName("3")
+	@Kind(3)
 	record Flag(boolean value) implements Result {
 
 	}
@@ -86,7 +80,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 *
 	 * @param value the number
 	 */
-	@JsonTypeName("4")
+	@Kind(4)
 	record Number(long value) implements Result {
 
 	}
@@ -99,7 +93,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 * @param oldVersion the version before, or zero if there was no value
 	 * @param version the version after, or zero if there is no value
 	 */
-	@JsonTypeName("5")
+	@Kind(5)
 	record Updated(boolean updated, byte @Nullable [] old, long oldVersion, long version) implements Result {
 
 		@Override
@@ -115,7 +109,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 * @param stored the bytes under which the entries are stored, or null if they are
 	 * those that were asked for
 	 */
-	@JsonTypeName("7")
+	@Kind(7)
 	record Entries(List<KeyValue> entries, @OmitIfNull @Nullable List<byte[]> stored) implements Result {
 		public Entries {
 			entries = List.copyOf(entries);
@@ -145,7 +139,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 *
 	 * @param more whether there are more than fit into one answer
 	 */
-	@JsonTypeName("31")
+	@Kind(31)
 	record Values(List<byte[]> values, boolean more) implements Result {
 		public Values {
 			values = List.copyOf(values);
@@ -161,7 +155,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	/**
 	 * Primitives.
 	 */
-	@JsonTypeName("12")
+	@Kind(12)
 	record Primitives(List<PrimitiveId> ids) implements Result {
 		public Primitives {
 			ids = List.copyOf(ids);
@@ -180,7 +174,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 * @param lowestRevision the lowest {@link Revision} among them; 0 from an earlier
 	 * release
 	 */
-	@JsonTypeName("13")
+	@Kind(13)
 	record Sessions(List<SessionInfo> sessions, int lowestRevision) implements Result {
 		public Sessions {
 			sessions = List.copyOf(sessions);
@@ -200,7 +194,6 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 * @param timeout the timeout in milliseconds
 	 * @param remaining the replicated time until it expires, in milliseconds
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record SessionInfo(long id, String node, long timeout, long remaining) {
 		public SessionInfo {
 			RequiredFields.check(node);
@@ -213,7 +206,7 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 *
 	 * @param types those of each type that has any
 	 */
-	@JsonTypeName("190")
+	@Kind(190)
 	record Inspection(List<Matches> types) implements Result {
 		public Inspection {
 			types = List.copyOf(types);
@@ -233,7 +226,6 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 * @param count how many there are
 	 * @param first those with the most waiters, and then by name
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Matches(int type, int count, List<Summary> first) {
 		public Matches {
 			first = List.copyOf(first);
@@ -250,7 +242,6 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 * @param next the nodes of the first who wait
 	 * @param figures what else is counted
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Summary(String name, @Nullable String holder, long token, int waiting, List<String> next,
 			List<Figure> figures) {
 
@@ -290,7 +281,6 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 * @param name what is counted
 	 * @param value the count
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Figure(String name, long value) {
 
 		/**

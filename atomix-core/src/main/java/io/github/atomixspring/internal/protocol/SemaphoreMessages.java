@@ -18,10 +18,6 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
-
 /**
  * Messages of semaphores. Without {@link Command.Create} all of them are refused.
  */
@@ -39,7 +35,7 @@ public final class SemaphoreMessages {
 	 * @param permits how many; zero for all that are available, without waiting
 	 * @param queue whether to wait if there are not so many
 	 */
-	@JsonTypeName("20")
+	@Kind(20)
 	public record Acquire(PrimitiveId target, long acquisition, int permits, boolean queue) implements Command {
 		public Acquire {
 			RequiredFields.check(target);
@@ -54,7 +50,7 @@ public final class SemaphoreMessages {
 	 * @param target the semaphore
 	 * @param portions the parts
 	 */
-	@JsonTypeName("21")
+	@Kind(21)
 	public record Release(PrimitiveId target, List<Portion> portions) implements Command, Releasing {
 		public Release {
 			RequiredFields.check(target);
@@ -70,7 +66,7 @@ public final class SemaphoreMessages {
 	 * @param target the semaphore
 	 * @param acquisition the number of the acquisition
 	 */
-	@JsonTypeName("22")
+	@Kind(22)
 	public record Withdraw(PrimitiveId target, long acquisition) implements Command, Releasing {
 		public Withdraw {
 			RequiredFields.check(target);
@@ -85,7 +81,7 @@ public final class SemaphoreMessages {
 	 * @param target the semaphore
 	 * @param change how many more, negative for less
 	 */
-	@JsonTypeName("23")
+	@Kind(23)
 	public record Resize(PrimitiveId target, int change) implements Command {
 		public Resize {
 			RequiredFields.check(target);
@@ -99,7 +95,7 @@ public final class SemaphoreMessages {
 	 * @param target the semaphore
 	 * @param session the session whose acquisitions to list, or zero
 	 */
-	@JsonTypeName("20")
+	@Kind(20)
 	public record Info(PrimitiveId target, long session) implements Query {
 		public Info {
 			RequiredFields.check(target);
@@ -115,7 +111,7 @@ public final class SemaphoreMessages {
 	 * @param permits how many permits it holds
 	 * @param token the fencing token
 	 */
-	@JsonTypeName("20")
+	@Kind(20)
 	public record Granted(PrimitiveId source, long acquisition, int permits, long token) implements Event {
 		public Granted {
 			RequiredFields.check(source);
@@ -130,7 +126,7 @@ public final class SemaphoreMessages {
 	 * @param permits how many permits it holds
 	 * @param token the fencing token if granted, else zero
 	 */
-	@JsonTypeName("20")
+	@Kind(20)
 	public record Reply(int status, int permits, long token) implements Result {
 
 		/**
@@ -159,7 +155,7 @@ public final class SemaphoreMessages {
 	 * @param held the numbers of the acquisitions that hold permits in the session asked
 	 * for, in order
 	 */
-	@JsonTypeName("21")
+	@Kind(21)
 	public record State(int total, int available, int queueLength, List<Long> held) implements Result {
 		public State {
 			held = List.copyOf(held);
@@ -173,7 +169,6 @@ public final class SemaphoreMessages {
 	 * @param acquisition the number of the acquisition
 	 * @param permits how many permits
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Portion(long acquisition, int permits) {
 
 	}

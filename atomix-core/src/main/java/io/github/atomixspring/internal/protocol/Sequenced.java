@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * {@link FeatureLevel#RENEWAL} on, or null if it is the same. Only where the command is
  * applied the level is known for sure. Means nothing below that level
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record Sequenced(long sequence, byte[] command, byte @Nullable [] renewed) {
 	public Sequenced {
 		RequiredFields.check(command);

@@ -18,17 +18,11 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the gateway of the leader sends to a session.
  */
-@JsonFormat(shape = Shape.ARRAY)
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
 public sealed interface ServerFrame {
 
 	/**
@@ -44,7 +38,7 @@ public sealed interface ServerFrame {
 	 * @param history changes when a cluster with a registry may have lost something,
 	 * whereas its id changes with each takeover; 0 for fixed members
 	 */
-	@JsonTypeName("1")
+	@Kind(1)
 	record Welcome(int version, String clusterId, @Nullable List<String> members, int partitions, long renewal,
 			long history) implements ServerFrame {
 		public Welcome {
@@ -60,7 +54,7 @@ public sealed interface ServerFrame {
 	 *
 	 * @param leader the address of the leader as {@code host:port}, or null if unknown
 	 */
-	@JsonTypeName("2")
+	@Kind(2)
 	record Redirect(@Nullable String leader) implements ServerFrame {
 
 	}
@@ -68,7 +62,7 @@ public sealed interface ServerFrame {
 	/**
 	 * This member will never serve this node. The link is closed after it.
 	 */
-	@JsonTypeName("3")
+	@Kind(3)
 	record Rejected(String reason) implements ServerFrame {
 		public Rejected {
 			RequiredFields.check(reason);
@@ -81,7 +75,7 @@ public sealed interface ServerFrame {
 	 *
 	 * @param reason the limit
 	 */
-	@JsonTypeName("4")
+	@Kind(4)
 	record Busy(String reason) implements ServerFrame {
 		public Busy {
 			RequiredFields.check(reason);
@@ -96,7 +90,7 @@ public sealed interface ServerFrame {
 	 * @param lease for how many milliseconds the session may be relied on at most, or 0
 	 * if only its timeout counts
 	 */
-	@JsonTypeName("5")
+	@Kind(5)
 	record Opened(long session, long lease) implements ServerFrame {
 
 	}
@@ -106,7 +100,7 @@ public sealed interface ServerFrame {
 	 *
 	 * @param session the id of the session
 	 */
-	@JsonTypeName("6")
+	@Kind(6)
 	record Resumed(long session) implements ServerFrame {
 
 	}
@@ -116,7 +110,7 @@ public sealed interface ServerFrame {
 	 *
 	 * @param session the id of the session
 	 */
-	@JsonTypeName("7")
+	@Kind(7)
 	record Expired(long session) implements ServerFrame {
 
 	}
@@ -128,7 +122,7 @@ public sealed interface ServerFrame {
 	 * @param events the events, in order, with consecutive numbers
 	 * @param results the answers, in order
 	 */
-	@JsonTypeName("8")
+	@Kind(8)
 	record Applied(long index, List<NumberedEvent> events, List<NumberedResult> results) implements ServerFrame {
 		public Applied {
 			events = List.copyOf(events);
@@ -144,7 +138,7 @@ public sealed interface ServerFrame {
 	 * @param index the log index of the state that was read
 	 * @param result the answer
 	 */
-	@JsonTypeName("9")
+	@Kind(9)
 	record Answer(long id, long index, Result result) implements ServerFrame {
 		public Answer {
 			RequiredFields.check(result);
@@ -166,7 +160,7 @@ public sealed interface ServerFrame {
 	 * is not known
 	 * @param overtook whether it, or its keep-alive, has overtaken commands or answers
 	 */
-	@JsonTypeName("10")
+	@Kind(10)
 	record Alive(long number, @Nullable List<String> members, long renewal, long lease, long lastEvent,
 			boolean overtook) implements ServerFrame {
 		public Alive {
@@ -191,7 +185,7 @@ public sealed interface ServerFrame {
 	 *
 	 * @param first the number of the first command to submit again
 	 */
-	@JsonTypeName("20")
+	@Kind(20)
 	record Resend(long first) implements ServerFrame {
 	}
 

@@ -18,7 +18,6 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +36,7 @@ public final class SetMessages {
 	 * @param target the set
 	 * @param timeToLive the time to live; zero for the default of the set
 	 */
-	@JsonTypeName("30")
+	@Kind(30)
 	public record Add(PrimitiveId target, List<byte[]> elements, long timeToLive) implements Command {
 		public Add {
 			RequiredFields.check(target);
@@ -51,7 +50,7 @@ public final class SetMessages {
 	 *
 	 * @param target the set
 	 */
-	@JsonTypeName("31")
+	@Kind(31)
 	public record Remove(PrimitiveId target, List<byte[]> elements) implements Command {
 		public Remove {
 			RequiredFields.check(target);
@@ -71,7 +70,7 @@ public final class SetMessages {
 	 * @param target the set
 	 * @param elements the elements that stay
 	 */
-	@JsonTypeName("32")
+	@Kind(32)
 	public record Retain(PrimitiveId target, List<byte[]> elements) implements Command {
 		public Retain {
 			RequiredFields.check(target);
@@ -93,7 +92,7 @@ public final class SetMessages {
 	 * @param target the set
 	 * @param spellings the unset fields of the elements, or null
 	 */
-	@JsonTypeName("40")
+	@Kind(40)
 	public record Get(PrimitiveId target, List<byte[]> elements, @Nullable KeyForms spellings) implements Query {
 		public Get {
 			RequiredFields.check(target);
@@ -112,7 +111,7 @@ public final class SetMessages {
 	 * @param target the set
 	 * @param spellings the unset fields of the elements, or null
 	 */
-	@JsonTypeName("30")
+	@Kind(30)
 	public record Contains(PrimitiveId target, List<byte[]> elements, @Nullable KeyForms spellings) implements Query {
 		public Contains {
 			RequiredFields.check(target);
@@ -130,7 +129,7 @@ public final class SetMessages {
 	 *
 	 * @param target the set
 	 */
-	@JsonTypeName("31")
+	@Kind(31)
 	public record Size(PrimitiveId target) implements Query {
 		public Size {
 			RequiredFields.check(target);
@@ -147,7 +146,7 @@ public final class SetMessages {
 	 * @param after the element before the page, or null for the first page
 	 * @param limit the largest number of elements
 	 */
-	@JsonTypeName("32")
+	@Kind(32)
 	public record Page(PrimitiveId target, byte @Nullable [] after, int limit) implements Query {
 		public Page {
 			RequiredFields.check(target);

@@ -16,13 +16,9 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-
 /**
  * One setting of the configuration of a primitive.
  */
-@JsonFormat(shape = Shape.ARRAY)
 public record Setting(String name, String value) {
 	public Setting {
 		RequiredFields.check(name, value);

@@ -18,9 +18,6 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +65,7 @@ public final class TaskMessages {
 	 * @param request the number of the request, unique in the session
 	 * @param awaited whether to tell when the task is done
 	 */
-	@JsonTypeName("76")
+	@Kind(76)
 	public record Submit(PrimitiveId target, long request, boolean awaited, byte[] task) implements Command {
 		public Submit {
 			RequiredFields.check(target, task);
@@ -83,7 +80,7 @@ public final class TaskMessages {
 	 * @param token the token of the assignment
 	 * @param done whether the task is done; otherwise it is assigned again
 	 */
-	@JsonTypeName("77")
+	@Kind(77)
 	public record Settle(PrimitiveId target, long token, boolean done) implements Command, Releasing {
 		public Settle {
 			RequiredFields.check(target);
@@ -99,7 +96,7 @@ public final class TaskMessages {
 	 * @param dueAt when the delay ends by the wall clock of the sender
 	 * @param key withdraws the task that has this key, and passes to the new one
 	 */
-	@JsonTypeName("200")
+	@Kind(200)
 	public record Schedule(PrimitiveId target, byte[] task, long delay, long dueAt,
 			@Nullable String key) implements Command {
 		public Schedule {
@@ -117,7 +114,7 @@ public final class TaskMessages {
 	 * Makes sure that the task with a key is not delivered from now on. Answers
 	 * {@link Result.Flag}: whether there was one that had never been delivered.
 	 */
-	@JsonTypeName("201")
+	@Kind(201)
 	public record Withdraw(PrimitiveId target, String key) implements Command, Releasing {
 		public Withdraw {
 			RequiredFields.check(target, key);
@@ -138,7 +135,7 @@ public final class TaskMessages {
 	 * @param dead whether the task goes to the dead-letter queue
 	 * @param delay the pause before the task is assigned again, if it is not dead
 	 */
-	@JsonTypeName("202")
+	@Kind(202)
 	public record Fail(PrimitiveId target, long token, boolean dead, long delay, Failure failure) implements Command {
 		public Fail {
 			RequiredFields.check(target, failure);
@@ -162,7 +159,7 @@ public final class TaskMessages {
 	 *
 	 * @param id the id of the task, or {@link #ALL_DEAD}
 	 */
-	@JsonTypeName("203")
+	@Kind(203)
 	public record Retry(PrimitiveId target, long id) implements Command {
 		public Retry {
 			RequiredFields.check(target);
@@ -186,7 +183,7 @@ public final class TaskMessages {
 	 *
 	 * @param id the id of the task, or {@link #ALL_DEAD}
 	 */
-	@JsonTypeName("204")
+	@Kind(204)
 	public record Delete(PrimitiveId target, long id) implements Command, Releasing {
 		public Delete {
 			RequiredFields.check(target);
@@ -205,7 +202,7 @@ public final class TaskMessages {
 	 *
 	 * @param now the wall clock of the sender
 	 */
-	@JsonTypeName("205")
+	@Kind(205)
 	public record CatchUp(PrimitiveId target, long now) implements Command {
 		public CatchUp {
 			RequiredFields.check(target);
@@ -230,7 +227,6 @@ public final class TaskMessages {
 	 * @param stackTrace the stack trace, or an empty string if it is not kept
 	 * @param time the wall clock of the consumer
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Failure(String exception, String stackTrace, long time) {
 
 		/**
@@ -264,7 +260,7 @@ public final class TaskMessages {
 	 * @param offset how many tasks to skip
 	 * @param limit the greatest number of tasks to list
 	 */
-	@JsonTypeName("200")
+	@Kind(200)
 	public record Page(PrimitiveId target, String state, int offset, int limit) implements Query {
 		public Page {
 			RequiredFields.check(target, state);
@@ -275,7 +271,7 @@ public final class TaskMessages {
 	/**
 	 * A page of tasks.
 	 */
-	@JsonTypeName("200")
+	@Kind(200)
 	public record Listing(List<Listed> tasks) implements Result {
 		public Listing {
 			tasks = List.copyOf(tasks);
@@ -295,7 +291,6 @@ public final class TaskMessages {
 	 * @param size the number of all its bytes
 	 * @param dueAt when its delay ends by the wall clock, or zero
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Listed(long id, @Nullable String key, byte[] preview, int size, int deliveries, long dueAt,
 			@Nullable Failure failure) {
 		public Listed {
@@ -315,7 +310,7 @@ public final class TaskMessages {
 	 * @param target the queue
 	 * @param monitoring whether the answer need not wait for the archive
 	 */
-	@JsonTypeName("71")
+	@Kind(71)
 	public record Count(PrimitiveId target, boolean monitoring) implements Query {
 		public Count {
 			RequiredFields.check(target);
@@ -334,7 +329,7 @@ public final class TaskMessages {
 	 * @param running the tasks that are assigned
 	 * @param completed the tasks done since the queue was created
 	 */
-	@JsonTypeName("72")
+	@Kind(72)
 	public record Counts(long pending, long running, long completed, int consumers, long delayed,
 			long dead) implements Result {
 

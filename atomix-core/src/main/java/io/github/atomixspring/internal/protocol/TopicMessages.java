@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
-
 /**
  * Messages of topics.
  */
@@ -34,7 +32,7 @@ public final class TopicMessages {
 	 * @param request the number of the request, unique in the session
 	 * @param awaited whether to tell when all subscribers have received it
 	 */
-	@JsonTypeName("72")
+	@Kind(72)
 	public record Publish(PrimitiveId target, long request, boolean awaited, byte[] message) implements Command {
 		public Publish {
 			RequiredFields.check(target, message);
@@ -49,7 +47,7 @@ public final class TopicMessages {
 	 *
 	 * @param target the topic
 	 */
-	@JsonTypeName("73")
+	@Kind(73)
 	public record Received(PrimitiveId target, long number) implements Command, Releasing {
 		public Received {
 			RequiredFields.check(target);
@@ -64,7 +62,7 @@ public final class TopicMessages {
 	 * @param number the number of the message; it only increases
 	 * @param awaited whether its receipt is to be acknowledged
 	 */
-	@JsonTypeName("71")
+	@Kind(71)
 	public record Published(PrimitiveId source, long number, boolean awaited, byte[] message) implements Event {
 		public Published {
 			RequiredFields.check(source, message);

@@ -18,9 +18,6 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +40,7 @@ public final class TransactionMessages {
 	 * @param reads what the transaction read
 	 * @param writes commands that are done without a condition of their own
 	 */
-	@JsonTypeName("111")
+	@Kind(111)
 	public record Commit(PrimitiveId target, List<Expectation> guards, List<Expectation> reads,
 			List<Command> writes) implements Command {
 
@@ -79,7 +76,6 @@ public final class TransactionMessages {
 	 * or term of a claim
 	 * @param spellings the unset fields of the key, or null
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	public record Expectation(PrimitiveId primitive, byte[] key, long number, @Nullable KeyForms spellings) {
 		public Expectation {
 			RequiredFields.check(primitive, key);
@@ -97,7 +93,7 @@ public final class TransactionMessages {
 	 * @param status one of the constants
 	 * @param primitive the first one for which an expectation did not hold, or null
 	 */
-	@JsonTypeName("111")
+	@Kind(111)
 	public record Outcome(int status, @Nullable PrimitiveId primitive) implements Result {
 
 		/**

@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.protocol;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,7 +78,7 @@ public final class TreeMessages {
 	 * {@link Condition#VALUE} expect a node
 	 * @param recursive whether ancestors that are missing are made, without values
 	 */
-	@JsonTypeName("54")
+	@Kind(54)
 	public record Update(PrimitiveId target, String path, byte[] value, long timeToLive, Condition condition,
 			boolean recursive) implements Command {
 		public Update {
@@ -94,7 +93,7 @@ public final class TreeMessages {
 	 * @param target the tree
 	 * @param condition when to remove it
 	 */
-	@JsonTypeName("55")
+	@Kind(55)
 	public record Remove(PrimitiveId target, String path, Condition condition) implements Command {
 		public Remove {
 			RequiredFields.check(target, path, condition);
@@ -112,7 +111,7 @@ public final class TreeMessages {
 	 *
 	 * @param target the tree
 	 */
-	@JsonTypeName("52")
+	@Kind(52)
 	public record Get(PrimitiveId target, String path) implements Query {
 		public Get {
 			RequiredFields.check(target, path);
@@ -130,7 +129,7 @@ public final class TreeMessages {
 	 * @param after the name of the child before the page, or null for the first page
 	 * @param limit the largest number of children
 	 */
-	@JsonTypeName("53")
+	@Kind(53)
 	public record Children(PrimitiveId target, String path, @Nullable String after, int limit) implements Query {
 		public Children {
 			RequiredFields.check(target, path);
@@ -149,7 +148,7 @@ public final class TreeMessages {
 	 * @param oldVersion the version before, or zero
 	 * @param version the version after, or zero if there is no node
 	 */
-	@JsonTypeName("50")
+	@Kind(50)
 	public record Outcome(int status, byte @Nullable [] old, long oldVersion, long version) implements Result {
 
 		/**
@@ -185,7 +184,7 @@ public final class TreeMessages {
 	 * @param exists whether there is such a node
 	 * @param children the children, with their whole paths as keys
 	 */
-	@JsonTypeName("51")
+	@Kind(51)
 	public record Listing(boolean exists, List<KeyValue> children) implements Result {
 		public Listing {
 			children = List.copyOf(children);

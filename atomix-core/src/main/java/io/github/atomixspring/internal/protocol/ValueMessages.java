@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.internal.protocol;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,7 @@ public final class ValueMessages {
 	 * @param timeToLive the time to live; zero for none
 	 * @param condition when to write
 	 */
-	@JsonTypeName("15")
+	@Kind(15)
 	public record Update(PrimitiveId target, byte @Nullable [] value, long timeToLive,
 			Condition condition) implements Command {
 		public Update {
@@ -54,7 +53,7 @@ public final class ValueMessages {
 	 *
 	 * @param target the value
 	 */
-	@JsonTypeName("7")
+	@Kind(7)
 	public record Get(PrimitiveId target) implements Query {
 		public Get {
 			RequiredFields.check(target);

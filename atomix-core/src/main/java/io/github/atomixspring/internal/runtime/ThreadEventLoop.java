@@ -83,10 +83,8 @@ final class ThreadEventLoop implements EventLoop {
 	}
 
 	// The executor wakes its thread for each task that becomes the first in its queue,
-	// such
-	// as the timeout of each operation. An empty task stays in front of those. A thread
-	// that
-	// ends when it is idle wakes up that often anyway.
+	// such as the timeout of each operation. An empty task stays in front of those. A
+	// thread that ends when it is idle wakes up that often anyway.
 	private void avoidWakeUps(long delayNanos) {
 		if (delayNanos > IDLE_TIMEOUT && this.executor.allowsCoreThreadTimeOut() && !this.wakesSoon.getAndSet(true)) {
 			this.executor.schedule(() -> this.wakesSoon.set(false), IDLE_TIMEOUT, TimeUnit.NANOSECONDS);

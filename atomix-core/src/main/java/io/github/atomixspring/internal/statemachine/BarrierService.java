@@ -21,13 +21,11 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.BarrierMessages;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
@@ -167,7 +165,7 @@ final class BarrierService extends Service {
 	 *
 	 * @param waiters those who wait, in order
 	 */
-	@JsonTypeName("22")
+	@Kind(22)
 	record Part(boolean broken, List<Arrival> waiters) implements SnapshotPart {
 
 	}
@@ -178,7 +176,6 @@ final class BarrierService extends Service {
 	 * @param number the number of the arrival
 	 * @param index how many were still to come when it arrived
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Arrival(long session, long number, int index) {
 
 	}

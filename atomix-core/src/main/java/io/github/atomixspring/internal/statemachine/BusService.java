@@ -24,9 +24,6 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.BusMessages;
 import io.github.atomixspring.internal.protocol.BusMessages.Replied;
 import io.github.atomixspring.internal.protocol.Command;
@@ -35,6 +32,7 @@ import io.github.atomixspring.internal.protocol.DeliveryMessages.Assignment;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
@@ -285,7 +283,7 @@ final class BusService extends Service {
 	 *
 	 * @param turns the consumers by name, in the order of their turns
 	 */
-	@JsonTypeName("73")
+	@Kind(73)
 	record Part(List<ConsumerEntry> consumers, List<Request> turns) implements SnapshotPart {
 
 	}
@@ -295,7 +293,7 @@ final class BusService extends Service {
 	 *
 	 * @param messages the messages, by token
 	 */
-	@JsonTypeName("74")
+	@Kind(74)
 	record Messages(List<MessageEntry> messages) implements SnapshotPart {
 
 	}
@@ -305,7 +303,6 @@ final class BusService extends Service {
 	 *
 	 * @param consumer its session and number
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record ConsumerEntry(Request consumer, String name) {
 
 	}
@@ -317,7 +314,6 @@ final class BusService extends Service {
 	 * @param consumer who has it
 	 * @param content the message itself
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record MessageEntry(long token, @Nullable Request sender, Request consumer, byte[] content) {
 
 	}

@@ -24,15 +24,13 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyFormIndex;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event.EntryChanged;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.OmitIfNull;
 import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
@@ -296,7 +294,7 @@ final class Cells {
 	 * @param entries the entries, in the order of their keys
 	 * @param spellings the unset fields of their keys, or null
 	 */
-	@JsonTypeName("6")
+	@Kind(6)
 	record Part(List<Entry> entries, @OmitIfNull @Nullable KeyForms spellings) implements SnapshotPart {
 
 	}
@@ -306,7 +304,6 @@ final class Cells {
 	 *
 	 * @param deadline the replicated time at which it expires, or zero
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Entry(byte[] key, byte[] value, long version, long deadline) {
 
 	}

@@ -22,13 +22,11 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.TreeSet;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
@@ -243,7 +241,6 @@ final class ElectionService extends Service {
 	/**
 	 * A candidate and the session it belongs to.
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Candidate(String name, long session) {
 
 	}
@@ -254,7 +251,7 @@ final class ElectionService extends Service {
 	 * @param term the last term
 	 * @param candidates the candidates, in order
 	 */
-	@JsonTypeName("5")
+	@Kind(5)
 	record Part(long term, List<Candidate> candidates) implements SnapshotPart {
 
 	}

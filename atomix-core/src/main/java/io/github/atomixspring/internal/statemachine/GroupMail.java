@@ -22,12 +22,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.GroupMessages.Member;
 import io.github.atomixspring.internal.protocol.GroupMessages.Outcome;
 import io.github.atomixspring.internal.protocol.GroupMessages.Send;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.statemachine.GroupQueue.Message;
@@ -391,7 +391,7 @@ final class GroupMail {
 	 * @param presence who consumes
 	 * @param delivered whether the first message is on its way
 	 */
-	@JsonTypeName("91")
+	@Kind(91)
 	record QueuePart(String channel, String member, int presence, boolean delivered) implements SnapshotPart {
 
 	}
@@ -399,7 +399,7 @@ final class GroupMail {
 	/**
 	 * A message.
 	 */
-	@JsonTypeName("92")
+	@Kind(92)
 	record MessagePart(Message message) implements SnapshotPart {
 
 	}

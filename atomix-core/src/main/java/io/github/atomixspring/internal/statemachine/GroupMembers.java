@@ -25,13 +25,11 @@ import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.GroupMessages.Leader;
 import io.github.atomixspring.internal.protocol.GroupMessages.Member;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import org.jspecify.annotations.Nullable;
@@ -306,7 +304,7 @@ final class GroupMembers {
 	 * @param term the last term
 	 * @param members the members, in order
 	 */
-	@JsonTypeName("90")
+	@Kind(90)
 	record Part(long version, long term, List<Entry> members) implements SnapshotPart {
 
 	}
@@ -316,7 +314,6 @@ final class GroupMembers {
 	 *
 	 * @param deadline the replicated time at which it is removed, or zero
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Entry(Member member, long deadline) {
 
 	}

@@ -22,8 +22,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,7 +147,6 @@ final class GroupQueue {
 	 * @param chance what the sender drew for the choice of the consumer
 	 * @param node the node that sent it
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Message(long id, long session, long number, int delivery, int execution, long chance, String node,
 			byte[] content) {
 

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.GroupMessages.Outcome;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.statemachine.GroupQueue.Message;
 import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
@@ -152,7 +152,7 @@ final class GroupRequests {
 	 * @param awaited the numbers of the messages without an outcome
 	 * @param outcomes the outcomes so far
 	 */
-	@JsonTypeName("93")
+	@Kind(93)
 	record Part(long session, long number, List<Long> awaited, List<Outcome> outcomes) implements SnapshotPart {
 
 	}

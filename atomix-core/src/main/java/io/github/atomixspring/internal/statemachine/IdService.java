@@ -19,11 +19,11 @@ package io.github.atomixspring.internal.statemachine;
 import java.util.Iterator;
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.IdMessages;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
@@ -88,7 +88,7 @@ final class IdService extends Service {
 	 *
 	 * @param last the last id that was taken, or zero
 	 */
-	@JsonTypeName("110")
+	@Kind(110)
 	record Part(long last) implements SnapshotPart {
 
 	}

@@ -21,9 +21,9 @@ import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.LatchMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
@@ -148,7 +148,7 @@ final class LatchService extends Service {
 	 * @param counted how often it was counted down
 	 * @param waiters those who wait, in order
 	 */
-	@JsonTypeName("21")
+	@Kind(21)
 	record Part(long counted, List<Request> waiters) implements SnapshotPart {
 
 	}

@@ -23,12 +23,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
@@ -272,7 +270,7 @@ final class LockService extends Service {
 	 * @param holder the holder, or null
 	 * @param waiters the waiters, in order
 	 */
-	@JsonTypeName("4")
+	@Kind(4)
 	record Part(@Nullable Claim holder, List<Claim> waiters) implements SnapshotPart {
 
 	}
@@ -283,7 +281,7 @@ final class LockService extends Service {
 	 *
 	 * @param time the replicated time in milliseconds
 	 */
-	@JsonTypeName("191")
+	@Kind(191)
 	record GrantTime(long time) implements SnapshotPart {
 	}
 
@@ -294,7 +292,6 @@ final class LockService extends Service {
 	 * @param lease the lease in milliseconds, or zero
 	 * @param deadline the replicated time at which the lease ends, or zero
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Claim(long session, long acquisition, long token, long lease, long deadline) {
 
 	}

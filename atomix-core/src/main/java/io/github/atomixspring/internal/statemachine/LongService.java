@@ -19,10 +19,10 @@ package io.github.atomixspring.internal.statemachine;
 import java.util.Iterator;
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
@@ -148,7 +148,7 @@ final class LongService extends Service {
 	 * @param value the number
 	 * @param deadline the replicated time at which it becomes zero, or zero
 	 */
-	@JsonTypeName("7")
+	@Kind(7)
 	record Part(long value, long version, long deadline) implements SnapshotPart {
 
 	}

@@ -24,9 +24,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyFormIndex;
 import io.github.atomixspring.internal.keyform.KeyForms;
@@ -35,6 +32,7 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Event.EntryChanged;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.MultimapMessages;
 import io.github.atomixspring.internal.protocol.OmitIfNull;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -458,7 +456,7 @@ final class MultimapService extends Service {
 	 * @param items the entries, in the order of their keys
 	 * @param spellings the unset fields of the key and the value of each, or null
 	 */
-	@JsonTypeName("31")
+	@Kind(31)
 	record Part(List<Item> items, @OmitIfNull @Nullable KeyForms spellings) implements SnapshotPart {
 
 	}
@@ -469,7 +467,6 @@ final class MultimapService extends Service {
 	 * @param position the position, which grows in the order of insertion
 	 * @param deadline the replicated time at which it expires, or zero
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Item(byte[] key, byte[] value, long position, long deadline) {
 
 	}

@@ -26,15 +26,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.Event.EntryChanged;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.QueueMessages;
@@ -508,7 +506,7 @@ final class QueueService extends Service {
 	 *
 	 * @param items the items, each kind in order
 	 */
-	@JsonTypeName("30")
+	@Kind(30)
 	record Part(List<Item> items) implements SnapshotPart {
 
 	}
@@ -523,7 +521,6 @@ final class QueueService extends Service {
 	 * @param content the content of an element, or null
 	 * @param deadline the replicated time at which an element expires, or zero
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Item(int kind, long session, long number, long position, byte @Nullable [] content, long deadline) {
 
 		/**

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.statemachine;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +71,6 @@ record QueuedTask(long id, long position, int deliveries, @Nullable Request requ
 	 * @param dueAt the time by the wall clock of the node
 	 * @param node the node that has set the delay
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Delay(long deadline, long dueAt, String node) {
 
 	}

@@ -24,11 +24,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
@@ -292,7 +290,7 @@ final class SemaphoreService extends Service {
 	 * @param holders those who hold permits, by session and acquisition
 	 * @param waiters those who wait, in order
 	 */
-	@JsonTypeName("20")
+	@Kind(20)
 	record Part(long growth, List<Claim> holders, List<Claim> waiters) implements SnapshotPart {
 
 	}
@@ -303,7 +301,6 @@ final class SemaphoreService extends Service {
 	 * @param permits how many permits
 	 * @param token the fencing token, or zero if it waits
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Claim(long session, long acquisition, int permits, long token) {
 
 	}

@@ -18,10 +18,7 @@ package io.github.atomixspring.internal.statemachine;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.JsonTypeName;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -33,8 +30,6 @@ import io.github.atomixspring.internal.protocol.Setting;
  * {@linkplain Restoring being restored}, and for each primitive by id a {@link Primitive}
  * followed by the parts of its service.
  */
-@JsonFormat(shape = Shape.ARRAY)
-@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, include = JsonTypeInfo.As.WRAPPER_ARRAY)
 public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Session, SnapshotPart.Primitive,
 		SnapshotPart.Level, SnapshotPart.Renewal, SnapshotPart.Restored, SnapshotPart.Restoring, LockService.Part,
 		LockService.GrantTime, ElectionService.Part, Cells.Part, LongService.Part, SemaphoreService.Part,
@@ -49,7 +44,7 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 	 * @param number the last number of the counter
 	 * @param sessionNumber the last session id
 	 */
-	@JsonTypeName("1")
+	@Kind(1)
 	record State(long time, long number, long sessionNumber) implements SnapshotPart {
 
 	}
@@ -66,7 +61,7 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 	 * @param eventNumber the number of the last event
 	 * @param events the events kept
 	 */
-	@JsonTypeName("2")
+	@Kind(2)
 	record Session(long id, String token, String node, long timeout, long deadline, long sequence,
 			List<NumberedResult> results, long eventNumber, List<NumberedEvent> events) implements SnapshotPart {
 
@@ -77,7 +72,7 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 	 *
 	 * @param level the {@link io.github.atomixspring.internal.protocol.FeatureLevel}
 	 */
-	@JsonTypeName("111")
+	@Kind(111)
 	record Level(int level) implements SnapshotPart {
 
 	}
@@ -88,7 +83,7 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 	 * @param first the first number of the counter that was given at
 	 * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL}
 	 */
-	@JsonTypeName("112")
+	@Kind(112)
 	record Renewal(long first) implements SnapshotPart {
 
 	}
@@ -100,7 +95,7 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 	 * @param offset how far the replicated time is ahead of the stamps of the entries, in
 	 * milliseconds
 	 */
-	@JsonTypeName("8")
+	@Kind(8)
 	record Restored(String backup, long offset) implements SnapshotPart {
 
 	}
@@ -112,7 +107,7 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 	 * @param number the number of the part
 	 * @param content the parts of a snapshot in it
 	 */
-	@JsonTypeName("9")
+	@Kind(9)
 	record Restoring(String backup, int number, List<byte[]> content) implements SnapshotPart {
 
 	}
@@ -124,7 +119,7 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 	 * @param settings the configuration
 	 * @param listeners the sessions that listen
 	 */
-	@JsonTypeName("3")
+	@Kind(3)
 	record Primitive(PrimitiveId id, boolean explicit, List<Setting> settings,
 			List<Long> listeners) implements SnapshotPart {
 

@@ -27,9 +27,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Assignment;
@@ -37,6 +34,7 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.OmitIfNull;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
@@ -582,7 +580,7 @@ final class TaskService extends Service {
 	 * @param completed how many tasks are done
 	 * @param ready those that can take a task, in the order of their turns
 	 */
-	@JsonTypeName("71")
+	@Kind(71)
 	record Part(long born, long completed, List<ConsumerEntry> consumers, List<Request> ready) implements SnapshotPart {
 
 	}
@@ -591,7 +589,7 @@ final class TaskService extends Service {
 	 * Tasks of a queue: first those that are assigned, by token, then the others in
 	 * order.
 	 */
-	@JsonTypeName("72")
+	@Kind(72)
 	record Tasks(List<TaskEntry> tasks) implements SnapshotPart {
 
 	}
@@ -602,7 +600,6 @@ final class TaskService extends Service {
 	 * @param consumer its session and number
 	 * @param parallelism how many tasks it takes at a time
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record ConsumerEntry(Request consumer, int parallelism) {
 
 	}
@@ -618,7 +615,6 @@ final class TaskService extends Service {
 	 * @param consumer who has it, or null
 	 * @param details what earlier releases do not know, or null if there is nothing
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record TaskEntry(long id, long position, int deliveries, @Nullable Request request, byte[] content, long token,
 			@Nullable Request consumer, @OmitIfNull @Nullable Details details) {
 
@@ -632,7 +628,6 @@ final class TaskService extends Service {
 	/**
 	 * What a task can have from {@link FeatureLevel#DELAYED_TASKS} on.
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Details(@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
 			boolean withdrawn, boolean doubtful) {
 

@@ -24,12 +24,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
@@ -212,7 +210,7 @@ final class TopicService extends Service {
 	 * @param awaited the messages, by number
 	 * @param debts the debts, by session
 	 */
-	@JsonTypeName("70")
+	@Kind(70)
 	record Part(List<Awaited> awaited, List<Debt> debts) implements SnapshotPart {
 
 	}
@@ -223,7 +221,6 @@ final class TopicService extends Service {
 	 * @param request who awaits it, or null if nobody does any more
 	 * @param missing how many sessions have not received it
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Awaited(long number, @Nullable Request request, int missing) {
 
 	}
@@ -233,7 +230,6 @@ final class TopicService extends Service {
 	 *
 	 * @param numbers the numbers of messages, in order
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Debt(long session, List<Long> numbers) {
 
 	}

@@ -25,8 +25,6 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-import com.fasterxml.jackson.annotation.JsonFormat.Shape;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -143,7 +141,6 @@ final class Waiters<W> {
 	 *
 	 * @param number the number of the request, unique in the session
 	 */
-	@JsonFormat(shape = Shape.ARRAY)
 	record Request(long session, long number) {
 
 	}

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.internal.statemachine.SnapshotPart;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,9 +51,8 @@ class MessagesTests {
 	void codesAreUniqueNumbers(Class<?> sealed) {
 		TreeSet<Integer> codes = new TreeSet<>();
 		for (Class<?> type : sealed.getPermittedSubclasses()) {
-			assertThat(type.getAnnotation(JsonTypeName.class)).as(type.getName()).isNotNull();
-			assertThat(codes.add(Integer.valueOf(type.getAnnotation(JsonTypeName.class).value()))).as(type.getName())
-				.isTrue();
+			assertThat(type.getAnnotation(Kind.class)).as(type.getName()).isNotNull();
+			assertThat(codes.add(type.getAnnotation(Kind.class).value())).as(type.getName()).isTrue();
 		}
 		assertThat(codes.first()).isPositive();
 	}

@@ -27,7 +27,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
-import com.fasterxml.jackson.annotation.JsonTypeName;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
@@ -128,7 +127,7 @@ final class SampleMessages {
 	 * @param type the class of the message
 	 */
 	static int code(Class<?> type) {
-		return Integer.parseInt(type.getAnnotation(JsonTypeName.class).value());
+		return type.getAnnotation(Kind.class).value();
 	}
 
 }
