@@ -146,7 +146,14 @@ final class AtomixSystem implements KeyValueSystem {
 	}
 
 	private static AtomixClient newClient(Topology topology) {
-		return AtomixClient.builder().clusterName(CLUSTER).members(members(topology)).partitions(partitions()).build();
+		// The first operation waits for the members to start, however slow the machine
+		// is.
+		return AtomixClient.builder()
+			.clusterName(CLUSTER)
+			.operationTimeout(Polling.LIMIT)
+			.members(members(topology))
+			.partitions(partitions())
+			.build();
 	}
 
 	private static List<Member> members(Topology topology) {
