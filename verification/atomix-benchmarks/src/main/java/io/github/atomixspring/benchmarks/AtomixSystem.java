@@ -25,6 +25,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import javax.sql.DataSource;
+
 import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixClient;
@@ -118,14 +120,13 @@ final class AtomixSystem implements KeyValueSystem {
 			.registry(new JdbcClusterRegistry(pool),
 					RegistryOptions.defaults().withHost(Topology.HOST).withPort(topology.port(self)));
 		if (persistent) {
-			builder.archive(new JdbcClusterArchive(pool));
+			Persistence.configure(builder, pool);
 		}
 		AtomixSystem system = member(builder, topology, self, directory);
 		AtomixReplica replica = (AtomixReplica) system.atomix;
 		Polling.await("this instance to vote", () -> replica.registryStatus().orElseThrow().voter());
 		if (persistent) {
-			Polling.await("the archive to be in use",
-					() -> replica.persistenceStatus().orElseThrow().state() == PersistenceStatus.State.ON);
+			Persistence.await(replica);
 		}
 		return system;
 	}
@@ -268,6 +269,22 @@ final class AtomixSystem implements KeyValueSystem {
 	@Override
 	public void close() {
 		this.atomix.close();
+	}
+
+	/**
+	 * A class of its own, so that the rest also links with a release that has no archive.
+	 */
+	private static final class Persistence {
+
+		static void configure(AtomixReplica.Builder builder, DataSource database) {
+			builder.archive(new JdbcClusterArchive(database));
+		}
+
+		static void await(AtomixReplica replica) throws IOException {
+			Polling.await("the archive to be in use",
+					() -> replica.persistenceStatus().orElseThrow().state() == PersistenceStatus.State.ON);
+		}
+
 	}
 
 }
