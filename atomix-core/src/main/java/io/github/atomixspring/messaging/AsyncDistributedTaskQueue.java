@@ -59,6 +59,15 @@ public interface AsyncDistributedTaskQueue<T> {
 	}
 
 	/**
+	 * See {@link DistributedTaskQueue#cancelAfterCommit(String)}.
+	 * @param key the key of the task
+	 * @return a future as for {@link #submit(Object, TaskOptions)}
+	 */
+	default CompletableFuture<Void> cancelAfterCommit(String key) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
+	}
+
+	/**
 	 * See {@link DistributedTaskQueue#submitAndAwait(Object)}. Ending the future early
 	 * only ends the wait.
 	 * @param task the task

@@ -67,7 +67,8 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * Cancels the task that has a key. Whether it is delayed, pending, waiting for a
 	 * retry or dead, it is removed. If a consumer has it, that consumer is not
 	 * interrupted, but the task is not retried. This takes effect at once, also in a
-	 * transaction.
+	 * transaction, and includes a task that the calling thread has submitted for after
+	 * its commit.
 	 * @param key the key of the task
 	 * @return true if the call was in time, so that the task has never been delivered and
 	 * never will be. False if it has been delivered before, or if there is no such task
@@ -75,6 +76,17 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * was lost: the task may have been canceled
 	 */
 	default boolean cancel(String key) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
+	}
+
+	/**
+	 * {@linkplain #cancel(String) Cancels} a task after the commit of the calling
+	 * thread's Spring transaction, and not at all after a rollback. Without a
+	 * transaction, it cancels at once. A failure after the commit is only logged, as with
+	 * {@link TaskOptions#afterCommit()}.
+	 * @param key the key of the task
+	 */
+	default void cancelAfterCommit(String key) {
 		throw new UnsupportedOperationException(getClass().getName() + " does not support keys");
 	}
 

@@ -19,9 +19,6 @@ package io.github.atomixspring.messaging;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.ServiceLoader;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongFunction;
 
@@ -36,14 +33,11 @@ import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Encoding;
-import io.github.atomixspring.internal.runtime.CallerTransaction;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
-import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
-import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
@@ -63,9 +57,7 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	private static final ConsumerOptions ONE = ConsumerOptions.parallel(1);
 
-	private static final Optional<CallerTransaction> TRANSACTION = ServiceLoader
-		.load(CallerTransaction.class, TaskQueueProxy.class.getClassLoader())
-		.findFirst();
+	private final AfterCommitOperations afterCommit = new AfterCommitOperations();
 
 	private final Encoding<T> encoding;
 
@@ -106,29 +98,19 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	}
 
 	/**
-	 * Puts off a task to the commit of the caller's transaction. Nothing waits for the
-	 * cluster then, because the thread still holds its database connection.
+	 * Puts off a task to the commit of the caller's transaction, if the options ask for
+	 * it.
 	 * @return the outcome, or null if the task is to be submitted now
 	 */
 	private @Nullable CompletableFuture<Receipt> submitAfterCommit(byte[] task, TaskOptions options) {
-		if (!Objects.requireNonNull(options, "'options' must not be null").transactional() || isClosed()) {
-			return null;
+		Objects.requireNonNull(options, "'options' must not be null");
+		CompletableFuture<Receipt> deferred = (options.transactional() && !isClosed()) ? this.afterCommit
+			.defer(options.key(), true, () -> "task for " + this + " with " + options, () -> schedule(task, options))
+				: null;
+		if (deferred == null) {
+			this.afterCommit.drop(options.key());
 		}
-		CompletableFuture<Boolean> committed = new CompletableFuture<>();
-		CallerTransaction transaction = TRANSACTION.orElseThrow(() -> new IllegalStateException(
-				"TaskOptions.afterCommit() needs atomix-spring-boot-starter, which knows the caller's transaction"));
-		if (!transaction.whenCompleted(committed::complete)) {
-			return null;
-		}
-		CompletableFuture<Receipt> outcome = committed.thenCompose((commit) -> commit ? schedule(task, options)
-				: CompletableFuture.failedFuture(new CancellationException("The transaction was not committed")));
-		return outcome.whenComplete((receipt, failure) -> {
-			if (failure != null && committed.join()) {
-				Throwable reason = AtomixException.unwrap(failure);
-				logger.error("A transaction was committed, but its task for {} with {} {}", this, options,
-						(reason instanceof UnknownOutcomeException) ? "may be lost" : "is lost", reason);
-			}
-		});
+		return deferred;
 	}
 
 	private CompletableFuture<Receipt> schedule(byte[] task, TaskOptions options) {
@@ -143,12 +125,29 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	@Override
 	public boolean cancel(String key) {
-		return await(withdraw(key));
+		return await(cancelNow(key));
+	}
+
+	@Override
+	public void cancelAfterCommit(String key) {
+		if (deferCancellation(key) == null) {
+			cancel(key);
+		}
+	}
+
+	private @Nullable CompletableFuture<Boolean> deferCancellation(String key) {
+		TaskOptions.checkKey(key);
+		return isClosed() ? null : this.afterCommit.defer(key, false,
+				() -> "cancellation of the key '" + key + "' in " + this, () -> withdraw(key));
+	}
+
+	private CompletableFuture<Boolean> cancelNow(String key) {
+		boolean dropped = this.afterCommit.drop(TaskOptions.checkKey(key));
+		return withdraw(key).thenApply((inTime) -> inTime || dropped);
 	}
 
 	private CompletableFuture<Boolean> withdraw(String key) {
-		return TaskFeatureLevel.explained(name(),
-				operations().flag(new TaskMessages.Withdraw(id(), TaskOptions.checkKey(key))));
+		return TaskFeatureLevel.explained(name(), operations().flag(new TaskMessages.Withdraw(id(), key)));
 	}
 
 	@Override
@@ -375,7 +374,13 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 		@Override
 		public CompletableFuture<Boolean> cancel(String key) {
-			return session().expose(withdraw(key));
+			return session().expose(cancelNow(key));
+		}
+
+		@Override
+		public CompletableFuture<Void> cancelAfterCommit(String key) {
+			CompletableFuture<Boolean> deferred = deferCancellation(key);
+			return session().expose(((deferred != null) ? deferred : cancelNow(key)).thenApply((inTime) -> null));
 		}
 
 		@Override

@@ -123,6 +123,33 @@ class TasksAfterCommitTests {
 	}
 
 	@Test
+	void laterCallWithTheSameKeyWinsOverOneThatWaitsForTheCommit() {
+		transaction((status) -> {
+			this.queue.submit("canceled", AFTER_COMMIT.withKey("a"));
+			assertThat(this.queue.cancel("a")).isTrue();
+			this.queue.submit("replaced", AFTER_COMMIT.withKey("b"));
+			this.queue.cancelAfterCommit("b");
+			this.queue.submit("replacement", TaskOptions.now().withKey("b"));
+			this.queue.submit("canceled after the commit", AFTER_COMMIT.withKey("c"));
+			this.queue.cancelAfterCommit("c");
+		});
+		assertThat(submitted()).containsExactly("replacement");
+		assertThat(this.queue.cancel("c")).isFalse();
+	}
+
+	@Test
+	void cancellationAfterTheCommitIsUndoneByARollback() {
+		this.queue.submit("reminder", TaskOptions.now().withKey("a"));
+		transaction((status) -> {
+			this.queue.cancelAfterCommit("a");
+			status.setRollbackOnly();
+		});
+		assertThat(submitted()).containsExactly("reminder");
+		transaction((status) -> this.queue.cancelAfterCommit("a"));
+		assertThat(submitted()).isEmpty();
+	}
+
+	@Test
 	void rollbackSubmitsNothing() {
 		transaction((status) -> {
 			this.queue.submit("blocking", AFTER_COMMIT);
