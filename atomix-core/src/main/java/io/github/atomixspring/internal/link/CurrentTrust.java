@@ -27,15 +27,15 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import io.github.atomixspring.cluster.TlsConfig;
 
 /**
- * Checks certificates by the present credentials of a node, as Ratis makes its contexts
- * only once. If names of members are configured, a server needs one of them: beside its
- * host or, where members may be at any host, instead of it.
+ * Checks certificates by the present credentials of a node. If names of members are
+ * configured, a server needs one of them: beside its host or, where members may be at any
+ * host, instead of it.
  */
-public final class CurrentTrust extends X509ExtendedTrustManager {
+final class CurrentTrust extends X509ExtendedTrustManager {
 
 	private final TlsConfig tls;
 
-	public CurrentTrust(TlsConfig tls) {
+	CurrentTrust(TlsConfig tls) {
 		this.tls = tls;
 	}
 

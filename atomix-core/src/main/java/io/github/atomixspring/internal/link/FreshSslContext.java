@@ -22,7 +22,6 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
 
-import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
@@ -34,11 +33,8 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslProvider;
 
 /**
- * Makes a context of its own for each connection, with the credentials of that moment.
- * <p>
- * A context that serves several connections lets the later ones take over the session of
- * an earlier one, which looks at no certificate: neither would credentials that were
- * replaced count, nor that a certificate has expired.
+ * Creates an SSL context for each gRPC connection, as {@link TlsEngines} does for the
+ * wire.
  */
 final class FreshSslContext extends SslContext {
 
@@ -55,19 +51,11 @@ final class FreshSslContext extends SslContext {
 	 * Creates a context.
 	 * @param tls what the contexts are made of
 	 * @param client whether it is for the end that opens connections
-	 * @throws ClusterConfigurationException if there is no such protocol or cipher suite
 	 */
 	FreshSslContext(TlsConfig tls, boolean client) {
 		this.tls = tls;
 		this.client = client;
-		try {
-			this.pattern = build();
-			this.pattern.newEngine(ByteBufAllocator.DEFAULT);
-		}
-		catch (IllegalArgumentException | SSLException ex) {
-			throw new ClusterConfigurationException("TLS cannot be used with the protocols " + tls.protocols()
-					+ " and the ciphers " + tls.ciphers() + " (none means the default): " + ex.getMessage(), ex);
-		}
+		this.pattern = fresh();
 	}
 
 	private SslContext build() throws SSLException {

@@ -30,7 +30,7 @@ import org.apache.ratis.thirdparty.io.grpc.Status;
 /**
  * What both ends of a link over gRPC must agree on.
  */
-final class GrpcFrames {
+public final class GrpcFrames {
 
 	static final String SERVICE = "atomix.Session";
 
@@ -68,6 +68,13 @@ final class GrpcFrames {
 			Metadata.ASCII_STRING_MARSHALLER);
 
 	private GrpcFrames() {
+	}
+
+	/**
+	 * Describes a unary method whose messages are passed as bytes.
+	 */
+	public static MethodDescriptor<byte[], byte[]> unary(String fullName) {
+		return OPEN.toBuilder().setType(MethodType.UNARY).setFullMethodName(fullName).build();
 	}
 
 	/**

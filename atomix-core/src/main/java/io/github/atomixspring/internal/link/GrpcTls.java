@@ -16,21 +16,13 @@
 
 package io.github.atomixspring.internal.link;
 
-import java.util.function.Supplier;
-
-import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLParameters;
-
-import io.github.atomixspring.cluster.ClusterConfigurationException;
-import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
 /**
- * TLS of the connections between nodes.
+ * TLS of the gRPC connections between nodes.
  */
 public final class GrpcTls {
 
@@ -51,7 +43,6 @@ public final class GrpcTls {
 	 * Returns the context for the end that opens connections.
 	 * @param tls the configuration, or null for plain text
 	 * @return the context, or null
-	 * @throws ClusterConfigurationException if there is no such protocol or cipher suite
 	 */
 	public static @Nullable SslContext client(@Nullable TlsConfig tls) {
 		return (tls != null) ? new FreshSslContext(tls, true) : null;
@@ -66,29 +57,9 @@ public final class GrpcTls {
 	}
 
 	/**
-	 * Returns what makes the engines of connections over the wire, which check the same.
-	 * @param context the context of the end that opens them, or null
-	 * @param member where they lead
-	 * @return the supplier, or null without TLS
-	 */
-	public static @Nullable Supplier<SSLEngine> engines(@Nullable SslContext context, Member member) {
-		if (context == null) {
-			return null;
-		}
-		return () -> {
-			SSLEngine engine = context.newEngine(ByteBufAllocator.DEFAULT, member.host(), member.port());
-			SSLParameters parameters = engine.getSSLParameters();
-			parameters.setEndpointIdentificationAlgorithm("HTTPS");
-			engine.setSSLParameters(parameters);
-			return engine;
-		};
-	}
-
-	/**
 	 * Returns the context for the end that accepts connections, which demands the
 	 * certificate of the other one.
 	 * @param tls the configuration
-	 * @throws ClusterConfigurationException if there is no such protocol or cipher suite
 	 */
 	public static SslContext server(TlsConfig tls) {
 		return new FreshSslContext(tls, false);

@@ -24,7 +24,6 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.wire.Connection;
 import io.github.atomixspring.internal.wire.Greeting;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,9 +37,12 @@ public final class Links implements Dialer {
 
 	private final Greeting greeting;
 
-	private final @Nullable SslContext ssl;
+	private final @Nullable TlsConfig tls;
 
-	private final GrpcLinks grpc;
+	/**
+	 * Created for the first fallback, so that gRPC is not loaded before.
+	 */
+	private @Nullable GrpcLinks grpc;
 
 	/**
 	 * Creates the opener of the links of a node.
@@ -51,8 +53,8 @@ public final class Links implements Dialer {
 	public Links(String node, int partition, @Nullable TlsConfig tls) {
 		this.name = "atomix-link-" + node + ((partition > 0) ? "-" + partition : "");
 		this.greeting = new Greeting(Greeting.SESSION, partition, node);
-		this.ssl = GrpcTls.client(tls);
-		this.grpc = new GrpcLinks(this.name, partition, this.ssl);
+		this.tls = tls;
+		TlsEngines.check(tls);
 	}
 
 	/**
@@ -64,11 +66,20 @@ public final class Links implements Dialer {
 	public Link connect(String address, LinkHandler handler) {
 		Member member = Member.parse(address);
 		WireLink link = new WireLink(
-				(frames) -> Connection.to(this.name, member, GrpcTls.engines(this.ssl, member), this.greeting, frames),
-				handler, () -> this.grpc.connect(address, handler), this.open::remove);
+				(frames) -> Connection.to(this.name, member, TlsEngines.client(this.tls, member), this.greeting,
+						frames),
+				handler, () -> grpc().connect(address, handler),
+				(failure) -> PeerProblemException.translate(address, failure, TlsMode.of(this.tls)), this.open::remove);
 		this.open.put(link.connection(), link);
 		link.connection().start();
 		return link;
+	}
+
+	private synchronized GrpcLinks grpc() {
+		if (this.grpc == null) {
+			this.grpc = new GrpcLinks(this.name, this.greeting.partition(), GrpcTls.client(this.tls));
+		}
+		return this.grpc;
 	}
 
 	/**
@@ -80,7 +91,13 @@ public final class Links implements Dialer {
 		Map<Connection, WireLink> links = new HashMap<>(this.open);
 		links.values().forEach(WireLink::close);
 		Connection.abortAll(links.keySet());
-		this.grpc.close();
+		GrpcLinks fallback;
+		synchronized (this) {
+			fallback = this.grpc;
+		}
+		if (fallback != null) {
+			fallback.close();
+		}
 	}
 
 }

@@ -91,9 +91,9 @@ public final class PeerProblem {
 	private static @Nullable String describeOne(Throwable cause, TlsMode tls) {
 		String text = String.valueOf(cause.getMessage());
 		if (isRefusal(cause)) {
-			return "it refuses this node (" + text + ")";
+			return refusal(text);
 		}
-		if (cause instanceof NotSslRecordException) {
+		if (isOfGrpc(cause) && cause instanceof NotSslRecordException) {
 			return "it does not use TLS, but this node does" + ((tls == TlsMode.AUTOMATIC)
 					? ". Its TLS is automatic: set atomix.security.insecure on all members or on none, and do not mix"
 							+ " loopback with other addresses. To change that, stop all members first"
@@ -120,8 +120,9 @@ public final class PeerProblem {
 
 	private static @Nullable String describePlain(Throwable cause) {
 		// So does a server that waits for a handshake, and one that is killed.
-		return (cause instanceof Http2Exception || String.valueOf(cause.getMessage()).contains(HUNG_UP))
-				? "it closed the connection: it was just stopped, or it uses TLS and this node does not" : null;
+		return ((isOfGrpc(cause) && cause instanceof Http2Exception)
+				|| String.valueOf(cause.getMessage()).contains(HUNG_UP))
+						? "it closed the connection: it was just stopped, or it uses TLS and this node does not" : null;
 	}
 
 	private static @Nullable String describeHandshake(String text, TlsMode tls) {
@@ -143,7 +144,19 @@ public final class PeerProblem {
 				: "it does not accept the certificate of this node (" + alert + ")";
 	}
 
+	static String refusal(String reason) {
+		return "it refuses this node (" + reason + ")";
+	}
+
+	// Checked before each instanceof of a class of gRPC or Netty, which would load it.
+	private static boolean isOfGrpc(Throwable cause) {
+		return cause.getClass().getName().startsWith("org.apache.ratis.thirdparty.io.");
+	}
+
 	private static boolean isRefusal(Throwable cause) {
+		if (!isOfGrpc(cause)) {
+			return false;
+		}
 		Status status = null;
 		if (cause instanceof StatusException exception) {
 			status = exception.getStatus();

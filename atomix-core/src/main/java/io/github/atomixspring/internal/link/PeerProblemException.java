@@ -18,6 +18,8 @@ package io.github.atomixspring.internal.link;
 
 import java.io.IOException;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Two nodes do not accept each other. The message says why, in words.
  */
@@ -28,8 +30,17 @@ public final class PeerProblemException extends IOException {
 	 * @param address the address of the other node
 	 * @param cause what the library says
 	 */
-	PeerProblemException(String address, String problem, Throwable cause) {
+	PeerProblemException(String address, String problem, @Nullable Throwable cause) {
 		super("at " + address + ": " + problem, cause);
+	}
+
+	/**
+	 * Returns the exception for a call that the certificate of this node does not permit.
+	 * @param address the address of the other node
+	 * @param reason what the other node says
+	 */
+	public static PeerProblemException refusal(String address, String reason) {
+		return new PeerProblemException(address, PeerProblem.refusal(reason), null);
 	}
 
 	/**

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.MessageCodec;
@@ -40,6 +41,8 @@ final class WireLink implements Link, FrameHandler {
 
 	private final Supplier<Link> fallback;
 
+	private final UnaryOperator<Throwable> diagnosis;
+
 	private final Consumer<Connection> whenClosed;
 
 	private final Connection connection;
@@ -52,7 +55,8 @@ final class WireLink implements Link, FrameHandler {
 	private @Nullable Link substitute;
 
 	WireLink(Function<FrameHandler, Connection> connections, LinkHandler handler, Supplier<Link> fallback,
-			Consumer<Connection> whenClosed) {
+			UnaryOperator<Throwable> diagnosis, Consumer<Connection> whenClosed) {
+		this.diagnosis = diagnosis;
 		this.handler = handler;
 		this.fallback = fallback;
 		this.whenClosed = whenClosed;
@@ -113,7 +117,7 @@ final class WireLink implements Link, FrameHandler {
 		finally {
 			this.whenClosed.accept(this.connection);
 		}
-		this.handler.closed(failure);
+		this.handler.closed((failure != null) ? this.diagnosis.apply(failure) : null);
 	}
 
 	private synchronized boolean fallBack() {

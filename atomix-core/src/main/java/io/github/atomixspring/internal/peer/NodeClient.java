@@ -18,38 +18,26 @@ package io.github.atomixspring.internal.peer;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
-import io.github.atomixspring.internal.link.CallThreads;
-import io.github.atomixspring.internal.link.GrpcTls;
 import io.github.atomixspring.internal.link.PeerProblemException;
+import io.github.atomixspring.internal.link.TlsEngines;
 import io.github.atomixspring.internal.link.TlsMode;
 import io.github.atomixspring.internal.protocol.MessageCodec;
-import io.github.atomixspring.internal.protocol.ProtocolException;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import org.apache.ratis.thirdparty.io.grpc.CallOptions;
-import org.apache.ratis.thirdparty.io.grpc.ClientInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
-import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
-import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.MetadataUtils;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import io.github.atomixspring.internal.wire.Greeting;
+import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the requests of the {@link NodeService} to other members. A connection is
- * replaced when it stops bringing answers, since one that was cut would stay dead long
- * after the network has recovered. All answers arrive on one thread.
+ * Calls other members. No method waits for the network. The answers of the
+ * {@link NodeService} all arrive on one thread, which may wait for the state of a member
+ * without delaying a vote.
  */
 public final class NodeClient implements AutoCloseable, TermClient, GossipClient {
 
@@ -57,48 +45,58 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 
 	private static final Duration TERM_TIMEOUT = Duration.ofSeconds(1);
 
+	private static final long IDLE_THREAD_SECONDS = 60;
+
+	private static final long CLOSE_TIMEOUT_SECONDS = 2;
+
+	private final @Nullable TlsConfig tls;
+
+	private final PeerConnections connections;
+
 	/**
-	 * How long a connection may bring no answer before it is replaced. It is long enough
-	 * to connect on a slow machine.
+	 * Completes the answers. Its queue holds one task for each call at most.
 	 */
-	private static final long MAX_SILENCE = TimeUnit.SECONDS.toNanos(3);
+	private final ThreadPoolExecutor answers;
+
+	private volatile @Nullable Thread answerThread;
 
 	/**
-	 * The header with the node id of the sender.
-	 */
-	public static final Metadata.Key<String> NODE = Metadata.Key.of("atomix-node", Metadata.ASCII_STRING_MARSHALLER);
-
-	private final ClientInterceptor senderHeader;
-
-	private final @Nullable SslContext ssl;
-
-	private final CallThreads threads;
-
-	private final Scheduler scheduler;
-
-	private final Map<String, Connection> connections = new ConcurrentHashMap<>();
-
-	private volatile boolean closed;
-
-	/**
-	 * Creates a client.
+	 * Creates the client of a member.
 	 * @param node the id of this node
 	 * @param tls the TLS settings, or null for plain text
 	 */
 	public NodeClient(String node, @Nullable TlsConfig tls, Scheduler scheduler) {
-		this.scheduler = scheduler;
-		this.threads = new CallThreads("atomix-calls-" + node);
-		Metadata headers = new Metadata();
-		headers.put(NODE, node);
-		this.senderHeader = MetadataUtils.newAttachHeadersInterceptor(headers);
-		this.ssl = GrpcTls.client(tls);
+		this(new Greeting(Greeting.CALLS, 0, node), tls, scheduler);
+	}
+
+	private NodeClient(Greeting greeting, @Nullable TlsConfig tls, Scheduler scheduler) {
+		TlsEngines.check(tls);
+		this.tls = tls;
+		this.connections = new PeerConnections(greeting, tls, scheduler);
+		this.answers = new ThreadPoolExecutor(1, 1, IDLE_THREAD_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+				(task) -> {
+					Thread thread = new Thread(null, task, "atomix-calls-" + greeting.node(), 0, false);
+					thread.setDaemon(true);
+					this.answerThread = thread;
+					return thread;
+				}, (task, closed) -> task.run());
+		this.answers.allowCoreThreadTimeOut(true);
+	}
+
+	/**
+	 * Creates a client for a node that is no member, and only asks for descriptions.
+	 * @param node the id of this node
+	 * @param tls the TLS settings, or null for plain text
+	 */
+	public static NodeClient forReports(String node, @Nullable TlsConfig tls, Scheduler scheduler) {
+		return new NodeClient(new Greeting(Greeting.REPORTS, 0, node), tls, scheduler);
 	}
 
 	/**
 	 * Asks a member to describe itself.
 	 */
 	public CompletableFuture<NodeDescription> describe(Member member, DescribeRequest request, Duration timeout) {
-		return call(member, NodeService.DESCRIBE, NodeService.DESCRIBE_REQUEST.encode(request), NodeService.DESCRIPTION,
+		return call(member, PeerMethod.DESCRIBE, NodeService.DESCRIBE_REQUEST.encode(request), NodeService.DESCRIPTION,
 				timeout);
 	}
 
@@ -106,7 +104,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	 * Asks a member to add this incarnation to the cluster.
 	 */
 	public CompletableFuture<JoinReply> join(Member member, JoinRequest request) {
-		return call(member, NodeService.JOIN, NodeService.JOIN_REQUEST.encode(request), NodeService.JOIN_REPLY,
+		return call(member, PeerMethod.JOIN, NodeService.JOIN_REQUEST.encode(request), NodeService.JOIN_REPLY,
 				JOIN_TIMEOUT);
 	}
 
@@ -114,7 +112,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	 * Asks the leader of a partition to change its configuration.
 	 */
 	public CompletableFuture<ChangeReply> change(Member leader, ChangeRequest request, Duration timeout) {
-		return call(leader, NodeService.CHANGE, NodeService.CHANGE_REQUEST.encode(request), NodeService.CHANGE_REPLY,
+		return call(leader, PeerMethod.CHANGE, NodeService.CHANGE_REQUEST.encode(request), NodeService.CHANGE_REPLY,
 				timeout);
 	}
 
@@ -123,7 +121,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	 * @return the answer; fails if the member's release does not know the request
 	 */
 	public CompletableFuture<ChangeReply> rejoin(Member member, ReturnRequest request, Duration timeout) {
-		return call(member, NodeService.RETURN, NodeService.RETURN_REQUEST.encode(request), NodeService.CHANGE_REPLY,
+		return call(member, PeerMethod.RETURN, NodeService.RETURN_REQUEST.encode(request), NodeService.CHANGE_REPLY,
 				timeout);
 	}
 
@@ -131,7 +129,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	 * Asks the leader of a partition for a step of a backup or a restore.
 	 */
 	public CompletableFuture<BackupReply> backup(Member leader, BackupRequest request, Duration timeout) {
-		return call(leader, NodeService.BACKUP, NodeService.BACKUP_REQUEST.encode(request), NodeService.BACKUP_REPLY,
+		return call(leader, PeerMethod.BACKUP, NodeService.BACKUP_REQUEST.encode(request), NodeService.BACKUP_REPLY,
 				timeout);
 	}
 
@@ -139,7 +137,7 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	 * Asks a member to mark its directory for a feature level.
 	 */
 	public CompletableFuture<LevelReply> level(Member member, LevelRequest request, Duration timeout) {
-		return call(member, NodeService.LEVEL, NodeService.LEVEL_REQUEST.encode(request), NodeService.LEVEL_REPLY,
+		return call(member, PeerMethod.LEVEL, NodeService.LEVEL_REQUEST.encode(request), NodeService.LEVEL_REPLY,
 				timeout);
 	}
 
@@ -148,34 +146,24 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	 * @return the answer; fails if the member's release does not know the request
 	 */
 	public CompletableFuture<CommitReply> commit(Member member, CommitRequest request, Duration timeout) {
-		return call(member, NodeService.COMMIT, NodeService.COMMIT_REQUEST.encode(request), NodeService.COMMIT_REPLY,
+		return call(member, PeerMethod.COMMIT, NodeService.COMMIT_REQUEST.encode(request), NodeService.COMMIT_REPLY,
 				timeout);
 	}
 
 	@Override
 	public CompletableFuture<Gossip> gossip(String address, Gossip self, Duration timeout) {
-		try {
-			return call(address, NodeService.GOSSIP, NodeService.GOSSIP_MESSAGE.encode(self),
-					NodeService.GOSSIP_MESSAGE, timeout);
-		}
-		catch (IllegalArgumentException ex) {
-			// The address comes from another node, and may be malformed.
-			return CompletableFuture.failedFuture(ex);
-		}
+		return call(address, PeerMethod.GOSSIP, NodeService.GOSSIP_MESSAGE.encode(self), NodeService.GOSSIP_MESSAGE,
+				timeout);
 	}
 
 	@Override
 	public void retain(Collection<String> addresses) {
-		this.connections.forEach((address, connection) -> {
-			if (!addresses.contains(address) && this.connections.remove(address, connection)) {
-				connection.channel.shutdown();
-			}
-		});
+		this.connections.retain(addresses);
 	}
 
 	@Override
 	public CompletableFuture<Long> term(String address, String group, String peer) {
-		return call(address, NodeService.TERM, NodeService.TERM_REQUEST.encode(new TermRequest(group, peer)),
+		return call(address, PeerMethod.TERM, NodeService.TERM_REQUEST.encode(new TermRequest(group, peer)),
 				NodeService.TERM_REPLY, TERM_TIMEOUT)
 			.thenApply((reply) -> {
 				if (reply.term() < 0) {
@@ -185,39 +173,42 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 			});
 	}
 
-	private <T> CompletableFuture<T> call(Member member, MethodDescriptor<byte[], byte[]> method, byte[] request,
-			MessageCodec<T> codec, Duration timeout) {
+	/**
+	 * Makes a call of an election.
+	 * @return the encoded answer, whose dependents must not block
+	 */
+	public CompletableFuture<byte[]> elect(String address, PeerMethod method, byte[] request, Duration timeout) {
+		return this.connections.call(address, method, request, timeout);
+	}
+
+	private <T> CompletableFuture<T> call(Member member, PeerMethod method, byte[] request, MessageCodec<T> codec,
+			Duration timeout) {
 		return call(member.address(), method, request, codec, timeout);
 	}
 
-	private <T> CompletableFuture<T> call(String address, MethodDescriptor<byte[], byte[]> method, byte[] request,
-			MessageCodec<T> codec, Duration timeout) {
-		CompletableFuture<T> future = new CompletableFuture<>();
-		if (this.closed) {
-			future.completeExceptionally(new IllegalStateException("closed"));
-			return future;
-		}
-		Connection connection = this.connections.computeIfAbsent(address,
-				(key) -> new Connection(open(key), this.scheduler.nanoTime()));
-		ManagedChannel channel = connection.channel;
-		if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE) {
-			// The back-off of gRPC grows to two minutes: too long for members that start
-			// one after the other.
-			channel.resetConnectBackoff();
-		}
-		CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
-		ClientCalls.asyncUnaryCall(channel.newCall(method, options), request,
-				new Completer<>(address, GrpcTls.mode(this.ssl), future, codec));
-		future.whenComplete((answer, failure) -> {
-			if (failure == null) {
-				connection.heardAt = this.scheduler.nanoTime();
+	private <T> CompletableFuture<T> call(String address, PeerMethod method, byte[] request, MessageCodec<T> codec,
+			Duration timeout) {
+		CompletableFuture<T> result = new CompletableFuture<>();
+		this.connections.call(address, method, request, timeout).whenCompleteAsync((answer, failure) -> {
+			try {
+				if (failure == null) {
+					result.complete(codec.decode(answer));
+				}
+				else {
+					result.completeExceptionally(diagnose(address, AtomixException.unwrap(failure)));
+				}
 			}
-			else if (connection.isSilent(this.scheduler.nanoTime()) && this.connections.remove(address, connection)) {
-				// A graceful shutdown lets slower calls on this connection finish.
-				channel.shutdown();
+			catch (RuntimeException | Error ex) {
+				result.completeExceptionally(ex);
 			}
-		});
-		return future;
+		}, this.answers);
+		return result;
+	}
+
+	private Throwable diagnose(String address, Throwable failure) {
+		return (hasReason(failure, CallFailedException.Reason.PERMISSION_DENIED))
+				? PeerProblemException.refusal(address, String.valueOf(failure.getMessage()))
+				: PeerProblemException.translate(address, failure, TlsMode.of(this.tls));
 	}
 
 	/**
@@ -225,92 +216,28 @@ public final class NodeClient implements AutoCloseable, TermClient, GossipClient
 	 * know the request.
 	 */
 	public static boolean isUnimplemented(Throwable failure) {
-		return Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED;
+		return hasReason(AtomixException.unwrap(failure), CallFailedException.Reason.UNIMPLEMENTED);
 	}
 
-	private ManagedChannel open(String address) {
-		return GrpcTls.apply(this.threads.configure(NettyChannelBuilder.forTarget(address)), this.ssl)
-			.proxyDetector((target) -> null)
-			.disableRetry()
-			.intercept(this.senderHeader)
-			.build();
+	private static boolean hasReason(Throwable failure, CallFailedException.Reason reason) {
+		return failure instanceof CallFailedException error && error.reason() == reason;
 	}
 
 	/**
-	 * Closes the connections and ends the thread.
+	 * Fails all calls, and ends the threads within a bounded time.
 	 */
 	@Override
 	public void close() {
-		this.closed = true;
-		this.connections.values().forEach((connection) -> connection.channel.shutdownNow());
-		this.connections.clear();
-		this.threads.close();
-	}
-
-	private static final class Connection {
-
-		private final ManagedChannel channel;
-
-		/**
-		 * When the last answer arrived, or when the connection was opened.
-		 */
-		private volatile long heardAt;
-
-		Connection(ManagedChannel channel, long now) {
-			this.heardAt = now;
-			this.channel = channel;
-		}
-
-		boolean isSilent(long now) {
-			return now - this.heardAt > MAX_SILENCE;
-		}
-
-	}
-
-	private static final class Completer<T> implements StreamObserver<byte[]> {
-
-		private final String address;
-
-		private final TlsMode tls;
-
-		private final CompletableFuture<T> future;
-
-		private final MessageCodec<T> codec;
-
-		private byte @Nullable [] answer;
-
-		Completer(String address, TlsMode tls, CompletableFuture<T> future, MessageCodec<T> codec) {
-			this.address = address;
-			this.tls = tls;
-			this.future = future;
-			this.codec = codec;
-		}
-
-		@Override
-		public void onNext(byte[] value) {
-			this.answer = value;
-		}
-
-		@Override
-		public void onError(Throwable failure) {
-			this.future.completeExceptionally(PeerProblemException.translate(this.address, failure, this.tls));
-		}
-
-		@Override
-		public void onCompleted() {
-			byte[] bytes = this.answer;
-			if (bytes == null) {
-				this.future.completeExceptionally(new IllegalStateException("no answer"));
-				return;
-			}
-			try {
-				this.future.complete(this.codec.decode(bytes));
-			}
-			catch (ProtocolException ex) {
-				this.future.completeExceptionally(ex);
+		this.connections.close();
+		this.answers.shutdown();
+		try {
+			if (Thread.currentThread() != this.answerThread) {
+				this.answers.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
 			}
 		}
-
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 }

@@ -16,58 +16,16 @@
 
 package io.github.atomixspring.internal.peer;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ProtocolException;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.Marshaller;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor.MethodType;
-import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.stub.ServerCalls;
-import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 
 /**
- * The gRPC service for the requests between members that are not part of Raft. It shares
- * the port with Raft, and {@link Handler} describes its methods.
+ * Decodes the requests between members that are not part of Raft, passes them to a
+ * {@link Handler}, and encodes its answers.
  */
-public final class NodeService {
-
-	static final String NAME = "atomix.Node";
-
-	private static final Marshaller<byte[]> BYTES = new BytesMarshaller();
-
-	/**
-	 * The method of {@link Handler#describe}.
-	 */
-	public static final MethodDescriptor<byte[], byte[]> DESCRIBE = method("Describe");
-
-	/**
-	 * The method of {@link Handler#join}.
-	 */
-	public static final MethodDescriptor<byte[], byte[]> JOIN = method("Join");
-
-	static final MethodDescriptor<byte[], byte[]> CHANGE = method("Change");
-
-	static final MethodDescriptor<byte[], byte[]> RETURN = method("Return");
-
-	static final MethodDescriptor<byte[], byte[]> LEVEL = method("Level");
-
-	/**
-	 * The method of {@link Handler#term}.
-	 */
-	public static final MethodDescriptor<byte[], byte[]> TERM = method("Term");
-
-	static final MethodDescriptor<byte[], byte[]> COMMIT = method("Commit");
-
-	static final MethodDescriptor<byte[], byte[]> BACKUP = method("Backup");
-
-	static final MethodDescriptor<byte[], byte[]> GOSSIP = method("Gossip");
+public final class NodeService implements CallHandler {
 
 	static final MessageCodec<Gossip> GOSSIP_MESSAGE = MessageCodec.of(Gossip.class);
 
@@ -101,66 +59,36 @@ public final class NodeService {
 
 	static final MessageCodec<ChangeReply> CHANGE_REPLY = MessageCodec.of(ChangeReply.class);
 
-	private NodeService() {
+	private final Handler handler;
+
+	public NodeService(Handler handler) {
+		this.handler = handler;
 	}
 
-	public static ServerServiceDefinition define(Handler handler) {
-		return ServerServiceDefinition.builder(NAME)
-			.addMethod(DESCRIBE,
-					ServerCalls.asyncUnaryCall((bytes, observer) -> answer(observer, DESCRIPTION,
-							() -> CompletableFuture.completedFuture(handler.describe(DESCRIBE_REQUEST.decode(bytes))))))
-			.addMethod(JOIN, ServerCalls.asyncUnaryCall(
-					(bytes, observer) -> answer(observer, JOIN_REPLY, () -> handler.join(JOIN_REQUEST.decode(bytes)))))
-			.addMethod(CHANGE,
-					ServerCalls.asyncUnaryCall((bytes, observer) -> answer(observer, CHANGE_REPLY,
-							() -> handler.change(CHANGE_REQUEST.decode(bytes)))))
-			.addMethod(RETURN,
-					ServerCalls.asyncUnaryCall((bytes, observer) -> answer(observer, CHANGE_REPLY,
-							() -> CompletableFuture.completedFuture(handler.rejoin(RETURN_REQUEST.decode(bytes))))))
-			.addMethod(BACKUP,
-					ServerCalls.asyncUnaryCall((bytes, observer) -> answer(observer, BACKUP_REPLY,
-							() -> handler.backup(BACKUP_REQUEST.decode(bytes)))))
-			.addMethod(TERM,
-					ServerCalls.asyncUnaryCall((bytes, observer) -> answer(observer, TERM_REPLY,
-							() -> CompletableFuture.completedFuture(handler.term(TERM_REQUEST.decode(bytes))))))
-			.addMethod(COMMIT,
-					ServerCalls.asyncUnaryCall((bytes, observer) -> answer(observer, COMMIT_REPLY,
-							() -> CompletableFuture.completedFuture(handler.commit(COMMIT_REQUEST.decode(bytes))))))
-			.addMethod(GOSSIP,
-					ServerCalls.asyncUnaryCall((bytes, observer) -> answer(observer, GOSSIP_MESSAGE,
-							() -> CompletableFuture.completedFuture(handler.gossip(GOSSIP_MESSAGE.decode(bytes))))))
-			.addMethod(LEVEL,
-					ServerCalls.asyncUnaryCall((bytes, observer) -> answer(observer, LEVEL_REPLY,
-							() -> CompletableFuture.completedFuture(handler.level(LEVEL_REQUEST.decode(bytes))))))
-			.build();
-	}
-
-	private static <T> void answer(StreamObserver<byte[]> observer, MessageCodec<T> codec, Call<T> call) {
-		CompletableFuture<T> future;
+	@Override
+	public CompletableFuture<byte[]> call(PeerMethod method, byte[] request) {
 		try {
-			future = call.run();
+			return switch (method) {
+				case DESCRIBE -> answer(DESCRIPTION, this.handler.describe(DESCRIBE_REQUEST.decode(request)));
+				case JOIN -> this.handler.join(JOIN_REQUEST.decode(request)).thenApply(JOIN_REPLY::encode);
+				case CHANGE -> this.handler.change(CHANGE_REQUEST.decode(request)).thenApply(CHANGE_REPLY::encode);
+				case RETURN -> answer(CHANGE_REPLY, this.handler.rejoin(RETURN_REQUEST.decode(request)));
+				case LEVEL -> answer(LEVEL_REPLY, this.handler.level(LEVEL_REQUEST.decode(request)));
+				case TERM -> answer(TERM_REPLY, this.handler.term(TERM_REQUEST.decode(request)));
+				case COMMIT -> answer(COMMIT_REPLY, this.handler.commit(COMMIT_REQUEST.decode(request)));
+				case BACKUP -> this.handler.backup(BACKUP_REQUEST.decode(request)).thenApply(BACKUP_REPLY::encode);
+				case GOSSIP -> answer(GOSSIP_MESSAGE, this.handler.gossip(GOSSIP_MESSAGE.decode(request)));
+				case REQUEST_VOTE, START_ELECTION -> throw new IllegalStateException(method + " is part of Raft");
+			};
 		}
 		catch (ProtocolException | IllegalArgumentException | NullPointerException ex) {
-			observer.onError(Status.INVALID_ARGUMENT.withDescription(ex.getMessage()).asRuntimeException());
-			return;
+			return CompletableFuture
+				.failedFuture(new CallFailedException(CallFailedException.Reason.INVALID_ARGUMENT, ex.getMessage()));
 		}
-		future.whenComplete((result, failure) -> {
-			if (failure != null) {
-				observer.onError(Status.INTERNAL.withDescription(failure.toString()).asRuntimeException());
-				return;
-			}
-			observer.onNext(codec.encode(result));
-			observer.onCompleted();
-		});
 	}
 
-	private static MethodDescriptor<byte[], byte[]> method(String name) {
-		return MethodDescriptor.<byte[], byte[]>newBuilder()
-			.setType(MethodType.UNARY)
-			.setFullMethodName(MethodDescriptor.generateFullMethodName(NAME, name))
-			.setRequestMarshaller(BYTES)
-			.setResponseMarshaller(BYTES)
-			.build();
+	private static <T> CompletableFuture<byte[]> answer(MessageCodec<T> codec, T answer) {
+		return CompletableFuture.completedFuture(codec.encode(answer));
 	}
 
 	/**
@@ -213,34 +141,6 @@ public final class NodeService {
 		 * @throws IllegalArgumentException if this node has no registry
 		 */
 		Gossip gossip(Gossip caller);
-
-	}
-
-	private interface Call<T> {
-
-		CompletableFuture<T> run();
-
-	}
-
-	/**
-	 * Passes bytes as they are.
-	 */
-	private static final class BytesMarshaller implements Marshaller<byte[]> {
-
-		@Override
-		public InputStream stream(byte[] value) {
-			return new ByteArrayInputStream(value);
-		}
-
-		@Override
-		public byte[] parse(InputStream stream) {
-			try {
-				return stream.readAllBytes();
-			}
-			catch (IOException ex) {
-				throw new UncheckedIOException(ex);
-			}
-		}
 
 	}
 

@@ -16,39 +16,25 @@
 
 package io.github.atomixspring.internal.port;
 
-import java.security.cert.Certificate;
-import java.security.cert.X509Certificate;
+import java.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
 
-import javax.net.ssl.SSLPeerUnverifiedException;
-import javax.net.ssl.SSLSession;
-
 import io.github.atomixspring.internal.link.CertificateNames;
-import io.github.atomixspring.internal.link.GrpcLinkService;
-import io.github.atomixspring.internal.peer.NodeService;
+import io.github.atomixspring.internal.peer.PeerMethod;
 import io.github.atomixspring.internal.runtime.LogThrottle;
-import org.apache.ratis.thirdparty.io.grpc.Attributes;
-import org.apache.ratis.thirdparty.io.grpc.Grpc;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.ServerTransportFilter;
-import org.apache.ratis.thirdparty.io.grpc.Status;
+import io.github.atomixspring.internal.wire.Greeting;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Authorizes gRPC calls by the certificate of their connection. Members may call
- * everything; clients may only open sessions and request the description of the member.
+ * Authorizes connections and calls by their certificate, on both transports. Members may
+ * use everything; clients may only open sessions and request the description of the
+ * member.
  */
-final class AccessGuard extends ServerTransportFilter implements ServerInterceptor {
+final class AccessGuard {
 
 	private static final Logger logger = LoggerFactory.getLogger(AccessGuard.class);
-
-	private static final Attributes.Key<CertificateNames> NAMES = Attributes.Key.create("atomix-certificate-names");
 
 	private final String node;
 
@@ -61,48 +47,33 @@ final class AccessGuard extends ServerTransportFilter implements ServerIntercept
 		this.roles = roles;
 	}
 
-	@Override
-	public Attributes transportReady(Attributes attributes) {
-		// Once for each connection: reading the names takes longer than most calls.
-		X509Certificate certificate = certificate(attributes.get(Grpc.TRANSPORT_ATTR_SSL_SESSION));
-		return (certificate != null) ? attributes.toBuilder().set(NAMES, CertificateNames.of(certificate)).build()
-				: attributes;
+	/**
+	 * Returns whether a certificate may open a wire connection to a service. Calls are
+	 * then checked one by one, since a node may become a member while it is connected.
+	 */
+	boolean admits(CertificateNames names, byte service) {
+		return (service == Greeting.LOG) ? this.roles.isMember(names) : this.roles.isClient(names);
 	}
 
-	private static @Nullable X509Certificate certificate(@Nullable SSLSession session) {
-		try {
-			Certificate[] chain = (session != null) ? session.getPeerCertificates() : new Certificate[0];
-			return (chain.length > 0 && chain[0] instanceof X509Certificate certificate) ? certificate : null;
-		}
-		catch (SSLPeerUnverifiedException ex) {
-			// Treated as no certificate, so every call is denied.
-			return null;
-		}
-	}
-
-	@Override
-	public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
-			ServerCallHandler<Q, A> next) {
-		CertificateNames names = call.getAttributes().get(NAMES);
-		boolean forClients = isForClients(call.getMethodDescriptor());
+	/**
+	 * Checks a call, and logs a refusal.
+	 * @param names the names in the certificate, or null if there is none
+	 * @param method the full name of the method
+	 * @param session whether the call opens a session
+	 * @return why the call is refused, or null if it is permitted
+	 */
+	@Nullable String objection(@Nullable CertificateNames names, String method, boolean session, @Nullable SocketAddress peer) {
+		// A new member also needs the description, before it has become a member.
+		boolean forClients = session || PeerMethod.DESCRIBE.fullName().equals(method);
 		if (names != null && ((forClients) ? this.roles.isClient(names) : this.roles.isMember(names))) {
-			return next.startCall(call, headers);
+			return null;
 		}
 		String problem = "the certificate " + names + " is not that of a " + ((forClients) ? "client" : "member")
 				+ " of this cluster";
 		if (this.warnings.isDue(String.valueOf(names))) {
-			logger.warn("Node '{}' refused {} to {}: {}", this.node, call.getMethodDescriptor().getFullMethodName(),
-					call.getAttributes().get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR), problem);
+			logger.warn("Node '{}' refused {} to {}: {}", this.node, method, peer, problem);
 		}
-		call.close(Status.PERMISSION_DENIED.withDescription(problem), new Metadata());
-		return new ServerCall.Listener<>() {
-		};
-	}
-
-	private static boolean isForClients(MethodDescriptor<?, ?> method) {
-		// A new member also needs the description, before it has become a member.
-		return GrpcLinkService.NAME.equals(method.getServiceName())
-				|| NodeService.DESCRIBE.getFullMethodName().equals(method.getFullMethodName());
+		return problem;
 	}
 
 }

@@ -17,11 +17,14 @@
 package io.github.atomixspring.internal.port;
 
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.cluster.NetworkFilter.Message;
+import io.github.atomixspring.internal.peer.CallHandler;
 import io.github.atomixspring.internal.peer.PeerInfo;
+import io.github.atomixspring.internal.peer.PeerMethod;
 import io.github.atomixspring.internal.wire.Backlog;
 import io.github.atomixspring.internal.wire.FrameHandler;
 import io.github.atomixspring.internal.wire.FrameSink;
@@ -71,6 +74,35 @@ final class MessageDelays implements ServerInterceptor {
 		return (greeting, sink) -> new DelayedConnection(service, greeting, sink);
 	}
 
+	/**
+	 * Wraps the handler of wire calls so that the filter can delay votes. The handler
+	 * gets each copy of a request, and the first reply that arrives answers the call.
+	 */
+	CallHandler delay(CallHandler handler) {
+		return (method, request) -> {
+			if (method != PeerMethod.REQUEST_VOTE) {
+				return handler.call(method, request);
+			}
+			CompletableFuture<byte[]> answer = new CompletableFuture<>();
+			try {
+				RequestVoteRequestProto vote = RequestVoteRequestProto.parseFrom(request);
+				this.filter.deliver(describe(vote, false),
+						() -> handler.call(method, request).whenComplete((reply, failure) -> {
+							if (failure != null) {
+								answer.completeExceptionally(failure);
+							}
+							else {
+								this.filter.deliver(describe(vote, true), () -> answer.complete(reply));
+							}
+						}));
+			}
+			catch (IOException ex) {
+				answer.completeExceptionally(ex);
+			}
+			return answer;
+		};
+	}
+
 	@Override
 	public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
 			ServerCallHandler<Q, A> next) {
@@ -104,6 +136,11 @@ final class MessageDelays implements ServerInterceptor {
 			return describe(reply.getServerReply().getRequestorId(), Message.Type.SNAPSHOT, true);
 		}
 		return null;
+	}
+
+	private Message describe(RequestVoteRequestProto request, boolean reply) {
+		return describe(request.getServerRequest().getRequestorId(),
+				(request.getPreVote()) ? Message.Type.PRE_VOTE : Message.Type.VOTE, reply);
 	}
 
 	private Message describe(ByteString requestor, Message.Type type, boolean reply) {
@@ -241,8 +278,8 @@ final class MessageDelays implements ServerInterceptor {
 	}
 
 	/**
-	 * A call for a vote. The service gets a call of its own for each copy of the request,
-	 * and the first reply that arrives ends the real one.
+	 * A gRPC call for a vote. The service gets a call of its own for each copy of the
+	 * request, and the first reply that arrives ends the real one.
 	 *
 	 * @param <Q> the type of the request
 	 * @param <A> the type of the reply
@@ -266,11 +303,8 @@ final class MessageDelays implements ServerInterceptor {
 		@Override
 		public void onMessage(Q message) {
 			RequestVoteRequestProto request = (RequestVoteRequestProto) message;
-			ByteString candidate = request.getServerRequest().getRequestorId();
-			Message.Type type = (request.getPreVote()) ? Message.Type.PRE_VOTE : Message.Type.VOTE;
-			MessageDelays.this.filter.deliver(describe(candidate, type, false), () -> {
-				ServerCall.Listener<Q> service = this.next.startCall(new Copy(describe(candidate, type, true)),
-						this.headers);
+			MessageDelays.this.filter.deliver(describe(request, false), () -> {
+				ServerCall.Listener<Q> service = this.next.startCall(new Copy(describe(request, true)), this.headers);
 				service.onMessage(message);
 				service.onHalfClose();
 			});

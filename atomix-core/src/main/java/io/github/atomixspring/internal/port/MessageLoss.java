@@ -16,14 +16,18 @@
 
 package io.github.atomixspring.internal.port;
 
+import java.io.IOException;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 import io.github.atomixspring.cluster.NetworkFilter;
-import io.github.atomixspring.internal.peer.NodeClient;
+import io.github.atomixspring.internal.peer.CallHandler;
+import io.github.atomixspring.internal.peer.GrpcCalls;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.ProtocolException;
@@ -63,7 +67,12 @@ final class MessageLoss implements ServerInterceptor {
 	/** The calls that have lost a message. */
 	private final Set<GuardedCall<?, ?>> lossy = ConcurrentHashMap.newKeySet();
 
+	/** The answers of the wire calls that have lost a message, with their senders. */
+	private final Map<CompletableFuture<byte[]>, String> unanswered = new ConcurrentHashMap<>();
+
 	private final AtomicBoolean checking = new AtomicBoolean();
+
+	private volatile boolean closed;
 
 	MessageLoss(String member, NetworkFilter filter) {
 		this.member = member;
@@ -73,7 +82,7 @@ final class MessageLoss implements ServerInterceptor {
 	@Override
 	public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
 			ServerCallHandler<Q, A> next) {
-		GuardedCall<Q, A> guarded = new GuardedCall<>(call, headers.get(NodeClient.NODE));
+		GuardedCall<Q, A> guarded = new GuardedCall<>(call, headers.get(GrpcCalls.NODE));
 		ServerCall.Listener<Q> listener = next.startCall(guarded, headers);
 		guarded.listener = listener;
 		return new GuardedListener<>(guarded, listener);
@@ -87,6 +96,35 @@ final class MessageLoss implements ServerInterceptor {
 			FilteredConnection filtered = new FilteredConnection(sink, () -> !isBlocked(greeting.node()));
 			return filtered.filter(service.accept(greeting, filtered));
 		};
+	}
+
+	/**
+	 * Wraps the handler of a node's wire calls so that the same filter drops their
+	 * requests and answers. Such a call fails when the network heals.
+	 */
+	CallHandler guard(String sender, CallHandler handler) {
+		return (method, request) -> {
+			if (isBlocked(sender)) {
+				return lostCall(sender);
+			}
+			CompletableFuture<byte[]> answer = handler.call(method, request);
+			return answer.handle((bytes, failure) -> (isBlocked(sender)) ? lostCall(sender) : answer)
+				.thenCompose(Function.identity());
+		};
+	}
+
+	private CompletableFuture<byte[]> lostCall(String sender) {
+		CompletableFuture<byte[]> answer = new CompletableFuture<>();
+		this.unanswered.put(answer, sender);
+		checkSoon();
+		return answer;
+	}
+
+	/**
+	 * Stops waiting for the network to heal.
+	 */
+	void close() {
+		this.closed = true;
 	}
 
 	private boolean isBlocked(@Nullable String sender) {
@@ -107,7 +145,13 @@ final class MessageLoss implements ServerInterceptor {
 	private void check() {
 		this.checking.set(false);
 		this.lossy.forEach(this::abortIfHealed);
-		if (!this.lossy.isEmpty()) {
+		this.unanswered.forEach((answer, sender) -> {
+			if (!isBlocked(sender)) {
+				this.unanswered.remove(answer);
+				answer.completeExceptionally(new IOException("a message was lost"));
+			}
+		});
+		if (!this.closed && !(this.lossy.isEmpty() && this.unanswered.isEmpty())) {
 			checkSoon();
 		}
 	}

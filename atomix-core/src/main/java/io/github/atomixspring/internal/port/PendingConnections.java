@@ -16,12 +16,12 @@
 
 package io.github.atomixspring.internal.port;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.concurrent.Future;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,58 +40,67 @@ final class PendingConnections {
 
 	private final int limit;
 
-	private final Map<ChannelHandlerContext, Future<?>> timeouts = new LinkedHashMap<>();
+	private final Scheduler scheduler;
 
-	PendingConnections() {
-		this(LIMIT);
-	}
+	private final Set<Pending> connections = new LinkedHashSet<>();
 
-	PendingConnections(int limit) {
+	PendingConnections(int limit, Scheduler scheduler) {
 		this.limit = limit;
+		this.scheduler = scheduler;
 	}
 
 	/**
 	 * Registers a new connection.
-	 * @param context the first handler of its channel, through which it is closed
+	 * @param close closes the connection without blocking
+	 * @return the registration, which is closed when the handshake is complete or the
+	 * connection has ended
 	 */
-	void register(ChannelHandlerContext context) {
-		Future<?> timeout = context.executor().schedule(() -> {
-			unregister(context);
-			context.close();
-		}, HANDSHAKE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-		ChannelHandlerContext oldest = add(context, timeout);
-		context.channel().closeFuture().addListener((closed) -> unregister(context));
-		if (oldest != null) {
-			unregister(oldest);
-			oldest.close();
+	Registration register(Runnable close) {
+		Pending added = new Pending(close);
+		Pending oldest;
+		synchronized (this) {
+			this.connections.add(added);
+			added.timeout = this.scheduler.schedule(TimeUnit.SECONDS.toNanos(HANDSHAKE_TIMEOUT_SECONDS), added::end);
+			oldest = (this.connections.size() > this.limit) ? this.connections.iterator().next() : null;
 		}
+		if (oldest != null) {
+			oldest.end();
+		}
+		return added::remove;
 	}
 
-	private @Nullable ChannelHandlerContext add(ChannelHandlerContext context, Future<?> timeout) {
-		synchronized (this.timeouts) {
-			this.timeouts.put(context, timeout);
-			return (this.timeouts.size() > this.limit) ? this.timeouts.keySet().iterator().next() : null;
-		}
+	synchronized int count() {
+		return this.connections.size();
 	}
 
 	/**
-	 * Unregisters a connection that has completed its handshake or was closed.
-	 * @param context the context with which it was registered
+	 * A connection during its handshake.
 	 */
-	void unregister(ChannelHandlerContext context) {
-		Future<?> timeout;
-		synchronized (this.timeouts) {
-			timeout = this.timeouts.remove(context);
-		}
-		if (timeout != null) {
-			timeout.cancel(false);
-		}
-	}
+	private final class Pending {
 
-	int count() {
-		synchronized (this.timeouts) {
-			return this.timeouts.size();
+		private final Runnable close;
+
+		private @Nullable Registration timeout;
+
+		Pending(Runnable close) {
+			this.close = close;
 		}
+
+		void end() {
+			if (remove()) {
+				this.close.run();
+			}
+		}
+
+		boolean remove() {
+			synchronized (PendingConnections.this) {
+				if (this.timeout != null) {
+					this.timeout.close();
+				}
+				return PendingConnections.this.connections.remove(this);
+			}
+		}
+
 	}
 
 }

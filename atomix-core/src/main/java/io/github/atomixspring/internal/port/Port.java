@@ -18,126 +18,121 @@ package io.github.atomixspring.internal.port;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import io.github.atomixspring.cluster.ClusterConfigurationException;
-import io.github.atomixspring.internal.link.GrpcLinkService;
-import io.github.atomixspring.internal.link.LinkExecutor;
+import io.github.atomixspring.cluster.TlsConfig;
+import io.github.atomixspring.internal.link.TlsMode;
 import io.github.atomixspring.internal.link.WireLinkService;
+import io.github.atomixspring.internal.peer.CallHandler;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.wire.Greeting;
 import io.github.atomixspring.internal.wire.WireService;
-import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.server.GrpcServices;
-import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
-import org.apache.ratis.thirdparty.io.netty.channel.EventLoopGroup;
-import org.apache.ratis.thirdparty.io.netty.channel.nio.NioEventLoopGroup;
-import org.apache.ratis.thirdparty.io.netty.util.concurrent.DefaultThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The port of a member, which the gRPC server of Ratis opens and shares with the wire.
+ * The port of a member. It serves the wire protocol, and starts a gRPC server only for a
+ * peer that needs one.
  */
 public final class Port {
 
-	private static final long KEEP_ALIVE_SECONDS = 10;
+	private final String node;
 
-	private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 5;
+	private final PendingConnections pending;
 
-	private static final long PERMITTED_KEEP_ALIVE_SECONDS = 2;
+	private final Refusals refusals;
 
-	private static final long CLOSE_SECONDS = 2;
-
-	private static final int THREADS = 2;
-
-	private final PortServices services;
-
-	private final PortSecurity security;
-
-	private final @Nullable MessageLoss guard;
-
-	private final @Nullable MessageDelays delays;
+	private final @Nullable NetworkFaults faults;
 
 	private final WirePort wire;
 
-	private final EventLoopGroup threads;
+	private final GrpcFallback grpc;
+
+	private volatile @Nullable Acceptor acceptor;
 
 	/**
-	 * Creates a port.
+	 * Creates a port, which {@link #open} opens.
 	 * @param joined returns the hosts of the current members
-	 * @param log receives what leaders send over the wire
-	 * @throws ClusterConfigurationException if the TLS configuration cannot be used
 	 */
-	public Port(MemberConfig config, Supplier<List<String>> joined, PortServices services, LogService log) {
-		String node = config.self().id();
-		this.services = services;
-		this.security = new PortSecurity(config, joined);
-		this.guard = (services.filter() != null) ? new MessageLoss(node, services.filter()) : null;
-		this.delays = (services.filter() != null) ? new MessageDelays(node, services.filter()) : null;
-		this.wire = this.security
-			.newWirePort(Map.of(Greeting.SESSION, guarded(new WireLinkService(services.gateways(), System::nanoTime)),
-					Greeting.LOG, guarded((this.delays != null) ? this.delays.delay(log) : log)));
-		this.threads = new NioEventLoopGroup(THREADS, new DefaultThreadFactory("atomix-port-" + node, true));
-	}
-
-	private WireService guarded(WireService service) {
-		return (this.guard != null) ? this.guard.guard(service) : service;
+	public Port(MemberConfig config, Supplier<List<String>> joined, PortServices services, RaftServices raft) {
+		TlsConfig tls = config.tls();
+		this.node = config.self().id();
+		this.pending = new PendingConnections(PendingConnections.LIMIT, config.scheduler());
+		this.refusals = new Refusals(this.node, TlsMode.of(tls));
+		NetworkFaults filtered = (services.filter() != null) ? NetworkFaults.of(this.node, services.filter()) : null;
+		this.faults = filtered;
+		AccessGuard access = (tls != null) ? new AccessGuard(this.node, new PeerRoles(tls, config.members(), joined))
+				: null;
+		WireService sessions = new WireLinkService(services.gateways(), System::nanoTime);
+		CallHandler calls = (method, request) -> ((method.isElection()) ? raft.elections() : services.node())
+			.call(method, request);
+		this.wire = new WirePort(config,
+				Map.of(Greeting.SESSION, (filtered != null) ? filtered.sessions(sessions) : sessions, Greeting.LOG,
+						(filtered != null) ? filtered.log(raft.log()) : raft.log()),
+				new CallService(this.node, (sender) -> (filtered != null) ? filtered.calls(sender, calls) : calls),
+				access, this.refusals);
+		this.grpc = new GrpcFallback(this.node,
+				() -> new GrpcPort(config, raft.grpc().get(), services, filtered, access, this.pending, this.refusals),
+				this.pending);
 	}
 
 	/**
-	 * Registers this port in the parameters of a server that is about to be built.
+	 * Starts to listen.
+	 * @throws IOException if the address cannot be bound
 	 */
-	public void apply(Parameters parameters) {
-		this.security.apply(parameters);
-		GrpcConfigKeys.Server.setServicesCustomizer(parameters, this::customize);
-	}
+	public void open(InetSocketAddress address) throws IOException {
+		this.acceptor = new Acceptor(this.node, address, this.pending, this.refusals, new Acceptor.Routes() {
 
-	// Ratis also calls this for the separate client and admin ports that its properties
-	// can configure.
-	private NettyServerBuilder customize(NettyServerBuilder builder, Set<GrpcServices.Type> types) {
-		builder.channelFactory(DetachableServerChannel::new)
-			.bossEventLoopGroup(this.threads)
-			.workerEventLoopGroup(this.threads)
-			.keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-			.keepAliveTimeout(KEEP_ALIVE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-			.permitKeepAliveTime(PERMITTED_KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-			.permitKeepAliveWithoutCalls(true)
-			.callExecutor(new LinkExecutor());
-		boolean main = types.contains(GrpcServices.Type.SERVER);
-		if (main) {
-			builder.addStreamTracerFactory(GrpcLinkService.frameLimits());
-			builder.addService(new GrpcLinkService(this.services.gateways(), System::nanoTime).definition());
-			this.services.services().forEach(builder::addService);
-		}
-		if (this.delays != null) {
-			builder.intercept(this.delays);
-		}
-		if (this.guard != null) {
-			builder.intercept(this.guard);
-		}
-		this.services.interceptors().forEach(builder::intercept);
-		this.security.apply(builder, (main) ? this.wire : this.security.newWirePort(Map.of()));
-		return builder;
+			@Override
+			public void toWire(SocketChannel socket, boolean tls) {
+				Port.this.wire.serve(socket, tls);
+			}
+
+			@Override
+			public void toGrpc(SocketChannel socket, byte[] first) {
+				Port.this.grpc.serve(socket, first);
+			}
+
+		});
 	}
 
 	/**
-	 * Closes the wire connections, the server and the event loops, in that order: the
-	 * server would wait for the connections, and needs the event loops to close.
+	 * Stops listening, and closes the connections of sessions and of the log, for which
+	 * the server would wait. Then closes the server, and last the connections of calls,
+	 * so that the calls that the server ends are still answered.
 	 * @param server the server, or null if it could not be built
 	 * @throws IOException if the server cannot be closed
 	 */
 	public void close(@Nullable Closeable server) throws IOException {
 		try (server) {
-			this.wire.close();
+			stopListening();
+			this.wire.closeStreams();
 		}
 		finally {
-			this.threads.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS)
-				.awaitUninterruptibly(CLOSE_SECONDS, TimeUnit.SECONDS);
+			closeConnections();
+		}
+	}
+
+	/**
+	 * Closes the port and all its connections. May be called more than once.
+	 * @throws IOException if the gRPC server cannot be closed
+	 */
+	public void closeConnections() throws IOException {
+		stopListening();
+		this.wire.close();
+		if (this.faults != null) {
+			this.faults.loss().close();
+		}
+		this.grpc.close();
+	}
+
+	private void stopListening() {
+		Acceptor listening = this.acceptor;
+		if (listening != null) {
+			listening.close();
 		}
 	}
 

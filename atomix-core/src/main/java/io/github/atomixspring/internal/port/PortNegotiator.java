@@ -16,20 +16,11 @@
 
 package io.github.atomixspring.internal.port;
 
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
-
-import io.github.atomixspring.internal.link.GrpcTls;
-import io.github.atomixspring.internal.link.PeerProblem;
-import io.github.atomixspring.internal.link.TlsMode;
-import io.github.atomixspring.internal.runtime.LogThrottle;
+import io.github.atomixspring.primitive.Registration;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBuf;
-import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -37,44 +28,31 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Checks that an accepted connection begins with a TLS handshake or, without TLS, with
- * the HTTP/2 preface, and logs other connections at a limited rate. gRPC itself would log
- * nothing about a failed handshake, and a stack trace for every wrong preface.
- * Connections that do not complete this step in time are closed.
+ * Checks that a gRPC connection uses TLS exactly if this node does, and logs other
+ * connections at a limited rate. gRPC itself would log nothing about a failed handshake,
+ * and a stack trace for every wrong preface. Connections that do not complete their TLS
+ * handshake in time are closed.
  */
 final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotiator {
 
-	private static final Logger logger = LoggerFactory.getLogger(PortNegotiator.class);
-
-	private static final byte HANDSHAKE = 0x16;
-
-	private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
-
-	private final String node;
-
-	private final TlsMode tls;
-
-	private final WirePort wire;
+	private final boolean secure;
 
 	private final InternalProtocolNegotiator.ProtocolNegotiator negotiator;
 
-	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
+	private final PendingConnections pending;
 
-	private final PendingConnections pending = new PendingConnections();
+	private final Refusals refusals;
 
 	/**
 	 * Creates a negotiator.
 	 * @param context the SSL context, or null for plain text
-	 * @param wire receives the connections that speak the wire protocol
 	 */
-	PortNegotiator(String node, @Nullable SslContext context, WirePort wire) {
-		this.wire = wire;
-		this.node = node;
-		this.tls = GrpcTls.mode(context);
+	PortNegotiator(@Nullable SslContext context, PendingConnections pending, Refusals refusals) {
+		this.secure = context != null;
+		this.pending = pending;
+		this.refusals = refusals;
 		this.negotiator = (context != null) ? InternalProtocolNegotiators.serverTls(context)
 				: InternalProtocolNegotiators.serverPlaintext();
 		GrpcLogFilter.limit();
@@ -88,28 +66,12 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 	@Override
 	public ChannelHandler newHandler(GrpcHttp2ConnectionHandler handler) {
 		ChannelHandler next = this.negotiator.newHandler(handler);
-		return new ProtocolSwitch(
-				(this.tls != TlsMode.NONE) ? new HandshakeFailureLogger(next) : new PrefaceCheck(next), this.wire,
-				this.pending);
+		return (this.secure) ? new HandshakeFailureLogger(next) : new PlainTextCheck(next);
 	}
 
 	@Override
 	public void close() {
 		this.negotiator.close();
-	}
-
-	private void logRefusal(Channel channel, @Nullable String problem, @Nullable Throwable failure) {
-		SocketAddress peer = channel.remoteAddress();
-		String source = (peer instanceof InetSocketAddress address) ? address.getHostString() : String.valueOf(peer);
-		// A mere port probe has no problem to report. The text in parentheses may vary,
-		// so it is not part of the key for throttling.
-		boolean expected = failure != null && PeerProblem.isExpected(failure, this.tls);
-		if (problem != null && !expected && this.warnings.isDue(source + problem.replaceAll(" \\(.*", ""))) {
-			logger.warn("Node '{}' refused a connection from {}: {}", this.node, peer, problem);
-		}
-		else {
-			logger.debug("Node '{}' refused a connection from {}: {}", this.node, peer, problem, failure);
-		}
 	}
 
 	/**
@@ -135,7 +97,7 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 		public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
 			if (!this.logged) {
 				this.logged = true;
-				logRefusal(context.channel(), PeerProblem.describe(cause, PortNegotiator.this.tls), cause);
+				PortNegotiator.this.refusals.handshakeFailed(context.channel().remoteAddress(), cause);
 			}
 			context.fireExceptionCaught(cause);
 		}
@@ -150,9 +112,19 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 
 		private boolean watching;
 
+		private @Nullable Registration registration;
+
 		@Override
 		public void handlerAdded(ChannelHandlerContext context) {
-			PortNegotiator.this.pending.register(context);
+			this.registration = PortNegotiator.this.pending.register(context::close);
+		}
+
+		// Also called when the connection is closed.
+		@Override
+		public void handlerRemoved(ChannelHandlerContext context) {
+			if (this.registration != null) {
+				this.registration.close();
+			}
 		}
 
 		@Override
@@ -164,7 +136,6 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 				this.watching = true;
 				handler.handshakeFuture().addListener((handshake) -> {
 					if (handshake.isSuccess()) {
-						PortNegotiator.this.pending.unregister(context);
 						context.pipeline().remove(this);
 					}
 				});
@@ -175,50 +146,33 @@ final class PortNegotiator implements InternalProtocolNegotiator.ProtocolNegotia
 	}
 
 	/**
-	 * Precedes the HTTP/2 handlers until the whole preface has been checked.
+	 * Precedes the HTTP/2 handlers, and refuses a TLS handshake. By then they have sent
+	 * their settings, from which the peer learns that this node does not use TLS.
 	 */
-	private final class PrefaceCheck extends ChannelInboundHandlerAdapter {
+	private final class PlainTextCheck extends ChannelInboundHandlerAdapter {
 
 		private final ChannelHandler next;
 
-		private int seen;
-
-		PrefaceCheck(ChannelHandler next) {
+		PlainTextCheck(ChannelHandler next) {
 			this.next = next;
 		}
 
 		@Override
 		public void handlerAdded(ChannelHandlerContext context) {
 			context.pipeline().addAfter(context.name(), null, this.next);
-			PortNegotiator.this.pending.register(context);
 		}
 
 		@Override
 		public void channelRead(ChannelHandlerContext context, Object message) {
-			if (message instanceof ByteBuf bytes && !matchesPreface(bytes)) {
-				boolean handshake = this.seen == 0 && bytes.getByte(bytes.readerIndex()) == HANDSHAKE;
+			if (message instanceof ByteBuf bytes && bytes.getByte(bytes.readerIndex()) == Acceptor.TLS_HANDSHAKE) {
 				bytes.release();
-				logRefusal(context.channel(),
-						(handshake) ? "it uses TLS, but this node does not" : "it does not use the Atomix protocol",
-						null);
+				PortNegotiator.this.refusals.refused(context.channel().remoteAddress(),
+						"it uses TLS, but this node does not");
 				context.close();
 				return;
 			}
 			context.fireChannelRead(message);
-			if (this.seen == PREFACE.length) {
-				PortNegotiator.this.pending.unregister(context);
-				context.pipeline().remove(this);
-			}
-		}
-
-		private boolean matchesPreface(ByteBuf bytes) {
-			for (int i = bytes.readerIndex(); i < bytes.writerIndex() && this.seen < PREFACE.length; i++) {
-				if (bytes.getByte(i) != PREFACE[this.seen]) {
-					return false;
-				}
-				this.seen++;
-			}
-			return true;
+			context.pipeline().remove(this);
 		}
 
 	}

@@ -17,31 +17,19 @@
 package io.github.atomixspring.internal.port;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.internal.link.LinkAcceptor;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.ServerServiceDefinition;
+import io.github.atomixspring.internal.peer.CallHandler;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What a member offers at its port beside the consensus.
  *
  * @param gateways accept the links of sessions, by partition
- * @param services further services of gRPC
- * @param interceptors see all calls of gRPC, the last one first
+ * @param node answers the calls of other members that are not part of Raft
  * @param filter decides which messages reach the member, or null if all do
  */
-public record PortServices(List<LinkAcceptor> gateways, List<ServerServiceDefinition> services,
-		List<ServerInterceptor> interceptors, @Nullable NetworkFilter filter) {
-
-	/**
-	 * Returns a copy with a further interceptor, which runs before the others.
-	 */
-	public PortServices behind(ServerInterceptor interceptor) {
-		return new PortServices(this.gateways, this.services,
-				Stream.concat(this.interceptors.stream(), Stream.of(interceptor)).toList(), this.filter);
-	}
+public record PortServices(List<LinkAcceptor> gateways, CallHandler node, @Nullable NetworkFilter filter) {
 
 }

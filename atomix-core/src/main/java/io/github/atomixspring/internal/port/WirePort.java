@@ -18,38 +18,49 @@ package io.github.atomixspring.internal.port;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 
+import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.link.CertificateNames;
+import io.github.atomixspring.internal.link.TlsEngines;
+import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.wire.Connection;
+import io.github.atomixspring.internal.wire.FrameHandler;
+import io.github.atomixspring.internal.wire.FrameSink;
 import io.github.atomixspring.internal.wire.Greeting;
 import io.github.atomixspring.internal.wire.ViolationException;
 import io.github.atomixspring.internal.wire.WireService;
-import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Authorizes and limits the wire connections at the port of a member. A node that is
- * declined here falls back to gRPC, where a wrong certificate is reported on both ends.
+ * declined here falls back to gRPC, where a wrong role is reported on both ends.
  */
 final class WirePort {
 
 	/**
-	 * The limit for each service. A wire connection needs a thread of its own, whereas
-	 * gRPC connections share theirs.
+	 * The limit for sessions, and that for the log. A wire connection needs a thread of
+	 * its own, whereas gRPC connections share theirs.
 	 */
 	static final int MAX_CONNECTIONS = 256;
+
+	static final int MAX_CALL_CONNECTIONS = 128;
+
+	static final int MAX_REPORT_CONNECTIONS = 32;
 
 	private static final int MAX_PENDING = 100;
 
@@ -57,92 +68,63 @@ final class WirePort {
 
 	private final LogThrottle warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), System::nanoTime);
 
-	private final PendingConnections pending = new PendingConnections(MAX_PENDING);
+	private final Set<Accepted> connections = ConcurrentHashMap.newKeySet();
 
-	private final Map<ChannelHandlerContext, Connection> connections = new ConcurrentHashMap<>();
+	private final Map<Byte, Semaphore> permits = Map.of(Greeting.SESSION, new Semaphore(MAX_CONNECTIONS), Greeting.LOG,
+			new Semaphore(MAX_CONNECTIONS), Greeting.CALLS, new Semaphore(MAX_CALL_CONNECTIONS), Greeting.REPORTS,
+			new Semaphore(MAX_REPORT_CONNECTIONS));
 
-	private final Map<Byte, Semaphore> permits = new ConcurrentHashMap<>();
+	private final PendingConnections pending;
 
 	private final String node;
 
-	private final Map<Byte, WireService> services;
+	private final @Nullable TlsConfig tls;
 
-	private final @Nullable SslContext ssl;
+	private final Map<Byte, WireService> streams;
 
-	private final @Nullable PeerRoles roles;
+	private final CallService calls;
+
+	private final @Nullable AccessGuard access;
+
+	private final Refusals refusals;
 
 	private volatile boolean closed;
 
-	WirePort(String node, Map<Byte, WireService> services, @Nullable SslContext ssl, @Nullable PeerRoles roles) {
-		this.node = node;
-		this.services = services;
-		this.ssl = ssl;
-		this.roles = roles;
+	/**
+	 * Creates an instance.
+	 * @param streams the services for sessions and for the log
+	 * @param access checks the roles, or null without TLS
+	 */
+	WirePort(MemberConfig config, Map<Byte, WireService> streams, CallService calls, @Nullable AccessGuard access,
+			Refusals refusals) {
+		this.node = config.self().id();
+		this.tls = config.tls();
+		this.pending = new PendingConnections(MAX_PENDING, config.scheduler());
+		this.streams = streams;
+		this.calls = calls;
+		this.access = access;
+		this.refusals = refusals;
 	}
 
 	/**
 	 * Takes over a connection whose preface has been read.
-	 * @param tls whether the peer asks for TLS; the connection is closed if that differs
-	 * from this node's configuration
+	 * @param secure whether the peer asks for TLS; the connection is closed if that
+	 * differs from this node's configuration
 	 */
-	void serve(ChannelHandlerContext context, boolean tls) {
-		if (tls != (this.ssl != null)) {
-			context.close();
+	void serve(SocketChannel socket, boolean secure) {
+		if (secure != (this.tls != null)) {
+			Acceptor.close(socket);
 			return;
 		}
-		this.pending.register(context);
-		DetachableServerChannel.Accepted channel = (DetachableServerChannel.Accepted) context.channel();
-		InetSocketAddress peer = channel.remoteAddress();
-		SSLEngine engine = (this.ssl != null) ? this.ssl.newEngine(context.alloc()) : null;
-		Connection connection = Connection.from("atomix-wire-" + this.node, channel.detach(), engine,
-				(greeting, sink) -> admit(context, engine, greeting).accept(greeting, sink),
-				(failure) -> ended(context, peer, failure));
-		this.connections.put(context, connection);
-		channel.closeFuture().addListener((done) -> {
-			connection.abort(new IOException("the port has closed the connection"));
-			this.connections.remove(context);
-		});
-		if (this.closed) {
-			context.close();
-		}
-		else {
-			connection.start();
-		}
+		new Accepted(socket, (this.tls != null) ? TlsEngines.server(this.tls) : null).start();
 	}
 
-	private WireService admit(ChannelHandlerContext context, @Nullable SSLEngine engine, Greeting greeting)
-			throws IOException {
-		WireService service = this.services.get(greeting.service());
-		if (service == null) {
-			throw new IOException("there is no service " + greeting.service());
-		}
-		if (engine != null) {
-			PeerRoles peerRoles = Objects.requireNonNull(this.roles);
-			CertificateNames names = CertificateNames
-				.of((X509Certificate) engine.getSession().getPeerCertificates()[0]);
-			if (!((greeting.service() == Greeting.SESSION) ? peerRoles.isClient(names) : peerRoles.isMember(names))) {
-				throw new IOException("the certificate " + names + " does not allow service " + greeting.service());
-			}
-		}
-		Semaphore free = this.permits.computeIfAbsent(greeting.service(), (key) -> new Semaphore(MAX_CONNECTIONS));
-		if (!free.tryAcquire()) {
-			throw new IOException("there are " + MAX_CONNECTIONS + " connections");
-		}
-		context.channel().closeFuture().addListener((done) -> free.release());
-		this.pending.unregister(context);
-		return service;
-	}
-
-	private void ended(ChannelHandlerContext context, @Nullable InetSocketAddress peer, @Nullable Throwable failure) {
-		if (context.channel().isOpen()) {
-			context.close();
-		}
-		boolean wrong = failure instanceof ViolationException || (failure != null && !(failure instanceof IOException));
-		if (wrong && peer != null && this.warnings.isDue(peer.getHostString())) {
-			logger.warn("Node '{}' closed a connection from {}: {}", this.node, peer,
-					(failure instanceof ViolationException) ? failure.getMessage() : String.valueOf(failure));
-		}
-		logger.debug("Node '{}' closed a connection from {}", this.node, peer, failure);
+	/**
+	 * Closes all connections but those of calls, and declines new ones.
+	 */
+	void closeStreams() {
+		this.closed = true;
+		close(this.connections.stream().filter((accepted) -> !accepted.forCalls).toList());
 	}
 
 	/**
@@ -150,9 +132,110 @@ final class WirePort {
 	 */
 	void close() {
 		this.closed = true;
-		Connection.abortAll(this.connections.values());
+		close(this.connections.stream().filter((accepted) -> accepted.socket.isOpen()).toList());
+		this.calls.close();
+	}
+
+	private static void close(List<Accepted> connections) {
+		Connection.abortAll(connections.stream().map((accepted) -> accepted.connection).toList());
 		// Also closes the sockets of connections whose threads are blocked on the disk.
-		this.connections.keySet().forEach(ChannelHandlerContext::close);
+		connections.forEach(Accepted::close);
+	}
+
+	/**
+	 * One connection.
+	 */
+	private final class Accepted {
+
+		private final SocketChannel socket;
+
+		private final @Nullable InetSocketAddress peer;
+
+		private final @Nullable SSLEngine engine;
+
+		private final Connection connection;
+
+		private final Registration handshake;
+
+		private @Nullable Semaphore permit;
+
+		private volatile boolean forCalls;
+
+		Accepted(SocketChannel socket, @Nullable SSLEngine engine) {
+			this.socket = socket;
+			this.peer = (InetSocketAddress) socket.socket().getRemoteSocketAddress();
+			this.engine = engine;
+			this.connection = Connection.from("atomix-wire-" + WirePort.this.node, socket, engine, this::admit,
+					this::ended);
+			this.handshake = WirePort.this.pending.register(this::close);
+		}
+
+		void start() {
+			WirePort.this.connections.add(this);
+			try {
+				if (WirePort.this.closed) {
+					ended(null);
+				}
+				else {
+					this.connection.start();
+				}
+			}
+			catch (OutOfMemoryError ex) {
+				// The process may start no more threads.
+				ended(ex);
+			}
+		}
+
+		private FrameHandler admit(Greeting greeting, FrameSink sink) throws IOException {
+			Semaphore free = WirePort.this.permits.get(greeting.service());
+			if (free == null) {
+				throw new IOException("there is no service " + greeting.service());
+			}
+			AccessGuard guard = WirePort.this.access;
+			CertificateNames names = (this.engine != null)
+					? CertificateNames.of((X509Certificate) this.engine.getSession().getPeerCertificates()[0]) : null;
+			if (guard != null && (names == null || !guard.admits(names, greeting.service()))) {
+				throw new IOException("the certificate " + names + " does not allow service " + greeting.service());
+			}
+			if (!free.tryAcquire()) {
+				throw new IOException("service " + greeting.service() + " has reached its limit of connections");
+			}
+			this.permit = free;
+			this.handshake.close();
+			WireService stream = WirePort.this.streams.get(greeting.service());
+			if (stream != null) {
+				return stream.accept(greeting, sink);
+			}
+			this.forCalls = true;
+			return WirePort.this.calls.accept(greeting, sink,
+					(method) -> (guard != null) ? guard.objection(names, method.fullName(), false, this.peer) : null);
+		}
+
+		private void ended(@Nullable Throwable failure) {
+			this.handshake.close();
+			Acceptor.close(this.socket);
+			WirePort.this.connections.remove(this);
+			if (this.permit != null) {
+				this.permit.release();
+			}
+			else if (failure instanceof SSLException) {
+				WirePort.this.refusals.handshakeFailed(this.peer, failure);
+				return;
+			}
+			boolean wrong = failure instanceof ViolationException
+					|| (failure != null && !(failure instanceof IOException));
+			if (wrong && this.peer != null && WirePort.this.warnings.isDue(this.peer.getHostString())) {
+				logger.warn("Node '{}' closed a connection from {}: {}", WirePort.this.node, this.peer,
+						(failure instanceof ViolationException) ? failure.getMessage() : String.valueOf(failure));
+			}
+			logger.debug("Node '{}' closed a connection from {}", WirePort.this.node, this.peer, failure);
+		}
+
+		void close() {
+			this.connection.abort(new IOException("the port has closed the connection"));
+			Acceptor.close(this.socket);
+		}
+
 	}
 
 }

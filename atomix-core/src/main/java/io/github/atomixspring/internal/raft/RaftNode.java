@@ -30,17 +30,18 @@ import java.util.function.Consumer;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.peer.MemberConfig;
+import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.peer.TermClient;
 import io.github.atomixspring.internal.port.Port;
 import io.github.atomixspring.internal.port.PortServices;
-import io.github.atomixspring.internal.replication.FollowerService;
 import io.github.atomixspring.internal.replication.Replication;
+import io.github.atomixspring.internal.replication.ReplicationRpcType;
+import io.github.atomixspring.internal.replication.VoteRecorder;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.metrics.RaftMetrics;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.ClientId;
@@ -115,23 +116,21 @@ public final class RaftNode implements Consensus {
 	 * @param initial the groups to open, or null if they are opened later
 	 * @param divisions makes the state machines of the divisions
 	 * @param services what the port offers beside Ratis
+	 * @param client calls the other members
+	 * @param votes records the votes that the server grants
 	 * @param metrics takes the metrics of the server
 	 * @return the server
 	 * @throws IOException if the server cannot start
 	 */
 	static RaftNode start(MemberConfig config, String peer, @Nullable RaftGroups initial, Divisions divisions,
-			PortServices services, TermClient terms, RaftMetrics metrics) throws IOException {
+			PortServices services, NodeClient client, VoteRecorder votes, RaftMetrics metrics) throws IOException {
 		disableExit();
 		List<RaftGroup> groups = (initial != null) ? RatisPeers.toRaftGroups(initial) : List.of();
-		Parameters parameters = new Parameters();
 		AtomicReference<@Nullable RaftNode> running = new AtomicReference<>();
 		CompletableFuture<RaftServer> built = new CompletableFuture<>();
 		Replication replication = new Replication(config);
-		replication.apply(parameters);
 		groups.forEach(replication::add);
-		Port port = new Port(config, () -> hosts(running.get()), services.behind(new RaftCallFilter(peer)),
-				new FollowerService(built::join));
-		port.apply(parameters);
+		Port port = new Port(config, () -> hosts(running.get()), services, ReplicationRpcType.services(built::join));
 		RaftThreads threads = new RaftThreads(peer);
 		MemberMetricRegistries.open(peer, metrics, divisions::partition);
 		RaftProperties properties = RaftSettings.of(config);
@@ -143,14 +142,14 @@ public final class RaftNode implements Consensus {
 			.setOption(RaftStorage.StartupOption.RECOVER)
 			.setStateMachineRegistry(divisions)
 			.setProperties(properties)
-			.setParameters(parameters);
+			.setParameters(ReplicationRpcType.parameters(replication, port, client, votes));
 
 		boolean started = false;
 		try {
 			RaftServer server = build(builder, properties, groups);
 			built.complete(server);
 			server.start();
-			RaftNode node = new RaftNode(server, threads, port, replication, divisions, terms, config.scheduler());
+			RaftNode node = new RaftNode(server, threads, port, replication, divisions, client, config.scheduler());
 			if (groups.size() > 1) {
 				node.addGroups(groups);
 			}
@@ -219,9 +218,9 @@ public final class RaftNode implements Consensus {
 	}
 
 	/**
-	 * Keeps Ratis from exiting the JVM, as it would when the port is in use or when any
-	 * thread has an uncaught exception. The first use of {@link ExitUtils} replaces the
-	 * JVM's default exception handler, so that is restored. Needed up to Ratis 3.3.0.
+	 * Keeps Ratis from exiting the JVM, as it would when any thread has an uncaught
+	 * exception. The first use of {@link ExitUtils} replaces the JVM's default exception
+	 * handler, so that is restored. Needed up to Ratis 3.3.0.
 	 */
 	private static void disableExit() {
 		UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();

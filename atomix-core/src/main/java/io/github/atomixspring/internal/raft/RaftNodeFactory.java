@@ -23,9 +23,9 @@ import java.util.Objects;
 import io.github.atomixspring.cluster.NetworkFilter;
 import io.github.atomixspring.internal.peer.GroupIds;
 import io.github.atomixspring.internal.peer.MemberConfig;
+import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.NodeService;
-import io.github.atomixspring.internal.peer.TermClient;
 import io.github.atomixspring.internal.port.PortServices;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
@@ -48,7 +48,9 @@ public final class RaftNodeFactory {
 
 	private final Headroom headroom;
 
-	private final TermClient terms;
+	private final NodeClient client;
+
+	private final VoteGuard votes;
 
 	private final RaftMetrics metrics;
 
@@ -60,16 +62,17 @@ public final class RaftNodeFactory {
 	 * @param filter decides which messages reach the member, or null if all do
 	 */
 	public RaftNodeFactory(MemberConfig config, List<ReplicaEngine> engines, StorageDirectory storage,
-			Headroom headroom, TermClient terms, NodeService.Handler handler, @Nullable NetworkFilter filter,
+			Headroom headroom, NodeClient client, NodeService.Handler handler, @Nullable NetworkFilter filter,
 			RaftMetrics metrics) {
 		this.config = config;
 		this.engines = List.copyOf(engines);
 		this.storage = storage;
 		this.headroom = headroom;
-		this.terms = terms;
+		this.client = client;
+		this.votes = new VoteGuard(storage::groupDirectory);
 		this.metrics = metrics;
 		this.services = new PortServices(engines.stream().map(ReplicaEngine::acceptor).toList(),
-				List.of(NodeService.define(handler)), List.of(new VoteGuard(storage::groupDirectory)), filter);
+				new NodeService(handler), filter);
 	}
 
 	/**
@@ -80,7 +83,7 @@ public final class RaftNodeFactory {
 	 */
 	public RaftNode start(@Nullable RaftGroups groups, FailureListener failures) throws IOException {
 		return RaftNode.start(this.config, this.storage.metadata().peer(), groups, new PartitionDivisions(failures),
-				this.services, this.terms, this.metrics);
+				this.services, this.client, this.votes, this.metrics);
 	}
 
 	private StateMachine newStateMachine(RaftGroupId group, FailureListener failures) {

@@ -22,25 +22,15 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.replication.VoteRecorder;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
-import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.grpc.RaftServerProtocolServiceGrpc;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
-import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.ServerCall;
-import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
-import org.apache.ratis.thirdparty.io.grpc.ServerInterceptor;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
  * Records the term of a granted vote in a {@link TermWatermark} before the reply is sent,
  * so that {@link TermRecovery} can choose a safe term later. Needed up to Ratis 3.3.0.
  */
-final class VoteGuard implements ServerInterceptor {
-
-	private static final String REQUEST_VOTE = RaftServerProtocolServiceGrpc.getRequestVoteMethod().getFullMethodName();
+final class VoteGuard implements VoteRecorder {
 
 	private final Function<String, Path> directories;
 
@@ -55,59 +45,10 @@ final class VoteGuard implements ServerInterceptor {
 	}
 
 	@Override
-	public <Q, A> ServerCall.Listener<Q> interceptCall(ServerCall<Q, A> call, Metadata headers,
-			ServerCallHandler<Q, A> next) {
-		if (!REQUEST_VOTE.equals(call.getMethodDescriptor().getFullMethodName())) {
-			return next.startCall(call, headers);
-		}
-		VoteCall<Q, A> voteCall = new VoteCall<>(call);
-		return new SimpleForwardingServerCallListener<>(next.startCall(voteCall, headers)) {
-
-			@Override
-			public void onMessage(Q message) {
-				voteCall.realVote = message instanceof RequestVoteRequestProto request && !request.getPreVote();
-				super.onMessage(message);
-			}
-
-		};
-	}
-
-	private void recordTerm(RequestVoteReplyProto vote) throws IOException {
+	public void record(RequestVoteReplyProto vote) throws IOException {
 		String group = ProtoUtils.toRaftGroupId(vote.getServerReply().getRaftGroupId()).getUuid().toString();
 		this.watermarks.computeIfAbsent(group, (id) -> TermWatermark.ofVotes(this.directories.apply(id)))
 			.raise(vote.getTerm());
-	}
-
-	/**
-	 * A RequestVote call.
-	 */
-	private final class VoteCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
-
-		/**
-		 * Whether the request is for a real vote, and not for a pre-vote.
-		 */
-		private volatile boolean realVote;
-
-		VoteCall(ServerCall<Q, A> call) {
-			super(call);
-		}
-
-		@Override
-		public void sendMessage(A message) {
-			if (this.realVote && message instanceof RequestVoteReplyProto vote && vote.getServerReply().getSuccess()) {
-				try {
-					recordTerm(vote);
-				}
-				catch (IOException ex) {
-					// Ratis catches this, and fails the call with it.
-					throw Status.UNAVAILABLE.withDescription("the vote cannot be marked: " + ex)
-						.withCause(ex)
-						.asRuntimeException();
-				}
-			}
-			super.sendMessage(message);
-		}
-
 	}
 
 }

@@ -187,7 +187,7 @@ final class Appender extends LogAppenderBase {
 
 	/**
 	 * Logs a failure on the leader's side, at most once a minute. An unreachable follower
-	 * is logged by {@code PeerReconnector} instead.
+	 * is logged by {@code SilentFollowers} instead.
 	 */
 	void warn(Throwable failure) {
 		synchronized (this.warnings) {

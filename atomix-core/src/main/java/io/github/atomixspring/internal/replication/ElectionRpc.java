@@ -17,53 +17,70 @@
 package io.github.atomixspring.internal.replication;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.peer.CallFailedException;
+import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import org.apache.ratis.grpc.server.GrpcServices;
+import io.github.atomixspring.internal.peer.PeerMethod;
+import io.github.atomixspring.internal.port.Port;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
-import org.apache.ratis.thirdparty.io.grpc.Status;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.util.function.CheckedSupplier;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.RaftServerRpc;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Wraps the gRPC services of Ratis so that election RPCs reach a restarted peer at once.
- * After a peer was down, its gRPC channel fails all calls until its reconnect back-off
- * ends, up to two minutes later. Only Ratis's own log appender resets that back-off, so
- * this class retries an unavailable call once on a new channel. Needed up to Ratis 3.3.0.
+ * The transport that Ratis sees. It opens the {@link Port}, and sends the calls of
+ * elections through the {@link NodeClient}, whose connections are replaced when they fail
+ * and have no back-off. Ratis's own channels have neither property. Needed up to Ratis
+ * 3.3.0.
  * <p>
  * This is the object that {@link RaftServer#getServerRpc()} returns, so it is also how
  * other classes find the {@link GuardedServer} and the {@link Replication} of a server.
  */
-final class ElectionRpc implements GrpcServices {
+final class ElectionRpc implements RaftServerRpc {
 
 	private static final Logger logger = LoggerFactory.getLogger(ElectionRpc.class);
-
-	private final GrpcServices delegate;
 
 	private final GuardedServer server;
 
 	private final Replication replication;
 
-	ElectionRpc(GrpcServices delegate, GuardedServer server, Replication replication) {
-		this.delegate = delegate;
+	private final Port port;
+
+	private final NodeClient client;
+
+	private final RaftProperties properties;
+
+	ElectionRpc(GuardedServer server, Replication replication, Port port, NodeClient client,
+			RaftProperties properties) {
+		this.port = port;
+		this.client = client;
+		this.properties = properties;
 		this.server = server;
 		this.replication = replication;
 	}
@@ -83,7 +100,8 @@ final class ElectionRpc implements GrpcServices {
 	@Override
 	public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
 		this.server.checkMayRequestVote(request);
-		return call(request.getServerRequest(), () -> this.delegate.requestVote(request));
+		return RequestVoteReplyProto
+			.parseFrom(call(request.getServerRequest(), PeerMethod.REQUEST_VOTE, request.toByteArray()));
 	}
 
 	// Never throws. If this call fails quickly, Ratis neither ends the leadership
@@ -93,7 +111,8 @@ final class ElectionRpc implements GrpcServices {
 	public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request) {
 		RaftRpcRequestProto header = request.getServerRequest();
 		try {
-			return call(header, () -> this.delegate.startLeaderElection(request));
+			return StartLeaderElectionReplyProto
+				.parseFrom(call(header, PeerMethod.START_ELECTION, request.toByteArray()));
 		}
 		catch (IOException | RuntimeException ex) {
 			logger.warn("Member '{}' cannot reach member '{}' to transfer the Raft leadership: {}",
@@ -103,77 +122,78 @@ final class ElectionRpc implements GrpcServices {
 		}
 	}
 
-	private <T> T call(RaftRpcRequestProto header, CheckedSupplier<T, IOException> call) throws IOException {
+	private byte[] call(RaftRpcRequestProto header, PeerMethod method, byte[] request) throws IOException {
+		RaftPeerId id = RaftPeerId.valueOf(header.getReplyId());
+		RaftPeer peer = this.server.division(header)
+			.getRaftConf()
+			.getPeer(id, RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER);
+		if (peer == null) {
+			throw new IOException(id + " is not in the configuration");
+		}
+		String address = this.replication.addressOf(peer);
+		Duration timeout = Duration
+			.ofMillis(RaftServerConfigKeys.Rpc.requestTimeout(this.properties).toLong(TimeUnit.MILLISECONDS));
+		Supplier<CompletableFuture<byte[]>> attempt = () -> this.client.elect(address, method, request, timeout);
 		try {
-			return call.get();
-		}
-		catch (StatusRuntimeException ex) {
-			if (ex.getStatus().getCode() != Status.Code.UNAVAILABLE) {
-				throw ex;
+			try {
+				return attempt.get().get();
 			}
-			handleException(RaftPeerId.valueOf(header.getReplyId()), ex, true);
-			return call.get();
+			catch (ExecutionException ex) {
+				if (ex.getCause() instanceof TimeoutException || ex.getCause() instanceof CallFailedException) {
+					throw ex;
+				}
+				// The connection may have led to a process that has been restarted since.
+				return attempt.get().get();
+			}
 		}
+		catch (ExecutionException ex) {
+			throw new IOException(id + " at " + address + ": " + ex.getCause(), ex.getCause());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new InterruptedIOException("The election has ended");
+		}
+	}
+
+	@Override
+	public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) {
+		throw new UnsupportedOperationException("An appender sends entries over its own channel");
+	}
+
+	@Override
+	public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) {
+		throw new UnsupportedOperationException("An appender sends snapshots over its own channel");
 	}
 
 	@Override
 	public void handleException(RaftPeerId peer, Exception failure, boolean reconnect) {
-		this.delegate.handleException(peer, failure, reconnect);
-	}
-
-	@Override
-	public AppendEntriesReplyProto appendEntries(AppendEntriesRequestProto request) throws IOException {
-		return this.delegate.appendEntries(request);
-	}
-
-	@Override
-	public InstallSnapshotReplyProto installSnapshot(InstallSnapshotRequestProto request) throws IOException {
-		return this.delegate.installSnapshot(request);
-	}
-
-	@Override
-	public RaftServerAsynchronousProtocol async() {
-		return this.delegate.async();
+		// The client replaces its connections by itself.
 	}
 
 	@Override
 	public void addRaftPeers(Collection<RaftPeer> peers) {
-		this.delegate.addRaftPeers(peers);
-	}
-
-	@Override
-	public void notifyNotLeader(RaftGroupId group) {
-		this.delegate.notifyNotLeader(group);
+		// Each call looks up the address of its peer.
 	}
 
 	@Override
 	public RpcType getRpcType() {
-		return this.delegate.getRpcType();
+		return new ReplicationRpcType();
 	}
 
 	@Override
 	public InetSocketAddress getInetSocketAddress() {
-		return this.delegate.getInetSocketAddress();
-	}
-
-	@Override
-	public InetSocketAddress getClientServerAddress() {
-		return this.delegate.getClientServerAddress();
-	}
-
-	@Override
-	public InetSocketAddress getAdminServerAddress() {
-		return this.delegate.getAdminServerAddress();
+		return new InetSocketAddress(GrpcConfigKeys.Server.port(this.properties, null));
 	}
 
 	@Override
 	public void start() throws IOException {
-		this.delegate.start();
+		this.port.open(new InetSocketAddress(GrpcConfigKeys.Server.host(this.properties, null),
+				GrpcConfigKeys.Server.port(this.properties, null)));
 	}
 
 	@Override
 	public void close() throws IOException {
-		this.delegate.close();
+		this.port.closeConnections();
 	}
 
 }

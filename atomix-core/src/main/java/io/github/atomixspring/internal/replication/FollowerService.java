@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * of their connections. A request that fails closes its connection, and the leader
  * reconnects.
  */
-public final class FollowerService implements LogService {
+final class FollowerService implements LogService {
 
 	private final Supplier<RaftServer> servers;
 
@@ -47,7 +47,7 @@ public final class FollowerService implements LogService {
 	 * @param servers returns the server, which is built after this service and before its
 	 * port opens
 	 */
-	public FollowerService(Supplier<RaftServer> servers) {
+	FollowerService(Supplier<RaftServer> servers) {
 		this.servers = servers;
 	}
 

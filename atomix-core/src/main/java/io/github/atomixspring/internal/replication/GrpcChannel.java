@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.link.CallThreads;
 import io.github.atomixspring.internal.link.GrpcTls;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
@@ -52,7 +53,8 @@ final class GrpcChannel implements FollowerChannel {
 
 	private final StreamObserver<AppendEntriesRequestProto> heartbeats;
 
-	GrpcChannel(String name, Member member, @Nullable SslContext ssl, Listener listener) {
+	GrpcChannel(String name, Member member, @Nullable TlsConfig tls, Listener listener) {
+		SslContext ssl = GrpcTls.client(tls);
 		this.threads = new CallThreads(name);
 		this.data = open(this.threads, member, ssl);
 		this.control = open(this.threads, member, ssl);

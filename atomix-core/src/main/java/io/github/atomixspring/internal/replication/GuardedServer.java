@@ -30,14 +30,18 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Routes the requests of leaders, from either transport, through the
- * {@link FollowerGuard} of their division.
+ * {@link FollowerGuard} of their division, and those of candidates through the
+ * {@link VoteRecorder}.
  */
 final class GuardedServer {
 
@@ -45,7 +49,10 @@ final class GuardedServer {
 
 	private final RaftServer server;
 
-	GuardedServer(RaftServer server) {
+	private final VoteRecorder votes;
+
+	GuardedServer(RaftServer server, VoteRecorder votes) {
+		this.votes = votes;
 		this.server = server;
 	}
 
@@ -57,6 +64,20 @@ final class GuardedServer {
 	InstallSnapshotReplyProto install(InstallSnapshotRequestProto request) throws IOException {
 		RaftServer.Division division = targetDivision(request.getServerRequest());
 		return guardOf(division).install(division, request);
+	}
+
+	RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
+		targetDivision(request.getServerRequest());
+		RequestVoteReplyProto reply = this.server.requestVote(request);
+		if (!request.getPreVote() && reply.getServerReply().getSuccess()) {
+			this.votes.record(reply);
+		}
+		return reply;
+	}
+
+	StartLeaderElectionReplyProto startElection(StartLeaderElectionRequestProto request) throws IOException {
+		targetDivision(request.getServerRequest());
+		return this.server.startLeaderElection(request);
 	}
 
 	/**
@@ -80,7 +101,7 @@ final class GuardedServer {
 		return division(request);
 	}
 
-	private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
+	RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
 		return this.server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
 	}
 
@@ -90,14 +111,16 @@ final class GuardedServer {
 
 	/**
 	 * Returns a proxy of the server for the gRPC services of Ratis, which sends
-	 * AppendEntries and InstallSnapshot through the guards. A gRPC interceptor would not
-	 * do: it sees the replies, but cannot tell which writes they depend on.
+	 * AppendEntries, InstallSnapshot and RequestVote through the guards. A gRPC
+	 * interceptor would not do: it sees the replies, but cannot tell which writes they
+	 * depend on.
 	 */
 	RaftServer forGrpc() {
 		return (RaftServer) Proxy.newProxyInstance(RaftServer.class.getClassLoader(),
 				new Class<?>[] { RaftServer.class }, (proxy, method, arguments) -> switch (method.getName()) {
 					case "appendEntriesAsync" -> append((AppendEntriesRequestProto) arguments[0]);
 					case "installSnapshot" -> install((InstallSnapshotRequestProto) arguments[0]);
+					case "requestVote" -> vote((RequestVoteRequestProto) arguments[0]);
 					default -> forward(method, arguments);
 				});
 	}

@@ -22,27 +22,24 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.link.GrpcTls;
+import io.github.atomixspring.cluster.TlsConfig;
+import io.github.atomixspring.internal.link.TlsEngines;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.peer.TermClient;
 import io.github.atomixspring.internal.wire.Connection;
 import io.github.atomixspring.internal.wire.Greeting;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The channels of one Raft server to its followers.
  */
 public final class Replication {
-
-	static final String KEY = "atomix.replication";
 
 	private final Map<Follower, WireChannel> channels = new ConcurrentHashMap<>();
 
@@ -52,11 +49,11 @@ public final class Replication {
 
 	private final String node;
 
-	private final @Nullable SslContext ssl;
+	private final @Nullable TlsConfig tls;
 
 	public Replication(MemberConfig config) {
 		this.node = config.self().id();
-		this.ssl = GrpcTls.client(config.tls());
+		this.tls = config.tls();
 	}
 
 	/**
@@ -64,14 +61,6 @@ public final class Replication {
 	 */
 	public static Replication of(RaftServer.Division division) {
 		return ElectionRpc.of(division.getRaftServer()).replication();
-	}
-
-	/**
-	 * Registers this instance in the parameters of a server, where
-	 * {@link ReplicationRpcType} looks it up.
-	 */
-	public void apply(Parameters parameters) {
-		parameters.put(KEY, this, Replication.class);
 	}
 
 	/**
@@ -115,7 +104,7 @@ public final class Replication {
 	}
 
 	FollowerChannel openWire(RaftGroupId group, RaftPeer peer, FollowerChannel.Listener listener) {
-		Member member = addressOf(peer);
+		Member member = Member.parse(addressOf(peer));
 		Greeting greeting = new Greeting(Greeting.LOG, 0, this.node);
 		Follower follower = new Follower(group.getUuid().toString(), peer.getId().toString());
 		WireChannel former = this.channels.get(follower);
@@ -123,7 +112,7 @@ public final class Replication {
 			return former;
 		}
 		WireChannel channel = new WireChannel(name(peer),
-				(handler) -> Connection.to(name(peer), member, GrpcTls.engines(this.ssl, member), greeting, handler),
+				(handler) -> Connection.to(name(peer), member, TlsEngines.client(this.tls, member), greeting, handler),
 				LogFrames.termRequest(group, peer.getId()), listener,
 				(closed) -> this.channels.remove(follower, closed));
 		this.channels.put(follower, channel);
@@ -132,7 +121,7 @@ public final class Replication {
 	}
 
 	FollowerChannel openGrpc(RaftPeer peer, FollowerChannel.Listener listener) {
-		return new GrpcChannel(name(peer), addressOf(peer), this.ssl, listener);
+		return new GrpcChannel(name(peer), Member.parse(addressOf(peer)), this.tls, listener);
 	}
 
 	/**
@@ -143,8 +132,8 @@ public final class Replication {
 		this.channels.values().forEach(WireChannel::close);
 	}
 
-	private Member addressOf(RaftPeer peer) {
-		return Member.parse(this.addresses.getOrDefault(peer.getId(), peer.getAddress()));
+	String addressOf(RaftPeer peer) {
+		return this.addresses.getOrDefault(peer.getId(), peer.getAddress());
 	}
 
 	private String name(RaftPeer peer) {

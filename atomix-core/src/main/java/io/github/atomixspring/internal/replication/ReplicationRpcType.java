@@ -16,21 +16,50 @@
 
 package io.github.atomixspring.internal.replication;
 
+import java.util.function.Supplier;
+
+import io.github.atomixspring.internal.peer.NodeClient;
+import io.github.atomixspring.internal.port.Port;
+import io.github.atomixspring.internal.port.RaftServices;
 import org.apache.ratis.conf.Parameters;
-import org.apache.ratis.grpc.GrpcFactory;
-import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.ServerFactory;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Plugs {@link Appender} and {@link GuardedServer} into Ratis. Ratis's gRPC server still
- * owns the port and serves the elections. Ratis instantiates this class by name.
+ * Plugs {@link Appender} and {@link ElectionRpc} into Ratis, which instantiates this
+ * class by name.
  */
 public final class ReplicationRpcType implements RpcType {
+
+	private static final String KEY = "atomix.transport";
+
+	/**
+	 * Returns the parameters for a server that is about to be built with this type.
+	 * @param port the port that the server opens when it starts
+	 * @param client sends the calls of elections
+	 */
+	public static Parameters parameters(Replication replication, Port port, NodeClient client, VoteRecorder votes) {
+		Parameters parameters = new Parameters();
+		parameters.put(KEY, new Factory(replication, port, client, votes), Factory.class);
+		return parameters;
+	}
+
+	/**
+	 * Returns what the port offers for a server.
+	 * @param servers returns the server, which is built after its port and before that
+	 * opens
+	 */
+	public static RaftServices services(Supplier<RaftServer> servers) {
+		Supplier<GuardedServer> guarded = () -> ElectionRpc.of(servers.get()).guardedServer();
+		return new RaftServices(new FollowerService(servers), new ElectionService(guarded),
+				() -> guarded.get().forGrpc());
+	}
 
 	@Override
 	public String name() {
@@ -39,21 +68,28 @@ public final class ReplicationRpcType implements RpcType {
 
 	@Override
 	public RpcFactory newFactory(Parameters parameters) {
-		Replication replication = parameters.getNonNull(Replication.KEY, Replication.class);
-		return new GrpcFactory(parameters) {
+		return parameters.getNonNull(KEY, Factory.class);
+	}
 
-			@Override
-			public GrpcServices newRaftServerRpc(RaftServer server) {
-				GuardedServer guarded = new GuardedServer(server);
-				return new ElectionRpc(super.newRaftServerRpc(guarded.forGrpc()), guarded, replication);
-			}
+	private record Factory(Replication replication, Port port, NodeClient client,
+			VoteRecorder votes) implements ServerFactory {
 
-			@Override
-			public LogAppender newLogAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
-				return new Appender(division, leader, follower, replication);
-			}
+		@Override
+		public RpcType getRpcType() {
+			return new ReplicationRpcType();
+		}
 
-		};
+		@Override
+		public RaftServerRpc newRaftServerRpc(RaftServer server) {
+			return new ElectionRpc(new GuardedServer(server, this.votes), this.replication, this.port, this.client,
+					server.getProperties());
+		}
+
+		@Override
+		public LogAppender newLogAppender(RaftServer.Division division, LeaderState leader, FollowerInfo follower) {
+			return new Appender(division, leader, follower, this.replication);
+		}
+
 	}
 
 }

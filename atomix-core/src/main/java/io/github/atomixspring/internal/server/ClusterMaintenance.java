@@ -21,9 +21,9 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.peer.NodeMetadata;
-import io.github.atomixspring.internal.raft.PeerReconnector;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.RaftStatus;
+import io.github.atomixspring.internal.raft.SilentFollowers;
 import io.github.atomixspring.internal.runtime.Interval;
 
 /**
@@ -50,7 +50,7 @@ final class ClusterMaintenance {
 
 	private final StrayPeerRemover strays;
 
-	private final PeerReconnector reconnector;
+	private final SilentFollowers silentFollowers;
 
 	private final Interval timer;
 
@@ -66,7 +66,7 @@ final class ClusterMaintenance {
 		this.digests = new DigestChecks(context);
 		this.balancer = new LeaderBalancer(context);
 		this.strays = new StrayPeerRemover(context, changer);
-		this.reconnector = new PeerReconnector(context.config().self().id(), context.client(), context.scheduler());
+		this.silentFollowers = new SilentFollowers(context.config().self().id(), context.scheduler());
 		this.timer = context.interval(TimeUnit.SECONDS.toNanos(1));
 		this.watermarkTimer = context.interval(TimeUnit.SECONDS.toNanos(10));
 	}
@@ -88,7 +88,7 @@ final class ClusterMaintenance {
 		this.digests.advance(server);
 		this.balancer.advance(server, this.context.engines().size());
 		this.strays.advance(server);
-		this.reconnector.advance(server);
+		this.silentFollowers.advance(server);
 		this.health.advance(server, first);
 	}
 

@@ -134,7 +134,7 @@ public final class ClusterProbe {
 			this.clientTls = current;
 		}
 		if (this.running && this.client == null) {
-			this.client = new NodeClient(this.node, current, this.scheduler);
+			this.client = NodeClient.forReports(this.node, current, this.scheduler);
 		}
 		return this.client;
 	}

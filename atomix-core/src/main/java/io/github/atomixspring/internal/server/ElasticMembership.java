@@ -42,12 +42,11 @@ import io.github.atomixspring.internal.peer.JoinReply;
 import io.github.atomixspring.internal.peer.JoinRequest;
 import io.github.atomixspring.internal.peer.ReturnRequest;
 import io.github.atomixspring.internal.raft.DirectoryLogStorage;
-import io.github.atomixspring.internal.raft.FormerPeers;
-import io.github.atomixspring.internal.raft.PeerReconnector;
 import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.raft.RaftNode;
 import io.github.atomixspring.internal.raft.RaftStatus;
 import io.github.atomixspring.internal.raft.RestartPolicy;
+import io.github.atomixspring.internal.raft.SilentFollowers;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.Signal;
 import io.github.atomixspring.internal.storage.TemporaryDirectories;
@@ -86,15 +85,13 @@ final class ElasticMembership implements Membership {
 
 	private final ElasticNode elasticNode;
 
-	private final PeerReconnector reconnector;
+	private final SilentFollowers silentFollowers;
 
 	private final DigestChecks digests;
 
 	private final Interval watchTimer;
 
 	private final Interval snapshotTimer;
-
-	private final FormerPeers formerPeers;
 
 	ElasticMembership(MemberContext context, ElasticConfig elastic, FeatureLevelUpgrader levels) {
 		this.context = context;
@@ -106,9 +103,8 @@ final class ElasticMembership implements Membership {
 				AsyncRegistry.of(elastic.registry(), this.self, context.scheduler()), (archive != null)
 						? AsyncArchive.of(archive, context.config().cluster(), this.self, context.scheduler()) : null,
 				context.client(), levels::exclusively);
-		this.reconnector = new PeerReconnector(this.self, context.client(), context.scheduler());
+		this.silentFollowers = new SilentFollowers(this.self, context.scheduler());
 		this.digests = new DigestChecks(context);
-		this.formerPeers = new FormerPeers(this.self);
 		context.memberList().follow(this.elasticNode::voters);
 		this.watchTimer = context.interval(TimeUnit.SECONDS.toNanos(1));
 		this.snapshotTimer = context.interval(TimeUnit.MINUTES.toNanos(1));
@@ -141,13 +137,7 @@ final class ElasticMembership implements Membership {
 		ElasticStatus status = this.elasticNode.advance(server);
 		this.context.view().set(status);
 		if (this.watchTimer.isDue()) {
-			if (status.voter()) {
-				this.reconnector.advance(server);
-			}
-			else {
-				this.reconnector.reset();
-			}
-			this.formerPeers.advance(server);
+			this.silentFollowers.advance(server);
 			this.digests.advance(server);
 			keepLogShort(server);
 		}

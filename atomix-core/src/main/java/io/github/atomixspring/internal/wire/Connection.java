@@ -31,6 +31,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.runtime.DeferredTasks;
@@ -50,7 +51,13 @@ public final class Connection implements FrameSink, Backlog {
 
 	private static final int BATCH_BYTES = 16 << 10;
 
-	private static final long PING_INTERVAL = TimeUnit.SECONDS.toNanos(3);
+	/**
+	 * How long a connection may send nothing before it sends a ping. The interval is
+	 * short for sessions and the log, whose handlers may block the thread that pings.
+	 */
+	private static final long PING_INTERVAL = TimeUnit.SECONDS.toNanos(4);
+
+	private static final long CALLS_PING_INTERVAL = TimeUnit.SECONDS.toNanos(10);
 
 	private static final long IDLE_TIMEOUT = TimeUnit.SECONDS.toNanos(15);
 
@@ -83,6 +90,8 @@ public final class Connection implements FrameSink, Backlog {
 	private boolean first = true;
 
 	private long lastReadAt = System.nanoTime();
+
+	private volatile long lastSentAt = System.nanoTime();
 
 	private Connection(String name, Consumer<Connection> body) {
 		this.thread = new Thread(null, () -> body.accept(this), name, 0, false);
@@ -138,7 +147,7 @@ public final class Connection implements FrameSink, Backlog {
 			InetSocketAddress address = new InetSocketAddress(member.host(), member.port());
 			requireAlive();
 			stream.connect(address);
-			serve(stream, handshake(stream, tls, greeting));
+			serve(stream, handshake(stream, address, tls, greeting), greeting.service());
 		}
 		catch (IOException | RuntimeException | Error ex) {
 			abort(ex);
@@ -146,8 +155,8 @@ public final class Connection implements FrameSink, Backlog {
 		end();
 	}
 
-	private FrameReader handshake(SocketStream plain, @Nullable Supplier<SSLEngine> tls, Greeting greeting)
-			throws IOException {
+	private FrameReader handshake(SocketStream plain, InetSocketAddress address, @Nullable Supplier<SSLEngine> tls,
+			Greeting greeting) throws IOException {
 		try {
 			byte[] preface = Greeting.preface(tls != null);
 			plain.write(ByteBuffer.wrap(preface));
@@ -166,8 +175,24 @@ public final class Connection implements FrameSink, Backlog {
 			open(stream);
 			return reader;
 		}
+		catch (SocketTimeoutException | SSLException ex) {
+			throw ex;
+		}
 		catch (IOException ex) {
-			throw (ex instanceof SocketTimeoutException) ? ex : new DeclinedException(ex);
+			requireAlive();
+			requireListening(address);
+			throw new DeclinedException(ex);
+		}
+	}
+
+	/**
+	 * Checks that a member still listens. One that stops during the handshake has not
+	 * declined the wire, and is no reason to load gRPC.
+	 * @throws IOException if it does not
+	 */
+	private static void requireListening(InetSocketAddress address) throws IOException {
+		try (SocketChannel channel = SocketChannel.open(); SocketStream probe = new SocketStream(channel)) {
+			probe.connect(address);
 		}
 	}
 
@@ -181,7 +206,7 @@ public final class Connection implements FrameSink, Backlog {
 			this.handler = service.accept(greeting, this);
 			write(stream, greeting);
 			open(stream);
-			serveWithinBudget(plain, reader, greeting.service() == Greeting.SESSION);
+			serveWithinBudget(plain, reader, greeting.service());
 		}
 		catch (IOException | RuntimeException | Error ex) {
 			abort(ex);
@@ -194,10 +219,34 @@ public final class Connection implements FrameSink, Backlog {
 			return plain;
 		}
 		TlsStream stream = new TlsStream(plain, engine);
-		while (!stream.handshake()) {
-			requireAlive();
+		try {
+			while (!stream.handshake()) {
+				requireAlive();
+			}
+			return stream;
 		}
-		return stream;
+		catch (SSLException ex) {
+			sendAlert(plain, stream, ex);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Tells the peer why the TLS handshake has failed, and lets it close the socket.
+	 * Closing it here with unread input would send a TCP reset, and the alert could be
+	 * lost.
+	 */
+	private void sendAlert(SocketStream plain, TlsStream stream, SSLException failure) {
+		try {
+			stream.sendAlert();
+			plain.shutdownOutput();
+			while (plain.read(ByteBuffer.allocate(BATCH_BYTES))) {
+				requireAlive();
+			}
+		}
+		catch (IOException ex) {
+			failure.addSuppressed(ex);
+		}
 	}
 
 	private static void write(ByteStream stream, Greeting greeting) throws IOException {
@@ -222,32 +271,39 @@ public final class Connection implements FrameSink, Backlog {
 		flush();
 	}
 
-	private void serveWithinBudget(SocketStream plain, FrameReader reader, boolean session) throws IOException {
-		this.limits = (session) ? FrameLimits.SESSION : FrameLimits.OTHER;
-		BufferBudget.Account account = ((session) ? BufferBudget.SESSIONS : BufferBudget.LOG).openReceiving(plain::wake,
-				() -> abort(ViolationException.unfinishedFrame()));
+	private void serveWithinBudget(SocketStream plain, FrameReader reader, byte service) throws IOException {
+		this.limits = switch (service) {
+			case Greeting.SESSION -> FrameLimits.SESSION;
+			case Greeting.REPORTS -> FrameLimits.SMALL;
+			default -> FrameLimits.OTHER;
+		};
+		BufferBudget.Account account = ((service == Greeting.LOG) ? BufferBudget.LOG : BufferBudget.SESSIONS)
+			.openReceiving(plain::wake, () -> abort(ViolationException.unfinishedFrame()));
 		reader.charge(account);
 		try {
-			serve(plain, reader);
+			serve(plain, reader, service);
 		}
 		finally {
 			account.close();
 		}
 	}
 
-	private void serve(SocketStream plain, FrameReader reader) throws IOException {
+	private void serve(SocketStream plain, FrameReader reader, byte service) throws IOException {
 		FrameHandler target = Objects.requireNonNull(this.handler);
 		target.opened();
-		long pingedAt = System.nanoTime();
+		long pingInterval = (service == Greeting.SESSION || service == Greeting.LOG) ? PING_INTERVAL
+				: CALLS_PING_INTERVAL;
 		for (dispatch(reader, target); !reader.hasEnded(); dispatch(reader, target)) {
+			long before = System.nanoTime();
+			plain.limitWait(Math.min(this.lastSentAt - before + pingInterval, this.lastReadAt - before + IDLE_TIMEOUT));
 			boolean alive = receive(plain, reader);
 			long now = System.nanoTime();
 			if (alive && !this.finished) {
 				this.lastReadAt = now;
 			}
 			requireAlive();
-			if (now - pingedAt > PING_INTERVAL) {
-				pingedAt = now;
+			if (now - this.lastSentAt >= pingInterval) {
+				this.lastSentAt = now;
 				add(FrameReader.PING, new byte[0]);
 			}
 		}
@@ -375,6 +431,7 @@ public final class Connection implements FrameSink, Backlog {
 		}
 		try {
 			this.output.write(this.batch.flip());
+			this.lastSentAt = System.nanoTime();
 			this.batch = (this.batch.capacity() > BATCH_BYTES) ? ByteBuffer.allocate(BATCH_BYTES) : this.batch.clear();
 		}
 		catch (IOException | RuntimeException | Error ex) {

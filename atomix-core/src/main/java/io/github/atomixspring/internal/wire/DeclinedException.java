@@ -19,10 +19,10 @@ package io.github.atomixspring.internal.wire;
 import java.io.IOException;
 
 /**
- * Thrown when the TCP connection succeeded but the wire handshake did not. The peer may
- * be a member of an earlier release, a member that has reached its connection limit or
- * does not trust this node, or an HTTP proxy. The caller falls back to gRPC, which either
- * works or reports the reason.
+ * Thrown when the TCP connection succeeded but the wire handshake did not, and TLS gave
+ * no reason. The peer may be a member of an earlier release, a member that has reached
+ * its connection limit or does not offer the service to this node, or an HTTP proxy. The
+ * caller falls back to gRPC, which either works or reports the reason.
  */
 public final class DeclinedException extends IOException {
 

@@ -31,6 +31,8 @@ public record FrameLimits(int first, int later) {
 	 */
 	public static final FrameLimits SESSION = new FrameLimits(BufferBudget.SMALL_BYTES, (4 << 20) + (64 << 10));
 
+	static final FrameLimits SMALL = new FrameLimits(BufferBudget.SMALL_BYTES, BufferBudget.SMALL_BYTES);
+
 	static final FrameLimits OTHER = new FrameLimits(Connection.MAX_FRAME_BYTES, Connection.MAX_FRAME_BYTES);
 
 }

@@ -23,7 +23,8 @@ import java.nio.charset.StandardCharsets;
 /**
  * The first frame of a connection. A member that accepts it sends it back.
  *
- * @param service what the connection is for: {@link #SESSION} or {@link #LOG}
+ * @param service what the connection is for: {@link #SESSION}, {@link #LOG},
+ * {@link #CALLS} or {@link #REPORTS}
  * @param partition the partition of a session
  * @param node the id of the node that connects
  */
@@ -38,6 +39,17 @@ public record Greeting(byte service, int partition, String node) {
 	 * What a leader sends to a follower. For members only.
 	 */
 	public static final byte LOG = 2;
+
+	/**
+	 * The calls of one member to another, including those of elections.
+	 */
+	public static final byte CALLS = 3;
+
+	/**
+	 * The calls with which a client collects a report of the cluster. They are a service
+	 * of their own, so that clients do not use up the connections of members.
+	 */
+	public static final byte REPORTS = 4;
 
 	static final int MAX_BYTES = 1024;
 

@@ -29,6 +29,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayDeque;
 import java.util.Queue;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A socket that never blocks a writer: what the kernel does not take at once is written
@@ -69,6 +70,11 @@ final class SocketStream implements ByteStream, AutoCloseable {
 	 * reading thread.
 	 */
 	private boolean progress;
+
+	/**
+	 * How long a read waits for input. Only for the reading thread.
+	 */
+	private long waitMillis = WAIT_MILLIS;
 
 	SocketStream(SocketChannel channel) throws IOException {
 		this.channel = channel;
@@ -116,6 +122,17 @@ final class SocketStream implements ByteStream, AutoCloseable {
 		}
 	}
 
+	/**
+	 * Sets how long reads wait for input from now on.
+	 */
+	void limitWait(long nanos) {
+		this.waitMillis = TimeUnit.NANOSECONDS.toMillis(Math.max(0, nanos)) + 1;
+	}
+
+	void shutdownOutput() throws IOException {
+		this.channel.shutdownOutput();
+	}
+
 	boolean hasBacklog() {
 		return this.backlogBytes > 0;
 	}
@@ -132,7 +149,7 @@ final class SocketStream implements ByteStream, AutoCloseable {
 	private void await(int operations) throws IOException {
 		this.channel.register(this.selector, operations);
 		this.selector.select((key) -> {
-		}, (hasBacklog()) ? BACKLOG_WAIT_MILLIS : WAIT_MILLIS);
+		}, (hasBacklog()) ? BACKLOG_WAIT_MILLIS : this.waitMillis);
 		if (Thread.currentThread().isInterrupted()) {
 			throw new InterruptedIOException("the thread of the connection was interrupted");
 		}

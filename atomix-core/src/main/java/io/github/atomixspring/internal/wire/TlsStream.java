@@ -120,6 +120,16 @@ final class TlsStream implements ByteStream {
 		while (source.hasRemaining());
 	}
 
+	/**
+	 * Sends the alert that the engine has prepared after a failed handshake.
+	 * @throws IOException if the stream has ended
+	 */
+	synchronized void sendAlert() throws IOException {
+		while (this.engine.wrap(ByteBuffer.allocate(0), this.encrypted.clear()).bytesProduced() > 0) {
+			this.stream.write(this.encrypted.flip());
+		}
+	}
+
 	private static void requireOpen(SSLEngineResult result) throws IOException {
 		if (result.getStatus() != SSLEngineResult.Status.OK) {
 			throw new EOFException("TLS has ended with " + result.getStatus());

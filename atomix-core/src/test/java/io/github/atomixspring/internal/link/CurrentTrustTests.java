@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
-import io.github.atomixspring.internal.peer.NodeService;
+import io.github.atomixspring.internal.peer.PeerMethod;
 import io.github.atomixspring.testing.TestAuthority;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
@@ -106,8 +106,9 @@ class CurrentTrustTests {
 			.apply(NettyChannelBuilder.forAddress("127.0.0.1", server.getPort()), GrpcTls.client(tls))
 			.build();
 		try {
-			Throwable failure = catchThrowable(() -> ClientCalls.blockingUnaryCall(channel, NodeService.TERM,
-					CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS), new byte[0]));
+			Throwable failure = catchThrowable(
+					() -> ClientCalls.blockingUnaryCall(channel, GrpcFrames.unary(PeerMethod.TERM.fullName()),
+							CallOptions.DEFAULT.withDeadlineAfter(30, TimeUnit.SECONDS), new byte[0]));
 			return Objects.requireNonNullElse(PeerProblem.describe(failure, TlsMode.CONFIGURED),
 					Status.fromThrowable(failure).getCode().name());
 		}

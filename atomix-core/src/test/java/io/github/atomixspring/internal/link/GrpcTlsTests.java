@@ -21,6 +21,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Objects;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -31,12 +32,15 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
+import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
 import io.github.atomixspring.testing.TestAuthority;
 import org.apache.ratis.thirdparty.io.grpc.Server;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyServerBuilder;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -110,10 +114,23 @@ class GrpcTlsTests {
 	@CsvSource({ "TLSv9, TLS_AES_256_GCM_SHA384", "TLSv1.3, TLS_NO_SUCH" })
 	void protocolsAndCiphersThatDoNotExistAreNamed(String protocol, String cipher) {
 		TlsConfig tls = TlsConfig.of(this.client).withProtocols(List.of(protocol)).withCiphers(List.of(cipher));
-		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> GrpcTls.server(tls))
+		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> TlsEngines.check(tls))
 			.withMessageContaining(protocol)
 			.withMessageContaining(cipher);
-		assertThatExceptionOfType(ClusterConfigurationException.class).isThrownBy(() -> GrpcTls.client(tls));
+	}
+
+	@Test
+	void wireOffersTheSameProtocolsAndCiphers() {
+		TlsConfig defaults = TlsConfig.of(this.client);
+		for (TlsConfig tls : List.of(defaults,
+				defaults.withProtocols(List.of("TLSv1.3")).withCiphers(List.of("TLS_AES_256_GCM_SHA384")))) {
+			SSLEngine grpc = GrpcTls.server(tls).newEngine(ByteBufAllocator.DEFAULT);
+			SSLEngine dialing = Objects.requireNonNull(TlsEngines.client(tls, Member.parse("127.0.0.1:1"))).get();
+			for (SSLEngine wire : List.of(TlsEngines.server(tls), dialing)) {
+				assertThat(wire.getEnabledProtocols()).containsExactlyInAnyOrder(grpc.getEnabledProtocols());
+				assertThat(wire.getEnabledCipherSuites()).containsExactly(grpc.getEnabledCipherSuites());
+			}
+		}
 	}
 
 	private static X509ExtendedTrustManager trust() {

@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.peer.NodeClient;
+import io.github.atomixspring.internal.peer.GrpcCalls;
 import io.github.atomixspring.testing.Firewall;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
@@ -105,7 +105,7 @@ class MessageLossTests {
 
 		Call() {
 			Metadata headers = new Metadata();
-			headers.put(NodeClient.NODE, "n2");
+			headers.put(GrpcCalls.NODE, "n2");
 			this.listener = MessageLossTests.this.guard.interceptCall(this, headers, (call, ignored) -> {
 				this.service = call;
 				return new Service();

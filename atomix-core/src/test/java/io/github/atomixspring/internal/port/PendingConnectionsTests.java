@@ -16,11 +16,12 @@
 
 package io.github.atomixspring.internal.port;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 
-import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
-import org.apache.ratis.thirdparty.io.netty.channel.ChannelInboundHandlerAdapter;
-import org.apache.ratis.thirdparty.io.netty.channel.embedded.EmbeddedChannel;
+import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,62 +31,46 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class PendingConnectionsTests {
 
-	private final PendingConnections pending = new PendingConnections(2);
+	private static final Duration TIMEOUT = Duration.ofSeconds(PendingConnections.HANDSHAKE_TIMEOUT_SECONDS);
+
+	private final VirtualTime time = new VirtualTime(1);
+
+	private final PendingConnections pending = new PendingConnections(2, this.time.newProcess("n1"));
+
+	private final List<String> closed = new ArrayList<>();
 
 	@Test
 	void oneTooManyEndsTheOldest() {
-		EmbeddedChannel first = arrive();
-		EmbeddedChannel second = arrive();
-		assertThat(first.isOpen()).isTrue();
-		EmbeddedChannel third = arrive();
-		assertThat(first.isOpen()).isFalse();
-		assertThat(second.isOpen()).isTrue();
-		assertThat(third.isOpen()).isTrue();
+		arrive("first");
+		arrive("second");
+		assertThat(this.closed).isEmpty();
+		arrive("third");
+		assertThat(this.closed).containsExactly("first");
 		assertThat(this.pending.count()).isEqualTo(2);
 	}
 
 	@Test
-	void thoseWhoAreKnownDoNotCount() {
-		EmbeddedChannel first = arrive();
-		this.pending.unregister(context(first));
-		arrive();
-		arrive();
-		assertThat(first.isOpen()).isTrue();
-		pass(first, PendingConnections.HANDSHAKE_TIMEOUT_SECONDS + 1);
-		assertThat(first.isOpen()).as("its time does not end any more").isTrue();
+	void completedHandshakeNeitherCountsNorTimesOut() {
+		arrive("first").close();
+		assertThat(this.pending.count()).isZero();
+		arrive("second");
+		arrive("third");
+		this.time.runFor(TIMEOUT.plusSeconds(1));
+		assertThat(this.closed).containsExactlyInAnyOrder("second", "third");
 	}
 
 	@Test
-	void thoseWhoSayNothingAreEnded() {
-		EmbeddedChannel channel = arrive();
-		pass(channel, PendingConnections.HANDSHAKE_TIMEOUT_SECONDS - 1);
-		assertThat(channel.isOpen()).isTrue();
-		pass(channel, 2);
-		assertThat(channel.isOpen()).isFalse();
+	void silentConnectionIsClosed() {
+		arrive("silent");
+		this.time.runFor(TIMEOUT.minusSeconds(1));
+		assertThat(this.closed).isEmpty();
+		this.time.runFor(Duration.ofSeconds(2));
+		assertThat(this.closed).containsExactly("silent");
 		assertThat(this.pending.count()).isZero();
 	}
 
-	@Test
-	void thoseWhoLeaveAreForgotten() {
-		arrive().close();
-		assertThat(this.pending.count()).isZero();
-	}
-
-	private EmbeddedChannel arrive() {
-		EmbeddedChannel channel = new EmbeddedChannel();
-		channel.freezeTime();
-		channel.pipeline().addLast(new ChannelInboundHandlerAdapter());
-		this.pending.register(context(channel));
-		return channel;
-	}
-
-	private static ChannelHandlerContext context(EmbeddedChannel channel) {
-		return channel.pipeline().context(ChannelInboundHandlerAdapter.class);
-	}
-
-	private static void pass(EmbeddedChannel channel, long seconds) {
-		channel.advanceTimeBy(seconds, TimeUnit.SECONDS);
-		channel.runScheduledPendingTasks();
+	private Registration arrive(String name) {
+		return this.pending.register(() -> this.closed.add(name));
 	}
 
 }

@@ -75,7 +75,7 @@ class PortNoiseIntegrationTests {
 	 * One more than are allowed: the member must have read all when it hangs up, or its
 	 * last words may be lost.
 	 */
-	private static final int RESETS = PortSecurity.MAX_RESETS + 1;
+	private static final int RESETS = GrpcPort.MAX_RESETS + 1;
 
 	private final TestAuthority authority = new TestAuthority("authority");
 
@@ -295,6 +295,10 @@ class PortNoiseIntegrationTests {
 			add(another);
 			assertThat(lines(log)).as("lines of the log").hasSizeLessThan(LINES);
 			assertThat(Thread.activeCount()).as("threads").isLessThanOrEqualTo(threads + 8);
+		}
+		// Two such floods together come too close to the limit of open files.
+		for (SocketChannel channel : silent) {
+			channel.close();
 		}
 	}
 

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.port;
 
 import java.io.IOException;
 import java.security.cert.CertificateException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,7 +30,11 @@ import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
-import io.github.atomixspring.internal.link.GrpcTls;
+import io.github.atomixspring.internal.link.TlsEngines;
+import io.github.atomixspring.internal.peer.DescribeRequest;
+import io.github.atomixspring.internal.peer.NodeClient;
+import io.github.atomixspring.internal.peer.NodeDescription;
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.internal.wire.Connection;
 import io.github.atomixspring.internal.wire.Greeting;
@@ -80,7 +85,7 @@ class WirePortIntegrationTests {
 
 	private RecordingHandler connect(Member member, @Nullable TlsConfig tls, byte service, byte[]... frames) {
 		RecordingHandler handler = new RecordingHandler();
-		Connection connection = Connection.to("test", member, GrpcTls.engines(GrpcTls.client(tls), member),
+		Connection connection = Connection.to("test", member, TlsEngines.client(tls, member),
 				new Greeting(service, 0, "other"), handler);
 		this.connections.add(connection);
 		connection.start();
@@ -89,15 +94,17 @@ class WirePortIntegrationTests {
 	}
 
 	private List<Byte> servicesFor(@Nullable TlsConfig tls) {
-		return Stream.of(Greeting.SESSION, Greeting.LOG, (byte) 9)
+		return Stream.of(Greeting.SESSION, Greeting.LOG, Greeting.CALLS, Greeting.REPORTS, (byte) 9)
 			.filter((service) -> connect(secure.members().get(0), tls, service).wasAccepted())
 			.toList();
 	}
 
 	@Test
 	void certificateDecidesWhichServicesAreOffered() {
-		assertThat(servicesFor(MEMBER)).containsExactly(Greeting.SESSION, Greeting.LOG);
-		assertThat(servicesFor(TlsConfig.of(authority.issue("app", "app.example")))).containsExactly(Greeting.SESSION);
+		assertThat(servicesFor(MEMBER)).containsExactly(Greeting.SESSION, Greeting.LOG, Greeting.CALLS,
+				Greeting.REPORTS);
+		assertThat(servicesFor(TlsConfig.of(authority.issue("app", "app.example")))).containsExactly(Greeting.SESSION,
+				Greeting.CALLS, Greeting.REPORTS);
 		assertThat(servicesFor(TlsConfig.of(authority.issue("other", "other.example")))).isEmpty();
 	}
 
@@ -118,7 +125,7 @@ class WirePortIntegrationTests {
 	@Test
 	void malformedFramesEndTheirConnectionsWithOneWarning() {
 		try (LogWatch log = new LogWatch()) {
-			for (byte service : new byte[] { Greeting.SESSION, Greeting.LOG }) {
+			for (byte service : new byte[] { Greeting.SESSION, Greeting.LOG, Greeting.CALLS }) {
 				assertThat(connect(secure.members().get(0), MEMBER, service, new byte[] { 77 }).end())
 					.isInstanceOf(IOException.class);
 			}
@@ -126,6 +133,25 @@ class WirePortIntegrationTests {
 				.untilAsserted(() -> assertThat(log.lines()).filteredOn((line) -> line.contains("closed a connection"))
 					.hasSize(1));
 		}
+	}
+
+	@Test
+	void callsBeyondTheLimitAreAnsweredOverGrpcAndLeaveRoomForMembers() {
+		Member member = secure.members().get(0);
+		for (int i = 0; i < WirePort.MAX_REPORT_CONNECTIONS; i++) {
+			// The connections of other tests may still be closing.
+			Awaitility.await()
+				.pollDelay(Duration.ZERO)
+				.until(() -> connect(member, MEMBER, Greeting.REPORTS).wasAccepted());
+		}
+		assertThat(connect(member, MEMBER, Greeting.REPORTS).wasAccepted()).isFalse();
+		assertThat(connect(member, MEMBER, Greeting.CALLS).wasAccepted()).isTrue();
+		try (NodeClient client = NodeClient.forReports("app", MEMBER, Scheduler.system("app"))) {
+			DescribeRequest request = new DescribeRequest(NodeDescription.VERSION, "test", null, "app", List.of());
+			assertThat(client.describe(member, request, TestCluster.TIMEOUT).join().node()).isEqualTo("n1");
+		}
+		close();
+		Awaitility.await().until(() -> connect(member, MEMBER, Greeting.REPORTS).wasAccepted());
 	}
 
 	@Test

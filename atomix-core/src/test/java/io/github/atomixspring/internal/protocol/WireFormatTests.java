@@ -34,6 +34,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.peer.PeerMethod;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,6 +105,11 @@ class WireFormatTests {
 			if (Modifier.isStatic(field.getModifiers()) && field.getType() == MethodDescriptor.class) {
 				field.setAccessible(true);
 				this.samples.put("Method " + ((MethodDescriptor<?, ?>) field.get(null)).getFullMethodName(), "remote");
+			}
+			if (field.isEnumConstant() && type == PeerMethod.class) {
+				PeerMethod method = (PeerMethod) field.get(null);
+				this.samples.put("Method " + method.fullName(), "remote");
+				this.samples.put("Method " + method.fullName() + " code " + method.code(), "remote");
 			}
 		}
 	}

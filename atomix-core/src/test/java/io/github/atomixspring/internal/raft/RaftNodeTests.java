@@ -29,9 +29,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.peer.CallHandler;
+import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.peer.TermClient;
 import io.github.atomixspring.internal.port.PortServices;
+import io.github.atomixspring.internal.replication.VoteRecorder;
 import io.github.atomixspring.internal.server.EngineSeams;
 import io.github.atomixspring.internal.server.Leftovers;
 import io.github.atomixspring.internal.server.ServerConfig;
@@ -58,16 +60,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link RaftNode}.
  */
 class RaftNodeTests {
 
-	private static final PortServices NO_SERVICES = new PortServices(List.of(), List.of(), List.of(), null);
+	private static final PortServices NO_SERVICES = new PortServices(List.of(), mock(CallHandler.class), null);
 
-	private static final TermClient NO_PEERS = (address, group, peer) -> CompletableFuture
-		.failedFuture(new IOException("There is no other peer"));
+	private static final NodeClient NO_PEERS = mock(NodeClient.class);
 
 	@TempDir
 	private Path directory;
@@ -137,7 +139,7 @@ class RaftNodeTests {
 				return CompletableFuture.completedFuture(disk.join());
 			}
 
-		}, NO_SERVICES, NO_PEERS, new RaftMetrics());
+		}, NO_SERVICES, NO_PEERS, mock(VoteRecorder.class), new RaftMetrics());
 		RaftLog log = node.division().getRaftLog();
 		Thread connection = new Thread(() -> log.append(LongStream.range(0, 10)
 			.mapToObj((index) -> LogEntryProto.newBuilder()
@@ -153,7 +155,7 @@ class RaftNodeTests {
 		Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> node.problem() != null);
 		node.close();
 		RaftNode next = RaftNode.start(config, "full@1", groups, (group) -> new BaseStateMachine(), NO_SERVICES,
-				NO_PEERS, new RaftMetrics());
+				NO_PEERS, mock(VoteRecorder.class), new RaftMetrics());
 		try {
 			assertThat(next.problem()).isNull();
 			Awaitility.await().atMost(TestCluster.TIMEOUT).until(() -> !connection.isAlive());
@@ -195,7 +197,7 @@ class RaftNodeTests {
 		ServerConfig config = TestConfig.of("test", self.id(), List.of(self), this.directory).build();
 		PeerInfo peer = new PeerInfo(id + "@1", "127.0.0.1:" + port);
 		return RaftNode.start(config, peer.id(), new RaftGroups(UUID.randomUUID().toString(), 1, List.of(peer)),
-				(group) -> stateMachine, NO_SERVICES, NO_PEERS, metrics);
+				(group) -> stateMachine, NO_SERVICES, NO_PEERS, mock(VoteRecorder.class), metrics);
 	}
 
 }

@@ -26,7 +26,6 @@ import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
-import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
 import org.apache.ratis.util.ProtoUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -74,7 +73,7 @@ class ElectionRpcIntegrationTests {
 			.setServerRequest(this.header)
 			.setPreVote(true)
 			.build();
-		assertThatExceptionOfType(StatusRuntimeException.class).isThrownBy(() -> this.rpc.requestVote(request));
+		assertThatExceptionOfType(IOException.class).isThrownBy(() -> this.rpc.requestVote(request));
 		this.cluster.start(this.stopped);
 		this.cluster.awaitState(this.stopped, NodeState.RUNNING);
 		assertThat(this.rpc.requestVote(request).getServerReply().getReplyId()).isEqualTo(this.header.getReplyId());

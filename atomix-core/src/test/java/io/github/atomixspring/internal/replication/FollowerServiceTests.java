@@ -21,9 +21,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.peer.NodeClient;
+import io.github.atomixspring.internal.port.Port;
 import io.github.atomixspring.internal.wire.FrameSink;
 import io.github.atomixspring.internal.wire.Greeting;
-import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -86,8 +88,9 @@ class FollowerServiceTests {
 		given(division.getRaftServer()).willReturn(this.server);
 		given(division.getRaftLog()).willReturn(this.log);
 		given(division.getInfo()).willReturn(this.info);
-		given(this.server.getServerRpc()).willReturn(
-				new ElectionRpc(mock(GrpcServices.class), new GuardedServer(this.server), mock(Replication.class)));
+		given(this.server.getServerRpc())
+			.willReturn(new ElectionRpc(new GuardedServer(this.server, mock(VoteRecorder.class)),
+					mock(Replication.class), mock(Port.class), mock(NodeClient.class), new RaftProperties()));
 		given(this.info.getCurrentTerm()).willReturn(TERM);
 		given(this.log.loadMetadata()).willReturn(RaftStorageMetadata.valueOf(TERM, null));
 		given(this.log.getFlushIndex()).willReturn(5L);

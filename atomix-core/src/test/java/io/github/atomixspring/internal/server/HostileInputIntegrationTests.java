@@ -43,8 +43,9 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.group.GroupChannel;
+import io.github.atomixspring.internal.link.GrpcFrames;
 import io.github.atomixspring.internal.link.GrpcLinkService;
-import io.github.atomixspring.internal.peer.NodeService;
+import io.github.atomixspring.internal.peer.PeerMethod;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.messaging.DistributedTopic;
@@ -151,8 +152,8 @@ class HostileInputIntegrationTests {
 		}
 		for (byte[] content : canaries()) {
 			call(GrpcLinkService.NAME + "/Open", content);
-			call(NodeService.DESCRIBE.getFullMethodName(), content);
-			call(NodeService.JOIN.getFullMethodName(), content);
+			call(PeerMethod.DESCRIBE.fullName(), content);
+			call(PeerMethod.JOIN.fullName(), content);
 		}
 		assertThat(LoadedClasses.contains(CANARY)).as("loaded").isFalse();
 		assertThat(System.getProperty(SONG)).isNull();
@@ -196,7 +197,7 @@ class HostileInputIntegrationTests {
 	}
 
 	private static void call(String method, byte[] content) {
-		MethodDescriptor<byte[], byte[]> raw = NodeService.TERM.toBuilder().setFullMethodName(method).build();
+		MethodDescriptor<byte[], byte[]> raw = GrpcFrames.unary(method);
 		ManagedChannel channel = NettyChannelBuilder.forTarget(MEMBER.address()).usePlaintext().build();
 		try {
 			assertThatExceptionOfType(StatusRuntimeException.class)

@@ -44,9 +44,10 @@ import io.github.atomixspring.cluster.Role;
 import io.github.atomixspring.cluster.StorageLockedException;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
+import io.github.atomixspring.internal.link.GrpcFrames;
 import io.github.atomixspring.internal.link.GrpcLinkService;
 import io.github.atomixspring.internal.link.GrpcTls;
-import io.github.atomixspring.internal.peer.NodeService;
+import io.github.atomixspring.internal.peer.PeerMethod;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
@@ -118,9 +119,7 @@ class TlsIntegrationTests {
 			new Stranger("a certificate of tomorrow", TlsConfig
 				.of(authority.issue(Instant.now().plus(Duration.ofDays(1)), Duration.ofDays(1), "n1", "127.0.0.1"))));
 
-	private static final MethodDescriptor<byte[], byte[]> SESSION = NodeService.TERM.toBuilder()
-		.setFullMethodName(GrpcLinkService.NAME + "/Open")
-		.build();
+	private static final MethodDescriptor<byte[], byte[]> SESSION = GrpcFrames.unary(GrpcLinkService.NAME + "/Open");
 
 	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 
@@ -216,14 +215,15 @@ class TlsIntegrationTests {
 					.isEqualTo(Status.Code.UNAVAILABLE);
 			}
 			assertThat(call(member, method, client)).as("a client calls " + method)
-				.isEqualTo((method.equals(NodeService.DESCRIBE)) ? Status.Code.INVALID_ARGUMENT
-						: Status.Code.PERMISSION_DENIED);
+				.isEqualTo((method.getFullMethodName().equals(PeerMethod.DESCRIBE.fullName()))
+						? Status.Code.INVALID_ARGUMENT : Status.Code.PERMISSION_DENIED);
 		}
 		for (Stranger stranger : STRANGERS) {
 			assertThat(call(member, SESSION, stranger.tls())).isEqualTo(Status.Code.UNAVAILABLE);
 		}
 		assertThat(call(member, SESSION, client)).isEqualTo(Status.Code.INVALID_ARGUMENT);
-		assertThat(call(member, NodeService.TERM, TlsConfig.of(authority.issue("n9", "127.0.0.1"))))
+		assertThat(call(member, GrpcFrames.unary(PeerMethod.TERM.fullName()),
+				TlsConfig.of(authority.issue("n9", "127.0.0.1"))))
 			.as("a member is let in, and sent away for what it asks")
 			.isEqualTo(Status.Code.INVALID_ARGUMENT);
 		cluster.awaitLeader();
@@ -346,7 +346,8 @@ class TlsIntegrationTests {
 		assertThat(get(session)).isBetween((long) answered.get(), (long) load.get(120, TimeUnit.SECONDS));
 		TlsConfig old = TlsConfig.of(TlsCredentials
 			.of(new KeyManager[] { authority.issue("n9", "127.0.0.1").keyManager() }, next.trust().getTrustManagers()));
-		assertThat(call(cluster.members().get(0), NodeService.TERM, old)).isEqualTo(Status.Code.UNAVAILABLE);
+		assertThat(call(cluster.members().get(0), GrpcFrames.unary(PeerMethod.TERM.fullName()), old))
+			.isEqualTo(Status.Code.UNAVAILABLE);
 	}
 
 	private static int addUntil(AtomicBoolean stopped, SessionClient session, AtomicInteger answered) {
@@ -457,13 +458,14 @@ class TlsIntegrationTests {
 	}
 
 	private static List<MethodDescriptor<?, ?>> methods() {
-		return Stream
-			.concat(Stream.of(NodeService.DESCRIBE, NodeService.JOIN, NodeService.TERM),
-					Stream
-						.of(RaftServerProtocolServiceGrpc.getServiceDescriptor(),
-								AdminProtocolServiceGrpc.getServiceDescriptor(),
-								RaftClientProtocolServiceGrpc.getServiceDescriptor())
-						.flatMap((service) -> service.getMethods().stream()))
+		return Stream.concat(
+				Stream.of(GrpcFrames.unary(PeerMethod.DESCRIBE.fullName()),
+						GrpcFrames.unary(PeerMethod.JOIN.fullName()), GrpcFrames.unary(PeerMethod.TERM.fullName())),
+				Stream
+					.of(RaftServerProtocolServiceGrpc.getServiceDescriptor(),
+							AdminProtocolServiceGrpc.getServiceDescriptor(),
+							RaftClientProtocolServiceGrpc.getServiceDescriptor())
+					.flatMap((service) -> service.getMethods().stream()))
 			.toList();
 	}
 
@@ -473,9 +475,7 @@ class TlsIntegrationTests {
 	 * @return the answer
 	 */
 	private static Status.Code call(Member member, MethodDescriptor<?, ?> method, @Nullable TlsConfig tls) {
-		MethodDescriptor<byte[], byte[]> raw = NodeService.TERM.toBuilder()
-			.setFullMethodName(method.getFullMethodName())
-			.build();
+		MethodDescriptor<byte[], byte[]> raw = GrpcFrames.unary(method.getFullMethodName());
 		ManagedChannel channel = GrpcTls.apply(NettyChannelBuilder.forTarget(member.address()), GrpcTls.client(tls))
 			.build();
 		try {

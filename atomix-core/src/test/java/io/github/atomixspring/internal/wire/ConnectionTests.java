@@ -34,9 +34,8 @@ import javax.net.ssl.SSLEngine;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.TlsCredentials;
-import io.github.atomixspring.internal.link.GrpcTls;
+import io.github.atomixspring.internal.link.TlsEngines;
 import io.github.atomixspring.testing.TestAuthority;
-import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -60,30 +59,32 @@ class ConnectionTests {
 
 	private final RecordingHandler far = new RecordingHandler();
 
+	private ServerSocketChannel server;
+
 	private SocketChannel accepted;
 
 	@AfterEach
 	void close() throws IOException {
 		Connection.abortAll(this.connections);
 		this.accepted.close();
+		this.server.close();
 	}
 
 	private Connection dial(@Nullable TlsConfig tls) throws IOException {
-		try (ServerSocketChannel server = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0))) {
-			Member member = new Member("n1", "127.0.0.1", server.socket().getLocalPort());
-			Connection connection = start(Connection.to("near", member, GrpcTls.engines(GrpcTls.client(tls), member),
-					new Greeting(Greeting.SESSION, 3, "né"), this.near));
-			this.accepted = server.accept();
-			assertThat(this.accepted.socket().getInputStream().readNBytes(24)).asString()
-				.isEqualTo((tls != null) ? "ATOMIX WIRE/1 SECURE\r\n\r\n" : "ATOMIX WIRE/1 SIMPLE\r\n\r\n");
-			return connection;
-		}
+		this.server = ServerSocketChannel.open().bind(new InetSocketAddress("127.0.0.1", 0));
+		Member member = new Member("n1", "127.0.0.1", this.server.socket().getLocalPort());
+		Connection connection = start(Connection.to("near", member, TlsEngines.client(tls, member),
+				new Greeting(Greeting.SESSION, 3, "né"), this.near));
+		this.accepted = this.server.accept();
+		assertThat(this.accepted.socket().getInputStream().readNBytes(24)).asString()
+			.isEqualTo((tls != null) ? "ATOMIX WIRE/1 SECURE\r\n\r\n" : "ATOMIX WIRE/1 SIMPLE\r\n\r\n");
+		return connection;
 	}
 
 	private Connection connect(String protocol) throws IOException {
 		TlsConfig tls = protocol.equals("plain") ? null : TlsConfig.of(CREDENTIALS).withProtocols(List.of(protocol));
 		Connection connection = dial(tls);
-		SSLEngine engine = (tls != null) ? GrpcTls.server(tls).newEngine(ByteBufAllocator.DEFAULT) : null;
+		SSLEngine engine = (tls != null) ? TlsEngines.server(tls) : null;
 		start(Connection.from("far", this.accepted, engine, (greeting, sink) -> this.far, (failure) -> {
 		}));
 		return connection;

@@ -83,12 +83,13 @@ export function role(status) {
 	return status.state === 'RUNNING' ? status.role : status.state;
 }
 
-/** Says what the two usual failures of gRPC mean. */
+/** Says what the two usual failures of a call mean. */
 function plain(problem) {
-	if (problem.includes('DEADLINE_EXCEEDED')) {
+	if (problem.includes('no answer within')) {
 		return 'Timeout: it is overloaded, frozen or unreachable.';
 	}
-	return problem.endsWith('UNAVAILABLE: io exception') ? 'No connection: it is down or unreachable.' : problem;
+	const unreachable = /Connection refused|No route to host|no connection to|UNAVAILABLE: io exception$/;
+	return unreachable.test(problem) ? 'No connection: it is down or unreachable.' : problem;
 }
 
 function memberCard(page, { member, status, error }) {
