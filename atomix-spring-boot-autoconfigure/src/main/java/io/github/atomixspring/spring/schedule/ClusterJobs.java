@@ -39,6 +39,7 @@ import java.util.stream.Collectors;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.spring.messaging.MessageListeners;
 import org.apache.commons.logging.Log;
@@ -85,6 +86,8 @@ public class ClusterJobs
 	private final Map<String, JobDefinition> definitions = new ConcurrentHashMap<>();
 
 	private final List<JobObserver> observers = new CopyOnWriteArrayList<>();
+
+	private final Set<String> checkedHandlers = ConcurrentHashMap.newKeySet();
 
 	private final ReentrantLock lock = new ReentrantLock();
 
@@ -205,6 +208,24 @@ public class ClusterJobs
 		this.store.save(name, new StoredSchedule(handler, local.encode(handler, argument), schedule.settings()),
 				this::now);
 		watchStoredSchedules();
+		if (!local.names().contains(handler) && this.checkedHandlers.add(handler)) {
+			warnIfMissing(handler, name, local);
+		}
+	}
+
+	// The schedule is saved by now, so a failure of this check is not the caller's.
+	private void warnIfMissing(String handler, String job, JobHandlers local) {
+		try {
+			if (this.store.readings().values().stream().noneMatch((node) -> node.offers(job, handler))) {
+				logger.warn("The stored schedule '" + job + "' waits, because no instance that runs jobs has a "
+						+ "JobHandler bean named '" + handler + "'. Correct the name, or deploy that bean. The "
+						+ "handlers of this instance are " + new TreeSet<>(local.names()));
+			}
+		}
+		catch (AtomixException ex) {
+			logger.debug("The check for the JobHandler '" + handler + "' is left to the next save", ex);
+			this.checkedHandlers.remove(handler);
+		}
 	}
 
 	/**

@@ -45,8 +45,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -62,6 +65,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Tests registered jobs and stored schedules in applications on a member and its clients.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class JobsFromCodeTests {
 
 	private static final Duration DAY = Duration.ofDays(1);
@@ -117,11 +121,12 @@ class JobsFromCodeTests {
 	}
 
 	@Test
-	void storedScheduleWaitsForAnInstanceWithItsHandler() {
+	void storedScheduleWaitsForAnInstanceWithItsHandler(CapturedOutput output) {
 		ClusterJobs without = start(0);
 		without.schedule("report-17", DAILY, "report", new Tenant(17, "pdf"));
 		await().untilAsserted(() -> assertThat(health(without).get("problems").toString()).contains("report-17",
 				"JobHandler bean named 'report'"));
+		assertThat(output).containsOnlyOnce("The stored schedule 'report-17' waits");
 		assertThat(without.find("", 0, 10).failing()).isOne();
 		assertThat(without.history("report-17")).isEmpty();
 		ClusterJobs with = start(1, Reports.class);

@@ -105,7 +105,10 @@ class StoredSchedulesIntegrationTests extends AbstractJobProcessesTests {
 	// Whatever their number, the schedules together have the same rate of ticks.
 	private double millisPerTick(int schedules) throws Exception {
 		Instant begin = Instant.now();
-		ask(0, "spread 0 " + schedules);
+		// In parts, so that each is answered in time on a busy machine.
+		for (int from = 0; from < schedules; from += SCHEDULES) {
+			ask(0, "spread " + from + " " + Math.min(from + SCHEDULES, schedules) + " " + schedules);
+		}
 		long saving = Duration.between(begin, Instant.now()).toMillis();
 		awaitFurtherRuns(20 * StoredSchedulesProcess.TICKS_PER_SECOND);
 		long before = processorMillis();

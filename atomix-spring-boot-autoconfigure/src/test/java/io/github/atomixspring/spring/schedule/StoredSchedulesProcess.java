@@ -104,14 +104,15 @@ public class StoredSchedulesProcess {
 				this.jobs.start();
 				return 0;
 			default:
-				return change(command[0], Integer.parseInt(command[1]), Integer.parseInt(command[2]));
+				return change(command[0], Integer.parseInt(command[1]), Integer.parseInt(command[2]),
+						Integer.parseInt(command[command.length - 1]));
 		}
 	}
 
-	private long change(String kind, int from, int to) {
+	private long change(String kind, int from, int to, int count) {
 		ExecutorService executor = Executors.newFixedThreadPool(SAVING_THREADS);
 		IntStream.range(from, to)
-			.mapToObj((i) -> CompletableFuture.runAsync(() -> retry(() -> change(kind, "s" + i, i, to)), executor))
+			.mapToObj((i) -> CompletableFuture.runAsync(() -> retry(() -> change(kind, "s" + i, i, count)), executor))
 			.toList()
 			.forEach(CompletableFuture::join);
 		executor.shutdown();
