@@ -31,6 +31,7 @@ import io.github.atomixspring.sample.SampleProcesses;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
+import io.github.atomixspring.spring.schedule.JobSchedule;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -111,6 +112,7 @@ class ConsoleIntegrationTests {
 				.until(() -> this.jobs.find("archive", 0, 1).jobs().get(0).consecutiveFailures(),
 						Predicate.isEqual(failed));
 		}
+		this.jobs.schedule("orphan", JobSchedule.cron("0 0 8 * * MON"), "removedHandler", 17);
 		this.browser.open(port, "/shop/");
 		this.browser.awaitText("#elections", "atomix-sample");
 		this.browser.awaitText("#locks tbody tr:first-child > *", MARKUP + " n1 ");
@@ -132,6 +134,7 @@ class ConsoleIntegrationTests {
 	private void showsFailuresAsText() {
 		this.browser.awaitText("#problems", "Job 'archive' has failed");
 		this.browser.awaitText("#problems", "Task queue 'mails' has 1 dead task");
+		this.browser.awaitText("#problems", "Job 'orphan' cannot run");
 		this.browser.press("[aria-label='History: archive']");
 		this.browser.press("[aria-label='Tasks: mails']");
 		this.browser.press("[aria-label^='Stack trace']");
@@ -154,7 +157,7 @@ class ConsoleIntegrationTests {
 	}
 
 	private void releasesALockByKeyboard() {
-		this.browser.find("[aria-label='Tasks: mails']").sendKeys(Keys.ENTER, Keys.TAB);
+		this.browser.find("#tasks > table > tbody > tr:last-child button").sendKeys(Keys.TAB);
 		// Its row moves down, and the focus has to go with it.
 		this.atomix.lock("order-1").async().lock();
 		this.browser.awaitText("#locks tbody tr:first-child", "order-1");
@@ -186,13 +189,14 @@ class ConsoleIntegrationTests {
 
 	private void operatesTasksAndAJob() {
 		this.failures.over = true;
-		confirm("pause-job", "was paused");
-		confirm("retry-task", "is delivered now");
+		confirm("Pause: archive", "was paused");
+		confirm("Retry: mails", "is delivered now");
 		this.browser.awaitExactText("#tasks .inset thead th:first-child", "Delayed task");
-		confirm("delete-task", "was deleted");
-		confirm("resume-job", "was resumed");
-		confirm("run-job", "was triggered");
+		confirm("Delete: mails", "was deleted");
+		confirm("Resume: archive", "was resumed");
+		confirm("Run now: archive", "was triggered");
 		this.browser.awaitText("#jobs", "Succeeded");
+		confirm("Delete: orphan", "Schedule 'orphan' was deleted");
 		this.browser.awaitExactText("#tasks > table > tbody > tr:first-child > *", "mails 0 0 1 0 1 Tasks");
 		this.browser.awaitExactText("#problems", "Instance 'n1' has the only copy of the data, on its disk. "
 				+ "That is fine for development. In production, use a registry or three members");
@@ -215,8 +219,8 @@ class ConsoleIntegrationTests {
 		assertThat(this.browser.find("body").getCssValue("background-color")).isEqualTo(light);
 	}
 
-	private void confirm(String operation, String outcome) {
-		this.browser.press("[data-action*=" + operation + "]");
+	private void confirm(String label, String outcome) {
+		this.browser.press("[aria-label^='" + label + "']");
 		this.browser.press("#confirm");
 		this.browser.awaitText("#outcome", outcome);
 		this.browser.press("#dismiss");

@@ -54,6 +54,7 @@ final class ApplicationWarnings {
 		}
 		if (inventory.value() != null) {
 			addDeadTasks(inventory.value(), warnings);
+			addQueuesWithoutListener(inventory.value(), warnings);
 		}
 		else {
 			warnings.add("The state of tasks and locks is not known: " + inventory.problem());
@@ -86,6 +87,17 @@ final class ApplicationWarnings {
 		if (queues.size() > MAX_NAMED) {
 			warnings.add("More task queues have dead tasks");
 		}
+	}
+
+	private static void addQueuesWithoutListener(Inventory inventory, List<String> warnings) {
+		inventory.primitives()
+			.stream()
+			.filter((primitive) -> primitive.type() == PrimitiveType.TASK_QUEUE)
+			.filter((queue) -> queue.figures().getOrDefault("pending", 0L) > 0
+					&& queue.figures().getOrDefault("consumers", 0L) == 0)
+			.limit(MAX_NAMED)
+			.forEach((queue) -> warnings
+				.add("Task queue '" + queue.name() + "' has tasks that are due, but no instance listens to it"));
 	}
 
 	private static long deadTasks(PrimitiveSummary queue) {

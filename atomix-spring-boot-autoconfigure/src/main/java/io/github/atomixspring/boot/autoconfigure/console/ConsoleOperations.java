@@ -93,6 +93,7 @@ final class ConsoleOperations {
 			case "pause-job" -> job(arguments, ClusterJobs::pause, "was paused");
 			case "resume-job" -> job(arguments, ClusterJobs::resume, "was resumed");
 			case "run-job" -> job(arguments, ClusterJobs::runNow, "was triggered");
+			case "delete-schedule" -> deleteSchedule(required(arguments, "name"));
 			case "retry-task" -> task(arguments, this.atomix.taskQueueAdmin()::retry, "is delivered now");
 			case "delete-task" -> task(arguments, this.atomix.taskQueueAdmin()::delete, "was deleted");
 			case "retry-dead-tasks" -> deadTasks(arguments, this.atomix.taskQueueAdmin()::retryDead, "retried");
@@ -116,10 +117,20 @@ final class ConsoleOperations {
 
 	private String job(Map<String, String> arguments, BiConsumer<ClusterJobs, String> operation, String done) {
 		String name = required(arguments, "name");
+		operation.accept(clusterJobs(), name);
+		return "Job '" + name + "' " + done;
+	}
+
+	private String deleteSchedule(String name) {
+		Assert.state(clusterJobs().unschedule(name),
+				() -> "There is no stored schedule '" + name + "': nothing was done");
+		return "Schedule '" + name + "' was deleted";
+	}
+
+	private ClusterJobs clusterJobs() {
 		ClusterJobs available = this.jobs.get();
 		Assert.state(available != null, "This application has no ClusterJobs bean");
-		operation.accept(available, name);
-		return "Job '" + name + "' " + done;
+		return available;
 	}
 
 	private String task(Map<String, String> arguments, BiFunction<String, Long, CompletableFuture<Boolean>> operation,

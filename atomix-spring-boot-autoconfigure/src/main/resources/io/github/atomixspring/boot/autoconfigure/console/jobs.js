@@ -43,10 +43,11 @@ function lastRun({ running, last, consecutiveFailures, problem }, state) {
 
 function actions(page, job) {
 	const action = (label, operation, question, consequence) => button(page, label, operation, { name: job.name }, question, consequence);
-	return job.paused ? action('Resume', 'resume-job', `Resume “${job.name}”?`, 'It runs on its schedule again.') : [
+	const controls = job.paused ? action('Resume', 'resume-job', `Resume “${job.name}”?`, 'It runs on its schedule again.') : [
 		action('Pause', 'pause-job', `Pause “${job.name}”?`, 'No instance starts it until it is resumed. A run in progress continues.'),
 		action('Run now', 'run-job', `Run “${job.name}” now?`, 'One instance runs it once, in addition to its schedule.'),
 	];
+	return [controls, job.handler && action('Delete', 'delete-schedule', `Delete the schedule “${job.name}”?`, 'Its history is deleted too. This cannot be undone.')];
 }
 
 function history(page, job) {

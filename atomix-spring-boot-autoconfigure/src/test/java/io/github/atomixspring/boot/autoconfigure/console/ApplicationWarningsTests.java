@@ -55,6 +55,14 @@ class ApplicationWarningsTests {
 	}
 
 	@Test
+	void queueWithoutAListenerIsAWarningOnceATaskIsDue() {
+		assertThat(warnings(new JobPage(List.of(), 0, 0),
+				queue("later", Map.of("pending", 0L, "delayed", 1L, "consumers", 0L)),
+				queue("due", Map.of("pending", 1L, "consumers", 0L))))
+			.containsExactly("Task queue 'due' has tasks that are due, but no instance listens to it");
+	}
+
+	@Test
 	void whatIsNotKnownIsAWarning() {
 		assertThat(ApplicationWarnings.of(new Part<>(null, "Too late"), new Part<>(null, "Too late"),
 				List.of("A cache is full")))
@@ -72,8 +80,11 @@ class ApplicationWarningsTests {
 	}
 
 	private static PrimitiveSummary queue(String name, long dead) {
-		return new PrimitiveSummary(PrimitiveType.TASK_QUEUE, name, null, 0, 0, List.of(),
-				Map.of("pending", 5L, "dead", dead));
+		return queue(name, Map.of("pending", 5L, "consumers", 1L, "dead", dead));
+	}
+
+	private static PrimitiveSummary queue(String name, Map<String, Long> figures) {
+		return new PrimitiveSummary(PrimitiveType.TASK_QUEUE, name, null, 0, 0, List.of(), figures);
 	}
 
 }
