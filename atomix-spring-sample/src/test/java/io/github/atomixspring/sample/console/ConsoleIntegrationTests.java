@@ -102,7 +102,7 @@ class ConsoleIntegrationTests {
 			.toList()
 			.forEach(CompletableFuture::join);
 		this.atomix.taskQueue("mails", String.class).submit(MARKUP, TaskOptions.now().withKey(MARKUP));
-		this.atomix.taskQueue("mails", String.class).submit("later", TaskOptions.after(Duration.ofHours(3)));
+		this.atomix.taskQueue("mails", String.class).submit("09", TaskOptions.after(Duration.ofHours(3)));
 		this.atomix.lock("atomix:own").async().lock().join();
 		this.atomix.queue("returns", String.class).addAll(List.of("tea", "cups"));
 		await().atMost(Limits.TIMEOUT).until(() -> this.jobs.find("archive", 0, 1).total() == 1);
@@ -143,7 +143,8 @@ class ConsoleIntegrationTests {
 		assertThat(this.browser.text("#jobs .inset tbody tr:first-child > *"))
 			.containsPattern("\\d\\d:\\d\\d:\\d\\dstarted by hand [\\d,]+ m?s n1 Failed");
 		assertThat(this.browser.text("#jobs pre")).contains(MARKUP, "Failures.archive(");
-		assertThat(this.browser.text("#tasks .inset tbody th")).startsWith(MARKUP);
+		assertThat(this.browser.text("#tasks .inset tbody th")).startsWith(MARKUP)
+			.endsWith("If the queue holds numbers: 12345");
 		assertThat(this.browser.text("#tasks pre.payload")).contains("<img src=x>");
 		assertThat(this.browser.text("#tasks pre:not(.payload)")).contains(MARKUP, "Failures.send(");
 		assertThat(this.browser.evaluate("document.querySelector('main img, main i')")).isNull();

@@ -92,8 +92,16 @@ function tasks(page, { name: queue, figures }) {
 	]);
 }
 
-function describeTask({ id, key, payload }) {
-	return [name(key ?? `Task ${id}`), h('code.line.excerpt', name(payload))];
+function describeTask({ id, key, payload, size }) {
+	return [name(key ?? `Task ${id}`), h('code.line.excerpt', name(payload)),
+		size >= 1 && size <= 8 && h('small.line', `If the queue holds numbers: ${asNumber(payload, size)}`)];
+}
+
+/** The cluster does not know the type of a task, and the bytes of a Long or an Integer may look like text. */
+function asNumber(payload, size) {
+	const bytes = new TextEncoder().encode(payload);
+	const hex = bytes.length === size ? `0x${[...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('')}` : payload;
+	return BigInt.asIntN(8 * size, BigInt(hex));
 }
 
 function taskDetails({ id, payload, size, failure }) {
