@@ -65,7 +65,8 @@ class StoredSchedulesIntegrationTests extends AbstractJobProcessesTests {
 		askAll("start");
 		awaitRunsFor(Instant.now());
 		List<Long> with = askAll("threads");
-		System.out.println("MEASURED threads without jobs " + without + ", and at most " + with + " with them");
+		System.out.println("MEASURED threads, apart from the pool of Ratis, without jobs " + without + ", and at most "
+				+ with + " with them");
 		System.out.println("MEASURED runs by process "
 				+ lines("run").collect(Collectors.groupingBy(Line::process, Collectors.counting())).values());
 		int part = SCHEDULES / (INSTANCES + 1);
