@@ -112,6 +112,7 @@ class ConsolePersistenceIntegrationTests {
 		this.browser.press("[aria-label^='Stack trace']");
 		this.browser.press("[aria-label='Tasks: confirmation-mails']");
 		this.browser.awaitText("#tasks .inset", "The mail server refused");
+		this.browser.awaitText("#tasks .inset", "Retry all dead tasks");
 		this.browser.evaluate("scrollTo(0, 0)");
 		this.browser.screenshot("dark", "dark", 1280, 1590);
 		this.instances.get(0).put("/map/outage", "no");
