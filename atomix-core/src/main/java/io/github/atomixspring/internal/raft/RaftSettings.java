@@ -134,6 +134,10 @@ final class RaftSettings {
 		properties.set("raft.server.log.queue.element-limit", "4096");
 		properties.set("raft.server.write.byte-limit", "16MB");
 		properties.set("raft.server.write.element-limit", "4096");
+		// By default, the pool on which a follower replies grows with each burst. One
+		// thread may wait for a leadership transfer, and one for a change of members.
+		properties.set("raft.server.threadpool.server.cached", "false");
+		properties.set("raft.server.threadpool.server.size", "3");
 		// Sessions deduplicate commands, so Ratis's retry cache only costs memory. It has
 		// a record for each applied entry, even during the replay of a long log.
 		properties.set("raft.server.retrycache.expirytime", "500ms");

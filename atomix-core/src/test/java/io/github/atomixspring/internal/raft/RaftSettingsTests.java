@@ -122,6 +122,8 @@ class RaftSettingsTests {
 		assertThat(RaftServerConfigKeys.Log.queueByteLimit(this.properties).getSize()).isEqualTo(16 * MIB);
 		assertThat(RaftServerConfigKeys.Write.byteLimit(this.properties).getSize()).isEqualTo(16 * MIB);
 		assertThat(RaftServerConfigKeys.Write.elementLimit(this.properties)).isEqualTo(4096);
+		assertThat(RaftServerConfigKeys.ThreadPool.serverCached(this.properties)).isFalse();
+		assertThat(RaftServerConfigKeys.ThreadPool.serverSize(this.properties)).isEqualTo(3);
 		assertMillis(RaftServerConfigKeys.RetryCache.expiryTime(this.properties), 500);
 	}
 

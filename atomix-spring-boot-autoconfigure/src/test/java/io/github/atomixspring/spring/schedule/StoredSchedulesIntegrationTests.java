@@ -57,16 +57,13 @@ class StoredSchedulesIntegrationTests extends AbstractJobProcessesTests {
 		this.javaOptions = trainClassDataSharing();
 		startAll("--atomix.jobs.auto-startup=false");
 		ask(0, "create 0 " + SCHEDULES);
-		// Any writes make the pools of replication grow, so the count without jobs
-		// follows
-		// some. Each answer is the peak since the question before.
+		// Each answer is the peak since the question before.
 		askAll("threads");
 		List<Long> without = askAll("threads");
 		askAll("start");
 		awaitRunsFor(Instant.now());
 		List<Long> with = askAll("threads");
-		System.out.println("MEASURED threads, apart from the pool of Ratis, without jobs " + without + ", and at most "
-				+ with + " with them");
+		System.out.println("MEASURED threads without jobs " + without + ", and at most " + with + " with them");
 		System.out.println("MEASURED runs by process "
 				+ lines("run").collect(Collectors.groupingBy(Line::process, Collectors.counting())).values());
 		int part = SCHEDULES / (INSTANCES + 1);

@@ -25,7 +25,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -96,7 +95,11 @@ public class StoredSchedulesProcess {
 			case "cpu":
 				return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis();
 			case "threads":
-				return peakThreads();
+				int peak = this.threads.getPeakThreadCount();
+				System.out.println("Threads: "
+						+ Thread.getAllStackTraces().keySet().stream().map(Thread::getName).sorted().toList());
+				this.threads.resetPeakThreadCount();
+				return peak;
 			case "start":
 				this.jobs.start();
 				return 0;
@@ -104,16 +107,6 @@ public class StoredSchedulesProcess {
 				return change(command[0], Integer.parseInt(command[1]), Integer.parseInt(command[2]),
 						Integer.parseInt(command[command.length - 1]));
 		}
-	}
-
-	// Ratis answers requests on a pool that grows with any concurrent writes. Its threads
-	// stay for a minute, so their present number stands for their peak.
-	private long peakThreads() {
-		int peak = this.threads.getPeakThreadCount();
-		List<String> names = Thread.getAllStackTraces().keySet().stream().map(Thread::getName).sorted().toList();
-		System.out.println("A peak of " + peak + " threads, and now " + names);
-		this.threads.resetPeakThreadCount();
-		return peak - names.stream().filter((name) -> name.contains("-server-thread")).count();
 	}
 
 	private long change(String kind, int from, int to, int count) {
