@@ -59,8 +59,10 @@ public interface Inspector {
 	 * @param filter a part of the name, ignoring case, or the id of the node that holds
 	 * the lock or leadership; empty for all primitives of the application
 	 * @param limit how many primitives of each type to summarize, from 1 to 100
-	 * @return the inventory
+	 * @return the inventory; by default, that of {@link #inventory(String, int)}
 	 */
-	CompletableFuture<Inventory> overview(String filter, int limit);
+	default CompletableFuture<Inventory> overview(String filter, int limit) {
+		return inventory(filter, limit);
+	}
 
 }

@@ -382,8 +382,7 @@ final class TaskService extends Service {
 				QueuedTask task = this.backlog.takeFirstPending(context).delivered();
 				long token = context.nextNumber();
 				// A first delivery always counts, so that a count of 1 proves that the
-				// task
-				// has not run before.
+				// task has not run before.
 				boolean doubtful = task.deliveries() > 1 && context.level() >= FeatureLevel.FAIR_DELIVERY_COUNTS
 						&& context.isSilent(request.session());
 				start(token, new Running(task, request, doubtful), consumer, false);

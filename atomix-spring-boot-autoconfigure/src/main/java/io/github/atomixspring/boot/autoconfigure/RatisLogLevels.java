@@ -54,8 +54,7 @@ class RatisLogLevels implements ApplicationListener<ApplicationEnvironmentPrepar
 		levels.put(RATIS + ".server.leader.LogAppenderDaemon", LogLevel.ERROR);
 		levels.put(RATIS + ".thirdparty.io.grpc.internal.ManagedChannelImpl", LogLevel.ERROR);
 		// It dumps its internal state for each follower when it steps down. Members
-		// report
-		// a missing leader and unreachable members themselves.
+		// report a missing leader and unreachable members themselves.
 		levels.put(RATIS + ".server.impl.LeaderStateImpl", LogLevel.ERROR);
 		return levels;
 	}

@@ -67,8 +67,7 @@ abstract class AbstractJobProcessesTests {
 	}
 
 	// Several processes start at once, and would mostly load classes. Java only shares
-	// those
-	// from jars.
+	// those from jars.
 	List<String> trainClassDataSharing() throws Exception {
 		List<String> jars = new ArrayList<>();
 		for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {

@@ -125,8 +125,7 @@ final class Console {
 					"The console is read-only: set 'atomix.console.allow-operations' to 'true'");
 		}
 		// The page shows a button only if such a request passes the security rules. No
-		// API
-		// of Spring Security could tell that for WebFlux, or for a proxy in front.
+		// API of Spring Security could tell that for WebFlux or for a proxy.
 		if (arguments.containsKey("dry-run")) {
 			return ConsoleResponse.text(HttpStatus.OK, "Allowed");
 		}
