@@ -62,8 +62,12 @@ class LogFsyncIntegrationTests {
 
 	@Test
 	void voterWithARegistrySyncsOnlyTheHeadersOfSegments() throws IOException {
-		try (Fleet fleet = new Fleet(this.directory)) {
-			AtomixReplica voter = fleet.start("ea");
+		try (Fleet fleet = new Fleet(this.directory);
+				AtomixReplica voter = AtomixReplica.builder()
+					.registry(fleet.registry, fleet.options)
+					.storageDirectory(this.directory)
+					.build()) {
+			voter.start();
 			// These fill more than two segments.
 			assertThat(countFsyncs(voter, 50_000)).isBetween(2L, 4L);
 		}
