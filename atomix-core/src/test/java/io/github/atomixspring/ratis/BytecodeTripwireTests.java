@@ -39,6 +39,13 @@ class BytecodeTripwireTests {
 	}
 
 	@Test
+	void firstElectionWithSlowVotes() throws IOException {
+		assertThat(MethodDigest.of("server.impl.RaftServerImpl#getRandomElectionTimeout",
+				"server.impl.LeaderElection#waitForResults", "server.impl.LeaderElection#askForVotes"))
+			.isEqualTo("9b8918b5");
+	}
+
+	@Test
 	void electionRpcsDuringReconnectBackOff() throws IOException {
 		assertThat(MethodDigest.of("grpc.server.GrpcServicesImpl#requestVote",
 				"grpc.server.GrpcServerProtocolClient#requestVote",

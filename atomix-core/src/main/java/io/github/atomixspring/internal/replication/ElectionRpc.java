@@ -99,6 +99,7 @@ final class ElectionRpc implements RaftServerRpc {
 
 	@Override
 	public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
+		FirstElection.end(this.server.division(request.getServerRequest()));
 		this.server.checkMayRequestVote(request);
 		return RequestVoteReplyProto
 			.parseFrom(call(request.getServerRequest(), PeerMethod.REQUEST_VOTE, request.toByteArray()));
