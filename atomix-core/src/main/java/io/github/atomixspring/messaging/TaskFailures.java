@@ -16,51 +16,20 @@
 
 package io.github.atomixspring.messaging;
 
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
-
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
+import io.github.atomixspring.internal.runtime.StackTraceText;
 
 /**
  * Turns exceptions into the text of limited size that the cluster keeps with a task.
  */
 final class TaskFailures {
 
-	private static final int FRAMES_PER_EXCEPTION = 20;
-
-	private static final String GAP = " ... ";
-
 	private TaskFailures() {
 	}
 
 	static Failure describe(Throwable failure, long time) {
-		return new Failure(shorten(failure.toString(), Failure.MAX_EXCEPTION_LENGTH),
-				shorten(stackTrace(failure), Failure.MAX_STACK_TRACE_LENGTH), time);
-	}
-
-	// The frames of a framework would otherwise leave no room for the causes.
-	private static String stackTrace(Throwable failure) {
-		StringWriter printed = new StringWriter();
-		failure.printStackTrace(new PrintWriter(printed));
-		StringBuilder kept = new StringBuilder();
-		int frames = 0;
-		for (String line : printed.toString().lines().toList()) {
-			frames = line.stripLeading().startsWith("at ") ? frames + 1 : 0;
-			if (frames <= FRAMES_PER_EXCEPTION + 1) {
-				kept.append((frames <= FRAMES_PER_EXCEPTION) ? line : "\t...").append('\n');
-			}
-		}
-		return kept.toString();
-	}
-
-	// The middle is left out, because the root cause comes last.
-	private static String shorten(String text, int limit) {
-		int half = (limit - GAP.length()) / 2;
-		String shortened = (text.length() <= limit) ? text
-				: text.substring(0, half) + GAP + text.substring(text.length() - half);
-		// This replaces halves of surrogate pairs, which CBOR cannot encode.
-		return new String(shortened.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+		return new Failure(StackTraceText.title(failure, Failure.MAX_EXCEPTION_LENGTH),
+				StackTraceText.of(failure, Failure.MAX_STACK_TRACE_LENGTH), time);
 	}
 
 }

@@ -16,11 +16,10 @@
 
 package io.github.atomixspring.spring.schedule;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
+
+import io.github.atomixspring.internal.runtime.StackTraceText;
 
 /**
  * The stack traces of the latest failures of a job. They are stored apart from the
@@ -34,8 +33,6 @@ record StackTraces(List<Trace> traces) {
 
 	private static final int MAX_LENGTH = 4000;
 
-	private static final int MAX_CAUSES = 5;
-
 	StackTraces with(long fencingToken, String text, int limit) {
 		return new StackTraces(Stream
 			.concat(Stream.of(new Trace(fencingToken, text)),
@@ -44,33 +41,8 @@ record StackTraces(List<Trace> traces) {
 			.toList());
 	}
 
-	/**
-	 * Prints a failure. Its causes share the space, so that the root cause is not cut
-	 * off.
-	 */
 	static String print(Throwable failure) {
-		// Causes can form a cycle.
-		List<Throwable> causes = new ArrayList<>(
-				Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(100).distinct().toList());
-		causes.subList(1, Math.max(1, causes.size() - MAX_CAUSES + 1)).clear();
-		int share = MAX_LENGTH / causes.size();
-		StringBuilder text = new StringBuilder();
-		for (Throwable cause : causes) {
-			int end = text.length() + share;
-			String title = cause.toString();
-			text.append((text.isEmpty()) ? "" : "Caused by: ").append(title, 0, Math.min(title.length(), share / 2));
-			for (StackTraceElement frame : cause.getStackTrace()) {
-				String line = "\n\tat " + frame;
-				if (text.length() + line.length() > end - "\n\t...\n".length()) {
-					text.append("\n\t...");
-					break;
-				}
-				text.append(line);
-			}
-			text.append('\n');
-		}
-		// Encoding replaces half a surrogate pair.
-		return new String(text.toString().getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+		return StackTraceText.of(failure, MAX_LENGTH);
 	}
 
 	/**
