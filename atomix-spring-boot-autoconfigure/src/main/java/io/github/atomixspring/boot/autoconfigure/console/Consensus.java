@@ -159,7 +159,7 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 			return "The cluster works, with a single instance.";
 		}
 		return "The cluster works, but if one more instance fails, it "
-				+ ((registry != null) ? "waits for a takeover." : "stops.");
+				+ ((registry != null) ? "pauses until the remaining instances have taken over." : "stops.");
 	}
 
 	private static @Nullable String describeOnlyCopy(ClusterReport report, @Nullable RegistryStatus registry,
