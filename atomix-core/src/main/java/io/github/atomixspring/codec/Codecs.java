@@ -73,7 +73,9 @@ public final class Codecs {
 	 * @return the codec
 	 */
 	public static <T> Codec<T> forType(Type type) {
-		return JsonCodecs.defaults().forType(type);
+		// JsonCodecs would load Jackson, which these types do not need.
+		Codec<T> natural = findNatural(Objects.requireNonNull(type, "'type' must not be null"));
+		return (natural != null) ? natural : json(type);
 	}
 
 	@SuppressWarnings("unchecked")

@@ -16,8 +16,6 @@
 
 package io.github.atomixspring.internal.peer;
 
-import com.fasterxml.jackson.annotation.JsonFormat;
-
 /**
  * A Raft peer, which is one incarnation of a node.
  *
@@ -26,8 +24,6 @@ import com.fasterxml.jackson.annotation.JsonFormat;
  * @param address the address as {@code host:port}
  * @param listener whether the peer has no vote
  */
-// The metadata of a directory stores it as a JSON array.
-@JsonFormat(shape = JsonFormat.Shape.ARRAY)
 public record PeerInfo(String id, String address, boolean listener) {
 
 	private static final String COLON = "%3A";

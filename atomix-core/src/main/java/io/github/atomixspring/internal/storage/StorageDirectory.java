@@ -45,11 +45,6 @@ import io.github.atomixspring.internal.peer.StartFailures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.SerializationFeature;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The directory of a member, locked for as long as it is open.
@@ -79,11 +74,6 @@ public final class StorageDirectory implements AutoCloseable {
 	private static final int INCARNATION_DIGITS = 8;
 
 	private static final Logger logger = LoggerFactory.getLogger(StorageDirectory.class);
-
-	private static final JsonMapper MAPPER = JsonMapper.builder()
-		.enable(SerializationFeature.INDENT_OUTPUT)
-		.disable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-		.build();
 
 	private final Path path;
 
@@ -298,28 +288,18 @@ public final class StorageDirectory implements AutoCloseable {
 			return null;
 		}
 		try {
-			JsonNode tree = MAPPER.readTree(bytes);
-			int format = tree.path("format").asInt(0);
+			MetadataJson json = MetadataJson.parse(bytes);
+			int format = json.format();
 			if (format > NodeMetadata.FORMAT) {
 				throw new StorageException(directory, "has the format " + format
 						+ " of a newer release; this release supports " + NodeMetadata.FORMAT, "Use the newer release",
 						null);
 			}
-			NodeMetadata metadata = MAPPER.treeToValue(tree, NodeMetadata.class);
-			if (format < 1 || metadata.cluster() == null || metadata.node() == null || metadata.peer() == null
-					|| metadata.phase() == null
-					|| (metadata.clusterId() == null && metadata.phase() != NodeMetadata.Phase.NEW)) {
-				throw damaged(file, null);
-			}
-			return metadata;
+			return json.toMetadata();
 		}
-		catch (JacksonException | IllegalArgumentException | NullPointerException ex) {
-			throw damaged(file, ex);
+		catch (IllegalArgumentException ex) {
+			throw new StorageException(file, "is damaged", StartFailures.REPLACE, ex);
 		}
-	}
-
-	private static StorageException damaged(Path file, @Nullable Exception cause) {
-		return new StorageException(file, "is damaged", StartFailures.REPLACE, cause);
 	}
 
 	private static void checkEmpty(Path directory) throws IOException {
@@ -357,7 +337,7 @@ public final class StorageDirectory implements AutoCloseable {
 		Path file = directory.resolve(METADATA_FILE);
 		Path temporary = directory.resolve(METADATA_FILE + ".tmp");
 		try (FileChannel channel = DurableFiles.create(temporary)) {
-			ByteBuffer buffer = ByteBuffer.wrap(MAPPER.writeValueAsBytes(metadata));
+			ByteBuffer buffer = ByteBuffer.wrap(MetadataJson.write(metadata));
 			while (buffer.hasRemaining()) {
 				channel.write(buffer);
 			}

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -47,35 +48,72 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that nodes of the current release load no class of gRPC or Netty. Other tests
- * load them, so the nodes run in a class loader of their own.
+ * Tests that nodes load no library that they do not need. Other tests load these
+ * libraries, so the nodes run in a class loader of their own.
  */
-class GrpcLoadingIntegrationTests {
+class ClassLoadingIntegrationTests {
+
+	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 	@Test
 	@Tag("slow")
 	void clustersFormServeAndFailOverWithoutGrpc(@TempDir Path directory) throws Exception {
-		RecordingClassLoader loader = new RecordingClassLoader();
-		Constructor<?> constructor = loader.loadClass(Clusters.class.getName()).getDeclaredConstructor(Path.class);
+		// Ratis frees the buffer of a closed log with a utility of Netty.
+		assertNothingIsLoaded(Clusters.class, directory, "org.apache.ratis.thirdparty.io.grpc.Status",
+				(name) -> name.startsWith("org.apache.ratis.thirdparty.io.") && !name.contains(".netty.util."));
+	}
+
+	@Test
+	void memberWithoutJsonValuesStartsAndRestartsWithoutJsonMapper(@TempDir Path directory) throws Exception {
+		assertNothingIsLoaded(PlainMember.class, directory, "tools.jackson.databind.ObjectMapper",
+				(name) -> name.startsWith("tools.jackson.databind.") && name.contains("Mapper"));
+	}
+
+	private static void assertNothingIsLoaded(Class<? extends Runnable> scenario, Path directory, String example,
+			Predicate<String> unwanted) throws Exception {
+		RecordingClassLoader loader = new RecordingClassLoader(unwanted);
+		Constructor<?> constructor = loader.loadClass(scenario.getName()).getDeclaredConstructor(Path.class);
 		constructor.setAccessible(true);
-		FutureTask<Void> clusters = new FutureTask<>((Runnable) constructor.newInstance(directory), null);
-		Thread thread = new Thread(clusters, "clusters");
+		FutureTask<Void> task = new FutureTask<>((Runnable) constructor.newInstance(directory), null);
+		Thread thread = new Thread(task, "scenario");
 		thread.setContextClassLoader(loader);
 		thread.start();
-		clusters.get();
+		task.get();
 		if (loader.firstUse.get() != null) {
-			throw new AssertionError("gRPC or Netty was loaded", loader.firstUse.get());
+			throw new AssertionError("An unwanted class was loaded", loader.firstUse.get());
 		}
-		loader.loadClass("org.apache.ratis.thirdparty.io.grpc.Status");
+		loader.loadClass(example);
 		assertThat(loader.firstUse.get()).as("A use would have been noticed").isNotNull();
+	}
+
+	/**
+	 * Writes a text to a single member, and reads it after a restart.
+	 */
+	private record PlainMember(Path directory) implements Runnable {
+
+		@Override
+		public void run() {
+			AtomixReplica.Builder builder = AtomixReplica.builder()
+				.nodeId("n0")
+				.members(List.of(new Member("n0", "127.0.0.1", FreePorts.find(1).get(0))))
+				.storageDirectory(this.directory)
+				.operationTimeout(TIMEOUT);
+			try (AtomixReplica replica = builder.build()) {
+				replica.start();
+				replica.map("texts", String.class, String.class).put("key", "value");
+			}
+			try (AtomixReplica replica = builder.build()) {
+				replica.start();
+				assertThat(replica.map("texts", String.class, String.class).get("key")).isEqualTo("value");
+			}
+		}
+
 	}
 
 	/**
 	 * Runs a cluster in plain text, one with certificates, and one with automatic TLS.
 	 */
 	private record Clusters(Path directory) implements Runnable {
-
-		private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
 		@Override
 		public void run() {
@@ -133,18 +171,20 @@ class GrpcLoadingIntegrationTests {
 
 		private final AtomicReference<@Nullable Throwable> firstUse = new AtomicReference<>();
 
-		RecordingClassLoader() {
-			super(GrpcLoadingIntegrationTests.class.getClassLoader());
+		private final Predicate<String> unwanted;
+
+		RecordingClassLoader(Predicate<String> unwanted) {
+			super(ClassLoadingIntegrationTests.class.getClassLoader());
+			this.unwanted = unwanted;
 		}
 
 		@Override
 		protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+			if (this.unwanted.test(name)) {
+				this.firstUse.compareAndSet(null, new Throwable(name + " was loaded"));
+			}
 			if (!name.startsWith("io.github.atomixspring.") && !name.startsWith("org.apache.ratis.")) {
 				return super.loadClass(name, resolve);
-			}
-			// Ratis frees the buffer of a closed log with a utility of Netty.
-			if (name.startsWith("org.apache.ratis.thirdparty.io.") && !name.contains(".netty.util.")) {
-				this.firstUse.compareAndSet(null, new Throwable(name + " was loaded"));
 			}
 			Class<?> loaded = findLoadedClass(name);
 			return (loaded != null) ? loaded : define(name);
