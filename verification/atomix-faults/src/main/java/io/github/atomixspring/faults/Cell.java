@@ -36,7 +36,7 @@ record Cell(Workload workload, Judgment judgment, Liveness liveness, List<String
 
 	private static final long MAX_RECOVERY = 10_000;
 
-	private static final long MIN_SUCCESSES = 50;
+	static final int MIN_SUCCESSES = 50;
 
 	Cell {
 		failures = List.copyOf(failures);

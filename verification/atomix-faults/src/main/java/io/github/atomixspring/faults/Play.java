@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.faults.host.Host;
@@ -49,6 +50,8 @@ final class Play implements AutoCloseable {
 	private static final Duration RECOVERY = Duration.ofSeconds(60);
 
 	private static final long TAIL_MILLIS = 3_000;
+
+	private static final Duration EXTENSION = Duration.ofSeconds(10);
 
 	private static final Duration STOP = Duration.ofMinutes(3);
 
@@ -112,6 +115,9 @@ final class Play implements AutoCloseable {
 	RoundResult end() throws IOException {
 		long healed = System.nanoTime();
 		Clock.pass(TAIL_MILLIS);
+		// A short row may end before there are enough calls to judge. The cells fail if
+		// they do not come.
+		awaitSuccesses(EXTENSION, (workload) -> Cell.MIN_SUCCESSES);
 		long end = System.nanoTime();
 		List<String> common = new ArrayList<>(Calm.deceptions(this.watch.calm(), this.bands, this.begin, this.slack));
 		for (Host host : this.cluster.all()) {
@@ -182,12 +188,16 @@ final class Play implements AutoCloseable {
 	 */
 	void awaitNextSuccesses() throws IOException {
 		Map<String, Long> before = successes();
-		Clock.await(RECOVERY, () -> {
+		awaitSuccesses(RECOVERY, (workload) -> before.getOrDefault(workload, 0L) + FIRST_SUCCESSES);
+	}
+
+	private void awaitSuccesses(Duration limit, ToLongFunction<String> wanted) throws IOException {
+		Clock.await(limit, () -> {
 			Map<String, Long> now = successes();
 			return this.row.workloads()
 				.stream()
 				.map(Workload::id)
-				.allMatch((id) -> now.getOrDefault(id, 0L) - before.getOrDefault(id, 0L) >= FIRST_SUCCESSES);
+				.allMatch((id) -> now.getOrDefault(id, 0L) >= wanted.applyAsLong(id));
 		});
 	}
 
