@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.elastic;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.registry.RegistrySetupException;
 
 /**
@@ -36,7 +37,7 @@ public final class Startup {
 	 */
 	public static void await(CompletableFuture<Void> start) {
 		try {
-			start.join();
+			Waits.join(start);
 		}
 		catch (CompletionException ex) {
 			throw (ex.getCause() instanceof RegistrySetupException setup) ? setup : ex;

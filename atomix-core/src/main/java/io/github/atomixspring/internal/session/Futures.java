@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
@@ -41,6 +42,7 @@ final class Futures {
 	 * @throws RuntimeException the exception of the operation
 	 */
 	static <T> T uninterruptibly(CompletableFuture<T> future) {
+		Waits.begin(future);
 		boolean interrupted = false;
 		try {
 			while (true) {

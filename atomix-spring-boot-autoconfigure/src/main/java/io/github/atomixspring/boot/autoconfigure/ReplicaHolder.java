@@ -81,7 +81,10 @@ final class ReplicaHolder implements DisposableBean {
 		boolean interrupted = false;
 		while (thread != null && thread.isAlive()) {
 			try {
-				thread.join();
+				// Without a timeout, Spring would take this thread for stuck after
+				// SIGTERM,
+				// and exit without closing the node.
+				thread.join(Long.MAX_VALUE);
 			}
 			catch (InterruptedException ex) {
 				interrupted = true;

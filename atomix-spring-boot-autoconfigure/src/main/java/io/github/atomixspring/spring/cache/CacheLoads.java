@@ -25,6 +25,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
@@ -259,7 +260,7 @@ final class CacheLoads {
 	 */
 	private static <T extends @Nullable Object> T await(CompletableFuture<T> future) {
 		try {
-			return future.join();
+			return Waits.join(future);
 		}
 		catch (CompletionException ex) {
 			Throwable cause = AtomixException.unwrap(ex);

@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.runtime.Waits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -156,9 +157,8 @@ final class CoherentCache implements Cache {
 		long ended = this.endedLoads.get();
 		ValueWrapper found = lookup(key);
 		try {
-			return (T) ((found != null) ? found.get() : load(key, ended, Thread.currentThread(),
-					() -> CompletableFuture.completedFuture(valueLoader.call()))
-				.join());
+			return (T) ((found != null) ? found.get() : Waits.join(load(key, ended, Thread.currentThread(),
+					() -> CompletableFuture.completedFuture(valueLoader.call()))));
 		}
 		catch (CompletionException ex) {
 			throw new ValueRetrievalException(key, valueLoader, ex.getCause());

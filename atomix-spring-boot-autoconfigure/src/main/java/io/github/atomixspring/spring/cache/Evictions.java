@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -86,10 +87,10 @@ final class Evictions {
 		// So that the first calls are cached, unless the cluster is not there yet.
 		CompletableFuture<Void> subscribed = standing.registered()
 			.thenAccept((leased) -> this.subscription = (LeasedSubscription) leased);
-		this.scheduler.orTimeout(subscribed.copy(), START_TIMEOUT.toNanos()).exceptionally((late) -> {
+		Waits.join(this.scheduler.orTimeout(subscribed.copy(), START_TIMEOUT.toNanos()).exceptionally((late) -> {
 			logger.info("Local caches are bypassed until this node is connected to its cluster");
 			return null;
-		}).join();
+		}));
 	}
 
 	void stop() {

@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.github.benmanes.caffeine.cache.LoadingCache;
+import io.github.atomixspring.internal.runtime.Waits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -83,7 +84,7 @@ final class LoadingEntries extends CaffeineEntries {
 			if (load.thread() == Thread.currentThread()) {
 				return load(key, load);
 			}
-			load.ended().join();
+			Waits.join(load.ended());
 		}
 	}
 

@@ -26,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.lock.LockHandle;
 import org.apache.commons.logging.Log;
@@ -127,11 +128,10 @@ public final class ForeignTokens {
 	// All tokens of a cluster come from one counter, so a new one is above the others.
 	private boolean isAboveAllIssued(long token) {
 		try {
-			Optional<LockHandle> probe = this.atomix.get()
+			Optional<LockHandle> probe = Waits.join(this.atomix.get()
 				.lock("atomix:fencing:" + Schedulers.of(this.atomix.get()).randomUuid())
 				.async()
-				.tryLock(TIMEOUT)
-				.join();
+				.tryLock(TIMEOUT));
 			try {
 				return probe.isPresent() && token > probe.get().fencingToken();
 			}

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.integration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.primitive.AtomixException;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +51,7 @@ interface WaitStrategy<E extends Exception> {
 	<T extends @Nullable Object> T on(CompletableFuture<T> future) throws E;
 
 	private static <T extends @Nullable Object> T uninterruptibly(CompletableFuture<T> future) {
+		Waits.begin(future);
 		boolean interrupted = false;
 		try {
 			while (true) {

@@ -22,8 +22,12 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.AtomixReplica;
@@ -32,6 +36,7 @@ import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.testing.MemoryRegistry;
+import io.github.atomixspring.sync.DistributedSemaphore;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -39,8 +44,11 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.support.GenericApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -118,6 +126,52 @@ class BackgroundStartTests {
 				.run((context) -> assertThat(context).hasNotFailed());
 		}
 		assertThat(this.registry.called.getCount()).isOne();
+	}
+
+	@Test
+	void shutdownWhileABeanWaitsForTheNodeClosesItAfterTheStart() {
+		assertShutdownWaits((context) -> {
+			CompletableFuture<Void> shutdown = shutDown(context, this.registry.released::countDown);
+			context.getBean(Atomix.class);
+			return shutdown;
+		});
+	}
+
+	@Test
+	void shutdownWhileABeanWaitsForAnOperationClosesTheNodeAfterTheStart() {
+		this.registry.released.countDown();
+		assertShutdownWaits((context) -> {
+			DistributedSemaphore semaphore = context.getBean(Atomix.class).semaphore("turn", 1);
+			semaphore.acquireUninterruptibly();
+			CompletableFuture<Void> shutdown = shutDown(context, semaphore::release);
+			semaphore.acquireUninterruptibly();
+			return shutdown;
+		});
+	}
+
+	private void assertShutdownWaits(Function<GenericApplicationContext, CompletableFuture<Void>> waitingBean) {
+		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
+			TestPropertyValues.of("atomix.registry.host=127.0.0.1").applyTo(context);
+			context.registerBean(ClusterRegistry.class, () -> this.registry);
+			AtomicReference<CompletableFuture<Void>> shutdown = new AtomicReference<>();
+			AtomicReference<Atomix> node = new AtomicReference<>();
+			context.registerBean("waiting", Object.class, () -> {
+				shutdown.set(waitingBean.apply(context));
+				node.set(context.getBean(Atomix.class));
+				return "created";
+			});
+			context.register(AtomixAutoConfiguration.class);
+			context.refresh();
+			shutdown.get().join();
+			assertThat(node.get().isRunning()).isFalse();
+		}
+	}
+
+	// Closes the context as SIGTERM does. Spring checks ten times a second whether the
+	// start is stuck, so the wait ends after several checks.
+	private static CompletableFuture<Void> shutDown(GenericApplicationContext context, Runnable endOfWait) {
+		CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(endOfWait);
+		return CompletableFuture.runAsync(context::close, (task) -> new Thread(task, "shutdown").start());
 	}
 
 	private Object releaseRegistry() {

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.Waits;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.limit.PermitNotAcquiredException;
 import org.aopalliance.intercept.MethodInvocation;
@@ -94,7 +95,7 @@ public record LimitGuard(GuardedMethod<?> guarded, String limit,
 					&& result instanceof CompletionStage<?> work) {
 				return FutureResults.follow(work, request::end);
 			}
-			request.end().join();
+			Waits.join(request.end());
 			return result;
 		}
 
