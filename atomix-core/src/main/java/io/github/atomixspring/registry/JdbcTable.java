@@ -129,9 +129,15 @@ final class JdbcTable {
 
 	private String createAction(JdbcStatements statements) throws SQLException {
 		String script = this.definition.script(statements.dialect());
-		return "Set atomix.registry.jdbc.initialize-schema=always, or create the table with \"" + createTable(script)
-				+ "\" (" + script + " in atomix-core). If another user owns the table, also run \"" + grant(statements)
-				+ "\"";
+		String action = "Set atomix.registry.jdbc.initialize-schema=always, or create the table with \""
+				+ createTable(script) + "\" (" + script
+				+ " in atomix-core). If another user owns the table, also run \"" + grant(statements) + "\"";
+		// A cluster that is formed without the second table does not become persistent by
+		// itself.
+		Definition archive = JdbcClusterArchive.DEFINITION;
+		return (this.definition == archive) ? action
+				: action + ". To keep the data when all instances stop, also create the table " + archive.defaultName()
+						+ " (" + archive.script(statements.dialect()) + ")";
 	}
 
 	private String createTable(String script) {
