@@ -537,6 +537,12 @@ class SnapshotStore {
 	 */
 	private static final class CachingStorage extends SimpleStateMachineStorage {
 
+		/**
+		 * Held while the directory is listed, which fails if another thread deletes a
+		 * snapshot meanwhile. The apply thread and the snapshot thread both do that.
+		 */
+		private final Object listing = new Object();
+
 		private volatile @Nullable SingleFileSnapshotInfo latest;
 
 		private volatile @Nullable SingleFileSnapshotInfo latestAtLastCleanup;
@@ -566,11 +572,21 @@ class SnapshotStore {
 		// warn each time that its MD5 file is missing.
 		@Override
 		public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
-			SingleFileSnapshotInfo current = this.latest;
-			if (current != this.latestAtLastCleanup || policy.getNumSnapshotsRetained() < this.retainedAtLastCleanup) {
-				super.cleanupOldSnapshots(policy);
-				this.retainedAtLastCleanup = policy.getNumSnapshotsRetained();
-				this.latestAtLastCleanup = current;
+			synchronized (this.listing) {
+				SingleFileSnapshotInfo current = this.latest;
+				if (current != this.latestAtLastCleanup
+						|| policy.getNumSnapshotsRetained() < this.retainedAtLastCleanup) {
+					super.cleanupOldSnapshots(policy);
+					this.retainedAtLastCleanup = policy.getNumSnapshotsRetained();
+					this.latestAtLastCleanup = current;
+				}
+			}
+		}
+
+		@Override
+		public @Nullable SingleFileSnapshotInfo loadLatestSnapshot() {
+			synchronized (this.listing) {
+				return super.loadLatestSnapshot();
 			}
 		}
 

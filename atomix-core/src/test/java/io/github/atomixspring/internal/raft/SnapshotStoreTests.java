@@ -106,6 +106,22 @@ class SnapshotStoreTests {
 	}
 
 	@Test
+	void twoThreadsThatDeleteOldSnapshotsDoNotDisturbEachOther() throws IOException {
+		int count = 300;
+		for (int index = 1; index <= count; index++) {
+			File file = Files.createFile(this.directory.resolve("snapshot.1_" + index)).toFile();
+			Files.writeString(MD5FileUtil.getDigestFileForFile(file).toPath(), "0".repeat(32) + " *" + file.getName());
+		}
+		this.store.installed();
+		try (LogWatch log = new LogWatch()) {
+			TestCluster.atOnce(List.of("apply thread", "snapshot thread"), (thread) -> this.store.deleteOld(1));
+			assertThat(log.lines()).noneMatch((line) -> line.contains("NoSuchFileException"))
+				.noneMatch((line) -> line.contains("could not be deleted"));
+		}
+		assertThat(this.directory.toFile().list()).containsOnly("snapshot.1_" + count, "snapshot.1_" + count + ".md5");
+	}
+
+	@Test
 	void writtenSnapshotIsLoaded() throws IOException {
 		ReplicatedState state = TestStates.state(100);
 		assertThat(this.store.take(TermIndex.valueOf(2, 101), FeatureLevel.BASE, state::capture)).isEqualTo(-1);
