@@ -129,7 +129,9 @@ record RegistryRound(Scenario scenario, ArchiveUse archive, List<Workload> workl
 		}
 	}
 
-	private List<String> javaOptions(Path directory, List<String> others) throws IOException {
+	private List<String> javaOptions(Path directory, List<String> certificate) throws IOException {
+		// A certificate would replace the automatic TLS that such a row is about.
+		List<String> others = (this.scenario.has(Scenario.Trait.AUTOMATIC)) ? List.of() : certificate;
 		List<String> options = new ArrayList<>(this.scenario.has(Scenario.Trait.PLAIN_START) ? others
 				: ClassArchive.options(directory.resolveSibling("classes"), others));
 		if (this.scenario.has(Scenario.Trait.LARGE_HEAP)) {
