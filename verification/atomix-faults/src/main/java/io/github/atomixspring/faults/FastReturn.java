@@ -45,6 +45,11 @@ final class FastReturn {
 		Host client = stage.cluster().client();
 		Ballast ballast = Ballast.ofMegabytes(1);
 		for (int i = 0; i < Math.min(ROUNDS, stage.repeats()); i++) {
+			if (i > 0) {
+				// The sessions of the killed process would keep the lease from being
+				// released, until they have expired.
+				Clock.pass(Round.USUAL_SESSION.toMillis());
+			}
 			stage.strike("stop and start", (strike) -> {
 				stage.expectLossOfAll(strike);
 				// The last node only releases the lease if no client has a session.
