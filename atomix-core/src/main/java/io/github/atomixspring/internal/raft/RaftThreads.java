@@ -75,6 +75,9 @@ final class RaftThreads extends ThreadGroup {
 	 */
 	void expectEnd() {
 		this.closing = true;
+		// Up to Java 18, a thread group stays reachable from its parent, and the
+		// listeners would keep the whole state of the member in the heap.
+		this.deaths.unsubscribeAll();
 	}
 
 	Signal deaths() {

@@ -82,8 +82,7 @@ final class ReplicaHolder implements DisposableBean {
 		while (thread != null && thread.isAlive()) {
 			try {
 				// Without a timeout, Spring would take this thread for stuck after
-				// SIGTERM,
-				// and exit without closing the node.
+				// SIGTERM, and exit without closing the node.
 				thread.join(Long.MAX_VALUE);
 			}
 			catch (InterruptedException ex) {
