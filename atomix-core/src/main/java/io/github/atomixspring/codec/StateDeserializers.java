@@ -104,7 +104,7 @@ final class StateDeserializers extends ValueDeserializerModifier {
 			JsonNode text = this.mappers.former().valueToTree(constant);
 			if (text.isString()) {
 				try {
-					labels.put(text.asString(), this.mappers.former().treeToValue(text, type));
+					labels.put(text.asString(), this.mappers.former().readerFor(type).readValue(text));
 				}
 				catch (JacksonException ex) {
 					// The first release could not read it either.

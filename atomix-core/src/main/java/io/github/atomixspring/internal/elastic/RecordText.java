@@ -87,7 +87,7 @@ record RecordText(int format, long clock, long lease, ClusterRecord cluster,
 						entry + " has the format " + format + "; this release supports " + PERSISTENT_FORMAT,
 						"Use the newer release", null);
 			}
-			RecordText text = MAPPER.treeToValue(tree, RecordText.class);
+			RecordText text = MAPPER.readerFor(RecordText.class).readValue(tree);
 			text.cluster.named().forEach(Voter::toMember);
 			text.cluster.former().forEach(Voter::toMember);
 			return text;
