@@ -55,6 +55,9 @@
 		<project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 		<ratis.version>3.3.0</ratis.version>
 		<spring-boot.version>4.1.2</spring-boot.version>
+		<!-- What scripts/linkage.sh and scripts/consumer.sh check. README.md and SpringBootVersionCheck name them, too. -->
+		<spring-boot.oldest-version>4.0.0</spring-boot.oldest-version>
+		<spring-boot.newest-version>4.2.0</spring-boot.newest-version>
 		<archunit.version>1.5.0</archunit.version>
 		<bucket4j.version>8.19.0</bucket4j.version>
 		<guava-testlib.version>33.5.0-jre</guava-testlib.version>
@@ -67,6 +70,8 @@
 		<!-- The newest of its line that can be had everywhere. -->
 		<spring-core-test.version>7.0.9</spring-core-test.version>
 		<spring-cloud-commons.version>5.0.4</spring-cloud-commons.version>
+		<!-- The one that goes with the oldest Spring Boot. -->
+		<spring-cloud-commons.oldest-version>5.0.0</spring-cloud-commons.oldest-version>
 		<!-- The last Error Prone that runs on Java 17; newer JDKs take the one of the profile 'errorprone'. -->
 		<errorprone.version>2.42.0</errorprone.version>
 		<nullaway.version>0.14.3</nullaway.version>
@@ -233,6 +238,11 @@
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-clean-plugin</artifactId>
 					<version>3.5.0</version>
+				</plugin>
+				<plugin>
+					<groupId>org.apache.maven.plugins</groupId>
+					<artifactId>maven-dependency-plugin</artifactId>
+					<version>3.9.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
