@@ -24,6 +24,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -57,7 +58,12 @@ public record ReleasedArchive(Path directory) {
 
 	private static final int FILLER_BYTES = 200_000;
 
-	static List<ReleasedArchive> all() throws IOException {
+	/**
+	 * Returns what is kept.
+	 * @return the tables of all releases
+	 * @throws IOException if they cannot be read
+	 */
+	public static List<ReleasedArchive> all() throws IOException {
 		try (Stream<Path> files = Files.walk(ReleasedData.ROOT)) {
 			return files.filter((file) -> file.endsWith(TABLES))
 				.sorted()
@@ -136,8 +142,7 @@ public record ReleasedArchive(Path directory) {
 	List<String> read(Path storage) throws SQLException {
 		JdbcDataSource database = newDatabase();
 		try (Connection connection = database.getConnection()) {
-			execute(connection, "RUNSCRIPT FROM ? COMPRESSION GZIP",
-					this.directory.resolve(TABLES).toAbsolutePath().toString());
+			load(connection);
 			// The lease has ended, and no time to live counts the years since the
 			// release.
 			execute(connection, "UPDATE ATOMIX_CLUSTER SET WRITTEN_AT = ?", 0);
@@ -148,12 +153,33 @@ public record ReleasedArchive(Path directory) {
 		}
 	}
 
+	/**
+	 * Reads a row of the registry.
+	 * @param name the name of the row
+	 * @return its content
+	 * @throws SQLException if the tables cannot be loaded
+	 */
+	public String registryRow(String name) throws SQLException {
+		JdbcDataSource database = newDatabase();
+		try (Connection connection = database.getConnection()) {
+			load(connection);
+			return Objects.requireNonNull(new JdbcClusterRegistry(database).read(name), name).content();
+		}
+	}
+
+	private void load(Connection connection) throws SQLException {
+		execute(connection, "RUNSCRIPT FROM ? COMPRESSION GZIP",
+				this.directory.resolve(TABLES).toAbsolutePath().toString());
+	}
+
 	private static AtomixReplica start(JdbcDataSource database, Path storage) {
 		AtomixReplica node = AtomixReplica.builder()
 			.clusterName(CLUSTER)
 			.nodeId("n1")
 			.registry(new JdbcClusterRegistry(database), RegistryOptions.defaults().withHost("127.0.0.1"))
 			.archive(new JdbcClusterArchive(database))
+			// Turns automatic TLS on, which has rows of its own in the registry.
+			.bindHost("0.0.0.0")
 			.storageDirectory(storage)
 			.sessionTimeout(Duration.ofDays(365))
 			.electionTimeout(Duration.ofMillis(300))

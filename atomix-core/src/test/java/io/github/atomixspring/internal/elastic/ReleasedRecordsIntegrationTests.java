@@ -18,11 +18,14 @@ package io.github.atomixspring.internal.elastic;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
 import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.internal.link.KeyRole;
 import io.github.atomixspring.registry.RegistryEntry;
+import io.github.atomixspring.released.ReleasedArchive;
 import io.github.atomixspring.released.ReleasedRecords;
 import io.github.atomixspring.testing.FreePorts;
 import org.junit.jupiter.api.Test;
@@ -66,6 +69,24 @@ class ReleasedRecordsIntegrationTests {
 		RecordText text = parse(content);
 		assertThat(text.format()).isEqualTo(RecordText.FORMAT);
 		assertContains(JsonMapper.shared().readTree(text.content()), JsonMapper.shared().readTree(content), "");
+	}
+
+	@ParameterizedTest
+	@MethodSource("io.github.atomixspring.released.ReleasedArchive#all")
+	void theRowsOfAPersistentClusterWithAutomaticTlsAreWrittenBackWhole(ReleasedArchive tables) throws SQLException {
+		String content = tables.registryRow(ReleasedRecords.CLUSTER);
+		RecordText text = parse(content);
+		assertThat(text.format()).isEqualTo(RecordText.PERSISTENT_FORMAT);
+		assertThat(text.archive()).isNotNull();
+		assertThat(text.automaticTls()).isTrue();
+		assertContains(JsonMapper.shared().readTree(text.content()), JsonMapper.shared().readTree(content), "");
+		for (KeyRole role : KeyRole.values()) {
+			String name = KeyList.entryName(ReleasedRecords.CLUSTER, role);
+			String row = tables.registryRow(name);
+			KeyList keys = KeyList.parse(row, name);
+			assertThat(keys.fingerprints()).hasSize(1);
+			assertThat(keys.content()).isEqualTo(row);
+		}
 	}
 
 	@Test

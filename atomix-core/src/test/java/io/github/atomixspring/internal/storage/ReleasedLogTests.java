@@ -62,7 +62,12 @@ class ReleasedLogTests {
 			String[] expected = digests.get(partition).split(" ");
 			Path group = group(node, digests.size(), partition);
 			long last = Long.parseLong(expected[0]);
-			assertThat(replay(new ReplicatedState(), group, -1, last)).isEqualTo(expected[1]);
+			if (log(group).get(0).getIndex() == 0) {
+				assertThat(replay(new ReplicatedState(), group, -1, last)).isEqualTo(expected[1]);
+			}
+			else {
+				assertThat(snapshots(group)).as("what replaces the start of the log").isNotEmpty();
+			}
 			for (Path snapshot : snapshots(group)) {
 				long index = Long.parseLong(snapshot.getFileName().toString().replaceAll(".*_", ""));
 				ReplicatedState state = SnapshotFile.read(snapshot, FeatureLevel.LATEST);

@@ -94,10 +94,7 @@ class JobsUpgradeIntegrationTests extends AbstractJobProcessesTests {
 				}
 			}
 		}
-		Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-			.filter((entry) -> !Path.of(entry).endsWith("classes")
-					&& !Path.of(entry).getFileName().toString().startsWith("atomix-"))
-			.forEach(entries::add);
+		ChildJvm.classPathWithoutAtomix().forEach(entries::add);
 		return String.join(File.pathSeparator, entries);
 	}
 

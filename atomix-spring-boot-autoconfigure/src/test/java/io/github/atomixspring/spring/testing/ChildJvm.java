@@ -17,9 +17,11 @@
 package io.github.atomixspring.spring.testing;
 
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -71,6 +73,16 @@ public final class ChildJvm implements AutoCloseable {
 				System.out.println(line);
 			}
 		})).start();
+	}
+
+	/**
+	 * Returns the class path of the tests, to which the libraries of another release can
+	 * be added.
+	 */
+	public static Stream<String> classPathWithoutAtomix() {
+		return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+			.filter((entry) -> !Path.of(entry).endsWith("classes")
+					&& !Path.of(entry).getFileName().toString().startsWith("atomix-"));
 	}
 
 	public static Stream<String> commands() {
