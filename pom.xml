@@ -59,6 +59,7 @@
 		<spring-boot.oldest-version>4.0.0</spring-boot.oldest-version>
 		<spring-boot.newest-version>4.2.0</spring-boot.newest-version>
 		<archunit.version>1.5.0</archunit.version>
+		<bouncycastle.version>1.87</bouncycastle.version>
 		<bucket4j.version>8.19.0</bucket4j.version>
 		<guava-testlib.version>33.5.0-jre</guava-testlib.version>
 		<!-- Of the compiler: the one that Spring Boot manages. -->
@@ -160,6 +161,11 @@
 				<groupId>com.tngtech.archunit</groupId>
 				<artifactId>archunit</artifactId>
 				<version>${archunit.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>org.bouncycastle</groupId>
+				<artifactId>bctls-jdk18on</artifactId>
+				<version>${bouncycastle.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>com.google.guava</groupId>

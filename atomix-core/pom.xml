@@ -94,6 +94,12 @@
 			<artifactId>postgresql</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<!-- Another provider of TLS. -->
+		<dependency>
+			<groupId>org.bouncycastle</groupId>
+			<artifactId>bctls-jdk18on</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<!-- The contracts of ConcurrentMap, Set and Queue as test suites. -->
 		<dependency>
 			<groupId>com.google.guava</groupId>

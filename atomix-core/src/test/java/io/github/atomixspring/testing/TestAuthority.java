@@ -111,7 +111,13 @@ public final class TestAuthority {
 	 * @return the credentials, which trust this authority
 	 */
 	public TlsCredentials issue(Instant start, Duration validity, String subject, String... names) {
-		KeyPair pair = newKeys();
+		return issue(newKeys(), start, validity, subject, names);
+	}
+
+	/**
+	 * Issues a certificate for a key of any algorithm.
+	 */
+	public TlsCredentials issue(KeyPair pair, Instant start, Duration validity, String subject, String... names) {
 		byte[][] alternatives = Arrays.stream(names).map(TestAuthority::alternative).toArray(byte[][]::new);
 		byte[] extension = (names.length > 0) ? extension(SUBJECT_ALTERNATIVE_NAME, sequence(alternatives))
 				: new byte[0];

@@ -18,12 +18,12 @@ package io.github.atomixspring.internal.link;
 
 import java.util.List;
 
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSessionContext;
 
 import io.github.atomixspring.cluster.TlsConfig;
-import io.github.atomixspring.cluster.TlsCredentials;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolNegotiator;
@@ -59,9 +59,9 @@ final class FreshSslContext extends SslContext {
 	}
 
 	private SslContext build() throws SSLException {
-		TlsCredentials credentials = this.tls.credentials();
-		SslContextBuilder builder = (this.client) ? SslContextBuilder.forClient().keyManager(credentials.keyManager())
-				: SslContextBuilder.forServer(credentials.keyManager()).clientAuth(ClientAuth.REQUIRE);
+		KeyManager keys = new PortableKeys(this.tls.credentials().keyManager());
+		SslContextBuilder builder = (this.client) ? SslContextBuilder.forClient().keyManager(keys)
+				: SslContextBuilder.forServer(keys).clientAuth(ClientAuth.REQUIRE);
 		// Not the native one: it is not there on every system, and knows other names of
 		// ciphers.
 		GrpcSslContexts.configure(builder.trustManager(new CurrentTrust(this.tls)), SslProvider.JDK);

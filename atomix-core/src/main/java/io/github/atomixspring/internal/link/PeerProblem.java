@@ -22,6 +22,8 @@ import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import javax.net.ssl.SSLException;
 
@@ -38,7 +40,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PeerProblem {
 
-	private static final String ALERT = "Received fatal alert: ";
+	/**
+	 * How the JDK and Bouncy Castle report an alert of the other end.
+	 */
+	private static final Pattern ALERT = Pattern.compile("(?:Received fatal alert|\\.TlsFatalAlertReceived): (.*)");
 
 	private static final String HUNG_UP = "Network closed for unknown reason";
 
@@ -126,8 +131,9 @@ public final class PeerProblem {
 	}
 
 	private static @Nullable String describeHandshake(String text, TlsMode tls) {
-		if (text.startsWith(ALERT)) {
-			return describeAlert(text.substring(ALERT.length()), tls);
+		Matcher alert = ALERT.matcher(text);
+		if (alert.find()) {
+			return describeAlert(alert.group(1), tls);
 		}
 		if (text.contains("mpty client certificate chain")) {
 			return "it presented no certificate signed by a CA that this node trusts";

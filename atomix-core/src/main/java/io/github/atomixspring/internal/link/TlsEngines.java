@@ -60,8 +60,9 @@ public final class TlsEngines {
 	 */
 	public static void check(@Nullable TlsConfig tls) {
 		try {
-			if (tls != null) {
-				server(tls);
+			// Bouncy Castle silently leaves out the ciphers that it does not know.
+			if (tls != null && server(tls).getEnabledCipherSuites().length == 0) {
+				throw new IllegalArgumentException("the provider of TLS supports none of the ciphers");
 			}
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
@@ -103,7 +104,7 @@ public final class TlsEngines {
 	private static SSLContext newContext(TlsConfig tls) {
 		try {
 			SSLContext context = SSLContext.getInstance("TLS");
-			context.init(new KeyManager[] { tls.credentials().keyManager() },
+			context.init(new KeyManager[] { new PortableKeys(tls.credentials().keyManager()) },
 					new TrustManager[] { new CurrentTrust(tls) }, null);
 			return context;
 		}

@@ -37,6 +37,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistryOptions;
 import io.github.atomixspring.registry.RegistrySetupException;
+import io.github.atomixspring.testing.BouncyCastle;
 import io.github.atomixspring.testing.LogWatch;
 import io.github.atomixspring.testing.TestAuthority;
 import io.github.atomixspring.testing.TestCluster;
@@ -103,6 +104,19 @@ class AutomaticTlsIntegrationTests {
 		String leader = members.get(0).status().leader();
 		members.stream().filter((member) -> Fleet.id(member).equals(leader)).forEach(AtomixReplica::terminate);
 		assertThat(early.atomicLong("stock").incrementAndGet()).isEqualTo(8);
+	}
+
+	@Test
+	@Tag("slow")
+	void membersAndClientsConnectWithBouncyCastleAsTheFirstProvider() {
+		try (BouncyCastle provider = new BouncyCastle()) {
+			membersAndClientsConnectWithoutWarningsAndReconnectDuringAnOutage();
+			byte[] large = new byte[200_000];
+			this.clients.get(0).map("files", String.class, byte[].class).put("large", large);
+			assertThat(this.clients.get(1).map("files", String.class, byte[].class).get("large")).isEqualTo(large);
+			assertThat(this.log.lines())
+				.noneMatch((line) -> line.startsWith("org.bouncycastle") && line.contains(" !"));
+		}
 	}
 
 	@Test
