@@ -54,6 +54,8 @@
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 		<ratis.version>3.3.0</ratis.version>
+		<!-- The one that Ratis brings, for the BOM. -->
+		<ratis-thirdparty.version>1.1.0</ratis-thirdparty.version>
 		<spring-boot.version>4.1.2</spring-boot.version>
 		<!-- What scripts/linkage.sh and scripts/consumer.sh check. README.md and SpringBootVersionCheck name them, too. -->
 		<spring-boot.oldest-version>4.0.0</spring-boot.oldest-version>

@@ -9,7 +9,7 @@
 	<artifactId>atomix-spring-boot-bom</artifactId>
 	<packaging>pom</packaging>
 	<name>Atomix Spring Boot BOM</name>
-	<description>The versions of all modules that an application can add</description>
+	<description>The versions of all modules that an application can add, and of Apache Ratis</description>
 	<properties>
 		<publish.skip>false</publish.skip>
 	</properties>
@@ -35,6 +35,47 @@
 				<artifactId>atomix-spring-boot-starter-test</artifactId>
 				<version>${project.version}</version>
 			</dependency>
+			<!-- A node refuses to start on any other version. -->
+			<dependency>
+				<groupId>org.apache.ratis</groupId>
+				<artifactId>ratis-client</artifactId>
+				<version>${ratis.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>org.apache.ratis</groupId>
+				<artifactId>ratis-common</artifactId>
+				<version>${ratis.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>org.apache.ratis</groupId>
+				<artifactId>ratis-grpc</artifactId>
+				<version>${ratis.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>org.apache.ratis</groupId>
+				<artifactId>ratis-metrics-api</artifactId>
+				<version>${ratis.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>org.apache.ratis</groupId>
+				<artifactId>ratis-proto</artifactId>
+				<version>${ratis.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>org.apache.ratis</groupId>
+				<artifactId>ratis-server</artifactId>
+				<version>${ratis.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>org.apache.ratis</groupId>
+				<artifactId>ratis-server-api</artifactId>
+				<version>${ratis.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>org.apache.ratis</groupId>
+				<artifactId>ratis-thirdparty-misc</artifactId>
+				<version>${ratis-thirdparty.version}</version>
+			</dependency>
 		</dependencies>
 	</dependencyManagement>
 	<build>
@@ -46,7 +87,7 @@
 				<configuration>
 					<updatePomFile>true</updatePomFile>
 					<pomElements>
-						<dependencyManagement>interpolate</dependencyManagement>
+						<dependencyManagement>extended_interpolate</dependencyManagement>
 					</pomElements>
 				</configuration>
 			</plugin>

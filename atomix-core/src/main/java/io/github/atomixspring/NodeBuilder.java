@@ -24,6 +24,7 @@ import java.util.concurrent.Executor;
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
+import io.github.atomixspring.cluster.UntestedRatisException;
 import io.github.atomixspring.internal.elastic.ElasticConfig;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionConfig;
@@ -50,6 +51,8 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 	private @Nullable Executor callbackExecutor;
 
 	private @Nullable TlsConfig tls;
+
+	private boolean allowUntestedRatis = Boolean.getBoolean(RatisVersionCheck.PROPERTY);
 
 	NodeBuilder() {
 	}
@@ -147,6 +150,19 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 	}
 
 	/**
+	 * Sets whether the node may run on a version of Apache Ratis that this release was
+	 * not tested with, which can lose data and grant a lock twice. It then logs a warning
+	 * instead of throwing an {@link UntestedRatisException}. By default false, unless the
+	 * system property {@code atomix.raft.allow-untested-ratis} is {@code true}.
+	 * @param allow whether to allow it
+	 * @return this builder
+	 */
+	public S allowUntestedRatis(boolean allow) {
+		this.allowUntestedRatis = allow;
+		return self();
+	}
+
+	/**
 	 * Checks that the settings go with a registry.
 	 * @param listed whether a setting of the subclass is about fixed members
 	 */
@@ -185,10 +201,12 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 	}
 
 	/**
-	 * Returns the settings of the session.
+	 * Returns the settings of the session. Each node is built with them, so this also
+	 * checks the version of Ratis.
 	 * @param node the id of the node
 	 */
 	SessionConfig session(String node, Scheduler scheduler) {
+		RatisVersionCheck.check(NodeBuilder.class.getClassLoader(), this.allowUntestedRatis);
 		return SessionConfig.of(this.clusterName, node, scheduler)
 			.withTimeout(this.sessionTimeout)
 			.withOperationTimeout(this.operationTimeout)

@@ -594,6 +594,12 @@ public class AtomixProperties extends PrimitivesProperties {
 		 */
 		private Map<String, String> properties = new LinkedHashMap<>();
 
+		/**
+		 * Whether to start, with a warning, on a version of Apache Ratis that this
+		 * release was not tested with. That can lose data and grant a lock twice.
+		 */
+		private boolean allowUntestedRatis = false;
+
 		public @Nullable Duration getElectionTimeout() {
 			return this.electionTimeout;
 		}
@@ -608,6 +614,14 @@ public class AtomixProperties extends PrimitivesProperties {
 
 		public void setSnapshotThreshold(@Nullable Long snapshotThreshold) {
 			this.snapshotThreshold = snapshotThreshold;
+		}
+
+		public boolean isAllowUntestedRatis() {
+			return this.allowUntestedRatis;
+		}
+
+		public void setAllowUntestedRatis(boolean allowUntestedRatis) {
+			this.allowUntestedRatis = allowUntestedRatis;
 		}
 
 		public Map<String, String> getProperties() {

@@ -95,6 +95,7 @@ public final class ClientSettings {
 			.clusterName(properties.getCluster().getName().strip())
 			.nodeId(settings.id())
 			.preferredMembers(properties.getClient().getPreferredMembers())
+			.allowUntestedRatis(properties.getRaft().isAllowUntestedRatis())
 			.partitions(properties.getPartitions())
 			.sessionTimeout(properties.getSession().getTimeout())
 			.operationTimeout(properties.getSession().getOperationTimeout());

@@ -119,6 +119,8 @@ final class TrainingRun {
 			.nodeId(id)
 			.members(members)
 			.storageDirectory(directory.resolve(id))
+			// The node of the application has decided that.
+			.allowUntestedRatis(true)
 			.operationTimeout(Duration.ofMinutes(1))
 			.build();
 	}
