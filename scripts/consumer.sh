@@ -1,17 +1,22 @@
 #!/usr/bin/env bash
-# Builds and starts an application outside of the project, verification/consumer, with what
-# 'mvn deploy' has put into target/repository: with Maven under each supported version of
-# Spring Boot, and with Gradle if there is one. Under Spring Boot 3 the start has to be refused.
+# Builds and starts the applications in verification/consumer, outside of the project, with what
+# 'mvn deploy' has put into target/repository. The smallest one is built with Maven, and with Gradle
+# if there is one, and has to be refused under Spring Boot 3 and with another Ratis. The shop, which
+# has a database, runs twice under the oldest and the newest supported version of Spring Boot.
 # Usage: scripts/consumer.sh
 set -euo pipefail
 root=$(cd "$(dirname "$0")/.." && pwd)
 repository=$root/target/repository
 version=$(ls "$repository/io/github/atomixspring/atomix-spring-boot-bom" | grep -v maven-metadata) \
 	|| { echo "There is nothing in $repository: run 'mvn -Prelease -Dmaven.install.skip deploy' first" >&2; exit 1; }
-boot=$(sed -n 's:.*<spring-boot.version>\(.*\)</.*:\1:p' "$root/pom.xml")
-# Beside that one. README.md and SpringBootVersionCheck name the supported versions, too.
-other_boots=(4.0.10 4.2.0)
+
+property() {
+	sed -n "s:.*<$1>\(.*\)</.*:\1:p" "$root/pom.xml"
+}
+
+boot=$(property spring-boot.version)
 unsupported_boot=3.5.16
+untested_ratis=3.2.1
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
@@ -46,7 +51,15 @@ build() {
 }
 
 start() {
-	java "$quick" -jar target/consumer.jar --atomix.node.address="$address" 2>&1 | tee output
+	java "$quick" -jar target/consumer.jar "$@" 2>&1 | tee output
+}
+
+expect_refusal() {
+	if start "$@"; then
+		echo "The application has started" >&2
+		exit 1
+	fi
+	expect "APPLICATION FAILED TO START"
 }
 
 expect() {
@@ -55,24 +68,35 @@ expect() {
 
 echo "An application that Maven builds with the starter $version:"
 build
-start
+start --atomix.node.address="$address"
 expect "(v$boot)"
-
-for other in "${other_boots[@]}"; do
-	echo "The same under Spring Boot $other:"
-	build -Dother-boot.version="$other"
-	start
-	expect "(v$other)"
-done
 
 echo "The same under Spring Boot $unsupported_boot, which has to be refused:"
 build -Dother-boot.version="$unsupported_boot"
-if start; then
-	echo "The application has started" >&2
-	exit 1
-fi
-expect "APPLICATION FAILED TO START"
+expect_refusal --atomix.node.address="$address"
 expect "but this application runs on Spring Boot $unsupported_boot"
+
+echo "The same with a jar of Ratis $untested_ratis, which a member and a client have to refuse unless it is allowed:"
+build -Dother-ratis.version="$untested_ratis"
+versions="ratis-metrics-api $untested_ratis instead of $(property ratis.version)"
+for mode in replica client; do
+	expect_refusal --atomix.mode="$mode" --atomix.cluster.members="n1=$address"
+	expect "$versions"
+done
+start --atomix.node.address="$address" --atomix.raft.allow-untested-ratis=true
+expect "$versions"
+
+for other in "$(property spring-boot.oldest-version)" "$(property spring-boot.newest-version)"; do
+	echo "An application with a database under Spring Boot $other, and its restart:"
+	build -Pshop -Dother-boot.version="$other"
+	order="Order[customer=anna, status=PAID]"
+	for found in null "$order"; do
+		start --atomix.registry.port="${address#*:}"
+		for line in "(v$other)" "Found $found" "Shipped $order" "The job has run" "The balance is 101"; do
+			expect "$line"
+		done
+	done
+done
 
 if command -v gradle > /dev/null; then
 	echo "An application that Gradle builds with the starter $version:"

@@ -8,6 +8,7 @@
 		<maven.compiler.source>17</maven.compiler.source>
 		<maven.compiler.target>17</maven.compiler.target>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+		<sources>src/main</sources>
 	</properties>
 	<repositories>
 		<repository>
@@ -34,6 +35,12 @@
 	</dependencies>
 	<build>
 		<finalName>consumer</finalName>
+		<sourceDirectory>${sources}/java</sourceDirectory>
+		<resources>
+			<resource>
+				<directory>${sources}/resources</directory>
+			</resource>
+		</resources>
 		<plugins>
 			<plugin>
 				<groupId>org.springframework.boot</groupId>
@@ -69,6 +76,41 @@
 					</dependency>
 				</dependencies>
 			</dependencyManagement>
+		</profile>
+		<!-- With -Dother-ratis.version, one jar of Ratis has that version. -->
+		<profile>
+			<id>other-ratis</id>
+			<activation>
+				<property>
+					<name>other-ratis.version</name>
+				</property>
+			</activation>
+			<dependencyManagement>
+				<dependencies>
+					<dependency>
+						<groupId>org.apache.ratis</groupId>
+						<artifactId>ratis-metrics-api</artifactId>
+						<version>${other-ratis.version}</version>
+					</dependency>
+				</dependencies>
+			</dependencyManagement>
+		</profile>
+		<!-- An application with a database instead of the smallest one. It needs -Dother-boot.version. -->
+		<profile>
+			<id>shop</id>
+			<properties>
+				<sources>src/shop</sources>
+			</properties>
+			<dependencies>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-starter-data-jpa</artifactId>
+				</dependency>
+				<dependency>
+					<groupId>com.h2database</groupId>
+					<artifactId>h2</artifactId>
+				</dependency>
+			</dependencies>
 		</profile>
 	</profiles>
 </project>
