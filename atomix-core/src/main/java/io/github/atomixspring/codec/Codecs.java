@@ -87,8 +87,9 @@ public final class Codecs {
 	/**
 	 * Returns a codec that writes the state of a value as JSON. Enums are written by
 	 * name, and sets and maps in a canonical order, so that equal values have equal
-	 * bytes. The JSON is always read as the given type, and cannot name a class. A value
-	 * that would not be read back unchanged cannot be encoded.
+	 * bytes. The JSON is always read as the given type, and cannot name a class. What a
+	 * class hides from Jackson is left out, unless it is {@link Stored}. A value that
+	 * would not be read back unchanged is refused, or written with a warning.
 	 * @param <T> the type of the values
 	 * @param type the type
 	 * @return the codec
@@ -140,7 +141,8 @@ public final class Codecs {
 	/**
 	 * Returns the variant of a codec for the values of a cache. It keeps the order of all
 	 * sets and maps, so equal values may have different bytes. It rejects a value that
-	 * the codec itself would write with a warning, because a cache can simply skip it.
+	 * would lose more than its class leaves out on purpose, because a cache can simply
+	 * skip it.
 	 * @param <T> the type of the values
 	 * @param codec the codec
 	 * @return the variant, which is the codec itself unless it writes JSON

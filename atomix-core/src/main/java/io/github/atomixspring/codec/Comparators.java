@@ -72,6 +72,10 @@ final class Comparators {
 		return comparator != null && (comparator == String.CASE_INSENSITIVE_ORDER || comparator instanceof Collator);
 	}
 
+	static boolean ignoresCase(Object container) {
+		return of(container) == String.CASE_INSENSITIVE_ORDER && !isPriorityQueue(container);
+	}
+
 	static boolean isPriorityQueue(Object container) {
 		return container instanceof PriorityQueue || container instanceof PriorityBlockingQueue;
 	}

@@ -36,10 +36,10 @@ import org.jspecify.annotations.Nullable;
  */
 record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
 
-	private static final String KEEP_IGNORED = "If it may be stored and sent, replace the annotation with "
-			+ "@JsonProperty(access = WRITE_ONLY), which still hides it from a web API. Mark references in both "
-			+ "directions with @JsonManagedReference and @JsonBackReference, and store the side that has "
-			+ "@JsonManagedReference";
+	static final String OPT_IN = "If it may be stored and sent unencrypted, annotate the field with "
+			+ "@io.github.atomixspring.codec.Stored, which keeps it hidden from a web API";
+
+	private static final String INTENDED = "If that is intended, there is nothing to do. ";
 
 	/**
 	 * Returns whether the value must not be stored with this difference.
@@ -60,15 +60,24 @@ record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
 	 * @return whether other forms are worth trying
 	 */
 	boolean isAvoidable() {
-		return this.kind != Kind.LEFT_OUT && this.kind != Kind.IGNORED && this.kind != Kind.IGNORED_IN_CACHE;
+		return this.kind != Kind.LEFT_OUT && this.kind != Kind.IGNORED && this.kind != Kind.IGNORED_IN_CACHE
+				&& this.kind != Kind.HIDDEN;
 	}
 
 	/**
-	 * Returns whether {@code equals} has a say. It never looks at comparators, and a hit
-	 * of a cache must also have what {@code equals} does not look at.
+	 * Returns whether the class has asked for this difference.
+	 */
+	boolean isIntended() {
+		return this.kind != Kind.LOST && this.kind != Kind.CHANGED && this.kind != Kind.COMPARATOR;
+	}
+
+	/**
+	 * Returns whether {@code equals} has a say. It never looks at comparators, and a
+	 * password or a part of a cache hit is missed even if {@code equals} ignores it.
 	 */
 	boolean dependsOnEquals() {
-		return this.kind != Kind.COMPARATOR && this.kind != Kind.IGNORED_IN_CACHE;
+		return this.kind != Kind.COMPARATOR && this.kind != Kind.IGNORED_IN_CACHE && this.kind != Kind.HIDDEN
+				&& this.kind != Kind.MASKED;
 	}
 
 	/**
@@ -134,11 +143,17 @@ record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
 				"Remove the modifier, or leave the property out of equals"),
 
 		IGNORED("is left out by a Jackson annotation, and would be lost",
-				"If that is intended, write a record without the property, or a copy in which it is null. "
-						+ KEEP_IGNORED),
+				INTENDED + OPT_IN + ". That does not overrule @JsonIgnoreType. For a reference back to a parent,"
+						+ " use @JsonManagedReference and @JsonBackReference, and store the parent"),
 
-		IGNORED_IN_CACHE(IGNORED.text,
-				"Return a record without the property, or a copy in which it is null. " + KEEP_IGNORED),
+		IGNORED_IN_CACHE(IGNORED.text, IGNORED.remedy),
+
+		HIDDEN("is hidden by a Jackson annotation, so it is not stored", INTENDED + OPT_IN),
+
+		MASKED("is masked by its serializer or filter, so its value is not stored", HIDDEN.remedy),
+
+		CONVERTED("is changed by its getter, its serializer or a Jackson annotation",
+				INTENDED + "Otherwise make sure that these preserve the content"),
 
 		COMPARATOR("would come back without its comparator or its order of priority",
 				"Use a List or a LinkedHashMap, or let the constructor or the setter of the class that holds it"

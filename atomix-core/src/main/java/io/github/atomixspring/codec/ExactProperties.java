@@ -91,13 +91,14 @@ final class ExactProperties {
 	/**
 	 * Returns a writer that adds the exact property, if there is a need for one.
 	 * @param writer the writer of a property
+	 * @param discreet whether what a serializer masks stays hidden
 	 * @return the writer to use
 	 */
-	static BeanPropertyWriter addTo(BeanPropertyWriter writer) {
+	static BeanPropertyWriter addTo(BeanPropertyWriter writer, boolean discreet) {
 		AnnotatedMember member = writer.getMember();
 		boolean formatted = Stream.concat(FORMATS.stream(), Stream.of(JsonSetter.class))
 			.anyMatch((annotation) -> member.hasAnnotation(annotation) && bypasses(member, annotation));
-		return (formatted && !writer.isUnwrapping()) ? new ExactWriter(writer, writer.getFullName()) : writer;
+		return (formatted && !writer.isUnwrapping()) ? new ExactWriter(writer, writer.getFullName(), discreet) : writer;
 	}
 
 	/**
@@ -153,14 +154,17 @@ final class ExactProperties {
 
 		private final SerializedString exactName;
 
-		ExactWriter(BeanPropertyWriter writer, PropertyName name) {
+		private final boolean discreet;
+
+		ExactWriter(BeanPropertyWriter writer, PropertyName name, boolean discreet) {
 			super(writer, name);
+			this.discreet = discreet;
 			this.exactName = new ExactName(new SerializedString(name.getSimpleName()));
 		}
 
 		@Override
 		protected BeanPropertyWriter _new(PropertyName name) {
-			return new ExactWriter(this, name);
+			return new ExactWriter(this, name, this.discreet);
 		}
 
 		@Override
@@ -169,6 +173,10 @@ final class ExactProperties {
 			Object value = get(bean);
 			if (value == null && getType().isReferenceType()) {
 				return; // null would come back as an empty reference
+			}
+			if (this.discreet && value != null && Masks.hides(this, value, context)) {
+				super.serializeAsProperty(bean, generator, context);
+				return;
 			}
 			generator.writeName(this.exactName);
 			if (value == null) {

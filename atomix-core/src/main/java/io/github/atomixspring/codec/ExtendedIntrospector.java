@@ -18,9 +18,12 @@ package io.github.atomixspring.codec;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.Parameter;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -32,11 +35,15 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JavaType;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonPOJOBuilder;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.AnnotatedMethod;
+import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.introspect.PotentialCreator;
 import tools.jackson.databind.jsontype.NamedType;
 import tools.jackson.databind.util.ClassUtil;
@@ -44,9 +51,10 @@ import tools.jackson.databind.util.ClassUtil;
 /**
  * Lets Jackson store what it otherwise needs annotations for: sealed types, and classes
  * with a hidden constructor, several of them, or a builder. It also overrules the
- * annotations that keep a property from being written or read.
+ * annotations that keep a property from being written or read, since a release has stored
+ * such properties. Values are written with the {@link DiscreetIntrospector}.
  */
-final class ExtendedIntrospector extends StateIntrospector {
+class ExtendedIntrospector extends StateIntrospector {
 
 	private static final long serialVersionUID = 1L;
 
@@ -85,7 +93,59 @@ final class ExtendedIntrospector extends StateIntrospector {
 	@Override
 	public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated annotated) {
 		JsonIgnoreProperties.Value ignored = super.findPropertyIgnoralByName(config, annotated);
-		return ignored.getAllowGetters() ? ignored.withoutIgnored() : ignored;
+		if (ignored.getAllowGetters()) {
+			return ignored.withoutIgnored();
+		}
+		if (ignored.getIgnored().isEmpty()) {
+			return ignored;
+		}
+		return ignored.withIgnored(ignored.getIgnored()
+			.stream()
+			.filter((name) -> !StateFields.isStored(describedClass(annotated), name))
+			.collect(Collectors.toSet()));
+	}
+
+	/**
+	 * Returns the class whose properties are named by an annotation of a class or member.
+	 */
+	static Class<?> describedClass(Annotated annotated) {
+		JavaType type = (annotated instanceof AnnotatedMethod method && method.getParameterCount() == 1)
+				? method.getParameterType(0) : annotated.getType();
+		while (type != null && type.getContentType() != null) {
+			type = type.getContentType();
+		}
+		return (type != null) ? type.getRawClass() : annotated.getRawType();
+	}
+
+	@Override
+	public boolean hasIgnoreMarker(MapperConfig<?> config, AnnotatedMember member) {
+		return super.hasIgnoreMarker(config, member) && !isStored(member);
+	}
+
+	/**
+	 * Returns whether a member belongs to a {@link Stored} field. Jackson asks about each
+	 * member before it has merged the annotations of a property.
+	 */
+	static boolean isStored(Annotated annotated) {
+		if (!(annotated instanceof AnnotatedMember member)) {
+			return false;
+		}
+		String name = member.getName();
+		if (member instanceof AnnotatedParameter parameter
+				&& parameter.getOwner().getMember() instanceof Executable creator) {
+			Parameter declared = creator.getParameters()[parameter.getIndex()];
+			JsonProperty property = member.getAnnotation(JsonProperty.class);
+			name = (property != null && !declared.isNamePresent()) ? property.value() : declared.getName();
+		}
+		else if (member instanceof AnnotatedMethod) {
+			name = name.replaceFirst("^[gs]et(?=\\p{Lu})", "");
+		}
+		return member.hasAnnotation(Stored.class) || StateFields.isStored(member.getDeclaringClass(), name);
+	}
+
+	@Override
+	boolean overrulesVisibility() {
+		return true;
 	}
 
 	@Override

@@ -16,12 +16,12 @@
 
 package io.github.atomixspring.codec;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Arrays;
+import java.util.Set;
 
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyFormCodec;
-import io.github.atomixspring.internal.keyform.UnsetFields;
+import io.github.atomixspring.internal.keyform.WrittenKey;
 import io.github.atomixspring.internal.runtime.HibernateProxies;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,6 +29,7 @@ import org.slf4j.LoggerFactory;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectWriter;
 
 /**
  * Values as JSON, always with the same bytes for the same content. What would not come
@@ -48,14 +49,11 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 
 	private final JsonReader reader;
 
-	/**
-	 * One for each way in which a key can be written.
-	 */
-	private final List<UnsetFields> unsetFields = new ArrayList<>();
-
 	private final @Nullable MessageWriter messageWriter;
 
 	private volatile @Nullable JsonWriter writer;
+
+	private volatile @Nullable KeyWriter keyWriter;
 
 	private volatile @Nullable JsonCodec<T> keyCodec;
 
@@ -70,10 +68,6 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 		this.use = use;
 		this.reader = new JsonReader(mappers, type);
 		this.messageWriter = (use == Use.MESSAGES) ? new MessageWriter(mappers, type, this.reader) : null;
-		for (StateModule.Scope form : JsonWriter.FORMS) {
-			this.unsetFields.add(new UnsetFields(() -> writer().writer(form), this.reader::read));
-		}
-		this.unsetFields.add(2, new UnsetFields(() -> mappers.former().writerFor(type), this.reader::read));
 	}
 
 	/**
@@ -117,7 +111,56 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 			// The earlier form lacks the fields that cannot be written.
 			return (json != null) ? this.messageWriter.addTypeName(value, json) : encodeAsBefore(value);
 		}
-		return writer().write(unwrap(value), (loss) -> refusal(value, loss));
+		return (this.use == Use.KEYS) ? writeKey(value, KeyWriter.Mode.STRICT).bytes()
+				: writer().write(unwrap(value), (loss) -> refusal(value, loss));
+	}
+
+	@Override
+	public WrittenKey writeKey(T key) {
+		return writeKey(key, KeyWriter.Mode.STORED);
+	}
+
+	@Override
+	public byte[] writeQuietly(T key) {
+		return writeKey(key, KeyWriter.Mode.QUIET).bytes();
+	}
+
+	private WrittenKey writeKey(T key, KeyWriter.Mode mode) {
+		return (this.use == Use.MESSAGES) ? new WrittenKey(encode(key), null, null, false)
+				: keyWriter().write(unwrap(key), mode, (loss) -> refusal(key, loss));
+	}
+
+	private KeyWriter keyWriter() {
+		KeyWriter writer = this.keyWriter;
+		if (writer == null) {
+			writer = new KeyWriter(this.mappers, this.type, this.reader);
+			this.keyWriter = writer;
+		}
+		return writer;
+	}
+
+	@Override
+	public boolean showedTransient(T value) {
+		StateComparison search = new StateComparison(this.mappers, this.use, Set.of());
+		search.findIgnored(value);
+		return search.hasShownTransient();
+	}
+
+	@Override
+	public boolean hidesOtherThan(byte[] stored, T value) {
+		try {
+			T read = decode(stored);
+			ObjectWriter full = OrderedContainerSerializer.writer(this.mappers.revealing().get(StateModule.Scope.EXACT),
+					this.type, false);
+			byte[] complete = full.writeValueAsBytes(read);
+			byte[] visible = writer().choose(read, (loss) -> refusal(read, loss)).bytes();
+			return !Arrays.equals(complete, full.writeValueAsBytes(decode(visible)))
+					&& !Arrays.equals(complete, full.writeValueAsBytes(value));
+		}
+		catch (CodecException | JacksonException | StackOverflowError ex) {
+			logger.trace("The hidden properties of {} cannot be written, so no release has stored them", this.type, ex);
+			return false;
+		}
 	}
 
 	private Object unwrap(T value) {
@@ -167,13 +210,7 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 
 	@Override
 	public KeyForm spell(T key, byte[] bytes) {
-		for (UnsetFields fields : this.unsetFields) {
-			KeyForm spelling = fields.find(key, bytes);
-			if (spelling != null) {
-				return spelling;
-			}
-		}
-		return KeyForm.exact(bytes);
+		return keyWriter().spell(key, bytes);
 	}
 
 	@Override
@@ -222,7 +259,8 @@ final class JsonCodec<T> implements EvolvedCodec<T>, KeyFormCodec<T> {
 		VALUES,
 
 		/**
-		 * Values of a cache, which keep the order of containers and may lose nothing.
+		 * Values of a cache, which keep the order of containers and may only lose what
+		 * their class leaves out on purpose.
 		 */
 		CACHED,
 

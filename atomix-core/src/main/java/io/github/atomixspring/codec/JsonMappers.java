@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.StreamReadConstraints;
@@ -58,14 +59,57 @@ final class JsonMappers {
 
 	private final Map<String, Set<String>> loggedProperties = new ConcurrentHashMap<>();
 
+	private final JsonMappers revealing;
+
+	private final HiddenProperties hiddenProperties = new HiddenProperties(this);
+
 	private volatile @Nullable JsonMapper former;
+
+	private volatile @Nullable JsonMappers ignoringCase;
 
 	/**
 	 * Creates the mappers, each of which is built when it is needed.
 	 * @param modules the modules that the application has added
 	 */
 	JsonMappers(List<JacksonModule> modules) {
+		this(modules, new JsonMappers(modules, null));
+	}
+
+	private JsonMappers(List<JacksonModule> modules, @Nullable JsonMappers revealing) {
 		this.modules = modules;
+		this.revealing = (revealing != null) ? revealing : this;
+	}
+
+	/**
+	 * Returns the mappers that also take what a class hides, as those of 62243e28 do.
+	 * They read what that release has stored, and they tell keys apart.
+	 */
+	JsonMappers revealing() {
+		return this.revealing;
+	}
+
+	/**
+	 * Returns whether these mappers leave out what a class hides.
+	 */
+	boolean isDiscreet() {
+		return this.revealing != this;
+	}
+
+	/**
+	 * Returns the mappers that read JSON with the marks of {@link IgnoredCase}.
+	 */
+	JsonMappers ignoringCase() {
+		JsonMappers mappers = this.ignoringCase;
+		if (mappers == null) {
+			mappers = new JsonMappers(Stream.concat(this.modules.stream(), Stream.of(IgnoredCase.module())).toList(),
+					null);
+			this.ignoringCase = mappers;
+		}
+		return mappers;
+	}
+
+	HiddenProperties hiddenProperties() {
+		return this.hiddenProperties;
 	}
 
 	List<JacksonModule> modules() {
@@ -84,6 +128,9 @@ final class JsonMappers {
 	 * Returns {@link #FORMER} with the modules of the application.
 	 */
 	JsonMapper former() {
+		if (isDiscreet()) {
+			return this.revealing.former();
+		}
 		JsonMapper mapper = this.former;
 		if (mapper == null) {
 			mapper = this.modules.isEmpty() ? FORMER : common(JsonMapper.builder()).addModules(this.modules).build();
@@ -112,6 +159,13 @@ final class JsonMappers {
 			.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 	}
 
+	private StateIntrospector introspector(StateModule.Scope scope) {
+		if (!scope.isExtended()) {
+			return new StateIntrospector(scope);
+		}
+		return isDiscreet() ? new DiscreetIntrospector(scope) : new ExtendedIntrospector(scope);
+	}
+
 	private JsonMapper build(StateModule.Scope scope) {
 		// What can be written must be readable: the size of values is limited elsewhere.
 		StreamReadConstraints constraints = StreamReadConstraints.builder()
@@ -124,7 +178,7 @@ final class JsonMappers {
 			.enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID)
 			.disable(DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
 			.enable(MapperFeature.ALLOW_FINAL_FIELDS_AS_MUTATORS)
-			.annotationIntrospector(scope.isExtended() ? new ExtendedIntrospector(scope) : new StateIntrospector(scope))
+			.annotationIntrospector(introspector(scope))
 			.defaultAttributes(ContentOrder.attributes(() -> get(scope.isExtended() ? scope : StateModule.Scope.WHOLE)))
 			.addModules(scope.isExtended() ? KotlinSupport.modules(this) : List.of())
 			.addModules(this.modules)

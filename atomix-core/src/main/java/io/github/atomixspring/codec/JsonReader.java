@@ -36,7 +36,7 @@ final class JsonReader {
 	private final Map<StateModule.Scope, ObjectReader> readers = new ConcurrentHashMap<>();
 
 	JsonReader(JsonMappers mappers, JavaType type) {
-		this.mappers = mappers;
+		this.mappers = mappers.revealing();
 		this.type = type;
 	}
 
@@ -84,6 +84,13 @@ final class JsonReader {
 	}
 
 	private @Nullable Object read(byte[] bytes, StateModule.Scope scope) {
+		if (scope.isExtended() && IgnoredCase.hasMark(bytes)) {
+			return this.mappers.ignoringCase()
+				.get(scope)
+				.readerFor(this.type)
+				.withAttribute(IgnoredCase.class, bytes)
+				.readValue(bytes);
+		}
 		ObjectReader reader = this.readers.get(scope);
 		if (reader == null) {
 			reader = this.mappers.get(scope).readerFor(this.type);

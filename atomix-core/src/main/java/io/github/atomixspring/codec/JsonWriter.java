@@ -80,7 +80,7 @@ final class JsonWriter {
 		this.reader = reader;
 		this.keys = use == JsonCodec.Use.KEYS;
 		this.use = use;
-		this.log = new LossLog(mappers, type);
+		this.log = new LossLog(mappers, type, this.keys);
 		this.roundTrip = new RoundTrip(mappers, type);
 		this.unchecked = (mappers.modules().isEmpty() && ExactTypes.contains(type))
 				? writer(StateModule.Scope.SHOWN).withAttribute(OrderedContainerSerializer.UNCHECKED, true) : null;
@@ -104,14 +104,42 @@ final class JsonWriter {
 		return writer;
 	}
 
+	LossLog log() {
+		return this.log;
+	}
+
 	/**
-	 * Writes a value.
+	 * Writes a value, and warns of what it loses.
 	 * @param refusal creates the exception for a value that would not come back
 	 */
 	byte[] write(Object value, Function<Loss, CodecException> refusal) {
+		Written written = choose(value, refusal);
+		List<Difference> accidents = written.losses().stream().filter((loss) -> !loss.isIntended()).toList();
+		if (this.use == JsonCodec.Use.CACHED && !accidents.isEmpty()) {
+			// A miss is better than a wrong hit.
+			throw refusal.apply(Difference.toLoss(accidents));
+		}
+		report(written);
+		return written.bytes();
+	}
+
+	/**
+	 * Warns of what a value loses, now that it is going to be used.
+	 */
+	void report(Written written) {
+		this.leftOut.addAll(written.judged());
+		this.log.changed(written.losses());
+	}
+
+	/**
+	 * Chooses the form of a value, and logs nothing.
+	 * @param refusal creates the exception for a value that has no form
+	 */
+	Written choose(Object value, Function<Loss, CodecException> refusal) {
 		if (this.unchecked != null) {
 			try {
-				return this.unchecked.writeValueAsBytes(value);
+				return new Written(StateModule.Scope.SHOWN, this.unchecked.writeValueAsBytes(value), List.of(),
+						Set.of(), null, false);
 			}
 			catch (JacksonException ex) {
 				logger.trace("A value of {} needs to be checked", this.type, ex);
@@ -123,20 +151,61 @@ final class JsonWriter {
 				break;
 			}
 		}
-		byte[] bytes = attempts.best;
-		if (bytes == null) {
-			throw refusal.apply(Objects.requireNonNull(attempts.loss));
+		Written written = (attempts.best != null) ? attempts.best : attempts.lossy;
+		if (written == null) {
+			throw refusal.apply(explain(value, Objects.requireNonNull(attempts.loss)));
 		}
-		List<Difference> reported = attempts.differences.stream().filter(Difference::isReported).toList();
-		if (this.use == JsonCodec.Use.CACHED && !reported.isEmpty()) {
-			throw refusal.apply(Difference.toLoss(reported));
+		return written;
+	}
+
+	/**
+	 * Adds the hidden properties to the reason for a refusal, since a constructor may
+	 * insist on them.
+	 */
+	private Loss explain(Object value, Loss loss) {
+		List<Difference> hidden = findHidden(value);
+		if (hidden.isEmpty()) {
+			return loss;
 		}
-		this.leftOut.addAll(attempts.judged);
-		this.log.changed(reported);
-		if (attempts.lossOfEarlierReleases != null) {
-			this.log.movedKey(attempts.lossOfEarlierReleases);
+		Loss other = Difference.toLoss(hidden);
+		return new Loss(loss.reason() + "; " + other.reason(),
+				Difference.OPT_IN + ", or let the class do without it. " + loss.remedy(), loss.cause());
+	}
+
+	/**
+	 * Returns the properties of a value that its class hides and that have a value.
+	 */
+	List<Difference> findHidden(Object value) {
+		try {
+			return new StateComparison(this.mappers, this.use, this.leftOut).findIgnored(value)
+				.stream()
+				.filter((difference) -> difference.kind() == Difference.Kind.HIDDEN)
+				.toList();
 		}
-		return bytes;
+		catch (RuntimeException | StackOverflowError ex) {
+			logger.trace("A value of {} cannot be searched for hidden properties", this.type, ex);
+			return List.of();
+		}
+	}
+
+	/**
+	 * Returns whether a type needs no other form than the first.
+	 */
+	boolean isExact() {
+		return this.unchecked != null;
+	}
+
+	/**
+	 * A value in one of the forms.
+	 *
+	 * @param losses what does not come back and needs a warning
+	 * @param judged the fields that need not be judged again
+	 * @param shortened the bytes of 3027a7a, if they lack what {@code equals} compares
+	 * @param lossy whether these are such bytes, because no form is better
+	 */
+	record Written(StateModule.Scope form, byte[] bytes, List<Difference> losses, Set<Field> judged,
+			byte @Nullable [] shortened, boolean lossy) {
+
 	}
 
 	/**
@@ -148,18 +217,16 @@ final class JsonWriter {
 
 		private byte @Nullable [] previous;
 
-		private byte @Nullable [] best;
+		private @Nullable Written best;
 
-		private List<Difference> differences = List.of();
-
-		private Set<Field> judged = Set.of();
+		private long avoidable;
 
 		private @Nullable Loss loss;
 
 		/**
-		 * What a key would lose with the bytes that earlier releases give it.
+		 * The form that 3027a7a has accepted, although it does not come back equal.
 		 */
-		private @Nullable Loss lossOfEarlierReleases;
+		private @Nullable Written lossy;
 
 		Attempts(Object value) {
 			this.value = value;
@@ -185,15 +252,15 @@ final class JsonWriter {
 			Optional<Difference> refused = found.stream().filter(Difference::isRefused).findFirst();
 			if (refused.isPresent()) {
 				this.loss = Difference.toLoss(List.of(refused.get()));
-				if (JsonWriter.this.keys && !form.isExtended() && this.lossOfEarlierReleases == null) {
-					this.lossOfEarlierReleases = this.loss;
+				if (!form.isExtended() && this.lossy == null) {
+					this.lossy = new Written(form, bytes, reported(found), comparison.judged(), null, true);
 				}
 				return false;
 			}
-			if (this.best == null || countAvoidable(found) < countAvoidable(this.differences)) {
-				this.best = bytes;
-				this.differences = found;
-				this.judged = comparison.judged();
+			if (this.best == null || countAvoidable(found) < this.avoidable) {
+				this.best = new Written(form, bytes, reported(found), comparison.judged(),
+						(this.lossy != null) ? this.lossy.bytes() : null, false);
+				this.avoidable = countAvoidable(found);
 			}
 			return JsonWriter.this.keys || countAvoidable(found) == 0;
 		}
@@ -243,6 +310,10 @@ final class JsonWriter {
 				return null;
 			}
 			return read;
+		}
+
+		private static List<Difference> reported(List<Difference> differences) {
+			return differences.stream().map(Difference::tolerate).filter(Difference::isReported).toList();
 		}
 
 		private static long countAvoidable(List<Difference> differences) {

@@ -169,10 +169,16 @@ record Loss(String reason, String remedy, @Nullable Throwable cause) {
 		return (steps.size() > MAX_STEPS) ? path + "..." : path.toString();
 	}
 
+	/**
+	 * Returns the text for a value that is stored in spite of this loss.
+	 */
+	String toAdvice() {
+		return this.reason + ". " + this.remedy;
+	}
+
 	@Override
 	public String toString() {
-		return this.reason + ". " + this.remedy
-				+ ". Otherwise add a Jackson module with JsonCodecs, or use a codec of your own";
+		return toAdvice() + ". Otherwise add a Jackson module with JsonCodecs, or use a codec of your own";
 	}
 
 }

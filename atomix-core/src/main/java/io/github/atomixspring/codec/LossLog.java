@@ -40,9 +40,10 @@ final class LossLog {
 
 	private final AtomicBoolean order = new AtomicBoolean();
 
-	private final AtomicBoolean key = new AtomicBoolean();
+	private final boolean keys;
 
-	LossLog(JsonMappers mappers, JavaType type) {
+	LossLog(JsonMappers mappers, JavaType type, boolean keys) {
+		this.keys = keys;
 		this.properties = mappers.loggedProperties(type);
 		this.type = type;
 	}
@@ -58,9 +59,18 @@ final class LossLog {
 				unreported.add(difference);
 			}
 		}
-		if (!unreported.isEmpty()) {
-			logger.warn("A value of {} was stored, but will not be read back unchanged: {}. This is logged once",
-					this.type.toCanonical(), Difference.toLoss(unreported));
+		if (unreported.isEmpty()) {
+			return;
+		}
+		if (this.keys) {
+			logger.warn(
+					"Keys of {} share an entry if they only differ in a part that is not stored: {}."
+							+ " This is logged once",
+					this.type.toCanonical(), Difference.toLoss(unreported).toAdvice());
+		}
+		else {
+			logger.warn("Values of {} will not be read back unchanged: {}. This is logged once",
+					this.type.toCanonical(), Difference.toLoss(unreported).toAdvice());
 		}
 	}
 
@@ -76,15 +86,13 @@ final class LossLog {
 	}
 
 	/**
-	 * Warns of a key whose entry of an earlier release is not found. Taking that entry
-	 * over would be worse: it may belong to the key that really has the shortened bytes.
+	 * Warns that keys which are read from the cluster lack what their class hides.
 	 */
-	void movedKey(Loss loss) {
-		if (!this.key.getAndSet(true)) {
-			logger.warn("Keys of {} are stored in full. An earlier release of this library shortened them, so that"
-					+ " different keys shared an entry ({}). If it has stored such entries, they are still there, but"
-					+ " only iteration and the shortened key find them: write them again under their full keys."
-					+ " Otherwise there is nothing to do. This is logged once", this.type.toCanonical(), loss.reason());
+	void hiddenInKey(List<Difference> hidden) {
+		if (!hidden.isEmpty() && this.properties.size() < MAX_PROPERTIES
+				&& this.properties.add(hidden.get(0).property())) {
+			logger.warn("Keys of {} are told apart by a digest, and are incomplete in iterations and events: {}."
+					+ " This is logged once", this.type.toCanonical(), Difference.toLoss(hidden).toAdvice());
 		}
 	}
 

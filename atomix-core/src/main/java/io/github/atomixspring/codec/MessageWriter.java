@@ -36,10 +36,10 @@ import tools.jackson.databind.util.ClassUtil;
 
 /**
  * Writes the messages of one class for a receiver that may declare another type, or run
- * an earlier release. A message has all that its getters give. What formats and access
- * rules hide, and the names of the subtypes of sealed types, are only added where it
- * would not come back without them, as properties that other readers skip. Nothing is
- * refused.
+ * an earlier release. A message has all that its getters give. What formats cut off,
+ * {@link Stored} fields, and the names of the subtypes of sealed types, are only added
+ * where it would not come back without them, as properties that other readers skip.
+ * Nothing is refused.
  */
 final class MessageWriter {
 
@@ -67,7 +67,7 @@ final class MessageWriter {
 		this.reader = reader;
 		this.exact = ExactTypes.contains(type);
 		this.sealedType = findSealedSupertype(type.getRawClass()).orElse(null);
-		this.log = new LossLog(mappers, type);
+		this.log = new LossLog(mappers, type, false);
 	}
 
 	private static Optional<Class<?>> findSealedSupertype(Class<?> type) {
@@ -102,7 +102,10 @@ final class MessageWriter {
 			this.log.changed(lost.stream().map(Difference::tolerate).toList());
 		}
 		else {
-			this.log.changed(comparison().findIgnored(message));
+			StateComparison search = comparison();
+			this.log.changed(search.findIgnored(message));
+			byte[] exact = search.hasStoredField() ? write(message, this.type, StateModule.Scope.EXACT_TOLD) : null;
+			told = (exact != null) ? exact : told;
 		}
 		return told;
 	}

@@ -54,9 +54,6 @@ abstract class OrderedContainerSerializer<T> extends StdContainerSerializer<T> {
 	static final Object VALUES = new Object();
 
 	/**
-	 * The content of the one kind of writer that does not tell it.
-	 */
-	/**
 	 * The attribute of a writer that keeps the order in which each container iterates.
 	 */
 	static final Object ANY_ORDER = new Object();
@@ -67,6 +64,9 @@ abstract class OrderedContainerSerializer<T> extends StdContainerSerializer<T> {
 	 */
 	static final Object ON_LOST_ORDER = new Object();
 
+	/**
+	 * The content of the one kind of writer that does not tell it.
+	 */
 	private static final JavaType STRING = JsonMappers.TYPES.constructType(String.class);
 
 	private final ValueSerializer<T> writer;
@@ -190,6 +190,9 @@ abstract class OrderedContainerSerializer<T> extends StdContainerSerializer<T> {
 	@Override
 	public void serialize(T value, JsonGenerator generator, SerializationContext context) {
 		this.writer.serialize(order(value, context), generator, context);
+		if (context.getAttribute(VALUES) != null) {
+			IgnoredCase.mark(value, generator);
+		}
 	}
 
 	@Override

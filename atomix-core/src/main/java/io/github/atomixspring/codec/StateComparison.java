@@ -23,6 +23,7 @@ import java.util.AbstractMap.SimpleEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -66,6 +67,10 @@ final class StateComparison {
 
 	private final List<Difference> found = new ArrayList<>();
 
+	private boolean storedField;
+
+	private boolean shownTransient;
+
 	/**
 	 * Creates a comparison.
 	 * @param use what is compared; comparators do not count in keys
@@ -84,7 +89,7 @@ final class StateComparison {
 	 * @param after the value that was read
 	 */
 	List<Difference> compare(Object before, Object after) {
-		compare(before, after, new Place(null, "", Set.of()));
+		compare(before, after, Place.ROOT);
 		return this.found;
 	}
 
@@ -96,17 +101,35 @@ final class StateComparison {
 	}
 
 	/**
-	 * Finds the ignored fields that have a value, where there is no copy to compare with.
+	 * Finds the ignored and hidden fields that have a value, where there is no copy to
+	 * compare with.
 	 */
 	List<Difference> findIgnored(Object value) {
-		findIgnored(value, new Place(null, "", Set.of()));
+		findIgnored(value, Place.ROOT);
 		return this.found;
+	}
+
+	/**
+	 * Returns whether {@link #findIgnored} has met a {@link Stored} field.
+	 */
+	boolean hasStoredField() {
+		return this.storedField;
+	}
+
+	/**
+	 * Returns whether it has met a transient field with a value and a getter.
+	 */
+	boolean hasShownTransient() {
+		return this.shownTransient;
 	}
 
 	private void findIgnored(@Nullable Object written, Place place) {
 		Object value = (written != null) ? HibernateProxies.unwrapIfLoaded(written) : null;
 		if (value == null || HibernateProxies.isUnloaded(value) || this.visited.put(value, value) != null) {
 			return;
+		}
+		if (value instanceof Map<?, ?> map) {
+			map.keySet().forEach((key) -> findIgnored(key, place.element("key")));
 		}
 		Collection<?> elements = elements(value);
 		if (elements != null) {
@@ -115,19 +138,34 @@ final class StateComparison {
 		}
 		for (StateFields.StateField field : StateFields.of(value.getClass())) {
 			Object content = field.get(value);
-			if (content == null || Modifier.isTransient(field.field().getModifiers()) || !isData(field, content)) {
+			boolean isTransient = Modifier.isTransient(field.field().getModifiers());
+			this.shownTransient |= isTransient && content != null && field.shown();
+			if (content == null || isTransient || !isData(field, content)) {
 				continue;
 			}
-			Place inner = new Place(place, field.name(), field.ignoredWithin());
-			if (!field.leftOut() && !place.ignores(field.name())) {
+			Place inner = place.field(field);
+			Kind intent = findIntent(value, field, place);
+			this.storedField |= field.stored();
+			if (!field.leftOut() && !place.ignores(field) && intent != Kind.HIDDEN) {
 				findIgnored(content, inner);
 			}
 			else if (field.field().getType().isPrimitive()
 					? !content.equals(ClassUtil.defaultValue(field.field().getType()))
 					: this.visited.get(content) == null || !StateFields.isReadable(content.getClass())) {
-				this.found.add(new Difference(inner::path, Kind.IGNORED, Verdict.TOLERATED));
+				this.found.add(new Difference(inner::path, (intent == Kind.HIDDEN) ? intent : Kind.IGNORED,
+						Verdict.TOLERATED));
 			}
 		}
+	}
+
+	/**
+	 * Returns how a class hides or masks a field, unless the mappers reveal it anyway.
+	 */
+	private @Nullable Kind findIntent(Object owner, StateFields.StateField field, Place place) {
+		if (!this.mappers.isDiscreet()) {
+			return null;
+		}
+		return place.excludes(field) ? Kind.HIDDEN : this.mappers.hiddenProperties().find(owner, field);
 	}
 
 	private static @Nullable Collection<?> elements(Object value) {
@@ -212,9 +250,9 @@ final class StateComparison {
 
 	private void compareFields(Object before, Object after, Place place) {
 		for (StateFields.StateField field : StateFields.of(before.getClass())) {
-			Place inner = new Place(place, field.name(), field.ignoredWithin());
+			Place inner = place.field(field);
 			try {
-				boolean leftOut = field.leftOut() || place.ignores(field.name());
+				boolean leftOut = field.leftOut() || place.ignores(field);
 				if (leftOut && !Modifier.isTransient(field.field().getModifiers())) {
 					if (!StateFields.isCachedHash(field.field(), before)) {
 						compareIgnored(field, field.get(before), field.get(after), inner);
@@ -224,7 +262,7 @@ final class StateComparison {
 					compareLeftOut(field.field(), field.get(before), field.get(after), inner);
 				}
 				else if (!StateFields.isCachedHash(field.field(), before)) {
-					compareField(field, field.get(before), field.get(after), inner);
+					compareStored(field, before, after, place);
 				}
 			}
 			catch (RuntimeException ex) {
@@ -232,6 +270,20 @@ final class StateComparison {
 				// either.
 				add(inner, Kind.LOST);
 			}
+		}
+	}
+
+	private void compareStored(StateFields.StateField field, Object written, Object read, Place outer) {
+		Object before = field.get(written);
+		Object after = field.get(read);
+		boolean same = before == after || (before instanceof String && before.equals(after));
+		Kind intent = same ? null : findIntent(written, field, outer);
+		Place place = outer.field(field);
+		if (intent == null) {
+			compareField(field, before, after, place);
+		}
+		else if ((before != null && HibernateProxies.isUnloaded(before)) || !isRestored(field, before, after, place)) {
+			this.found.add(new Difference(place::path, intent, Verdict.TOLERATED));
 		}
 	}
 
@@ -302,9 +354,9 @@ final class StateComparison {
 
 	private void compareContainers(Object before, Object after, Place place) {
 		if (this.use != JsonCodec.Use.KEYS && Comparators.isLost(before, after)) {
-			this.found.add(new Difference(place::path, Kind.COMPARATOR, Verdict.UNEQUAL));
+			this.found.add(new Difference(place::path, Kind.COMPARATOR, Verdict.TOLERATED));
 		}
-		else if (before instanceof Map<?, ?> left && after instanceof Map<?, ?> right) {
+		if (before instanceof Map<?, ?> left && after instanceof Map<?, ?> right) {
 			compareInAnyOrder(left, right, place.element("key"));
 		}
 		else if (before instanceof Collection<?> left && after instanceof Collection<?> right) {
@@ -422,16 +474,28 @@ final class StateComparison {
 	 *
 	 * @param parent the place around it
 	 * @param step the name of its field, or its index or role in a list
-	 * @param ignored the fields that an annotation of the property leaves out here
+	 * @param holder the field whose content is here, and whose annotations apply to it
 	 */
-	private record Place(@Nullable Place parent, Object step, Set<String> ignored) {
+	private record Place(@Nullable Place parent, Object step, StateFields.@Nullable StateField holder) {
 
-		Place element(Object index) {
-			return new Place(this, List.of(index), this.ignored);
+		static final Place ROOT = new Place(null, "", null);
+
+		Place field(StateFields.StateField field) {
+			return new Place(this, field.name(), field);
 		}
 
-		boolean ignores(String field) {
-			return !this.ignored.isEmpty() && this.ignored.contains(StateFields.normalize(field));
+		Place element(Object index) {
+			return new Place(this, List.of(index), this.holder);
+		}
+
+		boolean ignores(StateFields.StateField field) {
+			return this.holder != null && !this.holder.ignoredWithin().isEmpty() && !field.stored()
+					&& this.holder.ignoredWithin().contains(StateFields.normalize(field.name()));
+		}
+
+		boolean excludes(StateFields.StateField field) {
+			Set<String> listed = (this.holder != null && !field.stored()) ? this.holder.listedWithin() : null;
+			return listed != null && Collections.disjoint(listed, field.names());
 		}
 
 		String path() {

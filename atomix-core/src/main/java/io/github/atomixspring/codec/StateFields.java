@@ -29,12 +29,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonBackReference;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.util.ClassUtil;
@@ -69,6 +71,14 @@ final class StateFields {
 	 */
 	static boolean isReadable(Class<?> type) {
 		return LAYOUTS.get(type).readable();
+	}
+
+	/**
+	 * Returns whether a class has a {@link Stored} field for a property.
+	 * @param property the name of the property under any naming strategy
+	 */
+	static boolean isStored(Class<?> type, String property) {
+		return of(type).stream().anyMatch((field) -> field.stored() && field.names().contains(normalize(property)));
 	}
 
 	static boolean hasEquals(Class<?> type) {
@@ -149,6 +159,7 @@ final class StateFields {
 		List<AnnotatedElement> members = new ArrayList<>(List.of(field));
 		Set<String> names = new HashSet<>(Set.of(normalize(name)));
 		boolean shown = Modifier.isPublic(field.getModifiers());
+		boolean ignored = false;
 		boolean leftOut = isIgnoredType(field.getType());
 		List<Class<?>> hierarchy = new ArrayList<>(List.of(type));
 		for (int i = 0; i < hierarchy.size(); i++) {
@@ -169,18 +180,26 @@ final class StateFields {
 				.forEach(members::add);
 		}
 		Set<String> ignoredWithin = new HashSet<>();
+		Set<String> listedWithin = null;
 		for (AnnotatedElement member : members) {
 			JsonIgnore ignore = member.getAnnotation(JsonIgnore.class);
-			leftOut |= (ignore != null && ignore.value()) || member.isAnnotationPresent(JsonBackReference.class);
+			ignored |= ignore != null && ignore.value();
+			leftOut |= member.isAnnotationPresent(JsonBackReference.class);
 			ignoredWithin.addAll(ignoredBy(member));
+			JsonIncludeProperties listed = member.getAnnotation(JsonIncludeProperties.class);
+			if (listed != null) {
+				listedWithin = Stream.of(listed.value()).map(StateFields::normalize).collect(Collectors.toSet());
+			}
 			Optional.ofNullable(member.getAnnotation(JsonProperty.class))
 				.map(JsonProperty::value)
 				.map(StateFields::normalize)
 				.ifPresent(names::add);
 		}
-		leftOut |= Modifier.isTransient(field.getModifiers())
-				|| hierarchy.stream().anyMatch((owner) -> !Collections.disjoint(ignoredBy(owner), names));
-		return new StateField(field, shown, leftOut, Set.copyOf(ignoredWithin));
+		ignored |= hierarchy.stream().anyMatch((owner) -> !Collections.disjoint(ignoredBy(owner), names));
+		boolean stored = field.isAnnotationPresent(Stored.class);
+		leftOut |= Modifier.isTransient(field.getModifiers()) || (ignored && !stored);
+		return new StateField(field, Set.copyOf(names), shown, leftOut, stored, Set.copyOf(ignoredWithin),
+				listedWithin);
 	}
 
 	private static boolean isIgnoredType(Class<?> type) {
@@ -218,12 +237,17 @@ final class StateFields {
 	 * A field of a class.
 	 *
 	 * @param field the field, which is accessible
+	 * @param names its normalized names in Java and in JSON
 	 * @param shown whether it is public or has a getter
 	 * @param leftOut whether the class says that it is not to be stored
+	 * @param stored whether it is {@link Stored}
 	 * @param ignoredWithin the normalized names of the fields of its content that are not
 	 * to be stored
+	 * @param listedWithin those of the only fields of its content that are stored, or
+	 * null
 	 */
-	record StateField(Field field, boolean shown, boolean leftOut, Set<String> ignoredWithin) {
+	record StateField(Field field, Set<String> names, boolean shown, boolean leftOut, boolean stored,
+			Set<String> ignoredWithin, @Nullable Set<String> listedWithin) {
 
 		String name() {
 			return this.field.getName();

@@ -54,11 +54,17 @@ class StateIntrospector extends JacksonAnnotationIntrospector {
 				|| ClassUtil.isJDKClass(type.getAnnotated())) {
 			return super.findAutoDetectVisibility(config, type, checker);
 		}
-		// What a class says itself (@JsonAutoDetect) only yields in the extended forms.
 		VisibilityChecker rules = super.findAutoDetectVisibility(config, type,
 				checker.withFieldVisibility(Visibility.ANY));
-		return new StateVisibility(this.scope.isExtended() ? rules.withFieldVisibility(Visibility.ANY) : rules,
+		return new StateVisibility(overrulesVisibility() ? rules.withFieldVisibility(Visibility.ANY) : rules,
 				this.scope);
+	}
+
+	/**
+	 * Returns whether fields count that the {@code @JsonAutoDetect} of their class hides.
+	 */
+	boolean overrulesVisibility() {
+		return false;
 	}
 
 	/**
@@ -105,6 +111,9 @@ class StateIntrospector extends JacksonAnnotationIntrospector {
 
 		@Override
 		public boolean isFieldVisible(AnnotatedField field) {
+			if (this.scope.isExtended() && field.hasAnnotation(Stored.class)) {
+				return true;
+			}
 			if (Modifier.isPublic(field.getModifiers())) {
 				return this.rules.isFieldVisible(field);
 			}

@@ -101,7 +101,7 @@ final class StateSerializers extends ValueSerializerModifier {
 					&& StateFields.mayCacheHash(field.getAnnotated())) ? new HashWriter(writer) : writer);
 		}
 		if (this.scope.isExact()) {
-			writers.replaceAll(ExactProperties::addTo);
+			writers.replaceAll((writer) -> ExactProperties.addTo(writer, this.mappers.isDiscreet()));
 		}
 		return writers;
 	}

@@ -33,11 +33,13 @@ import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MultimapMessages;
+import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.proxy.KeyLocator;
 import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.KeyedListener;
 import io.github.atomixspring.internal.proxy.OperationChannel;
@@ -99,6 +101,32 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 		return this.values.encodeKey(value);
 	}
 
+	/**
+	 * Locates values under a key, or under any key.
+	 * @param size as for {@link KeyLocator#locate}
+	 */
+	private CompletableFuture<List<EncodedKey>> locateValues(@Nullable EncodedKey key, List<EncodedKey> values,
+			ReadConsistency howFresh, @Nullable Query size) {
+		KeyLocator locator = this.operations.locator();
+		KeyForm ofKey = (key != null) ? key.present() : null;
+		return locator.locate(values, locator.ofFlags((value) -> toContains(ofKey, value)), howFresh, size);
+	}
+
+	private CompletableFuture<Located> locate(EncodedKey key, List<EncodedKey> values, ReadConsistency howFresh,
+			@Nullable Query size) {
+		KeyLocator locator = this.operations.locator();
+		return locator.locate(List.of(key), locator.ofFlags((form) -> toContains(form, null)), howFresh, size)
+			.thenCompose((found) -> locateValues(found.get(0), values, howFresh, size)
+				.thenApply((located) -> new Located(found.get(0), located)));
+	}
+
+	private <T> CompletableFuture<T> read(K key, ReadConsistency howFresh,
+			Function<EncodedKey, CompletableFuture<T>> question) {
+		Objects.requireNonNull(howFresh, "'consistency' must not be null");
+		return this.operations.expose(this.operations.withLocated(locate(encodeKey(key), List.of(), howFresh, null),
+				(located) -> question.apply(located.key())));
+	}
+
 	private static long millis(Duration timeToLive) {
 		return Durations.positiveMillis(timeToLive, "timeToLive");
 	}
@@ -145,15 +173,17 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	}
 
 	private CompletableFuture<Boolean> put(EncodedKey key, List<EncodedKey> added, long timeToLive) {
-		return this.operations
-			.flag(about(key, added, (ofKey, ofValues) -> new MultimapMessages.Put(this.operations.id(), ofKey, ofValues,
-					timeToLive, this.natural)));
+		return submit(key, added, (ofKey, ofValues) -> new MultimapMessages.Put(this.operations.id(), ofKey, ofValues,
+				timeToLive, this.natural), Result.Flag.class)
+			.thenApply(Result.Flag::value);
 	}
 
-	private KeyedCommand about(EncodedKey key, List<EncodedKey> ofKey,
-			BiFunction<byte[], List<byte[]>, Command> command) {
-		return KeyedCommand.of(this.operations.id(), List.of(key), ofKey,
-				(bytes, values) -> command.apply(bytes.get(0), values));
+	private <R extends Result> CompletableFuture<R> submit(EncodedKey key, List<EncodedKey> ofKey,
+			BiFunction<byte[], List<byte[]>, Command> command, Class<R> result) {
+		Query size = new MultimapMessages.Size(this.operations.id(), null, null);
+		return this.operations.withLocated(locate(key, ofKey, ReadConsistency.LINEARIZABLE, size),
+				(located) -> this.operations.submit(KeyedCommand.of(this.operations.id(), List.of(located.key()),
+						located.values(), (bytes, values) -> command.apply(bytes.get(0), values)), result));
 	}
 
 	@Override
@@ -171,8 +201,10 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	}
 
 	private CompletableFuture<Boolean> remove(EncodedKey key, EncodedKey value) {
-		return this.operations.flag(about(key, List.of(value),
-				(ofKey, ofValues) -> new MultimapMessages.Remove(this.operations.id(), ofKey, ofValues.get(0))));
+		return submit(key, List.of(value),
+				(ofKey, ofValues) -> new MultimapMessages.Remove(this.operations.id(), ofKey, ofValues.get(0)),
+				Result.Flag.class)
+			.thenApply(Result.Flag::value);
 	}
 
 	@Override
@@ -211,9 +243,8 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 	}
 
 	private CompletableFuture<Result.Values> replacePart(EncodedKey key, List<EncodedKey> added, long timeToLive) {
-		return this.operations
-			.submit(about(key, added, (ofKey, ofValues) -> new MultimapMessages.Replace(this.operations.id(), ofKey,
-					ofValues, timeToLive, this.natural)), Result.Values.class);
+		return submit(key, added, (ofKey, ofValues) -> new MultimapMessages.Replace(this.operations.id(), ofKey,
+				ofValues, timeToLive, this.natural), Result.Values.class);
 	}
 
 	/**
@@ -240,8 +271,12 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<List<V>> get(K key, ReadConsistency consistency) {
-		return this.operations.expose(find(encodeKey(key).forms(), (form) -> get(new KeyValue(form.bytes(), NOTHING, 0),
-				keyForms(form, null), consistency, new ArrayList<>()), (found) -> !found.isEmpty()));
+		return read(
+				key, consistency, (
+						located) -> find(
+								located.forms(), (form) -> get(new KeyValue(form.bytes(), NOTHING, 0),
+										keyForms(form, null), consistency, new ArrayList<>()),
+								(found) -> !found.isEmpty()));
 	}
 
 	/**
@@ -290,7 +325,7 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<Integer> size(K key) {
-		return this.operations.expose(find(encodeKey(key).forms(), this::count, (size) -> size > 0));
+		return read(key, this.consistency, (located) -> find(located.forms(), this::count, (size) -> size > 0));
 	}
 
 	private CompletableFuture<Integer> count(@Nullable KeyForm key) {
@@ -300,33 +335,42 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<Boolean> containsKey(K key) {
-		return anyOf(encodeKey(key).forms(), (ofKey) -> contains(ofKey, null));
+		return read(key, this.consistency, (located) -> anyOf(located.forms(), (ofKey) -> contains(ofKey, null)));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> containsValue(V value) {
-		return anyOf(encodeValue(value).forms(), (ofValue) -> contains(null, ofValue));
+		return this.operations
+			.expose(this.operations.withLocated(locateValues(null, List.of(encodeValue(value)), this.consistency, null),
+					(located) -> anyOf(located.get(0).forms(), (ofValue) -> contains(null, ofValue))));
 	}
 
 	@Override
 	public CompletableFuture<Boolean> containsEntry(K key, V value) {
+		return this.operations.expose(this.operations.withLocated(
+				locate(encodeKey(key), List.of(encodeValue(value)), this.consistency, null), this::containsEntry));
+	}
+
+	private CompletableFuture<Boolean> containsEntry(Located entry) {
 		List<Map.Entry<KeyForm, KeyForm>> forms = new ArrayList<>();
-		EncodedKey encoded = encodeValue(value);
+		EncodedKey encoded = entry.values().get(0);
 		// A command renews the key first, and only values of its own.
-		for (KeyForm ofKey : encodeKey(key).forms()) {
+		for (KeyForm ofKey : entry.key().forms()) {
 			encoded.forms().forEach((ofValue) -> forms.add(Map.entry(ofKey, ofValue)));
 		}
 		return anyOf(forms, (form) -> contains(form.getKey(), form.getValue()));
 	}
 
 	private <F> CompletableFuture<Boolean> anyOf(List<F> forms, Function<F, CompletableFuture<Boolean>> question) {
-		return this.operations.expose(find(forms, question, Boolean::booleanValue));
+		return find(forms, question, Boolean::booleanValue);
 	}
 
 	private CompletableFuture<Boolean> contains(@Nullable KeyForm key, @Nullable KeyForm value) {
-		return this.operations.flag(
-				new MultimapMessages.Contains(this.operations.id(), bytes(key), bytes(value), keyForms(key, value)),
-				this.consistency);
+		return this.operations.flag(toContains(key, value), this.consistency);
+	}
+
+	private Query toContains(@Nullable KeyForm key, @Nullable KeyForm value) {
+		return new MultimapMessages.Contains(this.operations.id(), bytes(key), bytes(value), keyForms(key, value));
 	}
 
 	private static byte @Nullable [] bytes(@Nullable KeyForm form) {
@@ -351,12 +395,22 @@ final class MultimapCalls<K, V> implements AsyncDistributedMultimap<K, V> {
 
 	@Override
 	public CompletableFuture<Registration> addListener(MultimapListener<K, V> listener) {
-		return this.operations.expose(this.operations.listen(this.feed, new KeyedListener<>(listener, null)));
+		return this.operations.expose(this.operations.listen(this.feed, new KeyedListener<>(listener)));
 	}
 
 	@Override
 	public CompletableFuture<Registration> addListener(K key, MultimapListener<K, V> listener) {
-		return this.operations.expose(this.operations.listen(this.feed, new KeyedListener<>(listener, encodeKey(key))));
+		Objects.requireNonNull(listener, "'listener' must not be null");
+		EncodedKey encoded = encodeKey(key);
+		return read(key, this.consistency,
+				(located) -> this.operations.listen(this.feed, new KeyedListener<>(listener, encoded, located)));
+	}
+
+	/**
+	 * A key and some of its values, in the forms under which they are stored.
+	 */
+	private record Located(EncodedKey key, List<EncodedKey> values) {
+
 	}
 
 }

@@ -32,12 +32,14 @@ import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.KeyValue;
+import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.SetMessages;
 import io.github.atomixspring.internal.proxy.Durations;
 import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
+import io.github.atomixspring.internal.proxy.KeyLocator;
 import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -74,6 +76,17 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 		this.encoding = encoding;
 		this.defaultTimeToLive = Configurations.millis(options.timeToLive());
 		this.consistency = options.readConsistency();
+		encoding.locateWith((element) -> locateToWrite(List.of(element)).thenApply((located) -> located.get(0)));
+	}
+
+	private CompletableFuture<List<EncodedKey>> locate(List<EncodedKey> part, ReadConsistency howFresh,
+			@Nullable Query size) {
+		KeyLocator locator = this.operations.locator();
+		return locator.locate(part, locator.ofEntries(this::toGet), howFresh, size);
+	}
+
+	private CompletableFuture<List<EncodedKey>> locateToWrite(List<EncodedKey> part) {
+		return locate(part, ReadConsistency.LINEARIZABLE, new SetMessages.Size(this.operations.id()));
 	}
 
 	@Override
@@ -136,9 +149,13 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 			return this.operations.expose(retainPart(parts.isEmpty() ? List.of() : parts.get(0)));
 		}
 		Set<ByteBuffer> retained = ConcurrentHashMap.newKeySet();
-		return this.operations.expose(CompletableFuture.allOf(
-				parts.stream().map((part) -> collectStored(forms(part), retained)).toArray(CompletableFuture<?>[]::new))
-			.thenCompose((collected) -> retain(retained, null, false)));
+		return this.operations.expose(
+				CompletableFuture
+					.allOf(parts.stream()
+						.map((part) -> this.operations.withLocated(locate(part, ReadConsistency.LINEARIZABLE, null),
+								(located) -> collectStored(forms(located), retained)))
+						.toArray(CompletableFuture<?>[]::new))
+					.thenCompose((collected) -> retain(retained, null, false)));
 	}
 
 	private CompletableFuture<Void> collectStored(List<KeyForm> forms, Set<ByteBuffer> stored) {
@@ -154,9 +171,11 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Result.Entries> fetch(List<KeyForm> forms, ReadConsistency howFresh) {
-		return this.operations.query(
-				new SetMessages.Get(this.operations.id(), KeyForms.bytes(forms), KeyForms.of(forms)), howFresh,
-				Result.Entries.class);
+		return this.operations.query(toGet(forms), howFresh, Result.Entries.class);
+	}
+
+	Query toGet(List<KeyForm> forms) {
+		return new SetMessages.Get(this.operations.id(), KeyForms.bytes(forms), KeyForms.of(forms));
 	}
 
 	private CompletableFuture<Boolean> retainPart(List<EncodedKey> part) {
@@ -205,6 +224,12 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Boolean> containsPart(List<EncodedKey> part, ReadConsistency howFresh) {
+		Objects.requireNonNull(howFresh, "'consistency' must not be null");
+		return this.operations.withLocated(locate(part, howFresh, null),
+				(located) -> containsLocated(located, howFresh));
+	}
+
+	private CompletableFuture<Boolean> containsLocated(List<EncodedKey> part, ReadConsistency howFresh) {
 		List<KeyForm> forms = forms(part);
 		if (forms.size() == part.size()) {
 			return this.operations.flag(
@@ -267,7 +292,8 @@ final class SetCalls<E> implements AsyncDistributedSet<E> {
 	}
 
 	private CompletableFuture<Boolean> flag(List<EncodedKey> part, Function<List<byte[]>, Command> command) {
-		return this.operations.flag(KeyedCommand.of(this.operations.id(), part, command));
+		return this.operations.withLocated(locateToWrite(part),
+				(located) -> this.operations.flag(KeyedCommand.of(this.operations.id(), located, command)));
 	}
 
 	private CompletableFuture<Boolean> inParts(List<List<EncodedKey>> parts,

@@ -26,10 +26,8 @@ import java.util.Spliterators;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.codec.Codec;
-import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
-import io.github.atomixspring.internal.protocol.SetMessages;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -71,9 +69,7 @@ final class SetProxy<E> extends ElementsProxy<E> implements DistributedSet<E> {
 	 */
 	TransactionalCells<E, Boolean> cells() {
 		return new TransactionalCells<>(participant(), this.encoding,
-				new Encoding<>(Being.THERE, toString(), session()),
-				(elements) -> new SetMessages.Get(id(), KeyForms.bytes(elements), KeyForms.of(elements)),
-				this.calls::unconditional);
+				new Encoding<>(Being.THERE, toString(), session()), this.calls::toGet, this.calls::unconditional);
 	}
 
 	@Override

@@ -26,7 +26,6 @@ import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.CounterMapMessages;
 import io.github.atomixspring.internal.protocol.LongMessages;
 import io.github.atomixspring.internal.protocol.Result.Updated;
-import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.OperationChannel;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
@@ -121,9 +120,8 @@ final class CounterMapCalls<K> implements AsyncDistributedCounterMap<K> {
 
 	private <R> CompletableFuture<R> count(K key, Function<byte[], Command> command,
 			Function<LongMessages.Updated, R> result) {
-		return this.operations.expose(this.operations
-			.submit(KeyedCommand.of(this.operations.id(), this.map.encodeKey(key), command), LongMessages.Updated.class)
-			.thenApply(result));
+		return this.operations
+			.expose(this.map.submit(this.map.encodeKey(key), command, LongMessages.Updated.class).thenApply(result));
 	}
 
 	@Override

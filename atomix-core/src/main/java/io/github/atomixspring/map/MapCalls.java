@@ -22,11 +22,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
@@ -40,6 +42,7 @@ import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.MapMessages;
+import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Result.Updated;
 import io.github.atomixspring.internal.proxy.Durations;
@@ -47,6 +50,7 @@ import io.github.atomixspring.internal.proxy.EncodedKey;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.EventFeed;
 import io.github.atomixspring.internal.proxy.ExpectedValue;
+import io.github.atomixspring.internal.proxy.KeyLocator;
 import io.github.atomixspring.internal.proxy.KeyedCommand;
 import io.github.atomixspring.internal.proxy.KeyedListener;
 import io.github.atomixspring.internal.proxy.OperationChannel;
@@ -105,6 +109,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		this.caching = caching;
 		this.defaultTimeToLive = defaultTimeToLive(options);
 		this.consistency = options.readConsistency();
+		keys.locateWith((key) -> locateToWrite(List.of(key)).thenApply((located) -> located.get(0)));
 	}
 
 	/**
@@ -160,6 +165,28 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		return this.keys.encodeKey(key);
 	}
 
+	private CompletableFuture<List<EncodedKey>> locate(List<EncodedKey> keys, ReadConsistency howFresh,
+			@Nullable Query size) {
+		KeyLocator locator = this.operations.locator();
+		return locator.locate(keys, locator.ofEntries(this::toGet), howFresh, size);
+	}
+
+	private CompletableFuture<List<EncodedKey>> locateToWrite(List<EncodedKey> keys) {
+		return locate(keys, ReadConsistency.LINEARIZABLE, new MapMessages.Size(this.operations.id()));
+	}
+
+	/**
+	 * Submits a command about one key, wherever its entry is.
+	 * @param command makes the command from the bytes of the key
+	 */
+	final <R extends Result> CompletableFuture<R> submit(EncodedKey key, Function<byte[], Command> command,
+			Class<R> result) {
+		Function<EncodedKey, CompletableFuture<R>> submit = (located) -> this.operations
+			.submit(KeyedCommand.of(this.operations.id(), located, command), result);
+		return (key.earlier() == null) ? submit.apply(key)
+				: this.operations.withLocated(locateToWrite(List.of(key)), (located) -> submit.apply(located.get(0)));
+	}
+
 	private byte[] encodeValue(V value) {
 		Objects.requireNonNull(value, "'value' must not be null");
 		return this.values.encode(value);
@@ -182,7 +209,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 		NearCache.Cell cell = (near != null && howFresh == ReadConsistency.SEQUENTIAL) ? near.find(near.identify(key))
 				: null;
 		// What is not there under the present bytes may be there under the former ones.
-		boolean former = (cell == NearCache.ABSENT) ? !this.keys.isExact() && encodeKey(key).renewal() != null
+		boolean former = (cell == NearCache.ABSENT) ? !this.keys.isExact() && encodeKey(key).hasOtherBytes()
 				: cell != null && this.keys.isAmbiguous(key);
 		return former ? null : cell;
 	}
@@ -195,8 +222,15 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 					: Optional.empty());
 		}
 		EncodedKey encoded = encodeKey(key);
+		return (encoded.earlier() == null) ? ask(key, encoded, howFresh, true)
+				: this.operations.withLocated(locate(List.of(encoded), howFresh, null),
+						(located) -> ask(key, located.get(0), howFresh, located.get(0) == encoded));
+	}
+
+	private CompletableFuture<Optional<KeyValue>> ask(K key, EncodedKey encoded, ReadConsistency howFresh,
+			boolean cacheable) {
 		NearCache<K> near = (this.caching != null) ? this.caching.cache() : null;
-		NearCache.Ticket ticket = (near != null && howFresh == ReadConsistency.SEQUENTIAL)
+		NearCache.Ticket ticket = (cacheable && near != null && howFresh == ReadConsistency.SEQUENTIAL)
 				? near.expect(near.identify(key)) : null;
 		CompletableFuture<Result.Entries> answer = fetch(encoded.forms(), howFresh);
 		if (near != null && ticket != null) {
@@ -211,8 +245,11 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	}
 
 	private CompletableFuture<Result.Entries> fetch(List<KeyForm> forms, ReadConsistency howFresh) {
-		return reading().query(new MapMessages.Get(this.operations.id(), KeyForms.bytes(forms), KeyForms.of(forms)),
-				howFresh, Result.Entries.class);
+		return reading().query(toGet(forms), howFresh, Result.Entries.class);
+	}
+
+	final Query toGet(List<KeyForm> forms) {
+		return new MapMessages.Get(this.operations.id(), KeyForms.bytes(forms), KeyForms.of(forms));
 	}
 
 	/**
@@ -255,7 +292,18 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 	public CompletableFuture<Map<K, V>> getAll(Collection<? extends K> keys, ReadConsistency consistency) {
 		Objects.requireNonNull(keys, "'keys' must not be null");
 		Objects.requireNonNull(consistency, "'consistency' must not be null");
-		return this.operations.expose(new KeyedRead(consistency, keys).next(0));
+		Set<ByteBuffer> known = new HashSet<>();
+		List<K> wanted = new ArrayList<>();
+		List<EncodedKey> encoded = new ArrayList<>();
+		for (K key : keys) {
+			EncodedKey bytes = encodeKey(key);
+			if (known.add(ByteBuffer.wrap(bytes.bytes()))) {
+				wanted.add(key);
+				encoded.add(bytes);
+			}
+		}
+		return this.operations.expose(this.operations.withLocated(locate(encoded, consistency, null),
+				(located) -> new KeyedRead(consistency, wanted, located).next(0)));
 	}
 
 	@Override
@@ -454,9 +502,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	private CompletableFuture<Updated> update(EncodedKey key, byte @Nullable [] value, long timeToLive,
 			Condition condition) {
-		return this.operations
-			.submit(KeyedCommand.of(this.operations.id(), key, (bytes) -> new MapMessages.Update(this.operations.id(),
-					bytes, value, timeToLive, condition, condition.kind() <= Condition.PRESENT)), Updated.class);
+		return submit(key, (bytes) -> new MapMessages.Update(this.operations.id(), bytes, value, timeToLive, condition,
+				condition.kind() <= Condition.PRESENT), Updated.class);
 	}
 
 	final Command unconditional(byte[] key, byte @Nullable [] value, long timeToLive) {
@@ -494,11 +541,17 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 			}
 			parts.get(parts.size() - 1).add(key, value);
 		}
-		return this.operations.expose(allOf(parts.stream()
-			.map((part) -> this.operations.submit(KeyedCommand.of(this.operations.id(), part.keys(),
-					(keyBytes) -> new MapMessages.PutAll(this.operations.id(), part.entries(keyBytes), timeToLive)),
-					Result.Done.class))
-			.toList()));
+		return this.operations
+			.expose(allOf(
+					parts.stream()
+						.map((part) -> this.operations.withLocated(
+								locateToWrite(part.keys()), (
+										located) -> this.operations.submit(
+												KeyedCommand.of(this.operations.id(), located,
+														(keyBytes) -> new MapMessages.PutAll(this.operations.id(),
+																part.entries(keyBytes), timeToLive)),
+												Result.Done.class)))
+						.toList()));
 	}
 
 	/**
@@ -569,12 +622,16 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 	@Override
 	public CompletableFuture<Registration> addListener(MapListener<K, V> listener) {
-		return this.operations.expose(this.operations.listen(this.feed, new KeyedListener<>(listener, null)));
+		return this.operations.expose(this.operations.listen(this.feed, new KeyedListener<>(listener)));
 	}
 
 	@Override
 	public CompletableFuture<Registration> addListener(K key, MapListener<K, V> listener) {
-		return this.operations.expose(this.operations.listen(this.feed, new KeyedListener<>(listener, encodeKey(key))));
+		Objects.requireNonNull(listener, "'listener' must not be null");
+		EncodedKey encoded = encodeKey(key);
+		return this.operations.expose(this.operations.withLocated(locate(List.of(encoded), this.consistency, null),
+				(located) -> this.operations.listen(this.feed,
+						new KeyedListener<>(listener, encoded, located.get(0)))));
 	}
 
 	/**
@@ -622,22 +679,18 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 		private final Map<ByteBuffer, Integer> positions = new HashMap<>();
 
-		private final Map<ByteBuffer, K> keys = new LinkedHashMap<>();
-
-		private final List<EncodedKey> encodedKeys = new ArrayList<>();
+		private final Map<K, EncodedKey> keys = new LinkedHashMap<>();
 
 		private final List<KeyForm> encoded = new ArrayList<>();
 
 		private final Map<ByteBuffer, KeyValue> found = new HashMap<>();
 
-		KeyedRead(ReadConsistency howFresh, Collection<? extends K> wanted) {
+		KeyedRead(ReadConsistency howFresh, List<K> wanted, List<EncodedKey> located) {
 			this.howFresh = howFresh;
-			for (K key : wanted) {
-				EncodedKey bytes = encodeKey(key);
-				if (this.keys.putIfAbsent(ByteBuffer.wrap(bytes.bytes()), key) == null) {
-					this.encodedKeys.add(bytes);
-					bytes.forms().forEach(this::ask);
-				}
+			for (int i = 0; i < wanted.size(); i++) {
+				EncodedKey key = located.get(i);
+				this.keys.put(wanted.get(i), key);
+				key.forms().forEach(this::ask);
 			}
 		}
 
@@ -682,7 +735,8 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 
 		private Map<K, V> result() {
 			Map<K, V> result = new LinkedHashMap<>();
-			for (EncodedKey key : this.encodedKeys) {
+			for (Map.Entry<K, EncodedKey> wanted : this.keys.entrySet()) {
+				EncodedKey key = wanted.getValue();
 				List<KeyValue> entries = key.forms()
 					.stream()
 					.map((form) -> this.found.get(ByteBuffer.wrap(form.bytes())))
@@ -691,8 +745,7 @@ class MapCalls<K, V> implements AsyncDistributedMap<K, V> {
 					.toList();
 				KeyValue entry = MapCalls.this.keys.choose(key, entries);
 				if (entry != null) {
-					result.put(Objects.requireNonNull(this.keys.get(ByteBuffer.wrap(key.bytes()))),
-							MapCalls.this.values.decode(entry.value()));
+					result.put(wanted.getKey(), MapCalls.this.values.decode(entry.value()));
 				}
 			}
 			return result;

@@ -29,7 +29,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Condition;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.KeyValue;
@@ -130,8 +129,7 @@ class MapProxy<K, V> extends AbstractPrimitive implements DistributedMap<K, V> {
 	 * Returns the cells of this map for transactions.
 	 */
 	TransactionalCells<K, V> cells() {
-		return new TransactionalCells<>(participant(), this.keys, this.values,
-				(keys) -> new MapMessages.Get(id(), KeyForms.bytes(keys), KeyForms.of(keys)),
+		return new TransactionalCells<>(participant(), this.keys, this.values, this.calls::toGet,
 				this.calls::unconditional);
 	}
 

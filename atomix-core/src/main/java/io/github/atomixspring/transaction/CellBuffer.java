@@ -61,6 +61,11 @@ final class CellBuffer<K, V> {
 	private final Map<ByteBuffer, Optional<byte[]>> written = new HashMap<>();
 
 	/**
+	 * Where the keys are that earlier releases write differently, by their present bytes.
+	 */
+	private final Map<ByteBuffer, EncodedKey> located = new HashMap<>();
+
+	/**
 	 * Creates a buffer without contents.
 	 * @param cells the cells on the cluster
 	 * @param buffer the buffer of the transaction
@@ -102,7 +107,9 @@ final class CellBuffer<K, V> {
 
 	private EncodedKey encode(K key) {
 		Objects.requireNonNull(key, "'key' must not be null");
-		return this.cells.keys().encodeKey(key);
+		EncodedKey encoded = this.cells.keys().encodeKey(key);
+		return (encoded.earlier() == null) ? encoded : this.located.computeIfAbsent(ByteBuffer.wrap(encoded.bytes()),
+				(bytes) -> this.cells.keys().locate(encoded));
 	}
 
 	private byte @Nullable [] content(EncodedKey key) {

@@ -19,22 +19,28 @@ package io.github.atomixspring.codec;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonIgnoreType;
+import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonProperty.Access;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.annotation.JsonNaming;
+import tools.jackson.databind.annotation.JsonSerialize;
+import tools.jackson.databind.module.SimpleModule;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests that what Jackson annotations ignore is neither stored nor lost silently.
@@ -61,7 +67,7 @@ class IgnoredPropertiesTests {
 		}
 		assertThat(this.log.messages()).singleElement()
 			.asString()
-			.contains("'password'", "'apiKey'", "'addresses[0].code'", "WRITE_ONLY")
+			.contains("'password'", "'apiKey'", "'addresses[0].code'", Stored.class.getName())
 			.doesNotContain("secret", "unset");
 	}
 
@@ -122,7 +128,7 @@ class IgnoredPropertiesTests {
 	}
 
 	@Test
-	void equalsSilencesTheWarningButDoesNotMakeAValueCacheable() {
+	void equalsSilencesTheWarningExceptForACache() {
 		record Account(long id, @JsonIgnore @Nullable String password) {
 			@Override
 			public boolean equals(@Nullable Object other) {
@@ -138,18 +144,130 @@ class IgnoredPropertiesTests {
 		assertThat(this.log.messages()).isEmpty();
 		Codec<Account> cached = Codecs.forCaches(Codecs.json(Account.class));
 		for (int call = 0; call < 2; call++) {
-			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> cached.encode(new Account(1, "secret")))
-				.withMessageContainingAll("'password'", "record without", "WRITE_ONLY");
+			assertThat(cached.encode(new Account(1, "secret"))).asString().isEqualTo("{\"id\":1}");
 		}
-		assertThat(cached.encode(new Account(1, null))).asString().isEqualTo("{\"id\":1}");
+		assertThat(this.log.messages()).singleElement().asString().contains("'password'");
 	}
 
 	@Test
-	void writeOnlyPropertyOfARecordIsCached() {
-		record Login(@JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String password) {
+	void storedFieldOverrulesEachWayToHideIt() {
+		record WriteOnly(@Stored @JsonProperty(access = Access.WRITE_ONLY) String passWord,
+				@JsonProperty(access = Access.WRITE_ONLY) @Nullable String other) {
 		}
-		Codec<Login> cached = Codecs.forCaches(Codecs.json(Login.class));
-		assertThat(cached.decode(cached.encode(new Login("digest")))).isEqualTo(new Login("digest"));
+		record Ignored(@Stored @JsonIgnore String passWord, @JsonIgnore @Nullable String other) {
+		}
+		@JsonIgnoreProperties({ "passWord", "other" })
+		record Named(@Stored String passWord, @Nullable String other) {
+		}
+		@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
+		@JsonIncludeProperties("id")
+		record Listed(int id, @Stored String passWord, @Nullable String other) {
+		}
+		record Masked(@Stored @JsonSerialize(using = LostStateTests.Masking.class) String passWord,
+				@JsonSerialize(using = LostStateTests.Masking.class) String other) {
+		}
+		Inner inner = new Inner(1, "digest", "secret");
+		assertOnlyDigestIsKept(new WriteOnly("digest", "secret"));
+		assertOnlyDigestIsKept(new Ignored("digest", "secret"));
+		assertOnlyDigestIsKept(new Named("digest", "secret"));
+		assertOnlyDigestIsKept(new Listed(1, "digest", "secret"));
+		assertOnlyDigestIsKept(new Masked("digest", "secret"));
+		assertOnlyDigestIsKept(new Outer(List.of(inner), new Single("digest")));
+		assertOnlyDigestIsKept(new Bean("digest", "secret"));
+		assertThat(this.log.messages()).hasSize(7)
+			.allSatisfy((message) -> assertThat(message).contains("other'").doesNotContain("passWord"));
+	}
+
+	@SuppressWarnings("unchecked")
+	private static <T> void assertOnlyDigestIsKept(T value) {
+		Class<T> type = (Class<T>) value.getClass();
+		for (Codec<T> codec : List.of(Codecs.json(type), Codecs.forMessages(type),
+				Codecs.forCaches(Codecs.json(type)))) {
+			byte[] bytes = codec.encode(value);
+			assertThat(bytes).asString().doesNotContain("secret");
+			assertThat(codec.decode(bytes)).asString().contains("passWord=digest").doesNotContain("passWord=null");
+		}
+	}
+
+	@Test
+	void genericMessageHasItsStoredFieldButNotItsHiddenOne() {
+		record Login(@Stored @JsonProperty(access = Access.WRITE_ONLY) String hash,
+				@JsonProperty(access = Access.WRITE_ONLY) String password) {
+		}
+		record Letter<T>(T content) {
+		}
+		assertThat(Codecs.forMessages(Letter.class).encode(new Letter<>(new Login("digest", "secret")))).asString()
+			.contains("digest")
+			.doesNotContain("secret");
+		assertThat(this.log.messages()).singleElement().asString().contains("'content.password'");
+	}
+
+	@Test
+	void propertyThatAMixInHidesIsLeftOut() {
+		record Foreign(String name, String password) {
+		}
+		Codec<Foreign> codec = Codecs.forCaches(JsonCodecs.defaults()
+			.withModules(new SimpleModule("foreign").setMixInAnnotation(Foreign.class, HidesPassword.class))
+			.forType(Foreign.class));
+		assertThat(codec.encode(new Foreign("ann", "secret"))).asString().isEqualTo("{\"name\":\"ann\"}");
+		assertThat(this.log.messages()).singleElement().asString().contains("'password'");
+	}
+
+	@Test
+	void classThatInsistsOnAHiddenPropertyIsRefusedWithTheWayToStoreIt() {
+		record Login(@JsonProperty(access = Access.WRITE_ONLY) String password) {
+			Login {
+				Objects.requireNonNull(password);
+			}
+		}
+		StoredValues.assertRefused(new Login("secret"), "'password'", Stored.class.getName());
+	}
+
+	record Inner(int id, @Stored String passWord, @Nullable String other) {
+
+	}
+
+	record Single(@Stored String passWord) {
+
+	}
+
+	record Outer(@JsonIncludeProperties("id") List<Inner> listed, @JsonIgnoreProperties("passWord") Single ignored) {
+
+	}
+
+	interface HidesPassword {
+
+		@JsonProperty(access = Access.WRITE_ONLY)
+		String password();
+
+	}
+
+	@JsonAutoDetect(fieldVisibility = Visibility.NONE)
+	public static class Bean {
+
+		@Stored
+		private @Nullable String passWord;
+
+		private @Nullable String other;
+
+		Bean() {
+		}
+
+		Bean(String passWord, String other) {
+			this.passWord = passWord;
+			this.other = other;
+		}
+
+		@JsonIgnore
+		public @Nullable String getPassWord() {
+			return this.passWord;
+		}
+
+		@Override
+		public String toString() {
+			return "passWord=" + this.passWord + ", other=" + this.other;
+		}
+
 	}
 
 	@JsonIgnoreType

@@ -38,8 +38,8 @@ class MessageWriterTests {
 	private final CodecLog log = new CodecLog();
 
 	@ParameterizedTest
-	@MethodSource("io.github.atomixspring.codec.ReleasedKeys#shortened")
-	void annotationsForAWebApiLoseNothingAndEarlierReleasesReadWhatTheyDid(Key message) {
+	@MethodSource("io.github.atomixspring.codec.ReleasedKeys#formatted")
+	void formatsLoseNothingAndEarlierReleasesReadWhatTheyDid(Key message) {
 		byte[] bytes = encode(message.value());
 		assertThat(message.codec().decode(bytes)).isEqualTo(message.value());
 		JsonReader earlier = new JsonReader(new JsonMappers(List.of()),

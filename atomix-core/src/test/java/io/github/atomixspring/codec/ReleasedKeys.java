@@ -17,6 +17,7 @@
 package io.github.atomixspring.codec;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,6 +33,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
@@ -93,12 +96,23 @@ public final class ReleasedKeys {
 	 * Returns keys that a release wrote with the bytes of another key.
 	 */
 	static List<Key> shortened() {
-		return List.of(new Key("write-only", new Account("ann", "secret")),
-				new Key("not-included", new Listed("ann", "secret")),
-				new Key("seconds", new LostStateTests.Booking(MINUTE.plusSeconds(59))),
+		return Stream.concat(formatted().stream(), hidden().stream()).toList();
+	}
+
+	/**
+	 * Returns the shortened keys that hide nothing.
+	 */
+	static List<Key> formatted() {
+		return List.of(new Key("seconds", new LostStateTests.Booking(MINUTE.plusSeconds(59))),
 				new Key("millis", new Stamp(Instant.ofEpochMilli(1500))),
-				new Key("hash-in-name", new LostStateTests.Post(7)), new Key("masked", new Card("secret")),
-				new Key("empty", new Notes(List.of())));
+				new Key("hash-in-name", new LostStateTests.Post(7)), new Key("empty", new Notes(List.of())));
+	}
+
+	private static List<Key> hidden() {
+		Account account = new Account("ann", "secret");
+		return List.of(new Key("write-only", account), new Key("not-included", new Listed("ann", "secret")),
+				new Key("masked", new Card("secret")), new Key("secret-and-seconds", new ReleasedValues.Visit(
+						new LostStateTests.Booking(MINUTE.plusSeconds(59)), account, new Card("secret"))));
 	}
 
 	/**
@@ -109,18 +123,36 @@ public final class ReleasedKeys {
 	}
 
 	public static void main(String[] args) throws IOException {
+		boolean variant = Stream.of(Codecs.class.getMethods()).anyMatch((method) -> method.getName().equals("forKeys"));
+		write(Stream.of(complete(), shortened(), misread()).flatMap(List::stream).toList(),
+				(key) -> variant ? Codecs.forKeys(key.codec()) : key.codec(), Path.of(args[0]));
+	}
+
+	static void write(List<Key> keys, Function<Key, Codec<Object>> codecs, Path file) throws IOException {
 		List<String> lines = new ArrayList<>();
-		for (List<Key> keys : List.of(complete(), shortened(), misread())) {
-			for (Key key : keys) {
-				try {
-					lines.add(key + " " + new String(key.codec().encode(key.value()), StandardCharsets.UTF_8));
-				}
-				catch (CodecException ex) {
-					lines.add(key + " " + REFUSED);
-				}
+		for (Key key : keys) {
+			try {
+				lines.add(key + " " + new String(codecs.apply(key).encode(key.value()), StandardCharsets.UTF_8));
+			}
+			catch (CodecException ex) {
+				lines.add(key + " " + REFUSED);
 			}
 		}
-		Files.write(Path.of(args[0]), lines);
+		Files.write(file, lines);
+	}
+
+	/**
+	 * Returns what a release has written for a key or a value.
+	 * @param file the path of its file below {@code released}
+	 */
+	static String read(String file, Key key) {
+		String prefix = key.name() + " ";
+		try (Stream<String> lines = Files.lines(Path.of("src/test/resources/released", file))) {
+			return lines.filter((line) -> line.startsWith(prefix)).findFirst().orElseThrow().substring(prefix.length());
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	record Key(String name, Type type, Object value) {

@@ -16,21 +16,22 @@
 
 package io.github.atomixspring.codec;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
+import java.util.Objects;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.github.atomixspring.codec.ReleasedKeys.Key;
+import io.github.atomixspring.internal.keyform.WrittenKey;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Compares the bytes of keys with those that the codec of 3027a7a has written.
+ * Compares the bytes of keys with those that the codecs of the releases have written.
  */
 class ReleasedKeysTests {
 
@@ -41,37 +42,63 @@ class ReleasedKeysTests {
 
 	@ParameterizedTest
 	@MethodSource(KEYS + "complete")
-	void completeKeyKeepsItsBytes(Key key) throws IOException {
+	void completeKeyKeepsItsBytes(Key key) {
 		Codec<Object> codec = Codecs.forKeys(key.codec());
 		byte[] bytes = codec.encode(key.value());
 		String released = released(key);
 		if (!released.equals(ReleasedKeys.REFUSED)) {
 			assertThat(bytes).asString(StandardCharsets.UTF_8).isEqualTo(released);
 		}
+		assertThat(bytes).asString(StandardCharsets.UTF_8).isEqualTo(ReleasedKeys.read("62243e28/keys.txt", key));
 		assertThat(codec.encode(codec.decode(bytes))).isEqualTo(bytes);
 		assertThat(this.log.messages()).isEmpty();
 	}
 
 	@ParameterizedTest
 	@MethodSource(KEYS + "shortened")
-	void keyThatSharedItsBytesLeavesThemToTheOtherKeyAndWarnsOnce(Key key) throws IOException {
-		Codec<Object> codec = Codecs.forKeys(key.codec());
+	void keyThatSharedItsBytesHasItsOwnAndKnowsThoseOfBothReleases(Key key) {
+		JsonCodec<Object> codec = (JsonCodec<Object>) Codecs.forKeys(key.codec());
 		byte[] released = released(key).getBytes(StandardCharsets.UTF_8);
 		Object other = codec.decode(released);
 		assertThat(other).isNotEqualTo(key.value());
 		assertThat(codec.encode(other)).isEqualTo(released);
-		assertThat(this.log.messages()).isEmpty();
-		assertThat(codec.encode(key.value())).isNotEqualTo(released);
-		assertThat(codec.decode(codec.encode(key.value()))).isEqualTo(key.value());
-		assertThat(this.log.messages()).singleElement()
-			.asString()
-			.contains(key.type().getTypeName(), "' would ", "earlier release", "iterat")
-			.doesNotContain("secret");
+		WrittenKey written = codec.writeKey(key.value());
+		assertThat(written.bytes()).isNotEqualTo(released).asString().doesNotContain("secret");
+		assertThat(written.shortened()).isEqualTo(released);
+		assertThat(Objects.requireNonNullElse(written.revealed(), written.bytes())).asString(StandardCharsets.UTF_8)
+			.isEqualTo(ReleasedKeys.read("62243e28/keys.txt", key));
+		assertThat(codec.spell(key.value(), written.bytes()).alsoMatching(released)).isNotNull();
+	}
+
+	@Test
+	void hiddenPartOfAKeyIsReplacedByADigestThatNeverChanges() {
+		record Login(String name, @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String password) {
+		}
+		Codec<Login> codec = Codecs.forKeys(Codecs.json(Login.class));
+		byte[] bytes = codec.encode(new Login("ann", "secret"));
+		assertThat(bytes).isNotEqualTo(codec.encode(new Login("ann", "other")));
+		assertThat(new String(bytes, StandardCharsets.UTF_8).replace(' ', '0')
+			.replace('\t', '1')
+			.replace('\n', '2')
+			.replace('\r', '3'))
+			.isEqualTo("{\"name\":\"ann\"}00130330212211020132300220233111101321203311120010032100103011322");
+		assertThat(JsonMappers.FORMER.readValue(bytes, Login.class).name()).isEqualTo("ann");
+		assertThat(this.log.messages()).singleElement().asString().contains("'password'", Stored.class.getName());
+	}
+
+	@Test
+	void keyThatNoFormKeepsIsOnlyRefusedByACache() {
+		JsonCodec<LostStateTests.Code> codec = (JsonCodec<LostStateTests.Code>) Codecs
+			.forKeys(Codecs.json(LostStateTests.Code.class));
+		LostStateTests.Code key = new LostStateTests.Code("secret");
+		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> codec.encode(key));
+		assertThat(codec.writeKey(key).bytes()).asString().isEqualTo("\"****\"");
+		assertThat(this.log.messages()).singleElement().asString().contains("Keys", "'text'");
 	}
 
 	@ParameterizedTest
 	@MethodSource(KEYS + "misread")
-	void keyThatWasMisreadHasItsReleasedBytesAsItsFormerOnes(Key key) throws IOException {
+	void keyThatWasMisreadHasItsReleasedBytesAsItsFormerOnes(Key key) {
 		EvolvedCodec<Object> codec = (EvolvedCodec<Object>) Codecs.forKeys(key.codec());
 		byte[] released = released(key).getBytes(StandardCharsets.UTF_8);
 		assertThat(codec.decode(codec.encode(key.value()))).isEqualTo(key.value());
@@ -80,14 +107,8 @@ class ReleasedKeysTests {
 		assertThat(codec.encode(codec.decode(released))).isNotEqualTo(released);
 	}
 
-	private static String released(Key key) throws IOException {
-		List<String> lines = Files.readAllLines(Path.of("src/test/resources/released/3027a7a/keys.txt"));
-		String prefix = key.name() + " ";
-		return lines.stream()
-			.filter((line) -> line.startsWith(prefix))
-			.findFirst()
-			.orElseThrow()
-			.substring(prefix.length());
+	private static String released(Key key) {
+		return ReleasedKeys.read("3027a7a/keys.txt", key);
 	}
 
 }

@@ -21,10 +21,13 @@ import java.util.Set;
 import java.util.UUID;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonProperty.Access;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.codec.JsonCodecs;
+import io.github.atomixspring.codec.Stored;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.FetchType;
@@ -37,6 +40,7 @@ import org.hibernate.proxy.HibernateProxy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 
@@ -98,13 +102,12 @@ class SerializationSnippetsTests {
 	}
 
 	@Test
-	void ignoredAssociationIsNotLoadedAndKeepsItsEntityOutOfACache() {
+	void ignoredAssociationIsNotLoadedForAMapOrACache() {
 		Codec<Shop> shops = Codecs.forType(Shop.class);
 		database.runInTransaction((entities) -> {
 			Shop shop = entities.find(Shop.class, 1L);
 			assertThat(shops.decode(shops.encode(shop)).getName()).isEqualTo("corner");
-			assertThatExceptionOfType(CodecException.class).isThrownBy(() -> Codecs.forCaches(shops).encode(shop))
-				.withMessageContaining("'items' is left out");
+			assertThat(Codecs.forCaches(shops).encode(shop)).isEqualTo(shops.encode(shop));
 			assertThat(Hibernate.isInitialized(shop.items)).isFalse();
 		});
 	}
@@ -113,6 +116,18 @@ class SerializationSnippetsTests {
 	void moduleChangesTheJson() {
 		Codec<Money> codec = new Modules().jsonCodecs().forType(Money.class);
 		assertThat(codec.encode(new Money("3 EUR"))).asString().isEqualTo("\"3 EUR\"");
+	}
+
+	@Test
+	void storedFieldComesBackAndStaysOutOfAWebApi() {
+		// tag::stored[]
+		record Account(String name, @Stored @JsonProperty(access = Access.WRITE_ONLY) String passwordHash) {
+		}
+		// end::stored[]
+		Account account = new Account("ann", "digest");
+		Codec<Account> codec = Codecs.forType(Account.class);
+		assertThat(codec.decode(codec.encode(account))).isEqualTo(account);
+		assertThat(JsonMapper.shared().writeValueAsString(account)).doesNotContain("digest");
 	}
 
 	static class Modules {

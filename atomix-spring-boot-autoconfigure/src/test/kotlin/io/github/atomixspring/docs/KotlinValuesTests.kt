@@ -17,7 +17,9 @@
 package io.github.atomixspring.docs
 
 import com.fasterxml.jackson.annotation.JsonInclude
+import com.fasterxml.jackson.annotation.JsonProperty
 import io.github.atomixspring.codec.Codecs
+import io.github.atomixspring.codec.Stored
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.seconds
 import org.assertj.core.api.Assertions.assertThat
@@ -76,6 +78,14 @@ class KotlinValuesTests {
 		assertThat(read<Pause>("""{"length":6000000000}""")).isEqualTo(Pause(3.seconds))
 	}
 
+	@Test
+	fun writeOnlyPropertyIsLeftOutUnlessItIsStored() {
+		val codec = Codecs.forType(Login::class.java)
+		val bytes = codec.encode(Login("ann", "digest", "secret", "secret"))
+		assertThat(String(bytes)).doesNotContain("secret")
+		assertThat(codec.decode(bytes)).isEqualTo(Login("ann", "digest", null))
+	}
+
 	private inline fun <reified T : Any> assertComesBack(value: T) {
 		val codec = Codecs.forType(T::class.java)
 		Codecs.checkType(codec)
@@ -100,6 +110,13 @@ class KotlinValuesTests {
 		val isActive: Boolean = true,
 		private val logins: Int = 3,
 		@get:JsonInclude(JsonInclude.Include.NON_NULL) val note: String? = "new",
+	)
+
+	data class Login(
+		val name: String,
+		@field:Stored @param:JsonProperty(access = JsonProperty.Access.WRITE_ONLY) val hash: String,
+		@param:JsonProperty(access = JsonProperty.Access.WRITE_ONLY) val password: String?,
+		@get:JsonProperty(access = JsonProperty.Access.WRITE_ONLY) val pin: String = "",
 	)
 
 	data class Door(val name: String, private val code: String = "a", var isOpen: Boolean = true)

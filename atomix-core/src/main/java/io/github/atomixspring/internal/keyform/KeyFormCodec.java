@@ -30,4 +30,27 @@ public interface KeyFormCodec<T> {
 	 */
 	KeyForm spell(T key, byte[] bytes);
 
+	/**
+	 * Writes a key that is going to be used, and warns of what it loses. Unlike
+	 * {@code encode}, this accepts each key that an earlier release has accepted.
+	 */
+	WrittenKey writeKey(T key);
+
+	/**
+	 * Returns the bytes of {@link #writeKey} for a comparison, and logs nothing.
+	 */
+	byte[] writeQuietly(T key);
+
+	/**
+	 * Returns whether a stored value has hidden properties that differ from those of
+	 * another value, although this codec writes the same bytes for both.
+	 * @param stored the bytes of a value, which 62243e28 may have written
+	 */
+	boolean hidesOtherThan(byte[] stored, T value);
+
+	/**
+	 * Returns whether the format of the first release shows a transient field of a value.
+	 */
+	boolean showedTransient(T value);
+
 }

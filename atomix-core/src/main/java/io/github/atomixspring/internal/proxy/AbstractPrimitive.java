@@ -277,7 +277,13 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	 */
 	protected CompletableFuture<Result.Flag> destroyAsync() {
 		CompletableFuture<Result.Flag> destroyed = isClosed() ? CompletableFuture.failedFuture(closedException())
-				: this.session.submit(new Command.Destroy(this.id)).thenApply(Result.Flag.class::cast);
+				: this.operations
+					.withLocated(CompletableFuture.completedFuture(this.id),
+							(target) -> this.session.submit(new Command.Destroy(target)))
+					.thenApply(Result.Flag.class::cast);
+		if (!isClosed()) {
+			this.operations.locator().forget();
+		}
 		if (this.feed != null) {
 			recreate();
 		}

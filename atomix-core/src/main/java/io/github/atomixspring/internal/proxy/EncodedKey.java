@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.proxy;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
@@ -29,14 +30,15 @@ import org.jspecify.annotations.Nullable;
  * @param present what is written from
  * {@link io.github.atomixspring.internal.protocol.FeatureLevel#RENEWAL} on
  * @param renewal both forms, or null if they are the same
+ * @param earlier what the {@link KeyLocator} looks for, or null if it is not needed
  */
-public record EncodedKey(KeyForm present, @Nullable Renewal renewal) {
+public record EncodedKey(KeyForm present, @Nullable Renewal renewal, @Nullable Earlier earlier) {
 
 	/**
 	 * Returns a key that has always been written in one way.
 	 */
 	public static EncodedKey of(byte[] bytes) {
-		return new EncodedKey(KeyForm.exact(bytes), null);
+		return new EncodedKey(KeyForm.exact(bytes), null, null);
 	}
 
 	/**
@@ -60,7 +62,7 @@ public record EncodedKey(KeyForm present, @Nullable Renewal renewal) {
 	 */
 	EncodedKey readFrom(byte[] stored) {
 		KeyForm shorter = (this.present.unset() != null) ? this.present.shortenTo(stored) : null;
-		return (shorter != null) ? new EncodedKey(shorter, null) : of(stored);
+		return (shorter != null) ? new EncodedKey(shorter, null, null) : of(stored);
 	}
 
 	/**
@@ -72,14 +74,38 @@ public record EncodedKey(KeyForm present, @Nullable Renewal renewal) {
 	}
 
 	/**
+	 * Returns whether this key may be stored under other bytes than the present ones.
+	 */
+	public boolean hasOtherBytes() {
+		return this.renewal != null || (this.earlier != null && !this.earlier.keys().isEmpty());
+	}
+
+	/**
 	 * Returns about how many bytes a command needs for this key.
 	 */
 	public int size() {
-		return size(this.present) + ((this.renewal != null) ? size(this.renewal.formerSpelling()) : 0);
+		int own = size(this.present) + ((this.renewal != null) ? size(this.renewal.formerSpelling()) : 0);
+		return (this.earlier != null) ? this.earlier.keys().stream().mapToInt(EncodedKey::size).reduce(own, Math::max)
+				: own;
 	}
 
-	private static int size(KeyForm form) {
+	static int size(KeyForm form) {
 		return form.bytes().length + Integer.BYTES * form.offsets().size();
+	}
+
+	/**
+	 * The forms of a {@link io.github.atomixspring.internal.keyform.WrittenKey} in
+	 * earlier releases.
+	 *
+	 * @param revealed that of 62243e28, or null if it is the present one
+	 * @param shortened that of 3027a7a, or null if it is the present one
+	 */
+	public record Earlier(@Nullable EncodedKey revealed, @Nullable EncodedKey shortened) {
+
+		List<EncodedKey> keys() {
+			return Stream.concat(Stream.ofNullable(this.revealed), Stream.ofNullable(this.shortened)).toList();
+		}
+
 	}
 
 }

@@ -19,6 +19,8 @@ package io.github.atomixspring.internal.proxy;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.codec.Codec;
@@ -29,6 +31,7 @@ import io.github.atomixspring.codec.UnreadableResultException;
 import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyFormCodec;
 import io.github.atomixspring.internal.keyform.KeyForms;
+import io.github.atomixspring.internal.keyform.WrittenKey;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
@@ -49,7 +52,10 @@ public final class Encoding<T> {
 
 	private final Codec<T> codec;
 
-	private final Codec<T> keyCodec;
+	/**
+	 * Writes keys for comparisons, which must not log what such a key would lose.
+	 */
+	private final Writer<T> keyWriter;
 
 	private final @Nullable EvolvedCodec<T> evolved;
 
@@ -63,6 +69,10 @@ public final class Encoding<T> {
 
 	private final OriginalBytes origins = new OriginalBytes();
 
+	private final boolean hasKeyVariant;
+
+	private Function<EncodedKey, CompletableFuture<EncodedKey>> locator = CompletableFuture::completedFuture;
+
 	/**
 	 * Creates an encoding.
 	 * @param what what it encodes, for messages
@@ -71,38 +81,70 @@ public final class Encoding<T> {
 	@SuppressWarnings("unchecked")
 	public Encoding(Codec<T> codec, String what, PrimitiveSession session) {
 		this.codec = codec;
-		this.keyCodec = Codecs.forKeys(codec);
+		Codec<T> keyCodec = Codecs.forKeys(codec);
+		this.hasKeyVariant = keyCodec != codec;
 		this.evolved = (codec instanceof EvolvedCodec<T> changed) ? changed : null;
-		this.keyFormCodec = (codec instanceof KeyFormCodec) ? (KeyFormCodec<T>) this.keyCodec : null;
+		this.keyFormCodec = (codec instanceof KeyFormCodec) ? (KeyFormCodec<T>) keyCodec : null;
+		this.keyWriter = (this.keyFormCodec != null) ? this.keyFormCodec::writeQuietly : keyCodec::encode;
 		this.what = what;
 		this.session = session;
 		this.exact = Codecs.isExact(codec);
 	}
 
 	/**
+	 * Says how transactions locate keys. Called once, by the constructor of the
+	 * primitive.
+	 */
+	public void locateWith(Function<EncodedKey, CompletableFuture<EncodedKey>> locator) {
+		this.locator = locator;
+	}
+
+	/**
+	 * Returns the form under which a key is stored, see {@link KeyLocator}.
+	 */
+	public EncodedKey locate(EncodedKey key) {
+		return (key.earlier() != null) ? this.session.await(this.locator.apply(key)) : key;
+	}
+
+	/**
 	 * Encodes a value.
 	 */
 	public byte[] encode(T value) {
-		return encode(value, this.codec);
+		return encode(value, this.codec::encode);
 	}
 
-	private byte[] encode(T value, Codec<T> codec) {
+	private byte[] encode(T value, Writer<T> writer) {
 		// In any case, since this refuses what would not come back.
-		byte[] bytes = write(value, codec::encode);
+		byte[] bytes = write(value, writer);
 		if (this.evolved == null || this.session.keyRenewalVersion() != 0) {
 			return bytes;
 		}
 		byte[] former = writeFormer(value, bytes, this.evolved);
-		if (Arrays.equals(former, bytes) || isReadAs(former, bytes, codec)) {
+		// Before its session is open, this node only assumes that the level is low.
+		if (Arrays.equals(former, bytes)
+				|| (this.session.id() == 0 && this.keyFormCodec != null && this.keyFormCodec.showedTransient(value))) {
+			return bytes;
+		}
+		if (isReadAs(former, bytes, writer)) {
 			return former;
 		}
 		// What a value keeps beyond its key form must not make it unreadable there.
-		byte[] asKey = write(value, this.keyCodec::encode);
-		if (!Arrays.equals(former, asKey) && isReadAs(former, asKey, this.keyCodec)) {
+		byte[] asKey = writeAsKey(value, former);
+		if (!Arrays.equals(former, asKey) && isReadAs(former, asKey, this.keyWriter)) {
 			return former;
 		}
 		// A message may be of a class that only others read: nobody here can tell.
-		return isReadAs(bytes, bytes, codec) ? bytes : former;
+		return isReadAs(bytes, bytes, writer) ? bytes : former;
+	}
+
+	private byte[] writeAsKey(T value, byte[] otherwise) {
+		try {
+			return write(value, this.keyWriter);
+		}
+		catch (CodecException ex) {
+			// A value need not be fit for a key.
+			return otherwise;
+		}
 	}
 
 	private byte[] writeFormer(T value, byte[] bytes, EvolvedCodec<T> evolved) {
@@ -119,20 +161,20 @@ public final class Encoding<T> {
 	 * Returns whether what is read from some bytes is written as others now.
 	 * @param stored the bytes that are read
 	 * @param written the others
-	 * @param codec the codec that has written them
+	 * @param writer what has written them
 	 */
-	private boolean isReadAs(byte[] stored, byte[] written, Codec<T> codec) {
+	private boolean isReadAs(byte[] stored, byte[] written, Writer<T> writer) {
 		try {
-			return Arrays.equals(write(decode(stored), codec::encode), written);
+			return Arrays.equals(write(decode(stored), writer), written);
 		}
 		catch (CodecException ex) {
 			return false;
 		}
 	}
 
-	private byte[] write(T value, Writer<T> writer) {
+	private <R> R write(T value, Function<T, R> writer) {
 		try {
-			return writer.write(value);
+			return writer.apply(value);
 		}
 		catch (ClassCastException ex) {
 			throw ex;
@@ -157,17 +199,24 @@ public final class Encoding<T> {
 	 * @return its bytes
 	 */
 	public EncodedKey encodeKey(T key) {
-		byte[] bytes = write(key, this.keyCodec::encode);
-		byte[] origin = this.origins.find(key, bytes);
-		EncodedKey own = toKey(key, bytes);
-		return (origin != null) ? own.readFrom(origin) : own;
+		WrittenKey written = (this.keyFormCodec != null) ? write(key, this.keyFormCodec::writeKey)
+				: new WrittenKey(write(key, this.keyWriter), null, null, false);
+		byte[] origin = this.origins.find(key, written.bytes());
+		EncodedKey own = toKey(key, written.bytes());
+		if (origin != null) {
+			return own.readFrom(origin);
+		}
+		return !written.shortenable() ? own
+				: new EncodedKey(own.present(), own.renewal(),
+						new EncodedKey.Earlier((written.revealed() != null) ? toKey(key, written.revealed()) : null,
+								(written.shortened() != null) ? toKey(key, written.shortened()) : null));
 	}
 
 	/**
 	 * Returns the bytes of {@link #encodeKey} without finding its other forms.
 	 */
 	public byte[] bytesOfKey(T key) {
-		byte[] bytes = write(key, this.keyCodec::encode);
+		byte[] bytes = write(key, this.keyWriter);
 		return Objects.requireNonNullElse(this.origins.find(key, bytes), bytes);
 	}
 
@@ -177,7 +226,7 @@ public final class Encoding<T> {
 	 * @return whether it would write other bytes for it
 	 */
 	public boolean hasOtherForms(byte[] stored) {
-		return this.keyFormCodec != null && !isReadAs(stored, stored, this.keyCodec);
+		return this.keyFormCodec != null && !isReadAs(stored, stored, this.keyWriter);
 	}
 
 	private KeyForm toKeyForm(T key, byte[] bytes) {
@@ -191,7 +240,7 @@ public final class Encoding<T> {
 		byte[] former = writeFormer(key, bytes, this.evolved);
 		KeyForm present = toKeyForm(key, bytes);
 		return new EncodedKey(present, Arrays.equals(former, bytes) ? null : new Renewal(former, bytes,
-				isReadAs(former, former, this.keyCodec), KeyForms.of(List.of(toKeyForm(key, former), present))));
+				isReadAs(former, former, this.keyWriter), KeyForms.of(List.of(toKeyForm(key, former), present))), null);
 	}
 
 	/**
@@ -268,8 +317,8 @@ public final class Encoding<T> {
 		T key = decode(bytes);
 		if (!this.exact) {
 			try {
-				if (!Arrays.equals(encode(key, this.keyCodec), bytes)) {
-					remember(key, bytes, write(key, this.keyCodec::encode));
+				if (!Arrays.equals(encode(key, this.keyWriter), bytes)) {
+					remember(key, bytes, write(key, this.keyWriter));
 				}
 			}
 			catch (CodecException | ClassCastException ex) {
@@ -295,7 +344,7 @@ public final class Encoding<T> {
 		if (this.evolved != null) {
 			try {
 				T key = decode(stored);
-				EncodedKey known = toKey(key, write(key, this.keyCodec::encode));
+				EncodedKey known = toKey(key, write(key, this.keyWriter));
 				return Arrays.equals(known.former(), stored) ? known : known.readFrom(stored);
 			}
 			catch (CodecException | ClassCastException ex) {
@@ -353,8 +402,15 @@ public final class Encoding<T> {
 	 */
 	public ExpectedValue expect(@Nullable T value) {
 		byte[] bytes = encodeNullable(value);
-		return new ExpectedValue(bytes, (stored, version) -> value != null && bytes != null
-				&& (isAlike(stored, bytes) || isFormer(value, stored, version)));
+		return new ExpectedValue(bytes,
+				(stored, version) -> value != null && bytes != null
+						&& (isAlike(stored, bytes) || isFormer(value, stored, version))
+						&& !(this.codec instanceof KeyFormCodec && hidesOtherThan(stored, value)));
+	}
+
+	@SuppressWarnings("unchecked")
+	private boolean hidesOtherThan(byte[] stored, T value) {
+		return ((KeyFormCodec<T>) this.codec).hidesOtherThan(stored, value);
 	}
 
 	/**
@@ -381,7 +437,7 @@ public final class Encoding<T> {
 		}
 		// What cannot be read here is no value that anybody here can expect. What was
 		// written for one may have its former bytes.
-		return isReadAs(stored, written, this.codec) || isSameKey(stored, written)
+		return isReadAs(stored, written, this.codec::encode) || isSameKey(stored, written)
 				|| (this.evolved != null && isReadFormerly(stored, written, this.evolved));
 	}
 
@@ -391,12 +447,12 @@ public final class Encoding<T> {
 	 * @param written the bytes of the other
 	 */
 	private boolean isSameKey(byte[] stored, byte[] written) {
-		if (this.keyCodec == this.codec) {
+		if (!this.hasKeyVariant) {
 			return false;
 		}
 		try {
 			T value = decode(written);
-			return value.equals(decode(stored)) && isReadAs(stored, write(value, this.keyCodec::encode), this.keyCodec);
+			return value.equals(decode(stored)) && isReadAs(stored, write(value, this.keyWriter), this.keyWriter);
 		}
 		catch (CodecException ex) {
 			return false;
@@ -418,9 +474,7 @@ public final class Encoding<T> {
 	 * @param <T> the type of the values
 	 */
 	@FunctionalInterface
-	private interface Writer<T> {
-
-		byte[] write(T value);
+	private interface Writer<T> extends Function<T, byte[]> {
 
 	}
 

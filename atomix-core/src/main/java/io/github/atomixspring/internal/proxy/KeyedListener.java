@@ -28,11 +28,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <L> the type of the listener
  * @param key the key, or null for all keys
+ * @param located the form under which the key was stored when the listener was added
  */
-public record KeyedListener<L>(L listener, @Nullable EncodedKey key) {
+public record KeyedListener<L>(L listener, @Nullable EncodedKey key, @Nullable EncodedKey located) {
 
 	public KeyedListener {
 		Objects.requireNonNull(listener, "'listener' must not be null");
+	}
+
+	public KeyedListener(L listener) {
+		this(listener, null, null);
 	}
 
 	/**
@@ -40,7 +45,13 @@ public record KeyedListener<L>(L listener, @Nullable EncodedKey key) {
 	 */
 	public boolean concerns(Event.EntryChanged changed) {
 		KeyForm stored = KeyForms.at(changed.spellings(), 0, changed.key());
-		return this.key == null || this.key.forms().stream().anyMatch((form) -> form.matches(stored));
+		EncodedKey.Earlier earlier = (this.key != null) ? this.key.earlier() : null;
+		return this.key == null || matches(this.key, stored) || matches(this.located, stored)
+				|| (earlier != null && matches(earlier.revealed(), stored));
+	}
+
+	private static boolean matches(@Nullable EncodedKey key, KeyForm stored) {
+		return key != null && key.forms().stream().anyMatch((form) -> form.matches(stored));
 	}
 
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.Command;
@@ -46,25 +47,35 @@ public final class OperationChannel implements WaitList.Gate {
 
 	private final Caller caller;
 
+	private final OperationOrder order;
+
+	private final KeyLocator locator;
+
 	/**
 	 * Creates a channel.
 	 * @param gate creates the primitive, or null if it need not be created
 	 */
 	OperationChannel(AbstractPrimitive primitive, @Nullable CreationGate gate) {
-		this(primitive, gate, Caller.PROXY);
-	}
-
-	private OperationChannel(AbstractPrimitive primitive, @Nullable CreationGate gate, Caller caller) {
 		this.primitive = primitive;
 		this.gate = gate;
+		this.caller = Caller.PROXY;
+		this.order = new OperationOrder();
+		this.locator = new KeyLocator(this);
+	}
+
+	private OperationChannel(OperationChannel other, Caller caller) {
+		this.primitive = other.primitive;
+		this.gate = other.gate;
 		this.caller = caller;
+		this.order = other.order;
+		this.locator = other.locator;
 	}
 
 	/**
 	 * Returns the channel of the async API.
 	 */
 	public OperationChannel forUsers() {
-		return new OperationChannel(this.primitive, this.gate, Caller.ASYNC);
+		return new OperationChannel(this, Caller.ASYNC);
 	}
 
 	/**
@@ -72,7 +83,7 @@ public final class OperationChannel implements WaitList.Gate {
 	 * of their commands is answered. Reads of other threads do not wait for those.
 	 */
 	public OperationChannel blocking() {
-		return new OperationChannel(this.primitive, this.gate, Caller.BLOCKING);
+		return new OperationChannel(this, Caller.BLOCKING);
 	}
 
 	/**
@@ -107,7 +118,35 @@ public final class OperationChannel implements WaitList.Gate {
 	 * @return the result
 	 */
 	public <T> CompletableFuture<T> pass(Supplier<CompletableFuture<T>> operation) {
+		return this.order.pass(() -> passOutOfTurn(operation));
+	}
+
+	private <T> CompletableFuture<T> passOutOfTurn(Supplier<CompletableFuture<T>> operation) {
 		return this.primitive.isClosed() ? start(operation) : whenCreated(() -> start(operation));
+	}
+
+	/**
+	 * Returns what finds the entries of earlier releases in this primitive.
+	 */
+	public KeyLocator locator() {
+		return this.locator;
+	}
+
+	/**
+	 * Starts an operation when its keys are located, before those that are called later.
+	 * @param <K> the type of the located keys
+	 * @param <T> the type of the result
+	 */
+	public <K, T> CompletableFuture<T> withLocated(CompletableFuture<K> keys,
+			Function<K, CompletableFuture<T>> operation) {
+		return this.order.after(keys, operation);
+	}
+
+	/**
+	 * Asks a query of the locator, for which operations are waiting.
+	 */
+	CompletableFuture<Result> queryOutOfTurn(Query query, ReadConsistency consistency) {
+		return passOutOfTurn(() -> session().query(query, consistency));
 	}
 
 	private <T> CompletableFuture<T> start(Supplier<CompletableFuture<T>> operation) {

@@ -30,6 +30,7 @@ import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
@@ -93,6 +94,16 @@ public final class FakeCluster {
 	}
 
 	/**
+	 * Opens a session as 3027a7a does, whose tokens name no revision.
+	 * @return the id of the session
+	 */
+	public synchronized long connectEarlierRelease() {
+		String token = "token-" + this.opened++;
+		return append(List.of(new LogEntry.Open(token, "earlier", Duration.ofMinutes(1).toMillis()))).opened()
+			.get(token);
+	}
+
+	/**
 	 * Returns the monotonic clock.
 	 * @return nanoseconds
 	 */
@@ -142,7 +153,7 @@ public final class FakeCluster {
 
 	long open(FakeSession session) {
 		synchronized (this) {
-			String token = "token-" + this.opened++;
+			String token = Revision.token("token-" + this.opened++);
 			ApplyResult applied = append(
 					List.of(new LogEntry.Open(token, session.node(), session.timeout().toMillis())));
 			long id = applied.opened().get(token);

@@ -24,6 +24,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.keyform.WrittenKey;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
@@ -265,6 +266,34 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 		if (encodedValue == null || !(putIfRoom(encodedKey, encodedValue) || replaceIfRoom(encodedKey, encodedValue))) {
 			evict(key);
 		}
+		else {
+			evictEarlierForms(key);
+		}
+	}
+
+	/**
+	 * Evicts what earlier releases have cached for a key, since their instances would go
+	 * on serving it. This release does not read such an entry, which may belong to
+	 * another key.
+	 */
+	private void evictEarlierForms(Object key) {
+		WrittenKey earlier = this.keys.findEarlier(key);
+		byte[] shortened = (earlier != null) ? earlier.shortened() : null;
+		if (shortened != null) {
+			remove(shortened);
+		}
+		// A command would put the hidden part of the key into the log, which a query
+		// does not.
+		byte[] revealed = (earlier != null) ? earlier.revealed() : null;
+		if (revealed != null && write((map) -> map.get(revealed, ReadConsistency.LINEARIZABLE)) != null) {
+			remove(revealed);
+		}
+	}
+
+	private byte @Nullable [] remove(byte[] key) {
+		byte[] removed = write((map) -> map.remove(key));
+		this.usage.release(key, removed);
+		return removed;
 	}
 
 	private boolean replaceIfRoom(byte[] key, byte[] value) {
@@ -360,9 +389,8 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		byte[] encoded = encode(key);
-		byte[] removed = write((map) -> map.remove(encoded));
-		this.usage.release(encoded, removed);
+		byte[] removed = remove(encode(key));
+		evictEarlierForms(key);
 		boolean present = removed != null && CacheValues.isValue(removed);
 		if (present) {
 			this.counters.removed();

@@ -22,6 +22,8 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.keyform.KeyFormCodec;
+import io.github.atomixspring.internal.keyform.WrittenKey;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -65,6 +67,16 @@ final class CacheKeys {
 			throw new CodecException("Cache '" + this.cache + "' cannot store a key of the type "
 					+ key.getClass().getName() + ": " + reason(ex), ex);
 		}
+	}
+
+	/**
+	 * Returns what earlier releases write for a key, or null if they write the same.
+	 */
+	@SuppressWarnings("unchecked")
+	@Nullable WrittenKey findEarlier(Object key) {
+		WrittenKey written = (this.codec instanceof KeyFormCodec) ? ((KeyFormCodec<Object>) this.codec).writeKey(key)
+				: null;
+		return (written != null && (written.shortened() != null || written.revealed() != null)) ? written : null;
 	}
 
 	/**

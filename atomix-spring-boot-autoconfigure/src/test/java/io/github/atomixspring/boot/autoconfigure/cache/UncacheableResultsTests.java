@@ -16,26 +16,33 @@
 
 package io.github.atomixspring.boot.autoconfigure.cache;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.actuate.AtomixEndpointAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.health.AtomixHealthContributorAutoConfiguration;
 import io.github.atomixspring.spring.actuate.AtomixEndpoint;
+import io.github.atomixspring.spring.cache.AtomixCache;
 import io.github.atomixspring.spring.limit.NameBudget;
 import io.github.atomixspring.spring.limit.Rate;
 import io.github.atomixspring.spring.limit.RateLimiter;
 import io.github.atomixspring.spring.testing.OneMember;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -100,23 +107,55 @@ class UncacheableResultsTests {
 	}
 
 	@Test
-	void resultThatWouldLoseIgnoredPropertiesIsNotCached(CapturedOutput output) {
+	void resultWithIgnoredPropertiesIsCachedWithoutThem(CapturedOutput output) {
+		this.contextRunner.run((context) -> {
+			Bank bank = context.getBean(Bank.class);
+			Account account = new Account();
+			account.blocked = true;
+			account.password = "secret";
+			account.notes.add(new Note());
+			account.notes.get(0).account = account;
+			for (int key = 0; key < 2; key++) {
+				bank.account(key, account);
+				Account hit = bank.account(key, null).orElseThrow();
+				assertThat(hit.blocked).isFalse();
+				assertThat(hit.password).isNull();
+				assertThat(hit.notes).hasSize(1);
+			}
+			assertThat(output).containsOnlyOnce("'blocked', 'notes[0].account'").containsOnlyOnce("'password'");
+		});
+	}
+
+	@Test
+	void resultThatWouldLoseItsOrderIsNotCachedAndEvictsTheOldOne(CapturedOutput output) {
 		this.contextRunner.run((context) -> {
 			Bank bank = context.getBean(Bank.class);
 			Account account = new Account();
 			bank.account(1, account);
 			assertThat(bank.account(1, null)).isPresent();
-			account.blocked = true;
-			bank.account(3, account);
-			assertThat(bank.account(3, account)).containsSame(account);
-			account.notes.add(new Note());
-			account.notes.get(0).account = account;
-			bank.account(2, account);
-			assertThat(bank.account(2, account)).containsSame(account);
-			assertReported(context, output, "Cache 'accounts' cannot store", "'blocked', 'notes[0].account'");
+			account.amounts = new TreeSet<>(Comparator.reverseOrder());
 			bank.save(1, account);
 			assertThat(bank.account(1, null)).isEmpty();
+			assertReported(context, output, "Cache 'accounts' cannot store", "'amounts'");
 		});
+	}
+
+	@Test
+	void keysWithAHiddenPartStayApartAndEvictWhatEarlierReleasesHaveCached() {
+		this.contextRunner.withPropertyValues("atomix.cache.caches.logins.key-type=" + Login.class.getName())
+			.run((context) -> {
+				AtomixCache cache = (AtomixCache) context.getBean(CacheManager.class).getCache("logins");
+				for (String earlier : List.of("{\"name\":\"ann\"}", "{\"name\":\"ann\",\"password\":\"secret\"}")) {
+					cache.getNativeCache().put(earlier.getBytes(StandardCharsets.UTF_8), new byte[1]);
+				}
+				cache.put(new Login("ann", "secret"), "granted");
+				assertThat(cache.getNativeCache().keySet()).singleElement(InstanceOfAssertFactories.BYTE_ARRAY)
+					.asString()
+					.doesNotContain("secret");
+				assertThat(cache.get(new Login("ann", "secret"), String.class)).isEqualTo("granted");
+				assertThat(cache.get(new Login("ann", "wrong"))).isNull();
+				assertThat(cache.get(new Login("ann", null))).isNull();
+			});
 	}
 
 	@Test
@@ -204,7 +243,16 @@ class UncacheableResultsTests {
 		assertThat(health.getDetails().get("problems")).asString().contains(problem);
 	}
 
+	record Login(String name, @JsonProperty(access = JsonProperty.Access.WRITE_ONLY) String password) {
+
+	}
+
 	public static class Account {
+
+		@JsonProperty(access = JsonProperty.Access.WRITE_ONLY)
+		public String password;
+
+		public SortedSet<Integer> amounts = new TreeSet<>();
 
 		@JsonIgnore
 		public boolean blocked;
