@@ -26,6 +26,8 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.codec.JsonCodecs;
 import io.github.atomixspring.codec.OrderedCodec;
 import io.github.atomixspring.codec.OrderedCodecs;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -48,6 +50,8 @@ import org.springframework.util.Assert;
  * @since 0.1.0
  */
 public final class BeanCodecs {
+
+	private static final Log logger = LogFactory.getLog(BeanCodecs.class);
 
 	private final ConfigurableListableBeanFactory beanFactory;
 
@@ -73,24 +77,23 @@ public final class BeanCodecs {
 	}
 
 	/**
-	 * Returns the codec for the elements of a primitive, and checks that it can store
-	 * their type.
+	 * Returns the codec for the elements of a primitive, and logs an error if no value of
+	 * their type can be stored.
 	 * @param <T> the type of the values, which must be the given one
 	 * @param types the types of the primitive
 	 * @param index the position of the type parameter
 	 * @return the codec
-	 * @throws RuntimeException if no value of the type can be stored; the message says
-	 * where the type is declared
 	 */
 	public <T> Codec<T> forElements(ElementTypes types, int index) {
 		Codec<T> codec = forType(types.get(index));
 		try {
 			Codecs.checkType(codec);
-			return codec;
 		}
 		catch (CodecException ex) {
-			throw types.unusable(index, String.valueOf(ex.getMessage()));
+			// The rest of the application works, and may never write such a value.
+			logger.error(types.unusable(index, String.valueOf(ex.getMessage())).getMessage());
 		}
+		return codec;
 	}
 
 	/**

@@ -35,13 +35,15 @@ import io.github.atomixspring.spring.annotation.Primitive;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.module.SimpleModule;
 
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Primary;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.ResolvableType;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -119,17 +121,15 @@ class BeanCodecsTests {
 	}
 
 	@Test
-	void typeOfWhichNoValueCanBeStoredFailsTheStart() {
+	@ExtendWith(OutputCaptureExtension.class)
+	void typeOfWhichNoValueCanBeStoredIsLoggedAtTheStart(CapturedOutput output) {
 		this.node.contextRunner()
 			.withPropertyValues("atomix.maps.declared.value-type=" + Shape.class.getName())
-			.run((context) -> assertThat(context).getFailure()
-				.hasMessageContainingAll("atomix.maps.declared.value-type", "make that type sealed"));
-		for (Class<?> bean : List.of(Drawings.class, ShapeListener.class)) {
-			this.node.contextRunner()
-				.withUserConfiguration(bean)
-				.run((context) -> assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))
-					.isInstanceOf(InvalidAnnotationException.class)
-					.hasMessageContainingAll(bean.getSimpleName(), Shape.class.getName(), "make that type sealed"));
+			.withUserConfiguration(Drawings.class, ShapeListener.class)
+			.run((context) -> assertThat(context).hasNotFailed());
+		for (String place : List.of("atomix.maps.declared.value-type", "Drawings", "ShapeListener")) {
+			assertThat(output.toString().lines()).anySatisfy((line) -> assertThat(line).contains("ERROR", place,
+					Shape.class.getName(), "make that type sealed"));
 		}
 	}
 
