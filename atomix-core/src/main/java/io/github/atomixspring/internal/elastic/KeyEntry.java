@@ -247,9 +247,10 @@ final class KeyEntry {
 
 	private void failed(Throwable failure) {
 		RegistrySetupException setup = (failure instanceof RegistrySetupException found)
-				? new RegistrySetupException(task() + found.problem(), found.action() + alternatives(), found) : null;
+				? new RegistrySetupException(found.problem() + consequence(), found.action() + alternatives(), found)
+				: null;
 		String text = (setup != null) ? setup.getMessage()
-				: task() + StoreFailures.describe(failure, CALL_TIMEOUT_SECONDS) + alternatives();
+				: StoreFailures.describe(failure, CALL_TIMEOUT_SECONDS) + consequence() + alternatives();
 		if (this.problem == null) {
 			logger.warn("Node '{}': {}", this.owner.node(), text);
 			logger.debug("The exchange of keys has failed", failure);
@@ -264,11 +265,12 @@ final class KeyEntry {
 		}
 	}
 
-	private String task() {
-		return "Automatic TLS cannot "
+	// The cause comes first, since it is mostly a missing table and unrelated to TLS.
+	private String consequence() {
+		return ". So automatic TLS cannot "
 				+ ((this.owner.role() == this.role) ? "publish the key of this " + this.role.label()
 						: "use the keys of " + this.role.label() + "s")
-				+ " in the entry '" + this.name + "' of the registry: ";
+				+ " in the entry '" + this.name + "' of the registry";
 	}
 
 	// Clients of other clusters only read the registry, so they may well lack the right.

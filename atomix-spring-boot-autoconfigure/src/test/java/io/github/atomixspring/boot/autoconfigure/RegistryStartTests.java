@@ -88,6 +88,13 @@ class RegistryStartTests {
 			.contains("Cannot read the registry", "ATOMIX_CLUSTER", "initialize-schema=always");
 	}
 
+	@Test
+	void noTableWithAutomaticTls(CapturedOutput output) {
+		assertThat(analysis(output, JDBC, LOOPBACK, "--atomix.node.bind-host=0.0.0.0",
+				"--atomix.registry.jdbc.initialize-schema=never"))
+			.containsSubsequence("ATOMIX_CLUSTER", "TLS", "Action:");
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "--atomix.ssl.enabled=false", "--atomix.security.members=members.shop",
 			"--atomix.security.clients=reports.shop" })
