@@ -288,7 +288,7 @@ record NodeSettings(String id, List<Member> members) {
 		}
 	}
 
-	private static Member single(AtomixProperties.Node node) {
+	static Member single(AtomixProperties.Node node) {
 		String address = (StringUtils.hasText(node.getAddress())) ? node.getAddress().trim() : DEFAULT_ADDRESS;
 		String id = (node.getId() != null) ? node.getId().trim() : DEFAULT_ID;
 		requireText(NODE_ID, id);

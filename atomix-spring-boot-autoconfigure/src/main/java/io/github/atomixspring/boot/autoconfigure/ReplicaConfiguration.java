@@ -18,6 +18,7 @@ package io.github.atomixspring.boot.autoconfigure;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 
 import io.github.atomixspring.Atomix;
@@ -32,11 +33,13 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.properties.PropertyMapper;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
  * Configures a node that is a member of its cluster.
@@ -54,10 +57,11 @@ class ReplicaConfiguration {
 
 	@Bean(ReplicaHolder.BEAN_NAME)
 	@Lazy
+	@SuppressWarnings("deprecation")
 	ReplicaHolder atomixReplicaHolder(AtomixProperties properties, AtomixConnectionDetails connectionDetails,
 			NodeTls nodeTls, AtomixThreads threads, @Nullable ClusterRegistry registryBean,
 			@Nullable ClusterArchive archive, Environment environment,
-			ObjectProvider<AtomixReplicaCustomizer> customizers) {
+			ObjectProvider<AtomixReplicaCustomizer> customizers, ObjectProvider<SingleNode.Database> database) {
 		TlsConfig tls = nodeTls.create(connectionDetails);
 		ClusterRegistry registry = RegistrySettings.choose(properties, connectionDetails, registryBean);
 		if (registry == null) {
@@ -85,8 +89,44 @@ class ReplicaConfiguration {
 		map.from(connectionDetails::getPartitions).to(builder::partitions);
 		map.from(properties.getNode()::getBindHost).as(String::trim).to(builder::bindHost);
 		map.from(properties.getRaft()::getSnapshotThreshold).to(builder::snapshotThreshold);
-		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
-		return new ReplicaHolder(builder.build());
+		Runnable cleanup = (SharedClusterWarnings.Development.detect() == SharedClusterWarnings.Development.TEST)
+				? applyTestDefaults(builder, properties, connectionDetails, environment, registry != null) : () -> {
+				};
+		try {
+			customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
+			return new ReplicaHolder(builder.build(),
+					registry != null && database.stream().anyMatch(SingleNode.Database::isInMemory), cleanup);
+		}
+		catch (RuntimeException ex) {
+			cleanup.run();
+			throw ex;
+		}
+	}
+
+	/**
+	 * Replaces the fixed port and the folders in the project, unless they are configured.
+	 * @return what to run when the replica is closed
+	 */
+	private static Runnable applyTestDefaults(AtomixReplica.Builder builder, AtomixProperties properties,
+			AtomixConnectionDetails details, Environment environment, boolean hasRegistry) {
+		TestDefaults defaults = TestDefaults.take(Arrays.asList(properties.getCluster().getName(),
+				details.getClusterName(), properties.getNode().getId(), properties.getNode().getAddress(),
+				details.getMembers(), properties.getPartitions(), details.getPartitions()));
+
+		if (hasRegistry) {
+			if (!Binder.get(environment).bind("atomix.storage.backup-directory", String.class).isBound()) {
+				builder.backupDirectory(defaults.backupDirectory());
+			}
+			return defaults::release;
+		}
+		if (!properties.getStorage().hasDirectory()) {
+			builder.storageDirectory(defaults.storageDirectory());
+		}
+		if (details.getMembers().isEmpty() && !StringUtils.hasText(properties.getNode().getAddress())) {
+			Member self = NodeSettings.single(properties.getNode());
+			builder.members(List.of(new Member(self.id(), self.host(), defaults.port())));
+		}
+		return defaults::release;
 	}
 
 	private static AtomixReplica.Builder withMembers(AtomixProperties properties, List<Member> members, boolean tls) {

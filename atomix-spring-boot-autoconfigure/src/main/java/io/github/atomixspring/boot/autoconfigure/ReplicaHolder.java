@@ -41,14 +41,26 @@ final class ReplicaHolder implements DisposableBean {
 
 	private final AtomixReplica replica;
 
+	private final boolean registryEndsWithProcess;
+
+	private final Runnable afterClose;
+
 	private volatile @Nullable Thread starting;
 
 	private volatile @Nullable Throwable failure;
 
 	private volatile boolean requested;
 
-	ReplicaHolder(AtomixReplica replica) {
+	/**
+	 * Creates a holder.
+	 * @param registryEndsWithProcess whether the registry is in the memory of this
+	 * process
+	 * @param afterClose frees what the replica has used
+	 */
+	ReplicaHolder(AtomixReplica replica, boolean registryEndsWithProcess, Runnable afterClose) {
 		this.replica = replica;
+		this.registryEndsWithProcess = registryEndsWithProcess;
+		this.afterClose = afterClose;
 	}
 
 	void startInBackground(Consumer<AtomixReplica> start) {
@@ -95,6 +107,25 @@ final class ReplicaHolder implements DisposableBean {
 		}
 	}
 
+	private void close() {
+		if (this.registryEndsWithProcess && isProcessExiting()) {
+			// H2 closes its databases in a shutdown hook of its own, and nobody will read
+			// the registry again.
+			this.replica.terminate();
+		}
+		this.replica.close();
+	}
+
+	private static boolean isProcessExiting() {
+		try {
+			Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+			return false;
+		}
+		catch (IllegalStateException ex) {
+			return true;
+		}
+	}
+
 	@Override
 	public void destroy() {
 		// A node that is closed while it founds or joins a cluster could not leave in
@@ -103,7 +134,12 @@ final class ReplicaHolder implements DisposableBean {
 		if (this.failure != null && !this.requested) {
 			logger.warn("The application has failed to start, and so has its Atomix node", this.failure);
 		}
-		this.replica.close();
+		try {
+			close();
+		}
+		finally {
+			this.afterClose.run();
+		}
 	}
 
 }

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.boot.test;
+package io.github.atomixspring.internal.spring;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +31,7 @@ import org.springframework.util.FileSystemUtils;
  *
  * @param path where it is
  */
-record TemporaryDirectory(Path path) implements AutoCloseable {
+public record TemporaryDirectory(Path path) implements AutoCloseable {
 
 	private static final Log logger = LogFactory.getLog(TemporaryDirectory.class);
 
@@ -39,7 +39,7 @@ record TemporaryDirectory(Path path) implements AutoCloseable {
 	 * Creates a directory.
 	 * @return the directory, empty
 	 */
-	static TemporaryDirectory create() {
+	public static TemporaryDirectory create() {
 		try {
 			return new TemporaryDirectory(Files.createTempDirectory("atomix-test-"));
 		}

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.boot.test;
+package io.github.atomixspring.internal.spring;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.boot.test;
+package io.github.atomixspring.internal.spring;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,7 +27,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-import io.github.atomixspring.internal.spring.Schedulers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  * starts. Until it is given back no other test of this user gets it, in no process: a
  * locked file stands for it.
  */
-final class ReservedPort implements AutoCloseable {
+public final class ReservedPort implements AutoCloseable {
 
 	// Below the range from which systems take ports for outgoing connections.
 	private static final int MIN = 15_000;
@@ -59,7 +58,7 @@ final class ReservedPort implements AutoCloseable {
 	/**
 	 * Reserves a port.
 	 */
-	static ReservedPort reserve() {
+	public static ReservedPort reserve() {
 		try {
 			Path directory = Files.createDirectories(Path.of(System.getProperty("java.io.tmpdir"),
 					"atomix-test-ports-" + System.getProperty("user.name")));
@@ -121,7 +120,7 @@ final class ReservedPort implements AutoCloseable {
 	/**
 	 * Returns the number of the port.
 	 */
-	int number() {
+	public int number() {
 		return this.port;
 	}
 
