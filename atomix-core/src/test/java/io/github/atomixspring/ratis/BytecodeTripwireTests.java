@@ -167,6 +167,18 @@ class BytecodeTripwireTests {
 	}
 
 	@Test
+	void closeOfAnIdleLogWorker() throws IOException {
+		assertThat(MethodDigest.of("server.raftlog.segmented.SegmentedRaftLogWorker#close",
+				"server.raftlog.segmented.SegmentedRaftLogWorker#run"))
+			.isEqualTo("bb812fdc");
+	}
+
+	@Test
+	void classLoaderOfTheFirstCaller() throws IOException {
+		assertThat(MethodDigest.of("util.ReflectionUtils$Classes#<clinit>")).isEqualTo("e7ceac8d");
+	}
+
+	@Test
 	void closeDuringStepDown() throws IOException {
 		assertThat(MethodDigest.of("server.impl.RaftServerImpl#close", "server.impl.RaftServerImpl#changeToFollower",
 				"server.impl.FollowerState#shouldRun"))

@@ -64,6 +64,7 @@ import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.ReflectionUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,6 +126,7 @@ public final class RaftNode implements Consensus {
 	static RaftNode start(MemberConfig config, String peer, @Nullable RaftGroups initial, Divisions divisions,
 			PortServices services, NodeClient client, VoteRecorder votes, RaftMetrics metrics) throws IOException {
 		disableExit();
+		pinClassLoader();
 		List<RaftGroup> groups = (initial != null) ? RatisPeers.toRaftGroups(initial) : List.of();
 		AtomicReference<@Nullable RaftNode> running = new AtomicReference<>();
 		CompletableFuture<RaftServer> built = new CompletableFuture<>();
@@ -226,6 +228,23 @@ public final class RaftNode implements Consensus {
 		UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
 		ExitUtils.disableSystemExit();
 		Thread.setDefaultUncaughtExceptionHandler(handler);
+	}
+
+	/**
+	 * Has Ratis load classes by name with the loader of this library. It would keep the
+	 * context class loader of its first caller forever, which under Spring Boot's
+	 * DevTools is that of the first start. Needed up to Ratis 3.3.0.
+	 */
+	private static void pinClassLoader() {
+		Thread thread = Thread.currentThread();
+		ClassLoader before = thread.getContextClassLoader();
+		thread.setContextClassLoader(RaftNode.class.getClassLoader());
+		try {
+			ReflectionUtils.getClassByNameOrNull(ReplicationRpcType.class.getName());
+		}
+		finally {
+			thread.setContextClassLoader(before);
+		}
 	}
 
 	/**
@@ -582,7 +601,7 @@ public final class RaftNode implements Consensus {
 		divisions().forEach(ApplyThread::stop);
 		this.threads.endEvictions();
 		FailedLogs.awaitClosed(this.server.getId().toString());
-		try {
+		try (IdleLogWorkers workers = new IdleLogWorkers(this.server.getId().toString(), divisions(), this.scheduler)) {
 			this.port.close(this.server);
 		}
 		catch (IOException ex) {

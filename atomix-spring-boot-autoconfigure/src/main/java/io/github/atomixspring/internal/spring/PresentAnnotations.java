@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.github.atomixspring.internal.runtime.ClassCaches;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.annotation.MergedAnnotation;
@@ -39,6 +40,10 @@ import org.springframework.util.ReflectionUtils;
 public final class PresentAnnotations {
 
 	private static final Map<Class<?>, Set<Class<?>>> cache = new ConcurrentReferenceHashMap<>();
+
+	static {
+		ClassCaches.register(cache::clear);
+	}
 
 	private PresentAnnotations() {
 	}

@@ -58,4 +58,9 @@ public final class AtomixMetricsAutoConfiguration {
 		return new AtomixMetrics(atomix, properties.getMetrics().isRatis());
 	}
 
+	@Bean
+	GaugeRemoval atomixGaugeRemoval() {
+		return new GaugeRemoval();
+	}
+
 }
