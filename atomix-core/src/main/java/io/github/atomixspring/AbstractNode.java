@@ -39,6 +39,7 @@ import io.github.atomixspring.group.GroupOptions;
 import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.ClassCaches;
 import io.github.atomixspring.internal.session.NodeSessions;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.lock.DistributedLock;
@@ -106,6 +107,20 @@ abstract sealed class AbstractNode implements Atomix permits AtomixReplica, Atom
 	abstract void startServer();
 
 	/**
+	 * Called before the session is closed in order.
+	 */
+	void beforeStop() {
+	}
+
+	/**
+	 * Makes operations fail instead of waiting, or lets them wait again.
+	 * @param obstacle why they would wait in vain, or null
+	 */
+	final void setObstacle(@Nullable String obstacle) {
+		this.sessions.setObstacle(obstacle);
+	}
+
+	/**
 	 * Stops what the session needed.
 	 */
 	abstract void stopServer();
@@ -164,7 +179,10 @@ abstract sealed class AbstractNode implements Atomix permits AtomixReplica, Atom
 
 	@Override
 	public final void stop() {
-		stop(this.sessions::stop, this::stopServer);
+		stop(() -> {
+			beforeStop();
+			this.sessions.stop();
+		}, this::stopServer);
 	}
 
 	/**
@@ -213,6 +231,7 @@ abstract sealed class AbstractNode implements Atomix permits AtomixReplica, Atom
 			this.sessions.close();
 			this.registry.close();
 			closeServer();
+			ClassCaches.clear();
 		}
 	}
 

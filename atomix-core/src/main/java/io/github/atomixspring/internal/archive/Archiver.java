@@ -31,6 +31,7 @@ import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Runs an {@link ArchiveWriter} while this member leads, repeats what fails, and reports
@@ -85,6 +86,8 @@ public final class Archiver implements AutoCloseable {
 	private long timerDueAt;
 
 	private boolean busy;
+
+	private volatile boolean quiet;
 
 	private volatile boolean closed;
 
@@ -206,8 +209,9 @@ public final class Archiver implements AutoCloseable {
 	private void report(Throwable failure) {
 		String text = ArchiveCalls.describe(failure);
 		if (problem() == null) {
-			logger.warn("Node '{}' cannot write to its archive ({}), and writes wait until it can: {}", this.node,
-					this.archive, text);
+			logger.atLevel((this.quiet) ? Level.DEBUG : Level.WARN)
+				.log("Node '{}' cannot write to its archive ({}), and writes wait until it can: {}", this.node,
+						this.archive, text);
 			logger.debug("The call of the archive has failed", failure);
 		}
 		this.failedAt = this.scheduler.nanoTime();
@@ -236,6 +240,13 @@ public final class Archiver implements AutoCloseable {
 	public long size() {
 		ArchiveWriter current = this.writer;
 		return (current != null) ? current.size() : 0;
+	}
+
+	/**
+	 * Sets whether failures are left to the caller to report.
+	 */
+	public void setQuiet(boolean quiet) {
+		this.quiet = quiet;
 	}
 
 	@Override

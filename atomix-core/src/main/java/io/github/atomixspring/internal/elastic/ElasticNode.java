@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -95,6 +96,8 @@ public final class ElasticNode implements AutoCloseable {
 
 	private final ElasticStatusReporter statusReporter;
 
+	private final ShutdownOutage outage;
+
 	private final GracefulShutdown shutdown;
 
 	private final LeaderFinder finder;
@@ -146,7 +149,8 @@ public final class ElasticNode implements AutoCloseable {
 		this.persistenceReporter = new PersistenceReporter(this.context, this.founding);
 		this.statusReporter = new ElasticStatusReporter(this.context, this.persistenceReporter);
 		this.fastReturn = new FastReturn(this.context, storage.leftovers());
-		this.shutdown = new GracefulShutdown(this.context);
+		this.outage = new ShutdownOutage(this.context);
+		this.shutdown = new GracefulShutdown(this.context, this.outage);
 		this.finder = new LeaderFinder(this.context);
 		this.gossipLoop = member.scheduler().newEventLoop("atomix-" + member.self().id() + "-gossip");
 		this.warnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), member.scheduler()::nanoTime);
@@ -431,6 +435,15 @@ public final class ElasticNode implements AutoCloseable {
 	}
 
 	/**
+	 * Announces that this node will be stopped soon.
+	 * @param obstacles is told again and again why operations would only delay the stop,
+	 * or null if they may wait as usual
+	 */
+	public void expectStop(Consumer<@Nullable String> obstacles) {
+		this.outage.watch(this.gossipLoop, obstacles);
+	}
+
+	/**
 	 * Begins the graceful shutdown, in which this node has itself removed from the
 	 * voters. The supervisor must go on taking steps meanwhile.
 	 * @return completes within a bounded time, with whether the cluster can do without
@@ -441,8 +454,10 @@ public final class ElasticNode implements AutoCloseable {
 		this.context.changes().fire();
 		ClusterRecord record = this.store.record();
 		Gossip self = describe(record);
-		boolean alone = this.peers.answers().isEmpty() && this.context.calls().problem() != null;
-		if (alone || (self.log().stage() == Gossip.Log.CLOSED && !ElasticStatusReporter.isVoter(record, self))) {
+		// The only node tries for a moment longer, so that the next need not wait.
+		boolean cutOff = this.peers.answers().isEmpty() && this.context.calls().problem() != null
+				&& !this.outage.isOnlyNode();
+		if (cutOff || (self.log().stage() == Gossip.Log.CLOSED && !ElasticStatusReporter.isVoter(record, self))) {
 			this.shutdown.end();
 		}
 		return this.shutdown.await();

@@ -45,6 +45,8 @@ final class GracefulShutdown {
 
 	private final ElasticContext context;
 
+	private final ShutdownOutage outage;
+
 	/**
 	 * Completes with whether the cluster can do without this node.
 	 */
@@ -58,8 +60,9 @@ final class GracefulShutdown {
 	 */
 	private volatile List<String> leftWithoutData = List.of();
 
-	GracefulShutdown(ElasticContext context) {
+	GracefulShutdown(ElasticContext context, ShutdownOutage outage) {
 		this.context = context;
+		this.outage = outage;
 	}
 
 	void begin() {
@@ -155,6 +158,10 @@ final class GracefulShutdown {
 
 	private void check(long start, long lastNeededAt) {
 		long now = this.context.scheduler().nanoTime();
+		if (!this.outcome.isDone() && this.outage.check()) {
+			this.outage.warn();
+			end();
+		}
 		long neededAt = (isNeeded()) ? now : lastNeededAt;
 		if (now - start >= this.context.config().leaveTimeout().toNanos() || now - neededAt >= IDLE_TIMEOUT) {
 			end(false);

@@ -220,6 +220,15 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 		this.restoreProblem = problem;
 	}
 
+	/**
+	 * Sets whether failed writes are left to the caller to report.
+	 */
+	void setQuiet(boolean quiet) {
+		if (this.archiver != null) {
+			this.archiver.setQuiet(quiet);
+		}
+	}
+
 	Gossip.@Nullable Archive describe() {
 		if (this.archiver == null) {
 			return (isOff()) ? new Gossip.Archive(Gossip.Archive.OFF, false, false, 0, 0, null) : null;

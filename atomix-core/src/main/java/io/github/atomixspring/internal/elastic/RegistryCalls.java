@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -34,6 +35,7 @@ import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Calls a registry with a timeout, and tracks whether it works. A registry that is
@@ -63,6 +65,13 @@ final class RegistryCalls implements AutoCloseable {
 	private volatile boolean lastCallFailed;
 
 	private volatile long failedAt;
+
+	/**
+	 * When the first call began that no sign of a working registry has followed.
+	 */
+	private final AtomicReference<@Nullable Long> silentSince = new AtomicReference<>();
+
+	private volatile boolean quiet;
 
 	private volatile boolean closed;
 
@@ -103,6 +112,7 @@ final class RegistryCalls implements AutoCloseable {
 
 	private <T> CompletableFuture<T> track(CompletableFuture<T> call, boolean write, Predicate<T> showsWritable) {
 		this.calls.incrementAndGet();
+		this.silentSince.compareAndSet(null, this.scheduler.nanoTime());
 		return this.scheduler.orTimeout(call, TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS))
 			.whenComplete((answer, failure) -> {
 				if (failure == null) {
@@ -118,10 +128,13 @@ final class RegistryCalls implements AutoCloseable {
 		if (writable) {
 			this.writeProblem = null;
 		}
+		if (this.writeProblem == null) {
+			this.silentSince.set(null);
+		}
 		boolean recovered = this.problem != null && this.writeProblem == null;
 		this.problem = this.writeProblem;
 		this.lastCallFailed = false;
-		if (recovered) {
+		if (recovered && !this.quiet) {
 			logger.info("Node '{}' reaches its registry again", this.node);
 		}
 	}
@@ -129,7 +142,8 @@ final class RegistryCalls implements AutoCloseable {
 	private void failed(Throwable failure, boolean write) {
 		String text = StoreFailures.describe(failure, TIMEOUT_SECONDS);
 		if (this.problem == null) {
-			logger.warn("Node '{}' cannot use its registry ({}): {}", this.node, this.registry, text);
+			logger.atLevel((this.quiet) ? Level.DEBUG : Level.WARN)
+				.log("Node '{}' cannot use its registry ({}): {}", this.node, this.registry, text);
 			logger.debug("The call of the registry has failed", failure);
 		}
 		this.failedAt = this.scheduler.nanoTime();
@@ -139,6 +153,21 @@ final class RegistryCalls implements AutoCloseable {
 			this.writeProblem = text;
 		}
 		this.problem = text;
+	}
+
+	/**
+	 * Sets whether failures are left to the caller to report.
+	 */
+	void setQuiet(boolean quiet) {
+		this.quiet = quiet;
+	}
+
+	/**
+	 * Returns for how many nanoseconds calls have failed or gone unanswered.
+	 */
+	long silence() {
+		Long since = this.silentSince.get();
+		return (since != null) ? this.scheduler.nanoTime() - since : 0;
 	}
 
 	String registryName() {

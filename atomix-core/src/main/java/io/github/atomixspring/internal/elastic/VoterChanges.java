@@ -56,7 +56,7 @@ final class VoterChanges {
 	 * For how many election timeouts the last voter waits for a staying node that has
 	 * fallen silent, before it dissolves the cluster.
 	 */
-	private static final int DISSOLVE_DELAY_TIMEOUTS = 15;
+	static final int DISSOLVE_DELAY_TIMEOUTS = 15;
 
 	private final ElasticContext context;
 
@@ -246,7 +246,7 @@ final class VoterChanges {
 		BooleanSupplier fit = () -> spares(attempt.record).containsKey(spare.peer());
 		track(attempt.change(attempt.record.adding(spare), this.persistenceSwitch.markWithVoter(attempt.view, node),
 				fit, () -> {
-					logger.info("Node '{}' makes {} a voter", this.context.node(), spare.toMember());
+					logger.debug("Node '{}' makes {} a voter", this.context.node(), spare.toMember());
 					return attempt.node.addPeer(0, spare.toPeer());
 				}), "make '" + spare.node() + "' a voter", spare.peer());
 	}
@@ -260,7 +260,7 @@ final class VoterChanges {
 						name);
 			}
 			else {
-				logger.info("Node '{}' removes '{}' from the voters", this.context.node(), name);
+				logger.debug("Node '{}' removes '{}' from the voters", this.context.node(), name);
 			}
 			return attempt.node.removePeer(0, name);
 		}), "remove '" + name + "' from the voters", peer);

@@ -169,6 +169,13 @@ public final class ArchiveProgress {
 	}
 
 	/**
+	 * Returns whether there are changes for which answers wait.
+	 */
+	public synchronized boolean holdsAnswers() {
+		return this.lastSync > this.stored;
+	}
+
+	/**
 	 * Returns for how many nanoseconds the archive has lacked a change, at most.
 	 */
 	public synchronized long lag() {
@@ -190,8 +197,7 @@ public final class ArchiveProgress {
 	}
 
 	private boolean isUrgent() {
-		return this.lastSync > this.stored || this.bytes > MAX_TRANSIENT_BYTES
-				|| this.applied - this.stored > MAX_TRANSIENT_ENTRIES;
+		return holdsAnswers() || this.bytes > MAX_TRANSIENT_BYTES || this.applied - this.stored > MAX_TRANSIENT_ENTRIES;
 	}
 
 }

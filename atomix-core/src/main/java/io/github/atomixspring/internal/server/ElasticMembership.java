@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 import io.github.atomixspring.cluster.MembershipException;
 import io.github.atomixspring.cluster.NodeState;
@@ -161,12 +162,18 @@ final class ElasticMembership implements Membership {
 	}
 
 	@Override
+	public void expectStop(Consumer<@Nullable String> obstacles) {
+		this.elasticNode.expectStop(obstacles);
+	}
+
+	@Override
 	public void leave() {
 		long start = this.context.scheduler().nanoTime();
 		CompletableFuture<Boolean> left = this.elasticNode.leave();
 		try {
 			if (!left.get()) {
-				String problem = this.elasticNode.status().problem();
+				String problem = Optional.ofNullable(this.elasticNode.status().problem())
+					.orElseGet(() -> this.elasticNode.persistenceStatus().problem());
 				logger.warn(
 						"Node '{}' could not leave the voters within {} s (atomix.registry.leave-timeout), and "
 								+ "counts as lost: {}",

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import io.github.atomixspring.internal.elastic.LeaderFinder;
 import io.github.atomixspring.internal.peer.ChangeReply;
@@ -31,6 +32,7 @@ import io.github.atomixspring.internal.peer.JoinRequest;
 import io.github.atomixspring.internal.peer.ReturnRequest;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The requests of other members and of operators whose answer depends on whether the
@@ -76,6 +78,14 @@ interface MembershipRequests {
 	 * Writes to the registry that the voters that do not answer are gone.
 	 */
 	CompletableFuture<Void> forceTakeover();
+
+	/**
+	 * Announces that this member will be stopped soon.
+	 * @param obstacles is told again and again why operations would only delay the stop,
+	 * or null if they may wait as usual
+	 */
+	default void expectStop(Consumer<@Nullable String> obstacles) {
+	}
 
 	/**
 	 * Returns what finds the leader by gossip, on a node with a registry.

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.ClusterReport;
@@ -123,6 +124,15 @@ public final class RaftMember implements AutoCloseable {
 		finally {
 			this.lock.unlock();
 		}
+	}
+
+	/**
+	 * Announces that the member will be stopped soon. Does nothing if it does not run.
+	 * @param obstacles is told again and again why operations would only delay the stop,
+	 * or null if they may wait as usual
+	 */
+	public void expectStop(Consumer<@Nullable String> obstacles) {
+		membership().ifPresent((current) -> current.expectStop(obstacles));
 	}
 
 	/**

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.session;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.UnavailableException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether the session of a node is stopped, running or closing. Guarded by the lock of
@@ -31,6 +32,8 @@ final class Lifecycle {
 	private volatile Phase phase = Phase.STOPPED;
 
 	private boolean closed;
+
+	private @Nullable String obstacle;
 
 	Lifecycle(String node) {
 		this.node = node;
@@ -46,6 +49,7 @@ final class Lifecycle {
 		if (this.phase != Phase.STOPPED) {
 			return false;
 		}
+		this.obstacle = null;
 		this.phase = Phase.RUNNING;
 		return true;
 	}
@@ -92,6 +96,20 @@ final class Lifecycle {
 		if (this.phase != Phase.RUNNING) {
 			throw new UnavailableException(
 					"Node '" + this.node + "' is not running: start it, or wait until it has started", null);
+		}
+	}
+
+	void setObstacle(@Nullable String obstacle) {
+		this.obstacle = obstacle;
+	}
+
+	/**
+	 * Refuses an operation that would only delay the stop of the node.
+	 * @throws PrimitiveClosedException if it would, so that the caller does not try again
+	 */
+	void requireNoObstacle() {
+		if (this.obstacle != null) {
+			throw new PrimitiveClosedException("The operation was refused, because " + this.obstacle);
 		}
 	}
 

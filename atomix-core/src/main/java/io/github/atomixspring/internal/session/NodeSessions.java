@@ -25,6 +25,7 @@ import java.util.function.Consumer;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.Sessions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sessions of a node, which are started and stopped together.
@@ -68,6 +69,14 @@ public final class NodeSessions implements Sessions, AutoCloseable {
 	 */
 	public void start() {
 		this.sessions.forEach(SessionClient::start);
+	}
+
+	/**
+	 * Sets why operations of all would wait in vain.
+	 * @see SessionClient#setObstacle(String)
+	 */
+	public void setObstacle(@Nullable String obstacle) {
+		this.sessions.forEach((session) -> session.setObstacle(obstacle));
 	}
 
 	/**

@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.ProtocolException;
 import io.github.atomixspring.internal.protocol.Query;
+import io.github.atomixspring.internal.protocol.Releasing;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
@@ -139,6 +140,9 @@ final class PendingOperations {
 		try {
 			this.section.call(() -> {
 				requireAcceptable(bytes);
+				if (!(command instanceof Releasing)) {
+					this.lifecycle.requireNoObstacle();
+				}
 				this.pause.check(command, this.section.now());
 				PendingCommand pending = new PendingCommand(bytes, renewedBytes, deadline(), future);
 				this.commands.add(pending, awaited);
@@ -200,6 +204,7 @@ final class PendingOperations {
 
 	private PendingQuery add(byte[] bytes, boolean linearizable, boolean local, CompletableFuture<Result> future) {
 		requireAcceptable(bytes);
+		this.lifecycle.requireNoObstacle();
 		PendingQuery pending = this.queries.add(bytes, linearizable,
 				(linearizable) ? this.commands.lastUnawaited() : null, deadline(), future);
 		awaitDeadline(pending.deadline);
@@ -438,15 +443,25 @@ final class PendingOperations {
 	private void expireTimedOut() {
 		boolean longOutage = this.connection.outage() >= this.outageLimit;
 		long timeoutReduction = (longOutage) ? maxTimeoutReduction() : 0;
-		long now = this.section.now() + timeoutReduction;
+		// The same text for as long as it lasts: callers that try again log it once.
+		expire(this.section.now() + timeoutReduction,
+				((longOutage) ? " for more than " : " within ")
+						+ TimeUnit.NANOSECONDS.toMillis((longOutage) ? this.outageLimit : this.timeout) + " ms"
+						+ this.connection.problemSuffix());
+	}
+
+	/**
+	 * Ends all operations as if their time were up.
+	 */
+	void expireAll(String reason) {
+		expire(deadline(), ", and " + reason);
+	}
+
+	private void expire(long now, String within) {
 		long current = this.session;
 		List<PendingCommand> late = this.commands.timedOut(now);
 		List<PendingQuery> lateQueries = this.queries.timedOut(now);
 		if (!late.isEmpty() || !lateQueries.isEmpty()) {
-			// The same text for as long as it lasts: callers that try again log it once.
-			String within = ((longOutage) ? " for more than " : " within ")
-					+ TimeUnit.NANOSECONDS.toMillis((longOutage) ? this.outageLimit : this.timeout) + " ms"
-					+ this.connection.problemSuffix();
 			this.section.deliver(() -> {
 				late.forEach((command) -> timeOut(command, current, within));
 				lateQueries.forEach((query) -> query.future

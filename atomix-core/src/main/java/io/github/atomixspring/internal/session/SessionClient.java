@@ -18,7 +18,9 @@ package io.github.atomixspring.internal.session;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
@@ -40,6 +42,7 @@ import io.github.atomixspring.metrics.OperationObserver;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionListener;
 import io.github.atomixspring.session.SessionState;
@@ -93,6 +96,8 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 
 	private final SessionProtocol protocol;
 
+	private final Set<CompletableFuture<?>> waits = ConcurrentHashMap.newKeySet();
+
 	/**
 	 * Creates the session of a node.
 	 * @param config the settings
@@ -135,6 +140,28 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 		finally {
 			this.startAndStop.unlock();
 		}
+	}
+
+	/**
+	 * Ends all operations and waits as if their time were up, and refuses new operations
+	 * until the obstacle is gone. The session keeps what it holds, and commands that give
+	 * something back are still sent.
+	 * @param obstacle why operations would wait in vain, or null if they would not
+	 */
+	public void setObstacle(@Nullable String obstacle) {
+		this.section.run(() -> {
+			this.lifecycle.setObstacle(obstacle);
+			if (obstacle != null) {
+				this.protocol.stopWaiting(obstacle);
+				this.section.deliver(() -> endWaits(obstacle));
+			}
+		});
+	}
+
+	// A grant that finds its wait ended is given back.
+	private void endWaits(String obstacle) {
+		this.waits.forEach((wait) -> wait.completeExceptionally(
+				new UnknownOutcomeException(id() + "/0", "The wait has ended, because " + obstacle, null)));
 	}
 
 	/**
@@ -198,7 +225,7 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 			this.protocol.finishStop();
 			this.lifecycle.stopped();
 			this.section.close();
-			logger.info("Session of node '{}' closed", this.config.node());
+			logger.debug("Session of node '{}' closed", this.config.node());
 		});
 		if (mayWait && !this.section.flush(DELIVERY_TIMEOUT)) {
 			logger.warn("Session of node '{}' was stopped while an internal handler is blocked", this.config.node());
@@ -400,7 +427,10 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 
 	@Override
 	public <T extends @Nullable Object> CompletableFuture<T> newWait(PrimitiveId source, Predicate<T> refusal) {
-		return begin(OperationKind.WAIT, source, refusal);
+		CompletableFuture<T> wait = begin(OperationKind.WAIT, source, refusal);
+		this.waits.add(wait);
+		wait.whenComplete((outcome, failure) -> this.waits.remove(wait));
+		return wait;
 	}
 
 	@Override

@@ -76,6 +76,14 @@ final class SessionProtocol {
 	}
 
 	/**
+	 * Stops waiting for the answers to operations, and for the closing of the session.
+	 */
+	void stopWaiting(String reason) {
+		this.operations.expireAll(reason);
+		this.whenClosed.complete(null);
+	}
+
+	/**
 	 * Gives up what is not closed yet.
 	 */
 	void finishStop() {

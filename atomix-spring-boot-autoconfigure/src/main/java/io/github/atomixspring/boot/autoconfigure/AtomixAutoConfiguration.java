@@ -77,4 +77,9 @@ public final class AtomixAutoConfiguration {
 		return new AtomixLifecycle(atomix, context);
 	}
 
+	@Bean
+	ShutdownNotice atomixShutdownNotice(ConfigurableApplicationContext context) {
+		return new ShutdownNotice(context);
+	}
+
 }

@@ -37,6 +37,8 @@ public final class Cable implements AutoCloseable {
 
 	private volatile boolean cut;
 
+	private volatile boolean frozen;
+
 	/**
 	 * Creates a cable.
 	 * @param target the port of the member
@@ -65,6 +67,13 @@ public final class Cable implements AutoCloseable {
 	public void cut() {
 		this.cut = true;
 		this.sockets.forEach(Cable::close);
+	}
+
+	/**
+	 * Keeps connections open and accepts others, but drops all that they send.
+	 */
+	public void freeze() {
+		this.frozen = true;
 	}
 
 	/**
@@ -105,7 +114,13 @@ public final class Cable implements AutoCloseable {
 
 	private void pump(Socket from, Socket to) {
 		try (from; to) {
-			from.getInputStream().transferTo(to.getOutputStream());
+			byte[] buffer = new byte[8192];
+			for (int length = from.getInputStream().read(buffer); length >= 0; length = from.getInputStream()
+				.read(buffer)) {
+				if (!this.frozen) {
+					to.getOutputStream().write(buffer, 0, length);
+				}
+			}
 		}
 		catch (IOException ex) {
 			// Cut.

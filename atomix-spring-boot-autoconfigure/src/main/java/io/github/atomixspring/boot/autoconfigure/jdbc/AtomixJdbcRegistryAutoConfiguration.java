@@ -34,6 +34,7 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -79,6 +80,12 @@ public final class AtomixJdbcRegistryAutoConfiguration {
 	private static final String JDBC = "atomix.registry.jdbc.";
 
 	/**
+	 * The bean with which DevTools shuts an in-memory database down. That must happen
+	 * after the node has stopped.
+	 */
+	private static final String DEVTOOLS_DATABASE_SHUTDOWN = "inMemoryDatabaseShutdownExecutor";
+
+	/**
 	 * In a smaller pool, a reserved connection would starve the application and the
 	 * registry.
 	 */
@@ -87,7 +94,11 @@ public final class AtomixJdbcRegistryAutoConfiguration {
 	@Bean
 	RegistryDatabase atomixRegistryDatabase(AtomixProperties properties,
 			@AtomixDataSource ObjectProvider<DataSource> qualified, ObjectProvider<DataSource> dataSources,
-			Environment environment) {
+			Environment environment, BeanFactory beans) {
+		// Beans are destroyed in the reverse order of their creation.
+		if (beans.containsBean(DEVTOOLS_DATABASE_SHUTDOWN)) {
+			beans.getBean(DEVTOOLS_DATABASE_SHUTDOWN);
+		}
 		RegistryProperties.Type type = properties.getCluster().getRegistry();
 		if (type != RegistryProperties.Type.JDBC) {
 			throw new InvalidConfigurationException(REGISTRY,

@@ -25,6 +25,7 @@ import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.aot.hint.TypeReference;
+import org.springframework.util.ClassUtils;
 
 /**
  * Makes known the scripts that create the tables, the fields by which a pool is copied,
@@ -39,6 +40,11 @@ class JdbcRegistryRuntimeHints implements RuntimeHintsRegistrar {
 			.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariConfig", MemberCategory.ACCESS_DECLARED_FIELDS)
 			.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariDataSource", (type) -> type
 				.withMethod("evictConnection", TypeReference.listOf(Connection.class), ExecutableMode.INVOKE));
+		if (ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource", classLoader)) {
+			hints.reflection()
+				.registerType(TypeReference.of("io.github.atomixspring.internal.spring.RegistryPool"), (type) -> type
+					.withMethod("evictConnection", TypeReference.listOf(Connection.class), ExecutableMode.INVOKE));
+		}
 	}
 
 }

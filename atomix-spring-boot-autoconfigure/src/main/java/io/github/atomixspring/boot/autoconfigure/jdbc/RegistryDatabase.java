@@ -29,6 +29,7 @@ import com.zaxxer.hikari.util.Credentials;
 import com.zaxxer.hikari.util.DriverDataSource;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.boot.autoconfigure.SingleNode;
+import io.github.atomixspring.internal.spring.RegistryPool;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -207,7 +208,7 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 
 		static RegistryDatabase copy(DataSource dataSource, @Nullable String user, @Nullable String password) {
 			HikariDataSource original = (HikariDataSource) dataSource;
-			HikariDataSource pool = new HikariDataSource();
+			HikariDataSource pool = new RegistryPool();
 			original.copyStateTo(pool);
 			pool.setPoolName("atomix-registry");
 			pool.setRegisterMbeans(false);
