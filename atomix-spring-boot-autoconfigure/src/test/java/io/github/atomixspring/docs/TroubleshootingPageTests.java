@@ -38,8 +38,7 @@ class TroubleshootingPageTests {
 
 	/** The messages of Spring Boot and Ratis. */
 	private static final List<String> FOREIGN = List.of("were left unbound", "Lost leadership on term",
-			"Failed to recognize … as leader", "Failed to start (state=STARTING)", "Unexpected long sleep",
-			"Detected pause in JVM", "JVM pause detected");
+			"JVM pause detected");
 
 	/** The rows of a table whose first column has messages. */
 	private static final Pattern TABLE = Pattern.compile("(?m)^\\| Message[^|]*\\|.*\\n\\|-.*\\n((?:\\|.*\\n)++)");

@@ -92,7 +92,7 @@ public final class AutomaticTls implements KeyDirectory {
 		if (this.keys != null) {
 			return CompletableFuture.completedFuture(null);
 		}
-		logger.info("Node '{}' uses automatic TLS, and publishes the fingerprint {} of its key in the registry ({})",
+		logger.debug("Node '{}' uses automatic TLS, and publishes the fingerprint {} of its key in the registry ({})",
 				this.owner.node(), this.owner.fingerprint(), this.registry);
 		PublishedKeys started = new PublishedKeys(AsyncRegistry.of(this.registry, this.owner.node(), this.scheduler),
 				this.cluster, this.owner, this.scheduler);

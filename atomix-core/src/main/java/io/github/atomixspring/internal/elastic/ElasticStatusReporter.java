@@ -45,6 +45,12 @@ final class ElasticStatusReporter {
 	private static final int WARNING_DELAY_TIMEOUTS = 4;
 
 	/**
+	 * After how many election timeouts a step of each start is logged as a problem. It
+	 * can take seconds on a busy machine, or with much data.
+	 */
+	private static final int SLOW_START_TIMEOUTS = 20;
+
+	/**
 	 * For how long the lease must go on being renewed, while no voter answers, until the
 	 * cluster is reported as unreachable.
 	 */
@@ -95,8 +101,9 @@ final class ElasticStatusReporter {
 		String obstacle = this.persistence.obstacle(self, leader);
 		if (!self.peer().equals(this.accepted) && obstacle == null && ((voter && applied) || spare)) {
 			this.accepted = self.peer();
-			logger.info("Node '{}' at {} takes part in epoch {} of cluster '{}' as a {}", this.context.node(),
-					self.peer().address(), record.epoch().number(), self.cluster(), (voter) ? "voter" : "spare");
+			logger.info("Instance '{}' at {} is ready in cluster '{}', and {}", this.context.node(),
+					self.peer().address(), self.cluster(),
+					(voter) ? "keeps a copy of its data" : "uses the data that other instances keep");
 		}
 		boolean running = self.peer().equals(this.accepted);
 		String problem = (running) ? this.context.superseded().problem()
@@ -113,8 +120,10 @@ final class ElasticStatusReporter {
 			problem = "The cluster is paused until a node has renewed its lease in the registry "
 					+ "(atomix.registry.on-outage); do not restart the nodes, because they hold its data";
 		}
+		boolean starting = loading || (!running && leader.connected() && isAdmissible(record, self, lead)
+				&& (obstacle == null || this.persistence.isFirstWriteUnderWay(self, leader)));
 		return report((running) ? NodeState.RUNNING : NodeState.JOINING, problem, "", voter,
-				(loading) ? null : leader.peer().node());
+				(loading) ? null : leader.peer().node(), starting && !isPaused(leader));
 	}
 
 	static boolean isPaused(Gossip leader) {
@@ -123,6 +132,15 @@ final class ElasticStatusReporter {
 
 	static boolean isVoter(@Nullable ClusterRecord record, Gossip self) {
 		return record != null && record.oldVoters().contains(self.peer().id());
+	}
+
+	// A node that lacks its proof gets it with the next write of the leader.
+	private boolean isAdmissible(ClusterRecord record, Gossip self, Gossip.Lead lead) {
+		return record.names(self.peer().id()) || (self.level() >= lead.level() && !hasIdOfVoter(record));
+	}
+
+	private boolean hasIdOfVoter(ClusterRecord record) {
+		return record.named().stream().anyMatch((voter) -> voter.node().equals(this.context.node()));
 	}
 
 	private String whyNotAdmitted(ClusterRecord record, Gossip self, Gossip.Lead lead) {
@@ -137,7 +155,7 @@ final class ElasticStatusReporter {
 			return "the cluster has the feature level " + lead.level() + ", but this release supports " + self.level()
 					+ "; upgrade this instance";
 		}
-		if (record.named().stream().anyMatch((voter) -> voter.node().equals(this.context.node()))) {
+		if (hasIdOfVoter(record)) {
 			return "a voter has the id '" + this.context.node() + "' (atomix.node.id). Unless that was this node "
 					+ "before a restart, give each node a unique id, or leave the id out";
 		}
@@ -159,15 +177,21 @@ final class ElasticStatusReporter {
 		RegistryClaim claim = self.claim();
 		boolean unreachable = isAliveButUnreachable(self);
 		String countdown = "";
+		// Whether the node only does what each start does.
+		boolean starting = !running;
 		String founding = this.persistence.founding();
 		if (founding != null) {
 			problem = founding;
+			starting = this.context.persistence().refusal() == null
+					&& this.context.persistence().restoreProblem() == null;
 		}
 		else if (record != null && claim != null && claim.copy()) {
+			starting = false;
 			problem = describeCopy(record, claim);
 			countdown = (record.endsWithLease()) ? leaseCountdown() : "";
 		}
 		else if (record != null && unreachable) {
+			starting = false;
 			problem = "The cluster is alive, but this instance cannot reach it: its lease is being renewed"
 					+ missing(record, self)
 					+ ". Instances must reach each other directly, so check firewalls, network policies, service meshes and the"
@@ -175,6 +199,8 @@ final class ElasticStatusReporter {
 					+ " Heroku's Common Runtime they cannot. " + IsolatingPlatforms.REMEDY;
 		}
 		else if (record != null && decision != null) {
+			starting &= decision != TakeoverPolicy.Decision.AWAIT_LEASE
+					&& decision != TakeoverPolicy.Decision.AWAIT_OPERATOR;
 			problem = "There is no leader" + missing(record, self) + ". " + switch (decision) {
 				case AWAIT_LEASE -> "Waiting until the lease of the cluster has expired (atomix.registry.lease)."
 						+ ((record.voters().isEmpty())
@@ -189,7 +215,7 @@ final class ElasticStatusReporter {
 			countdown = (decision == TakeoverPolicy.Decision.AWAIT_LEASE) ? leaseCountdown() : "";
 		}
 		return report((running) ? NodeState.RUNNING : NodeState.FORMING, problem, countdown, isVoter(record, self),
-				null);
+				null, starting);
 	}
 
 	private boolean isAliveButUnreachable(Gossip self) {
@@ -258,9 +284,10 @@ final class ElasticStatusReporter {
 	/**
 	 * Returns a status, and logs its problem when that is due.
 	 * @param countdown is appended to the problem; its changes make no new problem
+	 * @param starting whether the problem is only a step of each start
 	 */
 	private ElasticStatus report(NodeState state, @Nullable String problem, String countdown, boolean voter,
-			@Nullable String leader) {
+			@Nullable String leader, boolean starting) {
 		if (!Objects.equals(problem, this.lastProblem)) {
 			this.lastProblem = problem;
 			this.since = this.context.scheduler().nanoTime();
@@ -268,13 +295,15 @@ final class ElasticStatusReporter {
 		if (problem == null) {
 			if (this.warned && leader != null) {
 				this.warned = false;
-				logger.info("Node '{}' has stopped waiting: '{}' is the Raft leader", this.context.node(), leader);
+				logger.info("Instance '{}' has stopped waiting: instance '{}' leads the cluster", this.context.node(),
+						leader);
 			}
 			return new ElasticStatus(state, null, voter, leader);
 		}
 		String registry = this.context.calls().problem();
 		String text = problem + countdown + ((registry != null) ? ". The registry cannot be used: " + registry : "");
-		if (this.context.scheduler().nanoTime() - this.since > this.context.electionTimeouts(WARNING_DELAY_TIMEOUTS)
+		int delay = (starting && registry == null) ? SLOW_START_TIMEOUTS : WARNING_DELAY_TIMEOUTS;
+		if (this.context.scheduler().nanoTime() - this.since > this.context.electionTimeouts(delay)
 				&& this.warnings.isDue(problem)) {
 			this.warned = true;
 			logger.warn("Node '{}': {}", this.context.node(), text);

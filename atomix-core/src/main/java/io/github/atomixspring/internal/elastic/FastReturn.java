@@ -229,8 +229,7 @@ final class FastReturn {
 		try {
 			this.adoption = new Adoption(leftover.adopt(voter.peer(), record.group(), archived),
 					leftover.note().peers(), text);
-			logger.info(
-					"Node '{}' takes over the log that the killed voter '{}' has left in {}, and need not wait for the lease",
+			logger.info("Instance '{}' takes over the log that the killed instance '{}' has left in {}",
 					this.context.node(), voter.node(), leftover);
 		}
 		catch (IOException ex) {
@@ -270,8 +269,8 @@ final class FastReturn {
 		files.inherit(epoch.group(), this.context.log().peer());
 		this.adoption = null;
 		this.context.log().openAsFounder(node, epoch);
-		logger.info("Node '{}' begins epoch {} of cluster '{}' with all that the killed voter has answered",
-				this.context.node(), epoch.number(), this.context.member().cluster());
+		logger.info("Instance '{}' starts cluster '{}' with all data of the killed instance", this.context.node(),
+				this.context.member().cluster());
 		return true;
 	}
 

@@ -107,7 +107,7 @@ final class Founding implements AutoCloseable {
 			return;
 		}
 		if (this.attempt == null && view.mark() != null) {
-			logger.info("Node '{}' reads the data of cluster '{}' from its archive ({})", this.context.node(),
+			logger.info("Instance '{}' reads the data of cluster '{}' from its archive ({})", this.context.node(),
 					this.context.member().cluster(), archive);
 		}
 		// The heap may have no room for two states.

@@ -102,6 +102,14 @@ final class PersistenceReporter {
 	}
 
 	/**
+	 * Returns whether the only obstacle is that the leader has not filled the archive
+	 * yet.
+	 */
+	boolean isFirstWriteUnderWay(Gossip self, Gossip leader) {
+		return this.persistenceSwitch.mayVote(self) && problemOf(leader) == null;
+	}
+
+	/**
 	 * Returns what a node without a leader does about the archive, or null.
 	 */
 	@Nullable String founding() {

@@ -258,13 +258,13 @@ final class Takeover {
 			inherits = this.context.log().begin(node, begun);
 		}
 		this.founding.forget();
-		String text = "Node '" + this.context.node() + "' begins epoch " + begun.number() + " of cluster '"
-				+ this.context.member().cluster() + "'";
+		logger.debug("Node '{}' begins epoch {}", this.context.node(), begun.number());
+		String text = "Instance '" + this.context.node() + "' starts cluster '" + this.context.member().cluster() + "'";
 		if (source != Founding.Source.OWN_LOG) {
 			logger.info("{} with the data from its archive", text);
 		}
 		else if (!begun.lossy()) {
-			logger.info("{}{}", text, (inherits) ? " with all writes that the previous epoch acknowledged" : "");
+			logger.info("{}{}", text, (inherits) ? " again, with all confirmed writes" : "");
 		}
 		else if (inherits) {
 			logger.warn("{} after more than half of the voters were lost: the last writes may be missing,"
@@ -280,10 +280,10 @@ final class Takeover {
 			logger.warn("{} without data, since its archive was given up or persistence is turned off", text);
 		}
 		else if (replaced != null && replaced.record() != null && isReleased(replaced)) {
-			logger.info("{} without data, since all its nodes had shut down", text);
+			logger.info("{} without data, since all its instances had shut down", text);
 		}
 		else {
-			logger.warn("{} without data, since no voter of the previous epoch is left", text);
+			logger.warn("{} without data, since no instance is left that had it", text);
 		}
 	}
 

@@ -280,7 +280,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 					new ReadRounds(log, this::readThroughLog), this.nanoClock));
 		}
 		this.dispatcher.leaderChanged();
-		logger.info("Member '{}' is the Raft leader of cluster '{}' and serves its sessions", this.info.node(),
+		logger.debug("Member '{}' is the Raft leader of cluster '{}' and serves its sessions", this.info.node(),
 				this.info.cluster());
 	}
 
@@ -305,7 +305,8 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 			}
 			dropped = this.batcher.stop();
 		}
-		logger.info("Member '{}' no longer serves the sessions of cluster '{}'", this.info.node(), this.info.cluster());
+		logger.debug("Member '{}' no longer serves the sessions of cluster '{}'", this.info.node(),
+				this.info.cluster());
 		dropped.forEach(Submission::abandon);
 		ended.abandonPending();
 		this.dispatcher.redirectAll();

@@ -53,6 +53,14 @@ public interface Connector extends AutoCloseable {
 	}
 
 	/**
+	 * Returns whether the node is a member, which logs by itself what its start waits
+	 * for.
+	 */
+	default boolean isMember() {
+		return false;
+	}
+
+	/**
 	 * Takes note of what a member said about who leads.
 	 * @param leader the address of the leader as {@code host:port}, or null if the member
 	 * does not know

@@ -42,10 +42,10 @@ public final class SilentFollowers {
 	private static final Logger logger = LoggerFactory.getLogger(SilentFollowers.class);
 
 	/**
-	 * How long a follower may be silent before that is logged, as the cause may just be a
-	 * busy machine.
+	 * How long a follower may be silent before that is logged, as each member is silent
+	 * for a while in a rolling update.
 	 */
-	private static final long SILENCE_TIMEOUT = TimeUnit.SECONDS.toNanos(3);
+	private static final long SILENCE_TIMEOUT = TimeUnit.MINUTES.toNanos(1);
 
 	private final String node;
 

@@ -116,7 +116,7 @@ final class ElectionRpc implements RaftServerRpc {
 				.parseFrom(call(header, PeerMethod.START_ELECTION, request.toByteArray()));
 		}
 		catch (IOException | RuntimeException ex) {
-			logger.warn("Member '{}' cannot reach member '{}' to transfer the Raft leadership: {}",
+			logger.debug("Member '{}' cannot reach member '{}' to transfer the Raft leadership: {}",
 					PeerInfo.nodeOf(header.getRequestorId().toStringUtf8()),
 					PeerInfo.nodeOf(header.getReplyId().toStringUtf8()), ex.toString());
 			return StartLeaderElectionReplyProto.getDefaultInstance();

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
+import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -88,17 +89,17 @@ final class ClusterFinder {
 		}
 		else if (decision instanceof ClusterFormation.Form form && mayForm()) {
 			String clusterId = this.config.scheduler().randomUuid().toString();
-			logger.info("Cluster '{}' was created with the id {} and the members {}", this.config.cluster(), clusterId,
-					form.peers());
+			logger.info("Cluster '{}' was created with the id {} and the instances {}", this.config.cluster(),
+					clusterId, form.peers().stream().map(PeerInfo::node).toList());
 			return metadata.with(clusterId, NodeMetadata.Phase.FORMED, form.peers());
 		}
 		else if (decision instanceof ClusterFormation.Adopt adopt) {
-			logger.info("Node '{}' takes part in cluster '{}' with the id {}", metadata.node(), this.config.cluster(),
+			logger.debug("Node '{}' takes part in cluster '{}' with the id {}", metadata.node(), this.config.cluster(),
 					adopt.clusterId());
 			return metadata.with(adopt.clusterId(), NodeMetadata.Phase.FORMED, adopt.peers());
 		}
 		else if (decision instanceof ClusterFormation.Join join) {
-			logger.info("Node '{}' has no data and asks to join cluster '{}' with the id {}", metadata.node(),
+			logger.info("Instance '{}' has no data and asks to join cluster '{}' with the id {}", metadata.node(),
 					this.config.cluster(), join.clusterId());
 			return metadata.with(join.clusterId(), NodeMetadata.Phase.JOINING, List.of());
 		}

@@ -47,6 +47,12 @@ final class ClusterHealthMonitor {
 
 	private static final long ROLL_CALL_INTERVAL = TimeUnit.SECONDS.toNanos(3);
 
+	/**
+	 * How long the status shows an absent member before the log does. Each member is
+	 * absent for a while in a rolling update.
+	 */
+	private static final long ABSENCE_LOG_DELAY = TimeUnit.SECONDS.toNanos(40);
+
 	private final ServerConfig config;
 
 	private final StorageDirectory storage;
@@ -70,6 +76,12 @@ final class ClusterHealthMonitor {
 	private long leaderSeenAt;
 
 	private @Nullable String absences;
+
+	private long absencesSince;
+
+	private @Nullable String loggedAbsences;
+
+	private boolean ready;
 
 	ClusterHealthMonitor(MemberContext context, PeerMonitor peers, SplitClusterDetector splitDetector,
 			RemovalCheck removalCheck, WaitReporter reporter) {
@@ -110,14 +122,20 @@ final class ClusterHealthMonitor {
 	}
 
 	private void reportAbsences(@Nullable String problem) {
-		if (problem != null && !problem.equals(this.absences)) {
-			logger.warn("Node '{}': {}", this.config.self().id(), problem);
-		}
-		else if (problem == null && this.absences != null) {
-			logger.info("Node '{}': resolved: {}", this.config.self().id(),
-					this.absences.substring(0, this.absences.indexOf('.')));
+		long now = this.config.scheduler().nanoTime();
+		if (this.absences == null) {
+			this.absencesSince = now;
 		}
 		this.absences = problem;
+		if (problem != null && !problem.equals(this.loggedAbsences) && now - this.absencesSince >= ABSENCE_LOG_DELAY) {
+			logger.warn("Node '{}': {}", this.config.self().id(), problem);
+			this.loggedAbsences = problem;
+		}
+		else if (problem == null && this.loggedAbsences != null) {
+			logger.info("Node '{}': resolved: {}", this.config.self().id(),
+					this.loggedAbsences.substring(0, this.loggedAbsences.indexOf('.')));
+			this.loggedAbsences = null;
+		}
 	}
 
 	private void checkLeaders(Consensus server) {
@@ -126,6 +144,12 @@ final class ClusterHealthMonitor {
 			.allMatch((status) -> status != null && status.leader() != null)) {
 			this.view.set(NodeState.RUNNING, null);
 			resetLeaderTimeout();
+			if (!this.ready) {
+				this.ready = true;
+				logger.info("Instance '{}' at {} is ready in cluster '{}', and keeps its data in {}",
+						this.config.self().id(), this.config.self().address(), this.config.cluster(),
+						this.storage.path());
+			}
 		}
 		else if (this.config.scheduler().nanoTime() - this.leaderSeenAt > NO_LEADER_TIMEOUT) {
 			Map<String, NodeDescription> answers = this.peers.poll(this.view.request());

@@ -90,6 +90,11 @@ public class ReplicaConnector implements Connector {
 	}
 
 	@Override
+	public boolean isMember() {
+		return true;
+	}
+
+	@Override
 	public void redirect(@Nullable String leader) {
 		this.hint = leader;
 	}

@@ -181,7 +181,7 @@ final class RunningMember {
 				.get(millis, TimeUnit.MILLISECONDS);
 		}
 		catch (ExecutionException | TimeoutException | RuntimeException ex) {
-			logger.info("Leadership of node '{}' was not handed over: {}", this.context.config().self().id(),
+			logger.debug("Leadership of node '{}' was not handed over: {}", this.context.config().self().id(),
 					ex.toString());
 		}
 		catch (InterruptedException ex) {

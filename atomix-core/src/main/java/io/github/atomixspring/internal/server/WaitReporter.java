@@ -20,6 +20,8 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.internal.runtime.Interval;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,14 +33,24 @@ final class WaitReporter {
 
 	private static final Logger logger = LoggerFactory.getLogger(WaitReporter.class);
 
+	/**
+	 * For how long the members of a new cluster may start one after the other.
+	 */
+	private static final long START_ALLOWANCE = TimeUnit.MINUTES.toNanos(1);
+
 	private final String node;
+
+	private final Scheduler scheduler;
 
 	private final MemberView view;
 
 	private final Interval logTimer;
 
+	private @Nullable Long waitingSince;
+
 	WaitReporter(MemberContext context) {
 		this.node = context.config().self().id();
+		this.scheduler = context.scheduler();
 		this.view = context.view();
 		this.logTimer = context.interval(TimeUnit.SECONDS.toNanos(10));
 	}
@@ -49,13 +61,14 @@ final class WaitReporter {
 	 */
 	void waits(NodeState state, String text, boolean warn) {
 		this.view.set(state, text);
-		if (this.logTimer.isDue()) {
-			if (warn) {
-				logger.warn("Node '{}': {}", this.node, text);
-			}
-			else {
-				logger.info("Node '{}': {}", this.node, text);
-			}
+		long now = this.scheduler.nanoTime();
+		if (!warn && this.waitingSince == null) {
+			this.waitingSince = now;
+			logger.info("Instance '{}' is waiting for the other instances of its cluster", this.node);
+		}
+		boolean late = this.waitingSince != null && now - this.waitingSince > START_ALLOWANCE;
+		if ((warn || late) && this.logTimer.isDue()) {
+			logger.warn("Node '{}': {}", this.node, text);
 		}
 	}
 

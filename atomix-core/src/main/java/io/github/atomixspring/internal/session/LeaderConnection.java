@@ -76,7 +76,7 @@ final class LeaderConnection implements SessionLink.Owner {
 		this.connector = connector;
 		this.handshake = handshake;
 		this.backoff = new ReconnectBackoff(config.scheduler()::random);
-		this.problem = new LinkProblem(config);
+		this.problem = new LinkProblem(config, connector.isMember());
 	}
 
 	/**

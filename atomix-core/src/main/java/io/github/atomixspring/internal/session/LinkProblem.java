@@ -31,7 +31,14 @@ final class LinkProblem {
 
 	private static final long LOG_INTERVAL = TimeUnit.SECONDS.toNanos(10);
 
+	/**
+	 * How much longer a member may take at its start, at which it waits for the others.
+	 */
+	private static final long START_ALLOWANCE = TimeUnit.SECONDS.toNanos(50);
+
 	private final SessionConfig config;
+
+	private final boolean member;
 
 	private String text = "the node was not started";
 
@@ -39,8 +46,9 @@ final class LinkProblem {
 
 	private long loggedAt;
 
-	LinkProblem(SessionConfig config) {
+	LinkProblem(SessionConfig config, boolean member) {
 		this.config = config;
+		this.member = member;
 	}
 
 	/**
@@ -62,7 +70,7 @@ final class LinkProblem {
 	 */
 	void started(long now) {
 		this.since = now;
-		this.loggedAt = now;
+		this.loggedAt = now + ((this.member) ? START_ALLOWANCE : 0);
 		this.text = "no member has answered yet";
 	}
 

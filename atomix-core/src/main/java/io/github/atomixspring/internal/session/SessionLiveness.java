@@ -61,6 +61,11 @@ final class SessionLiveness {
 	 */
 	private boolean established;
 
+	/**
+	 * Whether any session has been connected since the start.
+	 */
+	private boolean wasConnected;
+
 	SessionLiveness(CriticalSection section, SessionConfig config, LeaderConnection connection,
 			PendingOperations operations, AnnouncedState announced) {
 		this.section = section;
@@ -77,6 +82,7 @@ final class SessionLiveness {
 	 * Begins to send keep-alives.
 	 */
 	void start() {
+		this.wasConnected = false;
 		if (!this.announced.is(SessionState.SUSPENDED)) {
 			this.announced.enter(0, SessionState.SUSPENDED);
 		}
@@ -163,10 +169,13 @@ final class SessionLiveness {
 	private void connected(long now) {
 		boolean news = !this.announced.is(SessionState.CONNECTED);
 		if (news) {
-			logger.info(
-					(this.established) ? "Session {} of node '{}' connected again" : "Session {} of node '{}' opened",
-					this.session, this.config.node());
+			logger.debug("Session {} of node '{}' is connected", this.session, this.config.node());
+			if (this.wasConnected) {
+				logger.info("Instance '{}' is connected to cluster '{}' again", this.config.node(),
+						this.config.cluster());
+			}
 		}
+		this.wasConnected = true;
 		this.announced.connected(this.session, this.lease.deadline());
 		if (news) {
 			awaitLeaseEnd();

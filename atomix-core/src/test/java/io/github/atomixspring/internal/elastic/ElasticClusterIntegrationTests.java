@@ -101,8 +101,8 @@ class ElasticClusterIntegrationTests {
 			node.start();
 			assertThat(node.idGenerator("others").nextId()).isGreaterThan(before);
 			Fleet.eventually(
-					() -> assertThat(log.lines()).anyMatch((line) -> line.contains("Node 'eonly' begins epoch 2")
-							&& line.endsWith("since all its nodes had shut down")));
+					() -> assertThat(log.lines()).anyMatch((line) -> line.contains("Instance 'eonly' starts cluster")
+							&& line.endsWith("since all its instances had shut down")));
 		}
 		assertThat(Fleet.status(node).epoch()).isEqualTo(2);
 	}

@@ -56,6 +56,13 @@ class RatisLogLevels implements ApplicationListener<ApplicationEnvironmentPrepar
 		// It dumps its internal state for each follower when it steps down. Members
 		// report a missing leader and unreachable members themselves.
 		levels.put(RATIS + ".server.impl.LeaderStateImpl", LogLevel.ERROR);
+		// They warn of each pause from 300 ms on. A pause that ends the leadership or
+		// endangers locks is still logged, by the server or the session.
+		levels.put(RATIS + ".util.JvmPauseMonitor", LogLevel.ERROR);
+		levels.put(RATIS + ".server.impl.FollowerState", LogLevel.ERROR);
+		// They warn of messages that cross a handover of the leadership, or a stop.
+		levels.put(RATIS + ".server.RaftServer$Division", LogLevel.ERROR);
+		levels.put(RATIS + ".server.impl.LeaderElection", LogLevel.ERROR);
 		return levels;
 	}
 
@@ -95,7 +102,7 @@ class RatisLogLevels implements ApplicationListener<ApplicationEnvironmentPrepar
 			if (configuration != null && configuration.getConfiguredLevel() != null) {
 				return true;
 			}
-			name = name.substring(0, Math.max(0, name.lastIndexOf('.')));
+			name = name.substring(0, Math.max(0, Math.max(name.lastIndexOf('.'), name.lastIndexOf('$'))));
 		}
 		return false;
 	}

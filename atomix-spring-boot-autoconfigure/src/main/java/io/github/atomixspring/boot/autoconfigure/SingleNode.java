@@ -131,7 +131,9 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 			this.observation.set(this.replica.session().addObserver(new LockObserver()));
 		}
 		else if (isAlone()) {
-			logger.info("Node '" + node + "' runs as a single-node cluster: " + reason());
+			logger.info("Instance '" + node + "' runs alone, and shares no locks or data with other instances: "
+					+ ((hasRegistry()) ? "its database is in memory"
+							: "atomix.cluster.registry is not set to jdbc or kubernetes"));
 		}
 	}
 

@@ -340,7 +340,7 @@ public class LeaderElections implements SmartLifecycle {
 			scheduler().orTimeout(resigned, RESIGN_TIMEOUT.toNanos()).join();
 		}
 		catch (CompletionException ex) {
-			logger.info("Resigning from the elections failed, so this instance leaves them when its session ends: "
+			logger.debug("Resigning from the elections failed, so this instance leaves them when its session ends: "
 					+ ex.getCause());
 		}
 	}

@@ -69,7 +69,7 @@ class LeadershipEventPublisher implements Candidacy.TermListener {
 
 	@Override
 	public void granted(Leadership leadership) {
-		logger.info("Leadership of '" + leadership.election() + "' granted, term " + leadership.term());
+		logger.debug("Leadership of '" + leadership.election() + "' granted, term " + leadership.term());
 		this.executor.execute(() -> {
 			this.announced.put(leadership.election(), leadership);
 			this.listeners.granted(leadership);
@@ -80,7 +80,7 @@ class LeadershipEventPublisher implements Candidacy.TermListener {
 
 	@Override
 	public void revoked(Leadership leadership) {
-		logger.info("Leadership of '" + leadership.election() + "' revoked, term " + leadership.term());
+		logger.debug("Leadership of '" + leadership.election() + "' revoked, term " + leadership.term());
 		this.executor.execute(() -> {
 			this.announced.remove(leadership.election());
 			this.listeners.revoked(leadership);

@@ -133,7 +133,7 @@ final class JobDeclaration {
 							? "" : ". To keep the data when all instances stop, set atomix.persistence.enabled=true"));
 		}
 		else {
-			logger.info("Job '" + own.name() + "' is new to the cluster, with " + own.schedule());
+			logger.debug("Job '" + own.name() + "' is new to the cluster, with " + own.schedule());
 		}
 		return created;
 	}
@@ -158,7 +158,7 @@ final class JobDeclaration {
 					"Job '" + own.name() + "' changes from " + before.schedule() + " to " + schedule + " on all nodes");
 		}
 		else if (schedule.runsOnce() && before.describe(own.name()).last() != null) {
-			logger.info("Job '" + own.name() + "' is a one-time job that has already run in this cluster, and "
+			logger.debug("Job '" + own.name() + "' is a one-time job that has already run in this cluster, and "
 					+ "does not run again");
 		}
 	}

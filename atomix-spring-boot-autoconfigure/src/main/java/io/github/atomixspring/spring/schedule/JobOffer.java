@@ -32,6 +32,12 @@ record JobOffer(Set<String> handlers, @Nullable Set<Integer> jobs) {
 
 	private static final int MAX_JOBS = 500;
 
+	// Sets that were read are linked ones, whose lost order the codec would log.
+	JobOffer {
+		handlers = Set.copyOf(handlers);
+		jobs = (jobs != null) ? Set.copyOf(jobs) : null;
+	}
+
 	static JobOffer of(Set<String> handlers, Set<String> jobs) {
 		return new JobOffer(handlers,
 				(jobs.size() <= MAX_JOBS) ? jobs.stream().map(String::hashCode).collect(Collectors.toSet()) : null);

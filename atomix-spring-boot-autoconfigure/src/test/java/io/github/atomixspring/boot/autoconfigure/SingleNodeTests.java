@@ -111,9 +111,7 @@ class SingleNodeTests {
 	@Test
 	void isALineOfInformationElsewhere(CapturedOutput output) {
 		this.contextRunner.run(SingleNodeTests::assertUpWithoutProblem);
-		assertThat(output)
-			.containsOnlyOnce("Node 'n1' runs as a single-node cluster: atomix.cluster.members is not set")
-			.doesNotContain(PROBLEM);
+		assertThat(output).containsOnlyOnce("Instance 'n1' runs alone").doesNotContain(PROBLEM);
 	}
 
 	private static void assertUpWithoutProblem(ApplicationContext context) {

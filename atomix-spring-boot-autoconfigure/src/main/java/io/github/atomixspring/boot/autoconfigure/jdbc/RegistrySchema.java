@@ -103,7 +103,7 @@ final class RegistrySchema {
 		};
 		try {
 			if (wanted && this.database.withAutoCommit(this::createIfMissing)) {
-				logger.info("Initialized the table " + this.table.name() + " of the " + this.table.purpose());
+				logger.debug("Initialized the table " + this.table.name() + " of the " + this.table.purpose());
 			}
 		}
 		catch (SQLException ex) {
