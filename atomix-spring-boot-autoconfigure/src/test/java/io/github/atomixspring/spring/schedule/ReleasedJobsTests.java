@@ -35,6 +35,8 @@ class ReleasedJobsTests {
 	@MethodSource("io.github.atomixspring.spring.schedule.ReleasedJobs#all")
 	void jobsKeepTheirStateAndRunWithTheirArguments(Path release) throws IOException {
 		try (ReleasedJobs application = new ReleasedJobs()) {
+			// Unlike a restore, a query waits until the member leads.
+			assertThat(application.cluster.node().primitives()).isEmpty();
 			application.cluster.node().restore(release.resolve(ReleasedJobs.BACKUP)).join();
 			assertThat(application.answers()).isEqualTo(Files.readAllLines(release.resolve(ReleasedJobs.ANSWERS)));
 			ClusterJobs jobs = application.jobs;
