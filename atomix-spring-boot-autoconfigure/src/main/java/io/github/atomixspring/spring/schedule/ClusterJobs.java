@@ -33,6 +33,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -81,9 +82,13 @@ public class ClusterJobs
 
 	private static final Log logger = LogFactory.getLog(ClusterJobs.class);
 
+	private static final int DEFAULT_MAX_CONCURRENT_RUNS = 64;
+
 	private static final Method CALLBACK = ClassUtils.getMethod(Consumer.class, "accept", Object.class);
 
 	private final Map<String, JobDefinition> definitions = new ConcurrentHashMap<>();
+
+	private final Set<String> annotated = ConcurrentHashMap.newKeySet();
 
 	private final List<JobObserver> observers = new CopyOnWriteArrayList<>();
 
@@ -103,7 +108,7 @@ public class ClusterJobs
 
 	private volatile boolean autoStartup = true;
 
-	private volatile int maxConcurrentRuns = 64;
+	private volatile IntSupplier maxConcurrentRuns = () -> Math.max(DEFAULT_MAX_CONCURRENT_RUNS, annotatedJobs());
 
 	private volatile Supplier<RunContext> runContext = () -> RunContext.NONE;
 
@@ -397,6 +402,9 @@ public class ClusterJobs
 
 	void put(JobDefinition job) {
 		locked(() -> {
+			if (!(job.work() instanceof Callback)) {
+				this.annotated.add(job.name());
+			}
 			if (this.definitions.put(job.name(), job) == null) {
 				this.observers.forEach((observer) -> observer.added(job.name()));
 			}
@@ -407,6 +415,7 @@ public class ClusterJobs
 	void remove(String name) {
 		locked(() -> {
 			this.definitions.remove(name);
+			this.annotated.remove(name);
 			scheduler().ifPresent((started) -> started.remove(name));
 			this.observers.forEach((observer) -> observer.removed(name));
 		});
@@ -440,6 +449,18 @@ public class ClusterJobs
 			String name = (handler != null) ? JobState.handlerId(handler) : job;
 			this.observers.forEach((observer) -> observer.recorded(name, entry));
 		}
+	}
+
+	boolean isManualOnly(String name) {
+		JobDefinition job = this.definitions.get(name);
+		return job != null && job.manualOnly();
+	}
+
+	/**
+	 * Returns the number of this instance's jobs that are annotated methods.
+	 */
+	int annotatedJobs() {
+		return this.annotated.size();
 	}
 
 	Set<String> names() {
@@ -603,11 +624,12 @@ public class ClusterJobs
 	/**
 	 * Sets how many runs this instance executes at the same time. It applies from the
 	 * next start.
-	 * @param maxConcurrentRuns the maximum, by default 64
+	 * @param maxConcurrentRuns the maximum, by default 64 or the number of annotated
+	 * jobs, whichever is greater
 	 */
 	public void setMaxConcurrentRuns(int maxConcurrentRuns) {
 		Assert.isTrue(maxConcurrentRuns > 0, "'maxConcurrentRuns' must be positive");
-		this.maxConcurrentRuns = maxConcurrentRuns;
+		this.maxConcurrentRuns = () -> maxConcurrentRuns;
 	}
 
 	@Override

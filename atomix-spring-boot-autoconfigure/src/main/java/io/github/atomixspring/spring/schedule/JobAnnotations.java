@@ -78,10 +78,14 @@ final class JobAnnotations {
 		if (!crons.isEmpty()) {
 			jobs.add(define(name(suffix), Schedule.of(crons), Duration.ZERO, work));
 		}
+		// Beside other schedules, a job that is only run manually would change their
+		// names.
+		boolean single = triggers.stream().filter((trigger) -> !trigger.isDisabled()).count() == 1;
 		for (int i = 0; i < triggers.size(); i++) {
 			Trigger trigger = triggers.get(i);
 			Duration initialDelay = Objects.requireNonNullElse(initialDelay(trigger), Duration.ZERO);
-			if (trigger.cron().isEmpty() && initialDelay.compareTo(Schedule.NEVER) < 0) {
+			boolean isOn = initialDelay.compareTo(Schedule.NEVER) < 0;
+			if (trigger.cron().isEmpty() && (isOn || (single && initialDelay.equals(Schedule.NEVER)))) {
 				String name = (jobs.isEmpty()) ? name(suffix) : name(suffix) + JobDefinition.FURTHER_SCHEDULE + (i + 1);
 				jobs.add(define(name, interval(trigger), initialDelay, work));
 			}
@@ -99,7 +103,7 @@ final class JobAnnotations {
 						positive("missedAfter", resolve(this.annotation.missedAfter()), TimeUnit.MILLISECONDS),
 						this.annotation.overrun(), this.annotation.reruns(),
 						(timeout.isEmpty()) ? null : positive("timeout", timeout, TimeUnit.MILLISECONDS)),
-				work);
+				work, initialDelay.equals(Schedule.NEVER));
 	}
 
 	int springTasks() {

@@ -56,6 +56,11 @@ final class JobDeclaration {
 		return this.job;
 	}
 
+	boolean isManualOnly() {
+		JobDefinition own = this.job;
+		return own != null && own.manualOnly();
+	}
+
 	void define(@Nullable JobDefinition job) {
 		this.job = job;
 		this.mustReview = true;
@@ -104,7 +109,8 @@ final class JobDeclaration {
 			logger.warn(conflict);
 		}
 		this.logged = conflict;
-		if (state.handler() != null) {
+		if (state.handler() != null || own.manualOnly()) {
+			this.declared = null;
 			return;
 		}
 		this.check.checkApplication(own.name(), state.declarer());
@@ -149,6 +155,7 @@ final class JobDeclaration {
 		Schedule schedule = own.schedule();
 		this.store.update(own.name(), null, this.clock::now, (state, step, transaction) -> {
 			if (state.handler() == null) {
+				state.planFirstTick(own.settings(), step);
 				state.declare(schedule, this.clock.process(), step);
 			}
 		});

@@ -23,8 +23,10 @@ import java.util.regex.Pattern;
  * schedule with its handler.
  *
  * @param work what a run does
+ * @param manualOnly whether this node leaves the schedule and its ticks to other nodes,
+ * and takes only runs that were triggered manually
  */
-record JobDefinition(String name, JobSettings settings, Work work) {
+record JobDefinition(String name, JobSettings settings, Work work, boolean manualOnly) {
 
 	/**
 	 * Separates the name of a method's job from the number of a further schedule of that
@@ -44,6 +46,10 @@ record JobDefinition(String name, JobSettings settings, Work work) {
 	 */
 	private static final Pattern NAME = Pattern
 		.compile("[\\p{L}\\p{N}_$][" + NAME_CHARACTERS + "]{0," + (MAX_NAME - 1) + "}");
+
+	JobDefinition(String name, JobSettings settings, Work work) {
+		this(name, settings, work, false);
+	}
 
 	static boolean isValidName(String name) {
 		return NAME.matcher(name).matches();

@@ -92,7 +92,8 @@ public class JobMetrics implements MeterBinder {
 						.tag("name", name)
 						.register(this.registry),
 					TimeGauge
-						.builder("atomix.jobs.overdue", () -> measure(states, Meters::overdue, Math::max),
+						.builder("atomix.jobs.overdue",
+								() -> (this.jobs.isManualOnly(name)) ? 0 : measure(states, Meters::overdue, Math::max),
 								TimeUnit.MILLISECONDS)
 						.description("How long the oldest scheduled run that has not started is overdue")
 						.tag("name", name)

@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A few threads are enough for any number of short runs. A thread whose run takes long no
  * longer counts as one of those few, so that long runs delay other jobs only when the
- * maximum is reached. A thread ends when no step is due.
+ * maximum is reached. A thread ends when no step is due, and after a run, so that no run
+ * finds the thread-locals of another.
  */
 final class JobQueue {
 
@@ -79,7 +81,7 @@ final class JobQueue {
 
 	private final ThreadFactory threads;
 
-	private final int maxThreads;
+	private final IntSupplier maxThreads;
 
 	private final Runnable wakeTimer;
 
@@ -87,7 +89,7 @@ final class JobQueue {
 
 	private boolean stopped;
 
-	JobQueue(ClusterClock clock, ThreadFactory threads, int maxThreads, Runnable wakeTimer) {
+	JobQueue(ClusterClock clock, ThreadFactory threads, IntSupplier maxThreads, Runnable wakeTimer) {
 		this.clock = clock;
 		this.threads = threads;
 		this.maxThreads = maxThreads;
@@ -140,7 +142,7 @@ final class JobQueue {
 			while (!this.waiting.isEmpty() && !this.waiting.first().time().isAfter(now)) {
 				becomeDue(Objects.requireNonNull(this.waiting.pollFirst()), now);
 			}
-			while (this.workers.size() < this.maxThreads && mayTakeStep(null)) {
+			while (this.workers.size() < this.maxThreads.getAsInt() && mayTakeStep(null)) {
 				startWorker();
 			}
 			Duration pause = (this.ready.isEmpty()) ? MAX_PAUSE : LONG_RUN.dividedBy(2);
@@ -187,7 +189,7 @@ final class JobQueue {
 	}
 
 	boolean isSaturated() {
-		return locked(() -> this.workers.size() >= this.maxThreads && !this.ready.isEmpty());
+		return locked(() -> this.workers.size() >= this.maxThreads.getAsInt() && !this.ready.isEmpty());
 	}
 
 	/**
@@ -286,11 +288,17 @@ final class JobQueue {
 		private Optional<Step> next() {
 			Step next = this.first;
 			this.first = null;
-			if (next == null && mayTakeStep(this)) {
+			boolean hasRun = this.step != null && this.step.thread != null;
+			if (next == null && !hasRun && mayTakeStep(this)) {
 				next = takeStep(this);
 			}
 			if (next == null) {
 				JobQueue.this.workers.remove(this);
+				if (mayTakeStep(null)) {
+					// A thread that this one starts would inherit thread-locals of the
+					// run.
+					JobQueue.this.wakeTimer.run();
+				}
 			}
 			return Optional.ofNullable(next);
 		}

@@ -116,7 +116,11 @@ final class JobRunner {
 		if (state.mode() == JobState.Mode.RESUMED) {
 			return now;
 		}
-		return (state.running() != null) ? now.plus(RUN_POLL) : state.nextClaim(now);
+		return (state.running() != null) ? now.plus(RUN_POLL) : state.nextClaim(now, isManualOnly(state));
+	}
+
+	private boolean isManualOnly(JobState state) {
+		return state.handler() == null && this.declaration.isManualOnly();
 	}
 
 	private boolean canRun(JobState state) {
@@ -135,6 +139,9 @@ final class JobRunner {
 			return 0;
 		}
 		List<String> others = this.clock.othersThatOffer(this.name, state.handler());
+		if (isManualOnly(state)) {
+			return others.size();
+		}
 		long position = others.stream().filter((other) -> other.compareTo(this.store.node()) < 0).count();
 		return Math.floorMod(position - this.name.hashCode() - state.runs(), others.size() + 1);
 	}
@@ -186,7 +193,7 @@ final class JobRunner {
 			return;
 		}
 		Instant now = this.clock.now();
-		Instant next = state.nextClaim(now);
+		Instant next = state.nextClaim(now, isManualOnly(state));
 		if (state.mode() == JobState.Mode.RESUMED) {
 			update(null, (current, change, transaction) -> current.endPause(change));
 			step.end(now);
@@ -235,7 +242,7 @@ final class JobRunner {
 		try {
 			update(lock, (state, change, transaction) -> {
 				JobDefinition job = definition(state, transaction);
-				ClaimedRun claimed = (job != null) ? state.claim(job.settings(), lock.fencingToken(), change) : null;
+				ClaimedRun claimed = (job != null) ? state.claim(job, lock.fencingToken(), change) : null;
 				sent.set((job != null && claimed != null) ? new Claim(job, claimed) : null);
 			});
 			if (lock.isHeld() && !this.node.isStopped()) {
@@ -409,7 +416,8 @@ final class JobRunner {
 		}
 		String handler = state.handler();
 		boolean lacksHandler = handler != null && this.node.isMissing(handler);
-		return JobStatus.of(this.name, state, now, missedAfter(state), lacksHandler, localProblem());
+		Duration overdueAfter = (isManualOnly(state)) ? Schedule.NEVER : missedAfter(state);
+		return JobStatus.of(this.name, state, now, overdueAfter, lacksHandler, localProblem());
 	}
 
 	private record Claim(JobDefinition job, ClaimedRun run) {

@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.CodecException;
@@ -95,7 +96,7 @@ final class JobScheduler extends AbstractLoop {
 	private Instant lastTime = Instant.EPOCH;
 
 	JobScheduler(Atomix atomix, String application, JobStore store, JobHandlers handlers, Clock clock,
-			ThreadFactory threads, int maxThreads) {
+			ThreadFactory threads, IntSupplier maxThreads) {
 		super("This node cannot read the jobs of the cluster");
 		this.store = store;
 		this.handlers = handlers;
@@ -137,7 +138,8 @@ final class JobScheduler extends AbstractLoop {
 	void put(JobDefinition job) {
 		keepProcessAlive();
 		update(job.name(), (runner) -> runner.declaration().define(job));
-		if (this.declared.add(job.name())) {
+		// Other nodes must not leave ticks to a node that takes none.
+		if ((job.manualOnly()) ? this.declared.remove(job.name()) : this.declared.add(job.name())) {
 			this.clock.wake();
 		}
 	}

@@ -88,11 +88,15 @@ final class JobState {
 
 	static JobState create(JobSettings job, Instant now) {
 		JobState state = new JobState();
-		state.schedule = job.schedule();
-		state.previous = now;
-		state.next = (job.schedule().kind() == Schedule.Kind.CRON) ? job.schedule().after(now)
-				: now.plus(job.initialDelay());
+		state.plan(job, now);
 		return state;
+	}
+
+	private void plan(JobSettings job, Instant now) {
+		this.schedule = job.schedule();
+		this.previous = now;
+		this.next = (job.schedule().kind() == Schedule.Kind.CRON) ? job.schedule().after(now)
+				: now.plus(job.initialDelay());
 	}
 
 	/**
@@ -119,6 +123,16 @@ final class JobState {
 				: later(declared.after(this.previous), step.now());
 	}
 
+	/**
+	 * Plans the first tick anew if the job was created by a node that only runs it
+	 * manually, and no node has declared a schedule since.
+	 */
+	void planFirstTick(JobSettings job, Step step) {
+		if (this.declarer.isEmpty() && this.previous.plus(Schedule.NEVER).equals(this.next)) {
+			plan(job, step.now());
+		}
+	}
+
 	void store(StoredSchedule stored, Step step) {
 		declare(stored.settings().schedule(), handlerId(stored.handler()), step);
 		this.missedAfter = stored.settings().missedAfter();
@@ -132,20 +146,23 @@ final class JobState {
 	 * @param step the circumstances
 	 * @return the claim, or null if nothing is to run
 	 */
-	@Nullable ClaimedRun claim(JobSettings job, long token, Step step) {
+	@Nullable ClaimedRun claim(JobDefinition job, long token, Step step) {
 		correctNextTick(step);
 		ClaimedRun lost = this.running;
 		if (lost != null) {
 			end(lost, lost.execution().end(step.now(), JobOutcome.ABANDONED, "Its node died or lost its claim"),
 					Overrun.WAIT, step);
 		}
-		OwedRun run = (this.mode == Mode.ACTIVE) ? nextRun(job, step) : null;
+		if (this.mode != Mode.ACTIVE) {
+			return null;
+		}
+		OwedRun run = (job.manualOnly()) ? nextManualRun(step) : nextRun(job.settings(), step);
 		if (run == null) {
 			return null;
 		}
 		JobExecution execution = new JobExecution(run.number(), run.attempt(), run.manual(), (run.manual()) ? 0 : 1,
 				run.planned(), step.now(), null, step.node(), token, JobOutcome.RUNNING, null);
-		this.running = new ClaimedRun(this.nextEntry, execution, run.attempt() <= job.reruns());
+		this.running = new ClaimedRun(this.nextEntry, execution, run.attempt() <= job.settings().reruns());
 		step.history().put(this.nextEntry++, execution);
 		return this.running;
 	}
@@ -159,8 +176,7 @@ final class JobState {
 			recordWithoutRun(run.planned(), 1, JobOutcome.MISSED, tooLate(job), step);
 		}
 		if (this.requested) {
-			this.requested = false;
-			return new OwedRun(++this.runs, 1, true, step.now());
+			return takeRequest(step);
 		}
 		Instant tick = (job.missed() == MissedTicks.RUN_ALL) ? due(step.now()) : missAllButLast(step);
 		if (tick == null) {
@@ -171,6 +187,20 @@ final class JobState {
 			return null;
 		}
 		return take(tick);
+	}
+
+	private @Nullable OwedRun nextManualRun(Step step) {
+		for (int i = 0; i < this.owed.size(); i++) {
+			if (this.owed.get(i).manual()) {
+				return this.owed.remove(i);
+			}
+		}
+		return (this.requested) ? takeRequest(step) : null;
+	}
+
+	private OwedRun takeRequest(Step step) {
+		this.requested = false;
+		return new OwedRun(++this.runs, 1, true, step.now());
 	}
 
 	private static String tooLate(JobSettings job) {
@@ -340,11 +370,15 @@ final class JobState {
 	/**
 	 * Returns when there is something to claim, once no run is in progress.
 	 * @param now the time
+	 * @param manualOnly whether only runs count that were triggered manually
 	 * @return the moment, which may have passed, or null for none
 	 */
-	@Nullable Instant nextClaim(Instant now) {
+	@Nullable Instant nextClaim(Instant now, boolean manualOnly) {
 		if (this.mode != Mode.ACTIVE) {
 			return null;
+		}
+		if (manualOnly) {
+			return (this.requested || this.owed.stream().anyMatch(OwedRun::manual)) ? now : null;
 		}
 		return (this.requested || !this.owed.isEmpty()) ? now : this.next;
 	}

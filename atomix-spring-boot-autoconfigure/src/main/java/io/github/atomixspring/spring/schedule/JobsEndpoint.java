@@ -64,17 +64,18 @@ public class JobsEndpoint {
 	 * Returns a page of the jobs, by name, as the cluster has them now.
 	 * @param filter a part of the name of the job or of its handler, or null for all
 	 * @param offset the number of matching jobs to leave out, by default 0
-	 * @param limit the maximum number of jobs, by default 1000
+	 * @param limit the maximum number of jobs, by default 1000 or the number of annotated
+	 * jobs, whichever is greater
 	 * @return the jobs
 	 */
 	@ReadOperation
 	public PageDescriptor page(@Nullable String filter, @Nullable Integer offset, @Nullable Integer limit) {
 		int skipped = Objects.requireNonNullElse(offset, 0);
-		int size = Objects.requireNonNullElse(limit, DEFAULT_LIMIT);
-		if (skipped < 0 || size < 0) {
+		if (skipped < 0 || (limit != null && limit < 0)) {
 			String message = "'offset' and 'limit' must not be negative";
 			throw new InvalidEndpointRequestException(message, message);
 		}
+		int size = Objects.requireNonNullElse(limit, Math.max(DEFAULT_LIMIT, this.jobs.annotatedJobs()));
 		JobPage page = JobPage.of(this.jobs.readStatuses(), Objects.requireNonNullElse(filter, ""),
 				Comparator.comparing(JobStatus::name), skipped, size);
 		return new PageDescriptor(page.jobs(), page.total(), page.failing());

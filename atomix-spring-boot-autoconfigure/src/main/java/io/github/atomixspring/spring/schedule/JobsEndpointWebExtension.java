@@ -61,7 +61,7 @@ public class JobsEndpointWebExtension {
 	 * Returns a page of the jobs.
 	 * @param filter a part of the name of the job or of its handler, or null for all
 	 * @param offset the number of matching jobs to leave out, by default 0
-	 * @param limit the maximum number of jobs, by default 1000
+	 * @param limit the maximum number of jobs, or null for the default of the endpoint
 	 * @return the response
 	 */
 	@ReadOperation

@@ -37,7 +37,8 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 public class JobsHealthIndicator implements HealthIndicator {
 
 	/**
-	 * How many jobs each detail names, as there can be thousands of stored schedules.
+	 * How many jobs each detail names, as there can be thousands of stored schedules. An
+	 * application with more annotated jobs gets as many as it has.
 	 */
 	private static final int MAX_NAMED = 100;
 
@@ -64,11 +65,12 @@ public class JobsHealthIndicator implements HealthIndicator {
 		Health.Builder health = Health.up()
 			.withDetail("jobs", this.jobs.names().size())
 			.withDetail("started", this.jobs.isRunning());
-		this.jobs.scheduler().ifPresent((scheduler) -> addDetails(scheduler, health));
+		this.jobs.scheduler()
+			.ifPresent((scheduler) -> addDetails(scheduler, Math.max(MAX_NAMED, this.jobs.annotatedJobs()), health));
 		return health.build();
 	}
 
-	private static void addDetails(JobScheduler scheduler, Health.Builder health) {
+	private static void addDetails(JobScheduler scheduler, int maxNamed, Health.Builder health) {
 		Instant now = scheduler.clock().now();
 		List<String> paused = new ArrayList<>();
 		Map<String, String> problems = new TreeMap<>();
@@ -95,9 +97,9 @@ public class JobsHealthIndicator implements HealthIndicator {
 			}
 		}
 		Map<String, String> named = new TreeMap<>();
-		problems.entrySet().stream().limit(MAX_NAMED).forEach((entry) -> named.put(entry.getKey(), entry.getValue()));
+		problems.entrySet().stream().limit(maxNamed).forEach((entry) -> named.put(entry.getKey(), entry.getValue()));
 		health.withDetail("storedSchedules", stored)
-			.withDetail("paused", paused.stream().sorted().limit(MAX_NAMED).toList())
+			.withDetail("paused", paused.stream().sorted().limit(maxNamed).toList())
 			.withDetail("pausedCount", paused.size())
 			.withDetail("problems", named)
 			.withDetail("problemCount", problems.size())

@@ -52,7 +52,8 @@ final class ScheduledWork implements JobDefinition.Work {
 		boolean scheduled = !this.method.scheduled().isEmpty();
 		TaskScheduler scheduler = this.setup.scheduler(this.qualifier);
 		if (scheduled && scheduler instanceof NoOpTaskScheduler) {
-			logger.info(this.method + " does not run on this node, whose scheduler is a NoOpTaskScheduler");
+			logger.warn(this.method + " does not run on this instance, whose scheduler is a NoOpTaskScheduler. Remove"
+					+ " that bean if the job is to run. Otherwise set 'atomix.jobs.auto-startup=false'");
 			return false;
 		}
 		if (scheduled && !this.setup.isSchedulingEnabled() && !this.warned.getAndSet(true)) {

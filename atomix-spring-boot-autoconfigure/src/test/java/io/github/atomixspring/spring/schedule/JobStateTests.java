@@ -207,7 +207,7 @@ class JobStateTests {
 	private ClaimedRun claim(int time) {
 		Codec<JobState> codec = Codecs.json(JobState.class);
 		this.state = codec.decode(codec.encode(this.state));
-		return this.state.claim(this.job, ++this.token, at(time));
+		return this.state.claim(new JobDefinition("job", this.job, JobRun::ensureHeld), ++this.token, at(time));
 	}
 
 	private void succeed(ClaimedRun claim, int time) {

@@ -280,10 +280,11 @@ class SpringSchedulingTests {
 	}
 
 	@Test
-	void noOpSchedulerSwitchesJobsOff() {
+	void noOpSchedulerSwitchesJobsOffWithAWarning(CapturedOutput output) {
 		this.runner.withBean(NoOpTaskScheduler.class)
 			.withUserConfiguration(Daily.class)
 			.run((context) -> assertThat(context.getBean(ClusterJobs.class).scheduler()).isEmpty());
+		assertThat(output).containsPattern("WARN.*NoOpTaskScheduler.*atomix.jobs.auto-startup");
 	}
 
 	private JobExecution awaitRun(ApplicationContext context) {

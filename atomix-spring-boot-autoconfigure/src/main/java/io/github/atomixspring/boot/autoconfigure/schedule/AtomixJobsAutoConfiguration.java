@@ -85,7 +85,9 @@ public final class AtomixJobsAutoConfiguration {
 		}
 		ClusterJobs jobs = new ClusterJobs(atomix, Clock.systemUTC(), threads(environment), historySize, timeout);
 		jobs.setAutoStartup(properties.isAutoStartup());
-		jobs.setMaxConcurrentRuns(properties.getMaxConcurrentRuns());
+		if (properties.hasMaxConcurrentRuns()) {
+			jobs.setMaxConcurrentRuns(properties.getMaxConcurrentRuns());
+		}
 		return jobs;
 	}
 

@@ -46,9 +46,12 @@ public class AtomixJobsProperties {
 
 	/**
 	 * Maximum number of runs that this instance executes at the same time. Further runs
-	 * wait, or start on another instance.
+	 * wait, or start on another instance. Unless it is set, it is at least the number of
+	 * annotated jobs.
 	 */
 	private int maxConcurrentRuns = 64;
+
+	private boolean hasMaxConcurrentRuns;
 
 	public boolean isAutoStartup() {
 		return this.autoStartup;
@@ -80,6 +83,11 @@ public class AtomixJobsProperties {
 
 	public void setMaxConcurrentRuns(int maxConcurrentRuns) {
 		this.maxConcurrentRuns = maxConcurrentRuns;
+		this.hasMaxConcurrentRuns = true;
+	}
+
+	boolean hasMaxConcurrentRuns() {
+		return this.hasMaxConcurrentRuns;
 	}
 
 }
