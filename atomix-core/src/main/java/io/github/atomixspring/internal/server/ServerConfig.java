@@ -23,6 +23,7 @@ import java.net.ServerSocket;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,8 @@ import io.github.atomixspring.internal.peer.StartFailures;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The configuration of a member.
@@ -89,13 +92,15 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	 */
 	public static final int DEFAULT_MAX_HEAP_USE = 80;
 
+	private static final Logger logger = LoggerFactory.getLogger(ServerConfig.class);
+
 	private static final int MAX_NAME = 128;
 
 	/**
 	 * The settings of Ratis that must stay off, with what would go wrong.
 	 */
 	private static final Map<String, String> UNSOUND_RAFT_SWITCHES = Map.of("raft.server.log.async-flush.enabled",
-			"Ratis then acknowledges writes that are not on disk, even after an error", "raft.server.log.use.memory",
+			"Ratis would acknowledge writes that are not on disk, even after an error", "raft.server.log.use.memory",
 			"a log in memory commits nothing with one voter, and loses data after a snapshot");
 
 	private static final Duration MIN_ELECTION_TIMEOUT = Duration.ofMillis(50);
@@ -115,7 +120,7 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		Objects.requireNonNull(bindHost, "'bindHost' must not be null");
 		Objects.requireNonNull(sessionTimeout, "'sessionTimeout' must not be null");
 		members = List.copyOf(members);
-		raftProperties = Map.copyOf(raftProperties);
+		raftProperties = withoutUnsoundSwitches(raftProperties);
 		check(!cluster.isBlank() && cluster.length() <= MAX_NAME && cluster.chars().noneMatch(Character::isISOControl),
 				"the name of the cluster must have 1 to 128 printable characters");
 		checkMembers(self, members);
@@ -139,14 +144,22 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 		check(!path.isBlank() && path.indexOf(',') < 0 && !path.contains("${"),
 				"the directory '" + path + "' must not be blank nor contain ',' or '${'");
 		checkPartitions(partitions);
-		raftProperties.forEach(ServerConfig::checkRaftProperty);
 	}
 
-	private static void checkRaftProperty(String key, String value) {
-		check(key.startsWith("raft."), "'" + key + "' is not a Ratis setting: those begin with 'raft.'");
-		String harm = UNSOUND_RAFT_SWITCHES.get(key.strip());
-		check(harm == null || !Boolean.parseBoolean(value.strip()), "the Ratis setting " + key + "=" + value
-				+ " is not supported, because " + harm + ". Remove it from atomix.raft.properties");
+	private static Map<String, String> withoutUnsoundSwitches(Map<String, String> raftProperties) {
+		Map<String, String> sound = new HashMap<>();
+		raftProperties.forEach((key, value) -> {
+			check(key.startsWith("raft."), "'" + key + "' is not a Ratis setting: those begin with 'raft.'");
+			String harm = UNSOUND_RAFT_SWITCHES.get(key.strip());
+			if (harm != null && Boolean.parseBoolean(value.strip())) {
+				logger.warn("A property is ignored: the Ratis setting {}={} is not supported, because {}. "
+						+ "Remove it from atomix.raft.properties", key, value, harm);
+			}
+			else {
+				sound.put(key, value);
+			}
+		});
+		return Map.copyOf(sound);
 	}
 
 	/**
