@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,9 +52,9 @@ import org.springframework.util.unit.DataSize;
 
 /**
  * Checks the spelling of all properties under {@code atomix}, whether or not their
- * feature is switched on. An unknown property fails the start. A warning is logged for
- * what may belong to something else, such as an environment variable, and for values that
- * probably do not mean what they say.
+ * feature is switched on. An unknown property fails the start where Spring Boot's binder
+ * would reject it, but with the right spelling. Any other one gets a warning, as do
+ * values that probably do not mean what they say.
  */
 final class MisspelledProperties implements BeanFactoryPostProcessor {
 
@@ -93,20 +94,21 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
 		// A native image has no reflection data for the groups that are switched off.
 		if (!NativeDetector.inNativeImage()) {
-			find().forEach(logger::warn);
+			find((type) -> beanFactory.getBeanNamesForType(type, true, false).length > 0).forEach(logger::warn);
 		}
 	}
 
 	/**
 	 * Checks the properties.
+	 * @param isBound tells whether the application binds a class of properties
 	 * @return the warnings, each with the right spelling
-	 * @throws InvalidConfigurationException if a property is unknown
+	 * @throws InvalidConfigurationException if a property of such a class is unknown
 	 */
-	List<String> find() {
+	List<String> find(Predicate<Class<?>> isBound) {
 		List<ConfigurationPropertySource> sources = new ArrayList<>();
 		ConfigurationPropertySources.from(this.environment.getPropertySources()).forEach(sources::add);
 		PropertyNames known = new PropertyNames(sources);
-		List<String> warnings = new ArrayList<>(checkNames(sources, known));
+		List<String> warnings = new ArrayList<>(checkNames(sources, known, isBound));
 		sources.stream()
 			.flatMap((source) -> properties(source, FOREIGN_ROOT))
 			.map((property) -> property.getName().toString())
@@ -127,26 +129,28 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 		return warnings;
 	}
 
-	private List<String> checkNames(List<ConfigurationPropertySource> sources, PropertyNames known) {
-		List<String> warnings = new ArrayList<>();
-		Set<ConfigurationProperty> unknown = new TreeSet<>();
+	private Set<String> checkNames(List<ConfigurationPropertySource> sources, PropertyNames known,
+			Predicate<Class<?>> isBound) {
+		Set<String> warnings = new TreeSet<>();
+		Set<ConfigurationProperty> rejected = new TreeSet<>();
 		for (ConfigurationPropertySource source : sources) {
 			if (source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource) {
 				continue;
 			}
 			properties(source, PropertyNames.ROOT).filter((property) -> isUnknown(property, known))
 				.forEach((property) -> {
-					if (isSystemProperties(source) && !looksLikeOurs(property.getName(), known)) {
-						warnings.add("System property '" + property.getName() + "' has no effect: there is no such "
-								+ "property");
+					ConfigurationPropertyName name = property.getName();
+					if (isSystemProperties(source) || known.isGroup(name) || !isBound.test(PropertyNames.owner(name))) {
+						warnings.add("Property '" + name + "' has no effect: there is no such property. "
+								+ advice(name, known));
 					}
 					else {
-						unknown.add(property);
+						rejected.add(property);
 					}
 				});
 		}
-		if (!unknown.isEmpty()) {
-			throw failure(unknown, known);
+		if (!rejected.isEmpty()) {
+			throw failure(rejected, known);
 		}
 		return warnings;
 	}
@@ -170,9 +174,9 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 				&& StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME.equals(underlying.getName());
 	}
 
-	// Build tools pass their own properties on to tests, atomix.version for example.
-	private static boolean looksLikeOurs(ConfigurationPropertyName name, PropertyNames known) {
-		return known.isGroup(name.chop(2)) || similarTo(name, known).isPresent();
+	private static String advice(ConfigurationPropertyName name, PropertyNames known) {
+		return similarTo(name, known).map((meant) -> "Write '" + meant + "' instead of '" + name + "'")
+			.orElse("Correct the name of '" + name + "', or remove it");
 	}
 
 	private static Optional<ConfigurationPropertyName> similarTo(ConfigurationPropertyName name, PropertyNames known) {
@@ -183,8 +187,7 @@ final class MisspelledProperties implements BeanFactoryPostProcessor {
 		ConfigurationProperty first = unknown.iterator().next();
 		String action = unknown.stream()
 			.map(ConfigurationProperty::getName)
-			.map((name) -> similarTo(name, known).map((meant) -> "Write '" + meant + "' instead of '" + name + "'")
-				.orElse("Correct the name of '" + name + "', or remove it"))
+			.map((name) -> advice(name, known))
 			.collect(Collectors.joining(". "));
 		String guess = similarTo(first.getName(), known).map((meant) -> " (did you mean '" + meant + "'?)").orElse("");
 		InvalidConfigurationException failure = new InvalidConfigurationException(first.getName().toString(),

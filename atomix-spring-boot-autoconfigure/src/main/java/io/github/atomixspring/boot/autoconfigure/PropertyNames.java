@@ -81,15 +81,23 @@ final class PropertyNames {
 		all.add((name) -> null);
 		Binder binder = new Binder(all);
 		binder.bind(ROOT, Bindable.of(AtomixProperties.class), new Collector());
-		GROUPS.forEach((prefix, className) -> addGroup(binder, prefix, className));
+		GROUPS.keySet().forEach((prefix) -> addGroup(binder, prefix));
 	}
 
 	private static Map.Entry<ConfigurationPropertyName, String> group(String name, String className) {
 		return Map.entry(ROOT.append(name), PropertyNames.class.getPackageName() + "." + className);
 	}
 
-	private void addGroup(Binder binder, ConfigurationPropertyName prefix, String className) {
-		Class<?> type = ClassUtils.resolveClassName(className, PropertyNames.class.getClassLoader());
+	/**
+	 * Returns the class of properties that a name belongs to.
+	 */
+	static Class<?> owner(ConfigurationPropertyName name) {
+		return ClassUtils.resolveClassName(GROUPS.getOrDefault(name.chop(2), AtomixProperties.class.getName()),
+				PropertyNames.class.getClassLoader());
+	}
+
+	private void addGroup(Binder binder, ConfigurationPropertyName prefix) {
+		Class<?> type = owner(prefix);
 		try {
 			binder.bind(prefix, Bindable.of(type), new Collector());
 		}

@@ -20,6 +20,7 @@ import java.lang.reflect.Constructor;
 import java.util.List;
 import java.util.Map;
 
+import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,8 +42,8 @@ import org.springframework.test.util.ReflectionTestUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that a misspelled property fails the start, and a doubtful value is warned of,
- * whether or not its feature is switched on.
+ * Tests that a misspelled property fails the start if its feature is on. Otherwise it is
+ * warned of, as is a doubtful value.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class UnknownPropertiesTests {
@@ -50,18 +51,11 @@ class UnknownPropertiesTests {
 	private final ApplicationContextRunner contextRunner = TestAtomix.create().contextRunner();
 
 	@ParameterizedTest
-	@CsvSource({ "fencing.enable, fencing.enabled", "cache.enable, cache.enabled",
-			"cache.local.enable, cache.local.enabled", "console.enable, console.enabled",
-			"cache.caches.prices.time-to-life, cache.caches.prices.time-to-live", "shedlock.mapp, shedlock.map",
-			"bucket4j.enabeld, bucket4j.enabled", "discovery.service-nam, discovery.service-name",
-			"config.refresh.dely, config.refresh.delay", "jobs.auto-start, jobs.auto-startup",
-			"fenceing.enabled, fencing.enabled", "fencing, fencing.enabled", "registry, cluster.registry",
-			"cluster, cluster.name" })
+	@CsvSource({ "jobs.auto-start, jobs.auto-startup", "fenceing.enabled, fencing.enabled",
+			"cluster.nam, cluster.name" })
 	void unknownPropertyFailsWithTheRightSpelling(String wrong, String right) {
-		// With another property in the group, the binder ignores a value of the group.
-		this.contextRunner
-			.withPropertyValues("atomix." + wrong + "=true", "atomix.registry.voters=3", "atomix.cluster.single=true",
-					"atomix.fencing.retention=7d")
+		this.contextRunner.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class))
+			.withPropertyValues("atomix." + wrong + "=true")
 			.run((context) -> assertThat(context).getFailure()
 				.isInstanceOfSatisfying(InvalidConfigurationException.class, (failure) -> {
 					assertThat(failure.getProperty()).isEqualTo("atomix." + wrong);
@@ -70,23 +64,37 @@ class UnknownPropertiesTests {
 	}
 
 	@Test
-	void unknownPropertyFailsWhenAtomixIsDisabled() {
-		ApplicationContextRunner disabled = new ApplicationContextRunner()
-			.withConfiguration(
-					AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixPropertiesCheckAutoConfiguration.class))
-			.withPropertyValues("atomix.enabled=false", "atomix.node.id=${unset}", "atomix.partitions=${unset}");
-		disabled.run((context) -> assertThat(context).hasNotFailed());
-		disabled.withPropertyValues("atomix.fencing.enable=true")
-			.run((context) -> assertThat(context).getFailure().hasMessageContaining("atomix.fencing.enabled"));
+	void unknownPropertyThatNothingBindsIsWarnedOfWithTheRightSpelling(CapturedOutput output) {
+		Map<String, String> spellings = Map.of("fencing.enable", "fencing.enabled", "cache.local.enable",
+				"cache.local.enabled", "console.enable", "console.enabled", "cache.caches.prices.time-to-life",
+				"cache.caches.prices.time-to-live", "shedlock.mapp", "shedlock.map", "bucket4j.enabeld",
+				"bucket4j.enabled", "discovery.service-nam", "discovery.service-name", "config.refresh.dely",
+				"config.refresh.delay", "fencing", "fencing.enabled", "registry", "cluster.registry");
+		// With another property in the group, the binder ignores a value of the group.
+		this.contextRunner.withPropertyValues("atomix.registry.voters=3", "atomix.fencing.retention=7d")
+			.withPropertyValues(
+					spellings.keySet().stream().map((wrong) -> "atomix." + wrong + "=true").toArray(String[]::new))
+			.run((context) -> assertThat(context).hasNotFailed());
+		spellings.forEach((wrong, right) -> assertThat(output)
+			.contains("Write 'atomix." + right + "' instead of 'atomix." + wrong + "'"));
 	}
 
 	@Test
-	void systemPropertyFailsUnlessItMayBelongToABuildTool(CapturedOutput output) {
-		this.contextRunner.withSystemProperties("atomix.fencing.enable=true")
-			.run((context) -> assertThat(context).getFailure().hasMessageContaining("atomix.fencing.enabled"));
-		this.contextRunner.withSystemProperties("atomix.version=1")
+	void unknownPropertyIsWarnedOfWhenAtomixIsDisabled(CapturedOutput output) {
+		new ApplicationContextRunner()
+			.withConfiguration(
+					AutoConfigurations.of(AtomixAutoConfiguration.class, AtomixPropertiesCheckAutoConfiguration.class))
+			.withPropertyValues("atomix.enabled=false", "atomix.node.id=${unset}", "atomix.partitions=${unset}",
+					"atomix.cluster.nam=shop")
 			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("System property 'atomix.version' has no effect");
+		assertThat(output).contains("'atomix.cluster.name'", "'atomix.cluster.nam'");
+	}
+
+	@Test
+	void unknownSystemPropertyIsWarnedOf(CapturedOutput output) {
+		this.contextRunner.withSystemProperties("atomix.cluster.nam=shop", "atomix.version=1")
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("'atomix.version' has no effect", "'atomix.cluster.name'");
 	}
 
 	@Test
