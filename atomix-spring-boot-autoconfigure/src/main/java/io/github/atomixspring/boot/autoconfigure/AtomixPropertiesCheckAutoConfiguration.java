@@ -26,12 +26,25 @@ import org.springframework.core.env.ConfigurableEnvironment;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that checks the spelling of the
  * properties when {@code atomix.enabled} has switched {@link AtomixAutoConfiguration}
- * off.
+ * off, and applies log levels that have the package names of earlier releases.
  *
  * @since 0.1.0
  */
 @AutoConfiguration(after = AtomixAutoConfiguration.class)
 public final class AtomixPropertiesCheckAutoConfiguration {
+
+	/**
+	 * Applies whether or not there is a node.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	static class LoggersConfiguration {
+
+		@Bean
+		static MovedLoggers atomixMovedLoggers() {
+			return new MovedLoggers();
+		}
+
+	}
 
 	/**
 	 * Adds the check unless the configuration of the node has.
