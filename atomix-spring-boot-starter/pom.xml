@@ -22,5 +22,10 @@
 			<groupId>io.github.atomixspring</groupId>
 			<artifactId>atomix-spring-boot-autoconfigure</artifactId>
 		</dependency>
+		<!-- Atomix does not use it. Applications of the first releases got it from here, and may serve application/cbor. -->
+		<dependency>
+			<groupId>tools.jackson.dataformat</groupId>
+			<artifactId>jackson-dataformat-cbor</artifactId>
+		</dependency>
 	</dependencies>
 </project>

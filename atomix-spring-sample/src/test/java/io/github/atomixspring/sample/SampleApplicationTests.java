@@ -60,6 +60,12 @@ class SampleApplicationTests {
 	}
 
 	@Test
+	void starterBringsTheLibraryForCbor() {
+		assertThat(this.mvc.get().uri("/leader").accept(MediaType.APPLICATION_CBOR)).hasStatusOk()
+			.hasContentType(MediaType.APPLICATION_CBOR);
+	}
+
+	@Test
 	void jobIsShownAndOperated() {
 		String job = "/actuator/atomixjobs/settlement";
 		await().atMost(Limits.TIMEOUT).untilAsserted(() -> assertThat(this.mvc.post().uri(job + "/run")).hasStatusOk());

@@ -64,9 +64,10 @@ class ClassLoadingIntegrationTests {
 	}
 
 	@Test
-	void memberWithoutJsonValuesStartsAndRestartsWithoutJsonMapper(@TempDir Path directory) throws Exception {
+	void memberWithoutJsonValuesStartsAndRestartsWithoutJsonMapperOrCbor(@TempDir Path directory) throws Exception {
 		assertNothingIsLoaded(PlainMember.class, directory, "tools.jackson.databind.ObjectMapper",
-				(name) -> name.startsWith("tools.jackson.databind.") && name.contains("Mapper"));
+				(name) -> (name.startsWith("tools.jackson.databind.") && name.contains("Mapper"))
+						|| name.startsWith("tools.jackson.dataformat."));
 	}
 
 	private static void assertNothingIsLoaded(Class<? extends Runnable> scenario, Path directory, String example,
