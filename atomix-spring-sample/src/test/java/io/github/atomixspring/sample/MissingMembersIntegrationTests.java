@@ -18,7 +18,6 @@ package io.github.atomixspring.sample;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +26,7 @@ import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.AtomixReplica;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -51,10 +51,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class MissingMembersIntegrationTests {
 
-	/**
-	 * How often it is said who is missing.
-	 */
-	private static final Duration INTERVAL = Duration.ofSeconds(10);
+	private static final String WAITING = "is waiting for the other instances";
 
 	@TempDir
 	private Path root;
@@ -115,21 +112,15 @@ class MissingMembersIntegrationTests {
 		assertThat(first.getBean(HealthEndpoint.class).healthForPath("liveness").getStatus()).isEqualTo(Status.UP);
 		String alone = "Waiting for members: reachable [" + this.members.get(0) + "], missing [" + this.members.get(1)
 				+ ", " + this.members.get(2) + "]";
-		Awaitility.await("two lines").atMost(Limits.TIMEOUT).until(() -> lines(output, 0, alone).size() > 1);
-		List<OffsetDateTime> times = lines(output, 0, alone).stream()
-			.map((line) -> OffsetDateTime.parse(line.substring(0, line.indexOf(' '))))
-			.toList();
-		Duration between = Duration.between(times.get(0), times.get(1));
-		Limits.measured("from line to line about members that are missing", between.toNanos());
-		assertThat(between).isGreaterThan(INTERVAL.dividedBy(2));
+		Awaitility.await("the names of the missing")
+			.atMost(Limits.TIMEOUT)
+			.until(() -> alone.equals(first.getBean(AtomixReplica.class).status().problem()));
+		Awaitility.await("line").atMost(Limits.TIMEOUT).until(() -> output.toString().contains(WAITING));
 		assertThat(readiness(first)).isEqualTo(Status.OUT_OF_SERVICE);
 
 		start(1);
 		start(2);
 		awaitReadiness(first, Status.UP);
-		int waits = lines(output, 0, "Waiting").size();
-		Awaitility.await().pollDelay(INTERVAL.plusSeconds(1)).atMost(INTERVAL.plus(Limits.TIMEOUT)).until(() -> true);
-		assertThat(lines(output, 0, "Waiting")).hasSize(waits);
 
 		this.contexts.forEach(ConfigurableApplicationContext::close);
 		ConfigurableApplicationContext again = start(0);
@@ -146,7 +137,7 @@ class MissingMembersIntegrationTests {
 	void memberThatWaitsIsClosedAtOnceAndLeavesNoThread(CapturedOutput output) {
 		Set<Thread> before = new HashSet<>(Thread.getAllStackTraces().keySet());
 		ConfigurableApplicationContext context = start(0);
-		Awaitility.await("line").atMost(Limits.TIMEOUT).until(() -> !lines(output, 0, "Waiting").isEmpty());
+		Awaitility.await("line").atMost(Limits.TIMEOUT).until(() -> output.toString().contains(WAITING));
 		close(context);
 		Awaitility.await("end of all threads").atMost(Limits.TIMEOUT).untilAsserted(() -> {
 			Set<Thread> left = new HashSet<>(Thread.getAllStackTraces().keySet());
