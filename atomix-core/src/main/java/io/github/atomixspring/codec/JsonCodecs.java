@@ -19,7 +19,6 @@ package io.github.atomixspring.codec;
 import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 import tools.jackson.databind.JacksonModule;
 
@@ -57,8 +56,7 @@ public final class JsonCodecs {
 	 * @return a new instance
 	 */
 	public JsonCodecs withModules(JacksonModule... modules) {
-		return new JsonCodecs(
-				new JsonMappers(Stream.concat(this.mappers.modules().stream(), List.of(modules).stream()).toList()));
+		return new JsonCodecs(this.mappers.with(List.of(modules)));
 	}
 
 	/**

@@ -57,7 +57,7 @@ final class JsonMappers {
 
 	private final Map<StateModule.Scope, JsonMapper> mappers = new ConcurrentHashMap<>();
 
-	private final Map<String, Set<String>> loggedProperties = new ConcurrentHashMap<>();
+	private final Map<String, Set<String>> loggedProperties;
 
 	private final JsonMappers revealing;
 
@@ -72,12 +72,23 @@ final class JsonMappers {
 	 * @param modules the modules that the application has added
 	 */
 	JsonMappers(List<JacksonModule> modules) {
-		this(modules, new JsonMappers(modules, null));
+		this(modules, new JsonMappers(modules, null, new ConcurrentHashMap<>()), new ConcurrentHashMap<>());
 	}
 
-	private JsonMappers(List<JacksonModule> modules, @Nullable JsonMappers revealing) {
+	private JsonMappers(List<JacksonModule> modules, @Nullable JsonMappers revealing,
+			Map<String, Set<String>> loggedProperties) {
 		this.modules = modules;
+		this.loggedProperties = loggedProperties;
 		this.revealing = (revealing != null) ? revealing : this;
+	}
+
+	/**
+	 * Returns mappers with more modules. What these have logged is not logged again,
+	 * since caches add their own modules to those of the application.
+	 */
+	JsonMappers with(List<JacksonModule> added) {
+		List<JacksonModule> all = Stream.concat(this.modules.stream(), added.stream()).toList();
+		return new JsonMappers(all, new JsonMappers(all, null, this.revealing.loggedProperties), this.loggedProperties);
 	}
 
 	/**
@@ -101,8 +112,7 @@ final class JsonMappers {
 	JsonMappers ignoringCase() {
 		JsonMappers mappers = this.ignoringCase;
 		if (mappers == null) {
-			mappers = new JsonMappers(Stream.concat(this.modules.stream(), Stream.of(IgnoredCase.module())).toList(),
-					null);
+			mappers = with(List.of(IgnoredCase.module())).revealing();
 			this.ignoringCase = mappers;
 		}
 		return mappers;

@@ -82,13 +82,17 @@ final class KeyWriter {
 		if (full.lossy() && mode == Mode.STRICT) {
 			throw refusal.apply(Difference.toLoss(full.losses()));
 		}
+		boolean shortenable = full.shortened() != null || (mode != Mode.QUIET && isShortenable(key));
 		if (mode != Mode.QUIET) {
+			if (shortenable && !full.form().isExtended()) {
+				// To the revealing writer, this would be an accident with another remedy.
+				this.revealing.log().changed(this.discreet.findHidden(key));
+			}
 			this.revealing.report(full);
 		}
 		byte[] visible = full.form().isExtended() ? writeVisible(key, full, refusal) : full.bytes();
 		if (Arrays.equals(visible, full.bytes())) {
-			return new WrittenKey(visible, null, full.shortened(),
-					full.shortened() != null || (mode == Mode.STORED && isShortenable(key)));
+			return new WrittenKey(visible, null, full.shortened(), shortenable);
 		}
 		if (mode != Mode.QUIET) {
 			this.revealing.log().hiddenInKey(findHidden(key, visible));

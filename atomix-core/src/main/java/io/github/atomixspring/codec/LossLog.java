@@ -65,7 +65,7 @@ final class LossLog {
 		if (this.keys) {
 			logger.warn(
 					"Keys of {} share an entry if they only differ in a part that is not stored: {}."
-							+ " This is logged once",
+							+ " A key only keeps a @Stored field that its equals method compares. This is logged once",
 					this.type.toCanonical(), Difference.toLoss(unreported).toAdvice());
 		}
 		else {

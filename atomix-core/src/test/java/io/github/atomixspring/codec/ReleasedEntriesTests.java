@@ -184,7 +184,7 @@ class ReleasedEntriesTests {
 		assertThat(map.getAll(List.of(shortened, key.value()))).containsOnly(Map.entry(shortened, "short"),
 				Map.entry(key.value(), "full"));
 		assertThat(map.keySet().stream().map(map::get)).containsExactlyInAnyOrder("short", "full");
-		assertThat(this.session.submitted()).allSatisfy(
+		assertThat(Stream.concat(this.session.submitted().stream(), this.session.renewals().stream())).allSatisfy(
 				(command) -> assertThat(MessageCodec.COMMAND.encode(command)).asString().doesNotContain("secret"));
 	}
 

@@ -17,6 +17,7 @@
 package io.github.atomixspring.codec;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -84,6 +85,15 @@ class ReleasedKeysTests {
 			.isEqualTo("{\"name\":\"ann\"}00130330212211020132300220233111101321203311120010032100103011322");
 		assertThat(JsonMappers.FORMER.readValue(bytes, Login.class).name()).isEqualTo("ann");
 		assertThat(this.log.messages()).singleElement().asString().contains("'password'", Stored.class.getName());
+	}
+
+	@Test
+	void hiddenPartThatEqualsDoesNotCompareIsLoggedWithTheWayToStoreIt() {
+		for (Object key : List.of(new ReleasedValues.ById(1, "secret"), new ReleasedValues.OnGetter().with("secret"))) {
+			assertThat(StoredValues.keyJson(key)).doesNotContain("secret");
+		}
+		assertThat(this.log.messages()).hasSize(2)
+			.allSatisfy((message) -> assertThat(message).contains("'password'", Stored.class.getName(), "equals"));
 	}
 
 	@Test

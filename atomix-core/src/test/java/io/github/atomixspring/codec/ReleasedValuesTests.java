@@ -58,14 +58,17 @@ class ReleasedValuesTests {
 	/**
 	 * Has not logged anything yet, unlike the defaults.
 	 */
-	private static final JsonCodecs CODECS = JsonCodecs.defaults().withModules();
+	private static final JsonMappers MAPPERS = new JsonMappers(List.of());
+
+	private static final JsonMappers CACHE_MAPPERS = MAPPERS.with(List.of());
 
 	@ParameterizedTest
 	@MethodSource({ VALUES + "hidden", VALUES + "ignored" })
 	void whatAClassHidesStaysHiddenAndIsLoggedOnce(Key value) {
-		Codec<Object> codec = CODECS.json(value.type());
+		Codec<Object> codec = codec(MAPPERS, value);
 		assertThat(codec.encode(value.value())).isEqualTo(released("3027a7a", value));
-		assertThat(Codecs.forCaches(codec).encode(value.value())).isEqualTo(released("3027a7a", value));
+		assertThat(Codecs.forCaches(codec(CACHE_MAPPERS, value)).encode(value.value()))
+			.isEqualTo(released("3027a7a", value));
 		assertThat(this.log.messages()).singleElement()
 			.asString()
 			.contains(value.type().getTypeName(), "' is ")
@@ -112,7 +115,7 @@ class ReleasedValuesTests {
 	@ParameterizedTest
 	@MethodSource(VALUES + "lossy")
 	void lostComparatorIsLoggedAndNotCached(Key value) {
-		Codec<Object> codec = CODECS.json(value.type());
+		Codec<Object> codec = codec(MAPPERS, value);
 		assertThat(codec.encode(value.value())).isEqualTo(released("3027a7a", value));
 		assertThat(this.log.messages()).singleElement().asString().contains("comparator");
 		assertThatExceptionOfType(CodecException.class).isThrownBy(() -> Codecs.forCaches(codec).encode(value.value()));
@@ -172,6 +175,10 @@ class ReleasedValuesTests {
 	private static <V> DistributedMap<String, V> map(FakeSession session, Codec<V> codec) {
 		return Maps.create(session, "values", MapOptions.of(Codecs.strings(), codec), () -> {
 		});
+	}
+
+	private static Codec<Object> codec(JsonMappers mappers, Key value) {
+		return new JsonCodec<>(mappers, JsonMappers.TYPES.constructType(value.type()), JsonCodec.Use.VALUES);
 	}
 
 	private static byte[] released(String release, Key value) {

@@ -72,6 +72,8 @@ public final class FakeSession implements PrimitiveSession {
 
 	private final List<Command> submitted = new CopyOnWriteArrayList<>();
 
+	private final List<Command> renewals = new CopyOnWriteArrayList<>();
+
 	private final List<Query> queried = new CopyOnWriteArrayList<>();
 
 	private final List<ReadConsistency> consistencies = new CopyOnWriteArrayList<>();
@@ -272,6 +274,13 @@ public final class FakeSession implements PrimitiveSession {
 	}
 
 	/**
+	 * Returns the commands that took the place of submitted ones at the latest level.
+	 */
+	public List<Command> renewals() {
+		return this.renewals;
+	}
+
+	/**
 	 * Returns the queries asked so far.
 	 */
 	public List<Query> queried() {
@@ -359,6 +368,9 @@ public final class FakeSession implements PrimitiveSession {
 	@Override
 	public CompletableFuture<Result> submit(Command command, @Nullable Command renewed) {
 		this.submitted.add(command);
+		if (renewed != null) {
+			this.renewals.add(renewed);
+		}
 		CompletableFuture<Result> future = new CompletableFuture<>();
 		for (Fault fault : this.faults) {
 			if (fault.fits.test(command)) {
