@@ -20,7 +20,7 @@ import java.util.List;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.jpa.ManualLockWarning;
-import io.github.atomixspring.internal.spring.jpa.SecondLevelCacheBypass;
+import io.github.atomixspring.internal.spring.jpa.TransactionsUnderLocks;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimitBeanPostProcessor;
 import io.github.atomixspring.spring.annotation.LockedBeanPostProcessor;
 import io.github.atomixspring.spring.annotation.RateLimitedBeanPostProcessor;
@@ -97,8 +97,8 @@ class LockedConfiguration {
 
 		@Bean
 		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-		static SecondLevelCacheBypass atomixSecondLevelCacheBypass() {
-			return new SecondLevelCacheBypass();
+		static TransactionsUnderLocks atomixTransactionsUnderLocks() {
+			return new TransactionsUnderLocks();
 		}
 
 		@Bean

@@ -117,9 +117,10 @@ public @interface Locked {
 	/**
 	 * Whether to reload the JPA entities of the calling thread when the lock is acquired,
 	 * so that the method sees what earlier holders have written. Pending changes are
-	 * kept, and the second-level cache is bypassed. Outside a transaction, the
-	 * {@code EntityManager} returns its connection to the pool while the call waits for
-	 * the lock. Turn this off if the lock protects no entities.
+	 * kept, and the second-level cache is bypassed. A write to an entity that cannot be
+	 * made current is rejected with an optimistic locking failure. Outside a transaction,
+	 * the {@code EntityManager} returns its connection to the pool while the call waits
+	 * for the lock. Turn this off if the lock protects no entities.
 	 * @return whether entities are refreshed
 	 */
 	boolean refreshEntities() default true;

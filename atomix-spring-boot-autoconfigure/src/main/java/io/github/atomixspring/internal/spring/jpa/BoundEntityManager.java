@@ -28,7 +28,6 @@ import jakarta.persistence.EntityManagerFactory;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
-import org.springframework.dao.support.DataAccessUtils;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.orm.jpa.EntityManagerFactoryInfo;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -79,9 +78,10 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 			try {
 				new HibernateSession(this.manager).releaseConnection();
 			}
-			catch (LinkageError ex) {
-				// The refresh that follows warns of an unsupported version.
-				logger.debug("The connection stays with its EntityManager", ex);
+			catch (LinkageError | RuntimeException ex) {
+				// The refresh that follows warns of an unsupported version or a broken
+				// database.
+				logger.debug("The connection of an EntityManager cannot be returned to its pool", ex);
 			}
 		}
 	}
@@ -98,7 +98,7 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 		}
 	}
 
-	void refresh(StaleEntityWarnings warnings, boolean warnOfAllChanges) {
+	void refresh(StaleEntityWarnings warnings) {
 		bypassSecondLevelCache();
 		if (!isHibernate()) {
 			warnings.unsupported("the entities of " + this.manager.getDelegate().getClass().getName()
@@ -106,19 +106,25 @@ record BoundEntityManager(EntityManagerFactory factory, EntityManagerHolder hold
 			return;
 		}
 		try {
-			new HibernateSession(this.manager).refresh(warnings, warnOfAllChanges);
+			new HibernateSession(this.manager).refresh(warnings);
 		}
 		catch (LinkageError ex) {
 			warnings.unsupported("entities with this version of Hibernate (" + ex + ")");
 		}
-		catch (RuntimeException ex) {
-			throw (this.factory instanceof EntityManagerFactoryInfo info && info.getJpaDialect() != null)
-					? DataAccessUtils.translateIfNecessary(ex, info.getJpaDialect()) : ex;
+	}
+
+	/**
+	 * Prepares a transaction that has just begun under a lock.
+	 */
+	void afterBegin() {
+		bypassSecondLevelCache();
+		if (isHibernate() && isInTransaction()) {
+			new HibernateSession(this.manager).afterBegin();
 		}
 	}
 
 	// A cache that is local to this process knows nothing of other holders.
-	void bypassSecondLevelCache() {
+	private void bypassSecondLevelCache() {
 		this.manager.setProperty("jakarta.persistence.cache.retrieveMode", CacheRetrieveMode.BYPASS);
 	}
 

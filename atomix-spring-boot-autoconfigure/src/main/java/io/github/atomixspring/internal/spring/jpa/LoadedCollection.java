@@ -18,147 +18,139 @@ package io.github.atomixspring.internal.spring.jpa;
 
 import java.lang.reflect.Field;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 
-import org.hibernate.TransientObjectException;
+import org.hibernate.Hibernate;
 import org.hibernate.collection.spi.AbstractPersistentCollection;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.CollectionEntry;
-import org.hibernate.engine.spi.EntityEntry;
+import org.hibernate.engine.spi.CollectionKey;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.type.CollectionType;
-import org.hibernate.type.ComponentType;
-import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A collection that a Hibernate session has read from the database. Lazy ones that were
- * not read yet will be current when they are.
+ * A collection of a {@link LoadedEntity}, as it was when it was found. A lazy one that
+ * was not read yet has no elements here, and will be current when it is read.
  *
  * @param entry what the session knows of it
+ * @param current its elements, with the changes that are not flushed yet
+ * @param known its elements as the session has last read or written them
  */
-record LoadedCollection(SessionImplementor session, PersistentCollection<?> collection, CollectionEntry entry) {
+record LoadedCollection(SessionImplementor session, PersistentCollection<?> collection, CollectionEntry entry,
+		CollectionType type, CollectionPersister persister, List<Element> current, List<Element> known) {
 
-	static List<LoadedCollection> all(SessionImplementor session) {
-		List<LoadedCollection> all = new ArrayList<>();
-		session.getPersistenceContextInternal().forEachCollectionEntry((collection, entry) -> {
-			if (collection.wasInitialized() && entry.getLoadedPersister() != null && entry.getLoadedKey() != null) {
-				all.add(new LoadedCollection(session, collection, entry));
-			}
-		}, false);
-		return all;
+	static @Nullable LoadedCollection find(SessionImplementor session, Object owner, CollectionType type) {
+		PersistenceContext context = session.getPersistenceContextInternal();
+		CollectionPersister persister = session.getFactory()
+			.getMappingMetamodel()
+			.getCollectionDescriptor(type.getRole());
+		Object key = type.getKeyOfOwner(owner, session);
+		PersistentCollection<?> collection = (key != null) ? context.getCollection(new CollectionKey(persister, key))
+				: null;
+		CollectionEntry entry = (collection != null) ? context.getCollectionEntry(collection) : null;
+		if (collection == null || entry == null || collection.getOwner() != owner) {
+			return null;
+		}
+		Object snapshot = (collection.wasInitialized()) ? entry.getSnapshot() : null;
+		List<Element> current = (collection.wasInitialized()) ? Element.all(persister, collection.getValue())
+				: List.of();
+		return new LoadedCollection(session, collection, entry, type, persister, current,
+				(snapshot != null) ? Element.all(persister, snapshot) : current);
+	}
+
+	List<Element> added() {
+		return Element.minus(this.current, this.known);
+	}
+
+	List<Element> removed() {
+		return Element.minus(this.known, this.current);
+	}
+
+	boolean hasPendingChanges() {
+		return this.collection.hasQueuedOperations() || this.current.size() != this.known.size()
+				|| ((hasPositions()) ? !this.current.equals(this.known) : !added().isEmpty());
 	}
 
 	/**
-	 * Takes over the elements that the database has, unless there are pending changes.
-	 * @param current a session that has just loaded the owner, if it still exists
-	 * @param warnOfAllChanges whether to warn of pending changes that others may not see
+	 * Returns whether the database stores the position of each element.
 	 */
-	void refresh(SessionImplementor current, StaleEntityWarnings warnings, boolean warnOfAllChanges) {
-		CollectionPersister persister = Objects.requireNonNull(this.entry.getLoadedPersister());
-		PersistentCollection<?> copy = findCopy(current, persister);
-		if (copy == null) {
-			return;
-		}
-		if (this.collection.isDirty() || (persister.isMutable() && this.entry.getSnapshot() != null
-				&& !this.collection.equalsSnapshot(persister))) {
-			if (warnOfAllChanges) {
-				warnings.pendingChanges(persister.getRole());
-			}
-			return;
-		}
-		copy.forceInitialization();
-		Object stored = copy.disassemble(persister);
-		if (hasElements(stored, persister)) {
-			return;
-		}
-		if (persister.isArray()) {
-			warnings.unsupported("the array " + persister.getRole());
-			return;
-		}
-		replaceElements(stored, persister);
+	boolean hasPositions() {
+		return this.persister.hasIndex() && !(this.collection instanceof Map);
 	}
 
-	private @Nullable PersistentCollection<?> findCopy(SessionImplementor current, CollectionPersister persister) {
-		EntityEntry owner = this.session.getPersistenceContextInternal().getEntry(this.collection.getOwner());
-		if (owner == null || !owner.isExistsInDatabase()) {
-			return null;
-		}
-		PersistenceContext copies = current.getPersistenceContextInternal();
-		Object ownerCopy = copies.getEntity(current.generateEntityKey(owner.getId(), owner.getPersister()));
-		if (ownerCopy == null) {
-			return null;
-		}
+	/**
+	 * Returns the positions at which elements differ from the known ones.
+	 */
+	BitSet changedPositions(List<Element> elements) {
+		int common = Math.min(elements.size(), this.known.size());
+		BitSet changed = new BitSet();
+		changed.set(common, Math.max(elements.size(), this.known.size()));
+		IntStream.range(0, common).filter((i) -> !elements.get(i).equals(this.known.get(i))).forEach(changed::set);
+		return changed;
+	}
+
+	/**
+	 * Reads the same collection in another session.
+	 * @param ownerCopy the owner in that session
+	 */
+	PersistentCollection<?> readCopy(SessionImplementor copies, Object ownerCopy) {
 		// With bytecode enhancement, the copy does not have its lazy collections yet.
-		return collectionTypes(owner.getPersister().getPropertyTypes())
-			.filter((type) -> type.getRole().equals(persister.getRole()))
+		Object value = this.type.getCollection(this.entry.getLoadedKey(), copies, ownerCopy, false);
+		PersistentCollection<?> copy = (value instanceof PersistentCollection<?> persistent) ? persistent
+				: copies.getPersistenceContextInternal().getCollectionHolder(value);
+		copy.forceInitialization();
+		return copy;
+	}
+
+	/**
+	 * Gives the collection other elements, as the second-level cache does. It stays the
+	 * same object, and a loop over it that has called the locked method goes on with the
+	 * former content.
+	 * @param disassembled the elements in the form for that cache
+	 * @return the collection or map that had the former elements
+	 */
+	Object replaceContent(Object disassembled) {
+		List<Field> fields = new ArrayList<>();
+		ReflectionUtils.doWithFields(this.collection.getClass(), fields::add, LoadedCollection::holdsContent);
+		fields.forEach(ReflectionUtils::makeAccessible);
+		Object former = fields.stream()
+			.map((field) -> ReflectionUtils.getField(field, this.collection))
+			.filter(Objects::nonNull)
 			.findFirst()
-			.map((type) -> type.getCollection(this.entry.getLoadedKey(), current, ownerCopy, false))
-			.map((copy) -> (copy instanceof PersistentCollection<?> persistent) ? persistent
-					: copies.getCollectionHolder(copy))
-			.orElse(null);
-	}
-
-	private static Stream<CollectionType> collectionTypes(Type[] types) {
-		return Arrays.stream(types)
-			.flatMap((type) -> (type instanceof ComponentType embedded) ? collectionTypes(embedded.getSubtypes())
-					: Stream.of(type).filter(Type::isCollectionType).map(CollectionType.class::cast));
-	}
-
-	private boolean hasElements(Object stored, CollectionPersister persister) {
-		boolean ordered = persister.hasIndex() || persister.hasOrdering() || persister.hasManyToManyOrdering();
+			.orElseThrow(() -> new IllegalStateException(
+					"The collection type " + this.collection.getClass().getName() + " cannot be refreshed"));
+		// Hibernate asserts that a list has no content yet, and tests enable assertions.
+		fields.forEach((field) -> ReflectionUtils.setField(field, this.collection, null));
 		try {
-			return comparable(stored, ordered).equals(comparable(this.collection.disassemble(persister), ordered));
+			this.collection.initializeFromCache(this.persister, disassembled, this.collection.getOwner());
+			// The elements of a collection that was read are usable after the session.
+			Element.all(this.persister, this.collection).forEach((element) -> Hibernate.initialize(element.value()));
 		}
-		catch (TransientObjectException ex) {
-			// The session has deleted one of the elements, so the database lacks it.
-			return false;
+		catch (RuntimeException ex) {
+			fields.stream()
+				.filter((field) -> field.getType().isInstance(former))
+				.forEach((field) -> ReflectionUtils.setField(field, this.collection, former));
+			throw ex;
 		}
+		this.entry.postInitialize(this.collection, this.session);
+		this.collection.clearDirty();
+		return former;
 	}
 
-	private static Object comparable(Object elements, boolean ordered) {
-		Stream<Object> all = Arrays.stream((Object[]) elements).map(LoadedCollection::comparable);
-		return (ordered) ? all.toList()
-				: all.collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-	}
-
-	private static Object comparable(@Nullable Object element) {
-		return (element instanceof Object[]) ? comparable(element, true) : Optional.ofNullable(element);
-	}
-
-	// As from the second-level cache. The collection stays the same object, and a loop
-	// over it that has called the locked method goes on with the former elements.
-	private void replaceElements(Object stored, CollectionPersister persister) {
-		// Hibernate asserts that lists have no elements yet, and tests enable assertions.
-		ReflectionUtils.doWithFields(this.collection.getClass(), (field) -> {
-			ReflectionUtils.makeAccessible(field);
-			field.set(this.collection, null);
-		}, LoadedCollection::holdsElements);
-		try {
-			this.collection.initializeFromCache(persister, stored, this.collection.getOwner());
-		}
-		finally {
-			// Also after a failure, or a flush would delete the elements that are
-			// missing.
-			this.entry.postInitialize(this.collection, this.session);
-		}
-	}
-
-	private static boolean holdsElements(Field field) {
+	private static boolean holdsContent(Field field) {
 		return field.getDeclaringClass() != AbstractPersistentCollection.class
 				&& field.getDeclaringClass().getPackage() == AbstractPersistentCollection.class.getPackage()
+				&& !field.getName().equals("identifiers")
 				&& (Collection.class.isAssignableFrom(field.getType()) || field.getType() == Map.class)
 				&& ReflectionUtils.COPYABLE_FIELDS.matches(field);
 	}

@@ -85,7 +85,7 @@ public final class LockedEntities {
 		if (grant != Grant.REENTERED) {
 			for (BoundEntityManager manager : BoundEntityManager.all()) {
 				if (!separate || !manager.isInTransaction() || EntityArguments.hasEntity(arguments)) {
-					manager.refresh(this.warnings, grant == Grant.FIRST);
+					manager.refresh(this.warnings);
 				}
 			}
 		}
@@ -120,7 +120,7 @@ public final class LockedEntities {
 		if (scope != null) {
 			for (BoundEntityManager manager : BoundEntityManager.all()) {
 				if (manager.isInTransaction() && scope.fenced().add(manager.factory())) {
-					manager.refresh(scope.warnings(), false);
+					manager.refresh(scope.warnings());
 				}
 			}
 		}
@@ -140,7 +140,7 @@ public final class LockedEntities {
 	public enum Grant {
 
 		/**
-		 * The thread held none, so its pending changes were made without a lock.
+		 * The thread held none, so its arguments were loaded without a lock.
 		 */
 		FIRST,
 

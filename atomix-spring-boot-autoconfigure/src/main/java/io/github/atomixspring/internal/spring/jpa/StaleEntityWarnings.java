@@ -22,6 +22,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.log.LogMessage;
+
 /**
  * Logs why entities may be stale under a lock, once for each reason.
  */
@@ -41,17 +44,17 @@ final class StaleEntityWarnings {
 		return this.given.contains(kind);
 	}
 
-	void pendingChanges(String entity) {
-		warn(Kind.PENDING,
-				"cannot fully refresh the JPA entity " + entity + ", which has pending changes from "
-						+ "before the lock was acquired. They are kept, and can overwrite the work of another holder. "
-						+ "Change the entity only under the lock, or give it a @Version");
+	void unreadable(String entity, RuntimeException failure) {
+		logger.debug(LogMessage.format("%s cannot refresh a JPA entity %s", this.user, entity), failure);
+		warn(Kind.UNREADABLE, "cannot read the JPA entity " + entity + " again, which was loaded before the lock was "
+				+ "acquired. The entity may be stale, and a change to it is rejected if its row has changed. If it only "
+				+ "maps the result of a query, use a projection, or set refreshEntities = false on @Locked. The cause is "
+				+ NestedExceptionUtils.getMostSpecificCause(failure));
 	}
 
-	void pendingVersionedChanges(String entity) {
-		warn(Kind.PENDING, "cannot refresh the JPA entity " + entity + ", which has pending changes from before the "
-				+ "lock was acquired. They are kept, and its @Version rejects them if another holder has written. "
-				+ "Change the entity only under the lock");
+	void inCallback() {
+		warn(Kind.CALLBACK, "cannot refresh JPA entities from within a callback of Hibernate. They may be stale, and "
+				+ "a change to them is rejected if their rows have changed. Acquire the lock outside of the callback");
 	}
 
 	void detached(String entity) {
@@ -82,7 +85,7 @@ final class StaleEntityWarnings {
 	 */
 	enum Kind {
 
-		PENDING, DETACHED, UNSUPPORTED, MANY
+		UNREADABLE, CALLBACK, DETACHED, UNSUPPORTED, MANY
 
 	}
 

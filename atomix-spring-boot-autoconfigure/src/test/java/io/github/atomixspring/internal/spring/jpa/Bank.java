@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.spring.jpa;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -58,6 +59,7 @@ import org.hibernate.engine.spi.SharedSessionContractImplementor;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+import org.springframework.util.Assert;
 
 /**
  * A persistence unit with the usual kinds of mappings.
@@ -68,14 +70,21 @@ final class Bank {
 	}
 
 	static LocalContainerEntityManagerFactoryBean unit(DataSource dataSource) {
+		return unit(dataSource, Bank.class, "update");
+	}
+
+	/**
+	 * Creates a persistence unit of the entities that are nested in a class.
+	 */
+	static LocalContainerEntityManagerFactoryBean unit(DataSource dataSource, Class<?> model, String schemaAction) {
 		LocalContainerEntityManagerFactoryBean unit = new LocalContainerEntityManagerFactoryBean();
 		unit.setDataSource(dataSource);
 		unit.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
-		unit.setManagedTypes(
-				PersistenceManagedTypes.of(Stream.of(Account.class, Booking.class, Contract.class, Rate.class)
-					.map(Class::getName)
-					.toArray(String[]::new)));
-		unit.setJpaPropertyMap(Map.of("hibernate.hbm2ddl.auto", "update", "hibernate.generate_statistics", true,
+		unit.setManagedTypes(PersistenceManagedTypes.of(Stream.of(model.getDeclaredClasses())
+			.filter((type) -> type.isAnnotationPresent(Entity.class))
+			.map(Class::getName)
+			.toArray(String[]::new)));
+		unit.setJpaPropertyMap(Map.of("hibernate.hbm2ddl.auto", schemaAction, "hibernate.generate_statistics", true,
 				"hibernate.session.events.log", false, "hibernate.cache.region.factory_class", new LocalRegions()));
 		unit.afterPropertiesSet();
 		return unit;
@@ -92,6 +101,8 @@ final class Bank {
 
 		String owner;
 
+		Instant visited;
+
 		@Embedded
 		Address address;
 
@@ -105,11 +116,15 @@ final class Bank {
 		@ElementCollection
 		Set<String> tags = new HashSet<>();
 
+		@ElementCollection
+		List<Address> formerAddresses = new ArrayList<>();
+
 		@Transient
 		boolean overdrawn;
 
 		@PostLoad
 		void derive() {
+			Assert.state(!"unreadable".equals(this.owner), "The callback refuses this row");
 			this.overdrawn = this.balance < 0;
 		}
 
@@ -165,6 +180,8 @@ final class Bank {
 	static class Address {
 
 		String city;
+
+		Instant since;
 
 	}
 

@@ -16,8 +16,13 @@
 
 package io.github.atomixspring.internal.spring.jpa;
 
+import java.lang.ref.WeakReference;
+import java.sql.Connection;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -46,6 +51,7 @@ import io.github.atomixspring.spring.integration.AtomixLockRegistry;
 import io.github.atomixspring.spring.lock.LockNotAcquiredException;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.LockModeType;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
@@ -130,7 +136,7 @@ class LockedEntitiesTests {
 	// A context for each test, since each warning is given once.
 	@BeforeEach
 	void beginRequest() {
-		Stream.of("booking", "account_tags", "account", "contract", "rate")
+		Stream.of("booking", "account_tags", "account_formerAddresses", "account", "contract", "rate")
 			.forEach((table) -> this.otherHolder.update("DELETE FROM " + table));
 		this.otherHolder.update("INSERT INTO account (id, balance, owner, city, note) "
 				+ "VALUES (1, 0, 'Ann', 'Oslo', 'new'), (2, 0, 'Bob', 'Rome', 'new')");
@@ -145,7 +151,7 @@ class LockedEntitiesTests {
 		this.context.registerBean(JpaTransactionManager.class, () -> manager);
 		this.context.registerBean(LockedBeanPostProcessor.class,
 				() -> new LockedBeanPostProcessor(SingleMember::atomix, () -> TIMEOUT));
-		this.context.register(SecondLevelCacheBypass.class, ManualLockWarning.class, Work.class);
+		this.context.register(TransactionsUnderLocks.class, ManualLockWarning.class, Work.class);
 		this.context.refresh();
 		this.work = this.context.getBean(Work.class);
 		this.request = openInView(this.factory);
@@ -298,16 +304,15 @@ class LockedEntitiesTests {
 	}
 
 	@Test
-	void pendingChangeToAnOldVersionIsStillRejected(CapturedOutput output) {
+	void pendingChangeToAnOldVersionIsStillRejected() {
 		this.entities.find(Contract.class, 1L).amount = 9;
 		this.otherHolder.update("UPDATE contract SET amount = 5, version = 1");
 		assertThatExceptionOfType(OptimisticLockingFailureException.class)
 			.isThrownBy(() -> this.work.locked("a", () -> account(1)));
-		assertThat(output).containsOnlyOnce("its @Version rejects them");
 	}
 
 	@Test
-	void pendingChangesAreSavedWithOneWarningAndTheRestIsCurrent(CapturedOutput output) {
+	void pendingChangesAreSavedAndTheRestIsCurrent(CapturedOutput output) {
 		Account account = account(1);
 		for (String owner : List.of("Cy", "Di")) {
 			account.owner = owner;
@@ -320,7 +325,157 @@ class LockedEntitiesTests {
 		assertThat(stored("balance")).isEqualTo("12");
 		assertThat(this.otherHolder.queryForObject("SELECT SUM(amount) FROM booking", Long.class)).isEqualTo(32);
 		assertThat(this.otherHolder.queryForList("SELECT tags FROM account_tags", String.class)).hasSize(2);
-		assertThat(output).containsOnlyOnce("which has pending changes");
+		assertThat(output).doesNotContain("JPA entit");
+	}
+
+	@Test
+	void pendingChangeToWhatAnotherHolderHasChangedIsRejected() {
+		account(1).deposit(1);
+		this.otherHolder.update("UPDATE account SET balance = 5");
+		assertRejected(() -> account(2));
+		assertThat(stored("balance")).isEqualTo("5");
+	}
+
+	@Test
+	void collectionThatWasReplacedBeforeTheLockDoesNotOverwriteAnotherHolder() {
+		Account account = account(1);
+		account.tags = new HashSet<>(account.tags);
+		this.otherHolder.update("INSERT INTO account_tags (account_id, tags) VALUES (1, 'gold')");
+		assertRejected(() -> account(2));
+		assertThat(this.otherHolder.queryForList("SELECT tags FROM account_tags", String.class)).containsOnly("gold");
+	}
+
+	@Test
+	void optimisticLockFromBeforeTheLockIsStillChecked() {
+		assertThatExceptionOfType(OptimisticLockingFailureException.class)
+			.isThrownBy(() -> this.transaction.executeWithoutResult((status) -> {
+				this.entities.find(Contract.class, 1L, LockModeType.OPTIMISTIC);
+				this.otherHolder.update("UPDATE contract SET amount = 5, version = 1");
+				this.work.locked("a", () -> account(1).deposit(1));
+			}));
+	}
+
+	@Test
+	void timeThatTheDatabaseHasRoundedIsNoConflict() {
+		Account account = account(1);
+		Instant first = Instant.parse("2026-01-01T10:00:00.123456789Z");
+		this.transaction.executeWithoutResult((status) -> account.visited = first);
+		account.visited = first.plusSeconds(1);
+		this.work.deposit(account);
+		assertThat(stored("balance")).isEqualTo("1");
+	}
+
+	@Test
+	void embeddedObjectThatTheDatabaseHasRoundedIsNotReplaced() {
+		Address address = account(1).address;
+		this.transaction
+			.executeWithoutResult((status) -> address.since = Instant.parse("2026-01-01T10:00:00.123456789Z"));
+		this.otherHolder.update("UPDATE account SET balance = 5");
+		this.work.locked("a", () -> address.city = "Bergen");
+		assertThat(stored("city")).isEqualTo("Bergen");
+	}
+
+	@Test
+	void changeToAnEmbeddedObjectThatWasReplacedIsRejected() {
+		Address address = account(1).address;
+		this.otherHolder.update("UPDATE account SET city = 'Bern'");
+		this.work.locked("a", () -> assertThat(account(1).address.city).isEqualTo("Bern"));
+		assertRejected(() -> address.city = "Bergen");
+	}
+
+	@Test
+	void elementThatWasAddedBeforeTheLockCanBeChangedUnderIt() {
+		Address former = new Address();
+		former.city = "Ulm";
+		assertThat(account(1).formerAddresses).isEmpty();
+		account(1).formerAddresses.add(former);
+		this.otherHolder.update("INSERT INTO account_formerAddresses (account_id, city) VALUES (1, 'Bern')");
+		this.work.locked("a", () -> former.city = "Bonn");
+		assertThat(this.otherHolder.queryForList("SELECT city FROM account_formerAddresses", String.class))
+			.containsOnly("Bern", "Bonn");
+	}
+
+	@Test
+	void removalByAnIteratorOverReplacedElementsIsRejected() {
+		Iterator<Booking> bookings = account(1).bookings.iterator();
+		bookings.next();
+		this.otherHolder.update("INSERT INTO booking (id, amount, account_id) VALUES (3, 30, 1)");
+		assertRejected(bookings::remove);
+	}
+
+	@Test
+	void entityThatTheRequestHasCreatedKeepsItsEmptyEmbeddedObject() {
+		Account account = new Account();
+		account.id = 3;
+		account.address = new Address();
+		account.note = new Bank.Note();
+		this.transaction.executeWithoutResult((status) -> this.entities.persist(account));
+		this.otherHolder.update("UPDATE account SET balance = 5");
+		this.work.locked("a", () -> account.address.city = "City " + account.balance);
+		assertThat(this.otherHolder.queryForList("SELECT city FROM account", String.class)).contains("City 5");
+	}
+
+	@Test
+	void refreshOutsideOfATransactionSavesNothing() {
+		Account account = account(1);
+		account.owner = "Cy";
+		this.otherHolder.update("UPDATE account SET balance = 5");
+		this.work.withoutTransaction("a", () -> assertThat(account.balance).isEqualTo(5));
+		assertThat(stored("owner")).isEqualTo("Ann");
+	}
+
+	@Test
+	void refreshLeavesAnOpenCursorUsable() {
+		EntityManager manager = EntityManagerFactoryUtils.getTransactionalEntityManager(this.factory);
+		List<Long> balances = new ArrayList<>();
+		try (Stream<Account> accounts = manager.createQuery("from account", Account.class).getResultStream()) {
+			accounts.forEach((account) -> this.work.withoutTransaction("a", () -> balances.add(account.balance)));
+		}
+		assertThat(balances).hasSize(2);
+	}
+
+	@Test
+	void rowThatCannotBeLoadedLeavesTheOthersCurrentAndIsNotOverwritten(CapturedOutput output) {
+		Account first = account(1);
+		Account second = account(2);
+		this.otherHolder.update("UPDATE account SET balance = 5");
+		this.otherHolder.update("UPDATE account SET owner = 'unreadable' WHERE id = 2");
+		this.work.deposit(first);
+		assertThat(stored("balance")).isEqualTo("6");
+		assertRejected(() -> second.deposit(1));
+		assertThat(output).contains("cannot read the JPA entity " + Account.class.getName(), "refreshEntities");
+	}
+
+	@Test
+	void methodThatNeedsNoDatabaseRunsWithABrokenConnection() {
+		Account account = account(1);
+		// As after a restart of the database, the connection of the request is broken.
+		EntityManagerFactoryUtils.getTransactionalEntityManager(this.factory)
+			.unwrap(Session.class)
+			.doWork((connection) -> connection.unwrap(Connection.class).close());
+		try {
+			this.work.withoutTransaction("a", () -> account.owner = "Cy");
+		}
+		finally {
+			this.pool.getHikariPoolMXBean().softEvictConnections();
+			catchThrowable(this.request::close);
+			this.request = openInView(this.factory);
+		}
+		assertThat(account.owner).isEqualTo("Cy");
+	}
+
+	@Test
+	void sessionWithStaleEntitiesIsCollectedWhenItIsClosed() {
+		account(2);
+		this.otherHolder.update("DELETE FROM account WHERE id = 2");
+		this.work.locked("a", () -> account(1));
+		WeakReference<Object> session = new WeakReference<>(this.entities.getDelegate());
+		this.request.close();
+		this.request = openInView(this.factory);
+		await().atMost(TIMEOUT).until(() -> {
+			System.gc();
+			return session.get() == null;
+		});
 	}
 
 	@Test
@@ -545,6 +700,11 @@ class LockedEntitiesTests {
 		return this.entities.find(Account.class, id);
 	}
 
+	private void assertRejected(Runnable underLock) {
+		assertThatExceptionOfType(OptimisticLockingFailureException.class)
+			.isThrownBy(() -> this.work.locked("a", underLock));
+	}
+
 	private String stored(String column) {
 		return this.otherHolder.queryForObject("SELECT " + column + " FROM account WHERE id = 1", String.class);
 	}
@@ -553,7 +713,7 @@ class LockedEntitiesTests {
 		return this.factory.unwrap(SessionFactory.class).getStatistics().getPrepareStatementCount();
 	}
 
-	private static Registration openInView(EntityManagerFactory factory) {
+	static Registration openInView(EntityManagerFactory factory) {
 		EntityManager manager = factory.createEntityManager();
 		TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(manager));
 		return () -> {

@@ -27,10 +27,11 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
 /**
- * Lets the transactions that begin under a lock read from the database instead of the
- * second-level cache, which may not know what other instances have written.
+ * Prepares the transactions that begin under a lock. They read from the database instead
+ * of the second-level cache, which may not know what other instances have written. They
+ * also refresh the entities that could not be read outside of a transaction.
  */
-public final class SecondLevelCacheBypass implements BeanPostProcessor {
+public final class TransactionsUnderLocks implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
@@ -49,7 +50,7 @@ public final class SecondLevelCacheBypass implements BeanPostProcessor {
 		@Override
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
 			if (failure == null && LockedEntities.isUnderLock()) {
-				BoundEntityManager.all().forEach(BoundEntityManager::bypassSecondLevelCache);
+				BoundEntityManager.all().forEach(BoundEntityManager::afterBegin);
 			}
 		}
 
