@@ -20,6 +20,7 @@ import java.lang.reflect.Type;
 import java.util.List;
 import java.util.Objects;
 
+import io.github.atomixspring.internal.runtime.ClassCaches;
 import tools.jackson.databind.JacksonModule;
 
 /**
@@ -35,6 +36,10 @@ import tools.jackson.databind.JacksonModule;
 public final class JsonCodecs {
 
 	private static final JsonCodecs DEFAULTS = new JsonCodecs(new JsonMappers(List.of()));
+
+	static {
+		ClassCaches.register(DEFAULTS.mappers::clearCaches);
+	}
 
 	private final JsonMappers mappers;
 

@@ -157,6 +157,19 @@ final class JsonMappers {
 		return this.mappers.computeIfAbsent(scope, this::build);
 	}
 
+	/**
+	 * Forgets all classes that these mappers and the shared ones have seen.
+	 */
+	void clearCaches() {
+		TYPES.clearCache();
+		FORMER.clearCaches();
+		this.mappers.values().forEach(JsonMapper::clearCaches);
+		if (isDiscreet()) {
+			this.revealing.clearCaches();
+		}
+		this.ignoringCase = null;
+	}
+
 	private static JsonMapper.Builder common(JsonMapper.Builder builder) {
 		return builder.enable(MapperFeature.SORT_PROPERTIES_ALPHABETICALLY)
 			.enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS)

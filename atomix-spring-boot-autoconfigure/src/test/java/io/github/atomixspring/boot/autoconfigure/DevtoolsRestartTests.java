@@ -16,20 +16,28 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
+import io.github.atomixspring.spring.testing.ChildJvm;
+import org.awaitility.core.ConditionTimeoutException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.devtools.restart.classloader.ClassLoaderFiles;
 import org.springframework.boot.devtools.restart.classloader.RestartClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.cglib.core.ClassNameReader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -55,6 +63,20 @@ class DevtoolsRestartTests {
 		ClassLoader second = run("second", address);
 		assertNoThreads(second);
 		assertThat(first).isNotSameAs(second);
+	}
+
+	/**
+	 * In a JVM of its own, where no other test has started the shared threads, and where
+	 * the soft caches of Spring hold nothing.
+	 */
+	@Test
+	@Tag("slow")
+	void closedContextsAndTheirClassLoadersAreCollected() throws Exception {
+		try (ChildJvm jvm = new ChildJvm(
+				List.of("-Xmx256m", "-XX:SoftRefLRUPolicyMSPerMB=0", "-cp", System.getProperty("java.class.path")),
+				Restarts.class, this.directory.toString())) {
+			assertThat(jvm.read()).isEqualTo("collected");
+		}
 	}
 
 	private ClassLoader run(String run, String address) throws Exception {
@@ -88,6 +110,45 @@ class DevtoolsRestartTests {
 				.extracting(Thread::getName)
 				.isSubsetOf(DELAYS_OF_FUTURES);
 		});
+	}
+
+	/**
+	 * Restarts the application, and answers whether the closed ones are collected. A
+	 * context refers to its class loader, so it is gone when that is.
+	 */
+	public static final class Restarts {
+
+		private Restarts() {
+		}
+
+		public static void main(String[] args) throws Exception {
+			// These would keep the loader under which they are first used: two statics of
+			// Spring,
+			// and a shutdown hook that only tests have.
+			new Binder(new MapConfigurationPropertySource(Map.of("number", "1"))).bind("number", Integer.class);
+			Class.forName(ClassNameReader.class.getName());
+			Class.forName(TestDefaults.class.getName());
+			DevtoolsRestartTests tests = new DevtoolsRestartTests();
+			tests.directory = Path.of(args[0]);
+			String address = "127.0.0.1:" + FreePort.find();
+			List<WeakReference<ClassLoader>> loaders = List.of(new WeakReference<>(tests.run("first", address)),
+					new WeakReference<>(tests.run("second", address)));
+			// The JDK remembers the record class whose equals() it has linked last.
+			record Last(int value) {
+			}
+			assertThat(new Last(1)).isEqualTo(new Last(1));
+			try {
+				await().atMost(Duration.ofSeconds(30)).until(() -> {
+					System.gc();
+					return loaders.stream().allMatch((loader) -> loader.get() == null);
+				});
+				System.out.println(ChildJvm.ANSWER + "collected");
+			}
+			catch (ConditionTimeoutException ex) {
+				System.out.println(ChildJvm.ANSWER + "left: " + loaders.stream().map(WeakReference::get).toList());
+			}
+		}
+
 	}
 
 	/**
