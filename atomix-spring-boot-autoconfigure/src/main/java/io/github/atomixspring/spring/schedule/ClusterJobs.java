@@ -402,7 +402,7 @@ public class ClusterJobs
 
 	void put(JobDefinition job) {
 		locked(() -> {
-			if (!(job.work() instanceof Callback)) {
+			if (job.isAnnotated()) {
 				this.annotated.add(job.name());
 			}
 			if (this.definitions.put(job.name(), job) == null) {

@@ -64,6 +64,10 @@ record JobDefinition(String name, JobSettings settings, Work work, boolean manua
 		return name.substring(Math.max(0, name.length() - MAX_NAME));
 	}
 
+	boolean isAnnotated() {
+		return this.work instanceof ScheduledWork;
+	}
+
 	Schedule schedule() {
 		return this.settings.schedule();
 	}

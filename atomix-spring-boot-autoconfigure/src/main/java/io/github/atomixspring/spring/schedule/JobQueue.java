@@ -43,8 +43,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A few threads are enough for any number of short runs. A thread whose run takes long no
  * longer counts as one of those few, so that long runs delay other jobs only when the
- * maximum is reached. A thread ends when no step is due, and after a run, so that no run
- * finds the thread-locals of another.
+ * maximum is reached. A thread ends when no step is due, and after the run of an
+ * annotated method, so that no other run finds its thread-locals.
  */
 final class JobQueue {
 
@@ -231,6 +231,8 @@ final class JobQueue {
 
 		private boolean outdated;
 
+		private boolean endsThread;
+
 		private volatile @Nullable Long runStarted;
 
 		private volatile @Nullable Thread thread;
@@ -240,7 +242,8 @@ final class JobQueue {
 			worker.step = this;
 		}
 
-		void runStarted() {
+		void runStarted(boolean annotated) {
+			this.endsThread = annotated;
 			this.thread = Thread.currentThread();
 			this.runStarted = JobQueue.this.clock.scheduler().nanoTime();
 		}
@@ -288,8 +291,8 @@ final class JobQueue {
 		private Optional<Step> next() {
 			Step next = this.first;
 			this.first = null;
-			boolean hasRun = this.step != null && this.step.thread != null;
-			if (next == null && !hasRun && mayTakeStep(this)) {
+			boolean mustEnd = this.step != null && this.step.endsThread;
+			if (next == null && !mustEnd && mayTakeStep(this)) {
 				next = takeStep(this);
 			}
 			if (next == null) {

@@ -280,7 +280,7 @@ final class JobRunner {
 		if (this.abandoned) {
 			started.abandon();
 		}
-		step.runStarted();
+		step.runStarted(claim.job().isAnnotated());
 		started.execute();
 	}
 
