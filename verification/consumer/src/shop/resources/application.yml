@@ -8,3 +8,6 @@ atomix:
   registry:
     host: 127.0.0.1
     jdbc.initialize-schema: always
+  # Groups whose entries were commented out, which Spring Boot 4.0.0 alone cannot bind.
+  console:
+  locks:

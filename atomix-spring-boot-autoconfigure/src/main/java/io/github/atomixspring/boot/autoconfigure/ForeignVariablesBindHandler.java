@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Set;
 
 import org.apache.commons.logging.Log;
@@ -36,7 +38,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * {@link BindHandler} that ignores environment variables whose names match a group of
  * properties. For example, {@code ATOMIX_CONFIG} with the path of a file may belong to
  * the script that starts the application. In other property sources such a value is an
- * error.
+ * error, unless it is empty.
  *
  * @since 0.1.0
  * @deprecated since 0.1.0 without a replacement: it is public only for the other packages
@@ -65,6 +67,9 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 	@Override
 	public @Nullable Object onFailure(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 			Exception error) throws Exception {
+		if (isEmptyMap(name, target, context)) {
+			return super.onSuccess(name, target, context, new LinkedHashMap<>());
+		}
 		String variable = (GROUPS.contains(name)) ? variable(name, context) : null;
 		if (variable != null) {
 			logger.warn("The environment variable " + variable + " is ignored: its name refers to a group of "
@@ -72,6 +77,14 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 			return null;
 		}
 		return super.onFailure(name, target, context, error);
+	}
+
+	// YAML makes an empty text of a group whose entries are all commented out, and early
+	// releases of Spring Boot 4.0 cannot convert that to a map.
+	private static boolean isEmptyMap(ConfigurationPropertyName name, Bindable<?> target, BindContext context) {
+		ConfigurationProperty property = context.getConfigurationProperty();
+		return Map.class.isAssignableFrom(target.getType().toClass()) && property != null
+				&& property.getName().equals(name) && property.getValue().toString().isEmpty();
 	}
 
 	private static @Nullable String variable(ConfigurationPropertyName name, BindContext context) {

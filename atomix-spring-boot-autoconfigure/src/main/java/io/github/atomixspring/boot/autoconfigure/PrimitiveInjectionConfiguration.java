@@ -23,6 +23,8 @@ import io.github.atomixspring.transaction.TransactionService;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -50,8 +52,11 @@ class PrimitiveInjectionConfiguration {
 	}
 
 	// Beans are registered before those of the properties can be made.
+	@SuppressWarnings("deprecation")
 	static PrimitivesProperties bind(Environment environment) {
-		return Binder.get(environment).bindOrCreate("atomix", PrimitivesProperties.class);
+		return Binder.get(environment)
+			.bindOrCreate("atomix", Bindable.of(PrimitivesProperties.class),
+					new ForeignVariablesBindHandler(BindHandler.DEFAULT));
 	}
 
 	@Bean
