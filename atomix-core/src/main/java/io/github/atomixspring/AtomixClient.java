@@ -217,6 +217,7 @@ public final class AtomixClient extends AbstractNode {
 		 * preferred member is not among the members
 		 */
 		public AtomixClient build() {
+			checkRatisVersion();
 			String node = (this.nodeId != null) ? this.nodeId : "client-" + Scheduler.system("client").randomUuid();
 			ClusterRegistry found = this.registry;
 			if (found != null) {

@@ -805,6 +805,7 @@ public final class AtomixReplica extends AbstractNode {
 		 * @param factory makes the member
 		 */
 		AtomixReplica build(Function<ServerConfig, RaftMember> factory) {
+			checkRatisVersion();
 			ElasticConfig elastic = (this.registry != null) ? new ElasticConfig(this.registry, this.options,
 					this.leaveTimeout, this.backupDirectory, this.archive, this.persistence) : null;
 			List<Member> all = knownMembers();

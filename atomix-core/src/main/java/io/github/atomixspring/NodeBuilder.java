@@ -201,12 +201,17 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 	}
 
 	/**
-	 * Returns the settings of the session. Each node is built with them, so this also
-	 * checks the version of Ratis.
+	 * Checks that the application has the version of Ratis that this release needs.
+	 */
+	void checkRatisVersion() {
+		RatisVersionCheck.check(NodeBuilder.class.getClassLoader(), this.allowUntestedRatis);
+	}
+
+	/**
+	 * Returns the settings of the session.
 	 * @param node the id of the node
 	 */
 	SessionConfig session(String node, Scheduler scheduler) {
-		RatisVersionCheck.check(NodeBuilder.class.getClassLoader(), this.allowUntestedRatis);
 		return SessionConfig.of(this.clusterName, node, scheduler)
 			.withTimeout(this.sessionTimeout)
 			.withOperationTimeout(this.operationTimeout)

@@ -139,8 +139,7 @@ public final class KeyLocator {
 			return key;
 		}
 		// If the entry is removed meanwhile, a new one must get the full key, since
-		// others
-		// will then look only there.
+		// others will then look only there.
 		KeyForm either = key.present().alsoMatching(shortened.bytes());
 		return (either != null) ? new EncodedKey(either, null, null) : shortened;
 	}

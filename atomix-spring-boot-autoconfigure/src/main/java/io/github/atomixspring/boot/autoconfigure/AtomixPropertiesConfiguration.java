@@ -20,8 +20,6 @@ import org.springframework.boot.context.properties.ConfigurationPropertiesBindHa
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.Ordered;
-import org.springframework.core.annotation.Order;
 
 /**
  * Registers {@link AtomixProperties} as a bean for each auto-configuration that needs it,
@@ -38,12 +36,6 @@ public class AtomixPropertiesConfiguration {
 	@SuppressWarnings("deprecation")
 	static ConfigurationPropertiesBindHandlerAdvisor atomixForeignVariablesAdvisor() {
 		return ForeignVariablesBindHandler::new;
-	}
-
-	@Bean
-	@Order(Ordered.HIGHEST_PRECEDENCE)
-	AtomixReplicaCustomizer atomixRatisVersionCustomizer(AtomixProperties properties) {
-		return (builder) -> builder.allowUntestedRatis(properties.getRaft().isAllowUntestedRatis());
 	}
 
 }

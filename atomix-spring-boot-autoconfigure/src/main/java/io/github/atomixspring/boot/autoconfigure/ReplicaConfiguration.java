@@ -88,6 +88,7 @@ class ReplicaConfiguration {
 		map.from(connectionDetails::getClusterName).to(builder::clusterName);
 		map.from(connectionDetails::getPartitions).to(builder::partitions);
 		map.from(properties.getNode()::getBindHost).as(String::trim).to(builder::bindHost);
+		map.from(properties.getRaft()::isAllowUntestedRatis).to(builder::allowUntestedRatis);
 		map.from(properties.getRaft()::getSnapshotThreshold).to(builder::snapshotThreshold);
 		Runnable cleanup = (SharedClusterWarnings.Development.detect() == SharedClusterWarnings.Development.TEST)
 				? applyTestDefaults(builder, properties, connectionDetails, environment, registry != null) : () -> {

@@ -298,8 +298,7 @@ final class JobQueue {
 			if (next == null) {
 				JobQueue.this.workers.remove(this);
 				if (mayTakeStep(null)) {
-					// A thread that this one starts would inherit thread-locals of the
-					// run.
+					// A thread started from here would inherit the run's thread-locals.
 					JobQueue.this.wakeTimer.run();
 				}
 			}
