@@ -84,6 +84,10 @@ public class ClusterJobs
 
 	private static final int DEFAULT_MAX_CONCURRENT_RUNS = 64;
 
+	private static final Duration RESTART_DOWNTIME = Duration.ofMinutes(5);
+
+	private static final Duration WARM_UP = Duration.ofSeconds(30);
+
 	private static final Method CALLBACK = ClassUtils.getMethod(Consumer.class, "accept", Object.class);
 
 	private final Map<String, JobDefinition> definitions = new ConcurrentHashMap<>();
@@ -119,6 +123,8 @@ public class ClusterJobs
 	private @Nullable RetryingRegistration<Boolean> storedSchedulesQuery;
 
 	private volatile boolean running;
+
+	private volatile Instant activatedAt = Instant.EPOCH;
 
 	private volatile @Nullable JobScheduler scheduler;
 
@@ -437,8 +443,14 @@ public class ClusterJobs
 
 	private void recorded(String job, @Nullable String handler, JobExecution entry) {
 		if (entry.outcome() == JobOutcome.MISSED) {
-			logger.warn("Job '" + job + "' missed " + entry.ticks() + " scheduled run(s), starting at "
-					+ entry.planned() + ". " + entry.message());
+			String text = "Job '" + job + "' missed " + entry.ticks() + " scheduled run(s), starting at "
+					+ entry.planned() + ". " + entry.message();
+			if (isPartOfRestart(entry)) {
+				logger.debug(text);
+			}
+			else {
+				logger.warn(text);
+			}
 		}
 		else if (entry.outcome() == JobOutcome.ABANDONED || entry.outcome() == JobOutcome.TIMED_OUT) {
 			logger.warn("Run " + entry.number() + " of job '" + job + "' for " + entry.planned() + " on node '"
@@ -449,6 +461,13 @@ public class ClusterJobs
 			String name = (handler != null) ? JobState.handlerId(handler) : job;
 			this.observers.forEach((observer) -> observer.recorded(name, entry));
 		}
+	}
+
+	// A frequent job misses ticks in each restart of the only instance, and catches up.
+	private boolean isPartOfRestart(JobExecution missed) {
+		Instant start = this.activatedAt;
+		return JobState.OVERTAKEN.equals(missed.message()) && missed.planned().isAfter(start.minus(RESTART_DOWNTIME))
+				&& this.clock.instant().isBefore(start.plus(WARM_UP));
 	}
 
 	boolean isManualOnly(String name) {
@@ -475,6 +494,7 @@ public class ClusterJobs
 		if (!this.running || !this.contextReady) {
 			return;
 		}
+		this.activatedAt = this.clock.instant();
 		this.definitions.values().forEach(this::activate);
 		if (this.usesStoredSchedules || !this.handlers.get().names().isEmpty()) {
 			startScheduler();

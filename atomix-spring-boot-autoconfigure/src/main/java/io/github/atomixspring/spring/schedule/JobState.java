@@ -37,6 +37,11 @@ final class JobState {
 	/**
 	 * Keeps a transaction within its limits when the size of the history was lowered.
 	 */
+	/**
+	 * Why ticks are missed whose job catches up with a later one.
+	 */
+	static final String OVERTAKEN = "No instance started the run before the next one was due";
+
 	private static final int MAX_TRIMMED = 100;
 
 	private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
@@ -307,8 +312,7 @@ final class JobState {
 			return null;
 		}
 		Instant tick = this.schedule.ticks(first, step.now()).last();
-		leaveOut(tick.minusNanos(1), JobOutcome.MISSED, "No instance started the run before the next one was due",
-				step);
+		leaveOut(tick.minusNanos(1), JobOutcome.MISSED, OVERTAKEN, step);
 		return tick;
 	}
 

@@ -17,6 +17,7 @@
 package io.github.atomixspring.boot.autoconfigure;
 
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -25,6 +26,9 @@ import java.util.stream.IntStream;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.cluster.NodeState;
+import io.github.atomixspring.spring.schedule.ClusterJobs;
+import io.github.atomixspring.spring.schedule.ClusterScheduled;
+import io.github.atomixspring.spring.schedule.JobOutcome;
 import io.github.atomixspring.spring.testing.DatabaseServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -57,6 +61,23 @@ class HealthyLogTests {
 	void onlyInstanceWithoutARegistry() {
 		try (ConfigurableApplicationContext context = this.instances.start()) {
 			Instances.use(context);
+		}
+		assertHealthy(this.instances.takeLog());
+	}
+
+	@Test
+	void restartThatAFrequentJobCatchesUpWith() {
+		try (ConfigurableApplicationContext context = this.instances.start(FrequentJob.class)) {
+			Instances.use(context);
+		}
+		assertHealthy(this.instances.takeLog());
+		Instant restart = Instant.now();
+		try (ConfigurableApplicationContext context = this.instances.start(FrequentJob.class)) {
+			await().until(() -> context.getBean(ClusterJobs.class)
+				.history("poll")
+				.stream()
+				.filter((entry) -> entry.outcome() == JobOutcome.MISSED)
+				.anyMatch((entry) -> entry.planned().plusMillis(50 * entry.ticks()).isAfter(restart)));
 		}
 		assertHealthy(this.instances.takeLog());
 	}
@@ -112,6 +133,14 @@ class HealthyLogTests {
 		assertThat(lines).hasSizeBetween(1, MAX_LINES)
 			.allMatch((line) -> line.startsWith("INFO "))
 			.noneMatch((line) -> line.matches(JARGON));
+	}
+
+	static class FrequentJob {
+
+		@ClusterScheduled(name = "poll", fixedRate = "50ms")
+		void poll() {
+		}
+
 	}
 
 }
