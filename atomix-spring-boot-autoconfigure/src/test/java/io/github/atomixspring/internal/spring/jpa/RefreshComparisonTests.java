@@ -192,7 +192,7 @@ class RefreshComparisonTests {
 		}
 		check(refreshed.database().equals(fresh.database()), "A stale entity was written", description, refreshed);
 		check(refreshed.seen().equals(fresh.seen()), "An entity was stale under the lock", description, refreshed);
-		check(!plain.isRejected() || !request.writesOnlyBeforeTheLock(), "Plain Hibernate rejects the write",
+		check(!plain.isRejected() || !request.isRejectedForEarlyWrites(), "Plain Hibernate rejects the write",
 				description, plain);
 		return (plainIsRight && plain.seen().equals(fresh.seen())) ? Verdict.RIGHT_ANYWAY : Verdict.MADE_RIGHT;
 	}
@@ -373,9 +373,15 @@ class RefreshComparisonTests {
 					random.nextBoolean());
 		}
 
-		boolean writesOnlyBeforeTheLock() {
-			return this.parts.stream().allMatch((part) -> part.writesUnderLock().isEmpty())
-					&& this.parts.stream().noneMatch(Part::isHidden);
+		/**
+		 * Returns whether the changes from before the lock are reason enough for a
+		 * rejection by Hibernate. A write under the lock is based on the current state.
+		 */
+		boolean isRejectedForEarlyWrites() {
+			return this.parts.stream().allMatch((part) -> part.writesUnderLock().isEmpty() && !part.isHidden())
+					|| this.parts.stream()
+						.anyMatch((part) -> !part.writesBefore().isEmpty()
+								&& part.otherWrites().stream().anyMatch((sql) -> sql.contains("version")));
 		}
 
 		/**
