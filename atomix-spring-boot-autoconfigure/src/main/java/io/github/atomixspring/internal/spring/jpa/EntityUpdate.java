@@ -58,6 +58,11 @@ final class EntityUpdate {
 	/** The attributes that take the values of the database. */
 	private final BitSet outdated;
 
+	/**
+	 * The associations whose foreign keys are unchanged, but whose targets are hidden.
+	 */
+	private final BitSet dangling;
+
 	private final List<CollectionUpdate> collections = new ArrayList<>();
 
 	private boolean changedByOthers;
@@ -78,6 +83,8 @@ final class EntityUpdate {
 		Object[] stored = storedState(known, copies, copy);
 		this.pending = loaded.pendingAttributes();
 		this.outdated = loaded.attributes((i) -> !values.isStoredAs(types[i], known[i], stored[i]));
+		this.dangling = findDangling(stored, copies);
+		this.outdated.andNot(this.dangling);
 		BitSet overwritten = loaded.attributes((i) -> this.outdated.get(i) && isWritten(i) && !loaded.holdsRowLock()
 				&& !values.mayBeStoredAs(types[i], known[i], stored[i]));
 		this.changedByOthers = !overwritten.isEmpty();
@@ -116,6 +123,17 @@ final class EntityUpdate {
 			}
 		}
 		return stored;
+	}
+
+	// Hibernate loads a reference to a soft-deleted row as null, and would then save
+	// that.
+	private BitSet findDangling(Object[] stored, SessionImplementor copies) {
+		Type[] types = this.loaded.types();
+		BitSet suspects = this.loaded
+			.attributes((i) -> this.outdated.get(i) && isWritten(i) && ((types[i].isEntityType()) ? stored[i] == null
+					: Values.flatten(types[i]).anyMatch(Type::isEntityType)));
+		Object[] row = (suspects.isEmpty()) ? null : this.persister.getDatabaseSnapshot(this.loaded.id(), copies);
+		return this.loaded.attributes((i) -> row != null && suspects.get(i) && !this.loaded.differsFromRow(i, row));
 	}
 
 	// Returns whether a collection of the attribute has pending changes.
@@ -264,8 +282,13 @@ final class EntityUpdate {
 	private void restore() {
 		Object entity = this.loaded.entity();
 		Object[] reloaded = this.persister.getValues(entity);
+		Object[] snapshot = this.loaded.context().getEntry(entity).getLoadedState();
 		for (int i = 0; i < this.current.length; i++) {
-			if (this.pending.get(i) || (!this.outdated.get(i) && isUnchanged(i, this.current[i], reloaded[i]))) {
+			if (this.dangling.get(i) && snapshot != null) {
+				snapshot[i] = this.loaded.knownState()[i];
+			}
+			if (this.pending.get(i) || this.dangling.get(i)
+					|| (!this.outdated.get(i) && isUnchanged(i, this.current[i], reloaded[i]))) {
 				this.persister.setValue(entity, i, this.current[i]);
 			}
 			if (this.pending.get(i) && entity instanceof SelfDirtinessTracker tracker) {

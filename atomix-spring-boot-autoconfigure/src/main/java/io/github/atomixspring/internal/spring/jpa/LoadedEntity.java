@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 
 import org.hibernate.Hibernate;
 import org.hibernate.LockMode;
+import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.engine.spi.PersistenceContext;
@@ -95,9 +96,29 @@ record LoadedEntity(SessionImplementor session, Object entity, EntityEntry entry
 	}
 
 	/**
+	 * Returns whether the columns of an attribute are no longer as the session knows
+	 * them.
+	 * @param row the values of all attributes, with foreign keys for the associations
+	 */
+	boolean differsFromRow(int attribute, Object[] row) {
+		Type type = types()[attribute];
+		Object known = knownState()[attribute];
+		if (type.isCollectionType() || known == LazyPropertyInitializer.UNFETCHED_PROPERTY) {
+			return false;
+		}
+		// A foreign key need not refer to an ID.
+		return (type.isAssociationType())
+				? type.isModified(row[attribute], known, new boolean[] { true, true }, this.session)
+				: !values().mayBeStoredAs(type, known, row[attribute]);
+	}
+
+	/**
 	 * Returns the collection that an attribute is, or those in its embedded object.
 	 */
 	List<LoadedCollection> collections(int attribute) {
+		if (!persister().hasCollections()) {
+			return List.of();
+		}
 		return Values.flatten(types()[attribute])
 			.filter(Type::isCollectionType)
 			.map((type) -> LoadedCollection.find(this.session, this.entity, (CollectionType) type))
@@ -121,7 +142,12 @@ record LoadedEntity(SessionImplementor session, Object entity, EntityEntry entry
 	}
 
 	BitSet attributes(IntPredicate condition) {
-		return IntStream.range(0, types().length).filter(condition).collect(BitSet::new, BitSet::set, BitSet::or);
+		// No stream: this runs several times for each loaded entity, at each lock.
+		BitSet attributes = new BitSet();
+		for (int i = 0; i < types().length; i++) {
+			attributes.set(i, condition.test(i));
+		}
+		return attributes;
 	}
 
 	Object id() {

@@ -23,11 +23,9 @@ import java.util.Locale;
 import java.util.Set;
 
 import org.hibernate.annotations.SQLRestriction;
-import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.sql.Template;
-import org.hibernate.type.Type;
 
 import org.springframework.core.annotation.AnnotationUtils;
 
@@ -52,7 +50,7 @@ final class RowCheck {
 				return !found.get(0).isChangedByOthers();
 			}
 			Object[] row = (isRestrictedByAttributes(entity.persister())) ? reader.readRow(entity) : null;
-			return row != null && matches(entity, row);
+			return row != null && entity.attributes((i) -> entity.differsFromRow(i, row)).isEmpty();
 		}
 	}
 
@@ -78,20 +76,6 @@ final class RowCheck {
 
 	private static String normalize(String sql) {
 		return sql.replaceAll("[\"`]", "").toLowerCase(Locale.ROOT);
-	}
-
-	private static boolean matches(LoadedEntity entity, Object[] row) {
-		Type[] types = entity.types();
-		Object[] known = entity.knownState();
-		return entity.attributes((i) -> {
-			if (types[i].isCollectionType() || known[i] == LazyPropertyInitializer.UNFETCHED_PROPERTY) {
-				return false;
-			}
-			// The row has the foreign keys, which need not refer to an ID.
-			return (types[i].isAssociationType())
-					? types[i].isModified(row[i], known[i], new boolean[] { true, true }, entity.session())
-					: !entity.values().mayBeStoredAs(types[i], known[i], row[i]);
-		}).isEmpty();
 	}
 
 }

@@ -47,6 +47,7 @@ import org.hibernate.annotations.CacheConcurrencyStrategy;
 import org.hibernate.annotations.Filter;
 import org.hibernate.annotations.FilterDef;
 import org.hibernate.annotations.ParamDef;
+import org.hibernate.annotations.SQLRestriction;
 import org.hibernate.boot.spi.SessionFactoryOptions;
 import org.hibernate.cache.cfg.spi.DomainDataRegionBuildingContext;
 import org.hibernate.cache.cfg.spi.DomainDataRegionConfig;
@@ -173,6 +174,30 @@ final class Bank {
 		long id;
 
 		long amount;
+
+	}
+
+	@Entity(name = "agent")
+	@SQLRestriction("retired = false")
+	static class Agent {
+
+		@Id
+		long id;
+
+		boolean retired;
+
+	}
+
+	@Entity(name = "sale")
+	static class Sale {
+
+		@Id
+		long id;
+
+		long amount;
+
+		@ManyToOne
+		Agent agent;
 
 	}
 

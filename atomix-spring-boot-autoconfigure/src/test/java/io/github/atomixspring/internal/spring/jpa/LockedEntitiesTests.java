@@ -42,6 +42,7 @@ import io.github.atomixspring.internal.spring.jpa.Bank.Address;
 import io.github.atomixspring.internal.spring.jpa.Bank.Booking;
 import io.github.atomixspring.internal.spring.jpa.Bank.Contract;
 import io.github.atomixspring.internal.spring.jpa.Bank.Rate;
+import io.github.atomixspring.internal.spring.jpa.Bank.Sale;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.annotation.Locked;
@@ -136,7 +137,7 @@ class LockedEntitiesTests {
 	// A context for each test, since each warning is given once.
 	@BeforeEach
 	void beginRequest() {
-		Stream.of("booking", "account_tags", "account_formerAddresses", "account", "contract", "rate")
+		Stream.of("booking", "account_tags", "account_formerAddresses", "account", "contract", "rate", "sale", "agent")
 			.forEach((table) -> this.otherHolder.update("DELETE FROM " + table));
 		this.otherHolder.update("INSERT INTO account (id, balance, owner, city, note) "
 				+ "VALUES (1, 0, 'Ann', 'Oslo', 'new'), (2, 0, 'Bob', 'Rome', 'new')");
@@ -252,6 +253,20 @@ class LockedEntitiesTests {
 		Booking booking = this.entities.find(Booking.class, 1L);
 		this.otherHolder.update("UPDATE booking SET account_id = 2");
 		this.work.locked("a", () -> assertThat(booking.account).isSameAs(account(2)));
+	}
+
+	@Test
+	void foreignKeyToARowThatWasSoftDeletedIsKept() {
+		this.otherHolder.update("INSERT INTO agent (id, retired) VALUES (1, false)");
+		this.otherHolder.update("INSERT INTO sale (id, amount, agent_id) VALUES (1, 0, 1), (2, 0, 1), (3, 0, 1)");
+		List<Sale> sales = this.entities.createQuery("from sale", Sale.class).getResultList();
+		this.otherHolder.update("UPDATE agent SET retired = true");
+		this.otherHolder.update("UPDATE sale SET amount = 5 WHERE id = 2");
+		this.otherHolder.update("UPDATE sale SET agent_id = NULL WHERE id = 3");
+		this.work.locked("a", () -> sales.forEach((sale) -> sale.amount++));
+		assertThat(this.otherHolder.queryForList("SELECT CONCAT(amount, ':', agent_id) FROM sale ORDER BY id",
+				String.class))
+			.containsExactly("1:1", "6:1", "1:");
 	}
 
 	@Test
