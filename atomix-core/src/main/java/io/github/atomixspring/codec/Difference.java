@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -126,8 +127,13 @@ record Difference(Supplier<String> path, Kind kind, Verdict verdict) {
 		List<String> reasons = new ArrayList<>();
 		places.forEach((kind, paths) -> reasons
 			.add(((paths.size() > 1) ? "each of " : "") + String.join(", ", paths) + " " + kind.text));
-		return new Loss(String.join("; ", reasons),
-				places.keySet().stream().map((kind) -> kind.remedy).distinct().collect(Collectors.joining(". ")), null);
+		// The remedies of several kinds have sentences in common.
+		String remedy = places.keySet()
+			.stream()
+			.flatMap((kind) -> Pattern.compile("\\. ").splitAsStream(kind.remedy))
+			.distinct()
+			.collect(Collectors.joining(". "));
+		return new Loss(String.join("; ", reasons), remedy, null);
 	}
 
 	/**

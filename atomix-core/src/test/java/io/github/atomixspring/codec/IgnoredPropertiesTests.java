@@ -72,6 +72,17 @@ class IgnoredPropertiesTests {
 	}
 
 	@Test
+	void warningForTwoKindsOfHiddenPropertiesGivesItsAdviceOnce() {
+		record Login(String name, @JsonIgnore String token, @JsonProperty(access = Access.WRITE_ONLY) String password) {
+		}
+		Codecs.json(Login.class).encode(new Login("ann", "secret", "secret"));
+		assertThat(this.log.messages()).singleElement()
+			.asString()
+			.contains("'token'", "'password'")
+			.containsOnlyOnce(Stored.class.getName());
+	}
+
+	@Test
 	void classWithoutEqualsIsLoggedOnlyIfItLosesAValue() {
 		Member member = new Member();
 		member.session = "secret";
