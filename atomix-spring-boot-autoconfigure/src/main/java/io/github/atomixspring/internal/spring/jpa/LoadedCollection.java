@@ -17,12 +17,11 @@
 package io.github.atomixspring.internal.spring.jpa;
 
 import java.lang.reflect.Field;
-import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 
 import org.hibernate.Hibernate;
@@ -120,26 +119,27 @@ record LoadedCollection(SessionImplementor session, PersistentCollection<?> coll
 	 * @return the collection or map that had the former elements
 	 */
 	Object replaceContent(Object disassembled) {
-		List<Field> fields = new ArrayList<>();
-		ReflectionUtils.doWithFields(this.collection.getClass(), fields::add, LoadedCollection::holdsContent);
-		fields.forEach(ReflectionUtils::makeAccessible);
-		Object former = fields.stream()
-			.map((field) -> ReflectionUtils.getField(field, this.collection))
-			.filter(Objects::nonNull)
-			.findFirst()
+		Map<Field, @Nullable Object> fields = new HashMap<>();
+		ReflectionUtils.doWithFields(this.collection.getClass(), (field) -> {
+			ReflectionUtils.makeAccessible(field);
+			fields.put(field, field.get(this.collection));
+		}, LoadedCollection::holdsContent);
+		// A bag with IDs also has a map of them.
+		Object former = fields.values()
+			.stream()
+			.filter((value) -> value != null && (value instanceof Map) == (this.collection instanceof Map))
+			.findAny()
 			.orElseThrow(() -> new IllegalStateException(
 					"The collection type " + this.collection.getClass().getName() + " cannot be refreshed"));
 		// Hibernate asserts that a list has no content yet, and tests enable assertions.
-		fields.forEach((field) -> ReflectionUtils.setField(field, this.collection, null));
+		fields.keySet().forEach((field) -> ReflectionUtils.setField(field, this.collection, null));
 		try {
 			this.collection.initializeFromCache(this.persister, disassembled, this.collection.getOwner());
 			// The elements of a collection that was read are usable after the session.
 			Element.all(this.persister, this.collection).forEach((element) -> Hibernate.initialize(element.value()));
 		}
 		catch (RuntimeException ex) {
-			fields.stream()
-				.filter((field) -> field.getType().isInstance(former))
-				.forEach((field) -> ReflectionUtils.setField(field, this.collection, former));
+			fields.forEach((field, value) -> ReflectionUtils.setField(field, this.collection, value));
 			throw ex;
 		}
 		this.entry.postInitialize(this.collection, this.session);
@@ -150,7 +150,6 @@ record LoadedCollection(SessionImplementor session, PersistentCollection<?> coll
 	private static boolean holdsContent(Field field) {
 		return field.getDeclaringClass() != AbstractPersistentCollection.class
 				&& field.getDeclaringClass().getPackage() == AbstractPersistentCollection.class.getPackage()
-				&& !field.getName().equals("identifiers")
 				&& (Collection.class.isAssignableFrom(field.getType()) || field.getType() == Map.class)
 				&& ReflectionUtils.COPYABLE_FIELDS.matches(field);
 	}

@@ -89,7 +89,8 @@ final class SessionRefresh {
 		StaleEntities.ifPresent(this.session, (marks) -> marks.forget(entities));
 		try (DatabaseReader reader = new DatabaseReader(this.session)) {
 			Map<EntityPersister, List<LoadedEntity>> types = entities.stream()
-				.collect(Collectors.groupingBy(LoadedEntity::persister, LinkedHashMap::new, Collectors.toList()));
+				.collect(Collectors.groupingBy(LoadedEntity::persister, LinkedHashMap::new,
+						Collectors.toUnmodifiableList()));
 			types.values().forEach((ofType) -> compare(ofType, reader));
 			if (this.updates.stream().anyMatch(EntityUpdate::isOutdated)) {
 				apply(reader);

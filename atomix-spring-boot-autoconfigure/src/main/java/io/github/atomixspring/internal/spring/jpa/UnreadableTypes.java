@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.spring.Schedulers;
 import org.hibernate.JDBCException;
 import org.hibernate.exception.SQLGrammarException;
 import org.hibernate.persister.entity.EntityPersister;
@@ -45,12 +46,12 @@ final class UnreadableTypes {
 
 	static boolean contains(EntityPersister type, boolean inTransaction) {
 		Long since = failures(inTransaction).get(type);
-		return since != null && System.nanoTime() - since < MEMORY.toNanos();
+		return since != null && Schedulers.fallback().nanoTime() - since < MEMORY.toNanos();
 	}
 
 	static void add(EntityPersister type, boolean inTransaction, RuntimeException failure) {
 		if (causes(failure).anyMatch(SQLGrammarException.class::isInstance)) {
-			failures(inTransaction).put(type, System.nanoTime());
+			failures(inTransaction).put(type, Schedulers.fallback().nanoTime());
 		}
 	}
 

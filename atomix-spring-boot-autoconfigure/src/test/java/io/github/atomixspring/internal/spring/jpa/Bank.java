@@ -82,7 +82,7 @@ final class Bank {
 		unit.setDataSource(dataSource);
 		unit.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
 		unit.setManagedTypes(PersistenceManagedTypes.of(Stream.of(model.getDeclaredClasses())
-			.filter((type) -> type.isAnnotationPresent(Entity.class))
+			.filter((type) -> type.isAnnotationPresent(Entity.class) || type.isAnnotationPresent(Embeddable.class))
 			.map(Class::getName)
 			.toArray(String[]::new)));
 		unit.setJpaPropertyMap(Map.of("hibernate.hbm2ddl.auto", schemaAction, "hibernate.generate_statistics", true,
