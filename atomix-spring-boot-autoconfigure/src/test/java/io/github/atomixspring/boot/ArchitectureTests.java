@@ -279,10 +279,11 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void onlyTheApiAndTheSchedulerOfTheCoreAreUsed() {
+	void onlyTheApiTheSchedulerAndTheKeyFormsOfTheCoreAreUsed() {
 		noClasses().should()
 			.dependOnClassesThat(JavaClass.Predicates.resideInAnyPackage(INTERNAL + "..", "org.apache.ratis..")
-				.and(JavaClass.Predicates.resideOutsideOfPackages(INTERNAL + ".spring..", INTERNAL + ".runtime")))
+				.and(JavaClass.Predicates.resideOutsideOfPackages(INTERNAL + ".spring..", INTERNAL + ".runtime",
+						INTERNAL + ".keyform")))
 			.check(CLASSES);
 	}
 
