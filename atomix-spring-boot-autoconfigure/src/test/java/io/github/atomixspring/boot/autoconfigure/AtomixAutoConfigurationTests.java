@@ -187,7 +187,7 @@ class AtomixAutoConfigurationTests {
 				await().atMost(TIMEOUT)
 					.untilAsserted(() -> assertThat(replica.status().problem()).isNotNull().startsWith(text));
 				await().atMost(TIMEOUT)
-					.untilAsserted(() -> assertThat(output).contains("Node 'n1': " + text)
+					.untilAsserted(() -> assertThat(output).contains("'n1' is waiting for the other instances")
 						.contains("has 2 members and tolerates the failure of 0"));
 			});
 		await().atMost(TIMEOUT).untilAsserted(() -> assertThat(NodeThreads.of("n1")).isEmpty());
