@@ -35,13 +35,13 @@ import org.jspecify.annotations.Nullable;
 final class JobState {
 
 	/**
-	 * Keeps a transaction within its limits when the size of the history was lowered.
-	 */
-	/**
 	 * Why ticks are missed whose job catches up with a later one.
 	 */
 	static final String OVERTAKEN = "No instance started the run before the next one was due";
 
+	/**
+	 * Keeps a transaction within its limits when the size of the history was lowered.
+	 */
 	private static final int MAX_TRIMMED = 100;
 
 	private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
