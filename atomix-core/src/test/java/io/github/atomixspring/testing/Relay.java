@@ -33,6 +33,8 @@ public final class Relay implements AutoCloseable {
 
 	private final ServerSocket server;
 
+	private final Thread acceptor;
+
 	private final int target;
 
 	private volatile boolean onlyHttp;
@@ -52,10 +54,10 @@ public final class Relay implements AutoCloseable {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		start(this::accept);
+		this.acceptor = start(this::accept);
 	}
 
-	private static void start(Task task) {
+	private static Thread start(Task task) {
 		Thread thread = new Thread(() -> {
 			try {
 				task.run();
@@ -66,6 +68,7 @@ public final class Relay implements AutoCloseable {
 		}, "relay");
 		thread.setDaemon(true);
 		thread.start();
+		return thread;
 	}
 
 	private void accept() throws IOException {
@@ -139,10 +142,16 @@ public final class Relay implements AutoCloseable {
 	public void close() {
 		try {
 			this.server.close();
+			// The port stays in use until the thread has left its call of accept.
+			this.acceptor.join();
 			breakConnections();
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new IllegalStateException(ex);
 		}
 	}
 
