@@ -94,9 +94,14 @@ public final class FeatureLevel {
 	public static final int FAIR_DELIVERY_COUNTS = 4;
 
 	/**
+	 * The rows of an outbox take effect once, however often they are forwarded.
+	 */
+	public static final int OUTBOX = 5;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
-	public static final int LATEST = SESSION_TOTALS;
+	public static final int LATEST = OUTBOX;
 
 	private FeatureLevel() {
 	}
