@@ -108,7 +108,7 @@ public class ClusterConcurrencyLimitBeanPostProcessor
 		String semaphore = "atomix:concurrency:" + name + ":" + limit;
 		String description = "the limit '" + name + "' of " + limit + " calls at once";
 		LimitAnswer rejection = new LimitAnswer.Rejection(() -> this.observer.onCall("concurrency", name, false),
-				method, description + " is reached", null);
+				method, description + " is reached", null, true);
 		return new LimitGuard(method, description, (call) -> {
 			CompletableFuture<LimitAnswer> answer = new CompletableFuture<>();
 			ask(this.atomix.get().semaphore(semaphore, limit).async(), name, maxWait, rejection, answer);

@@ -55,7 +55,7 @@ final class BlockingRunner {
 		}
 		if (decision instanceof Rejection rejection) {
 			request.end();
-			return rejection.guarded().reject(rejection.exception().get());
+			return rejection.guarded().reject(rejection.report(invocation));
 		}
 		return proceed((Permit) decision, request, invocation);
 	}

@@ -92,8 +92,19 @@ interface Guard {
 	 *
 	 * @param guarded the method, with the annotation that rejects the call
 	 * @param exception says why; is only asked if the caller is still there
+	 * @param anyArguments whether a call with other arguments would be rejected too
 	 */
-	record Rejection(GuardedMethod<?> guarded, Supplier<RuntimeException> exception) implements Decision {
+	record Rejection(GuardedMethod<?> guarded, Supplier<RuntimeException> exception,
+			boolean anyArguments) implements Decision {
+
+		/**
+		 * Returns the exception, and tells whoever follows the call.
+		 */
+		RuntimeException report(MethodInvocation invocation) {
+			RuntimeException reason = this.exception.get();
+			AdvisedCall.reject(invocation, reason, this.anyArguments);
+			return reason;
+		}
 
 	}
 

@@ -44,7 +44,7 @@ public record LeaderGuard(GuardedMethod<LeaderOnly> guarded, LeaderElections ele
 		Leadership leadership = this.elections.leadership(this.election).orElse(null);
 		Registration work = (leadership != null) ? beginWork(leadership) : null;
 		Decision decision = (leadership != null && work != null) ? new LeaderPermit(this, leadership)
-				: new Rejection(this.guarded, this::notLeader);
+				: new Rejection(this.guarded, this::notLeader, true);
 		return new Request(CompletableFuture.completedFuture(decision), () -> {
 			if (work != null) {
 				work.close();

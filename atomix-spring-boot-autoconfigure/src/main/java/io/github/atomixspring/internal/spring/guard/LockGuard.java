@@ -62,7 +62,7 @@ public record LockGuard(LockedMethod method, String name, Acquisition acquisitio
 
 	private Decision decide(Optional<LockHandle> handle) {
 		return (handle.isPresent()) ? new LockPermit(this.method, HeldLock.of(this.name, handle.get()))
-				: new Rejection(guarded(), () -> this.method.notAcquired(this.name));
+				: new Rejection(guarded(), () -> this.method.notAcquired(this.name), this.method.name().isConstant());
 	}
 
 	private CompletableFuture<Void> end(CompletableFuture<Optional<LockHandle>> wait) {

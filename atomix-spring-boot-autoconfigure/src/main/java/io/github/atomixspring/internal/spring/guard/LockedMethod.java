@@ -73,8 +73,17 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	public @Nullable Object invoke(MethodInvocation invocation, DistributedLock lock) throws Throwable {
 		try (Waiter waiter = this.queue.join(lock.name())) {
 			return (acquire(lock, waiter)) ? proceedAndRelease(invocation, lock)
-					: this.guarded.reject(notAcquired(lock.name(), waiter));
+					: reject(invocation, lock.name(), waiter);
 		}
+	}
+
+	/**
+	 * Returns what a caller gets whose thread has not acquired the lock.
+	 */
+	@Nullable Object reject(MethodInvocation invocation, String lock, Waiter waiter) {
+		LockNotAcquiredException reason = notAcquired(lock, waiter);
+		AdvisedCall.reject(invocation, reason, this.name.isConstant());
+		return this.guarded.reject(reason);
 	}
 
 	private @Nullable Object proceedAndRelease(MethodInvocation invocation, DistributedLock lock) throws Throwable {
@@ -247,7 +256,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 		logger.warn("The release of lock '" + lock + "' is not confirmed yet and continues in the background: " + ex);
 	}
 
-	LockNotAcquiredException notAcquired(String lock, Waiter waiter) {
+	private LockNotAcquiredException notAcquired(String lock, Waiter waiter) {
 		if (!waiter.gaveWay()) {
 			return notAcquired(lock);
 		}

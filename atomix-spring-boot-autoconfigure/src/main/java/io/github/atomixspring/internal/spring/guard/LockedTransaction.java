@@ -142,7 +142,7 @@ public final class LockedTransaction implements TransactionSynchronization {
 			Waiter waiter = method.queue().join(name);
 			lock = acquireByThread(method, name, waiter);
 			if (lock == null) {
-				return method.guarded().reject(method.notAcquired(name, waiter));
+				return method.reject(invocation, name, waiter);
 			}
 			this.locks.put(name, lock);
 		}

@@ -124,7 +124,7 @@ public final class RateLimitedMethod {
 							+ "'atomix.limits.max-names' allows"
 					: " is reached";
 			return new LimitAnswer.Rejection(() -> report(false), this.guarded, describe() + reason,
-					decision.retryAfter());
+					decision.retryAfter(), this.names.isConstant());
 		}
 
 	}

@@ -99,7 +99,7 @@ final class ReactiveRunner {
 
 	private Publisher<Object> proceed(Decision decision) {
 		if (decision instanceof Rejection rejection) {
-			return new ReactiveCall(this.invocation, rejection.guarded()).reject(rejection.exception().get());
+			return new ReactiveCall(this.invocation, rejection.guarded()).reject(rejection.report(this.invocation));
 		}
 		Permit permit = (Permit) decision;
 		permit.beforeCall();
