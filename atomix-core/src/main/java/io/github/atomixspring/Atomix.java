@@ -73,8 +73,8 @@ import io.github.atomixspring.value.ValueOptions;
  * Getting a primitive does not wait for the cluster, and is possible before the node is
  * started. Operations wait for the node to connect, for at most the operation timeout,
  * and fail immediately with {@link io.github.atomixspring.primitive.UnavailableException}
- * while the node is not running. If the primitive exists in the cluster with a different
- * configuration, they fail with
+ * while the node is not running. If the primitive exists in the cluster with a
+ * configuration that differs in more than a limit, they fail with
  * {@link io.github.atomixspring.primitive.ConfigurationMismatchException}. See
  * {@link io.github.atomixspring.primitive.DistributedPrimitive} for the rules that apply
  * to all primitives. All methods may be called from any thread.
@@ -129,8 +129,8 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a semaphore.
 	 * @param name the name
-	 * @param permits the initial number of permits, zero or more. The first caller that
-	 * creates the primitive fixes this value for the whole cluster
+	 * @param permits the number of permits, zero or more. If the running nodes ask for
+	 * different numbers, the smallest one holds for all
 	 * @return the semaphore
 	 */
 	DistributedSemaphore semaphore(String name, int permits);

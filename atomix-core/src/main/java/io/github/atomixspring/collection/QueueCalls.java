@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.github.atomixspring.internal.protocol.KeyValue;
@@ -116,19 +117,28 @@ final class QueueCalls<E> implements AsyncDistributedQueue<E> {
 	@Override
 	public CompletableFuture<Boolean> offer(E element, Duration timeout) {
 		Objects.requireNonNull(timeout, "'timeout' must not be null");
-		if (!isBounded() || timeout.isNegative() || timeout.isZero()) {
+		if (timeout.isNegative() || timeout.isZero()) {
 			return offer(element);
 		}
-		return this.waits.exposePut(this.waits.put(encode(element), Durations.bounded(timeout)), Optional::isPresent);
+		byte[] encoded = encode(element);
+		return addOrWait(encoded, true,
+				() -> this.waits.exposePut(this.waits.put(encoded, Durations.bounded(timeout)), Optional::isPresent));
 	}
 
 	@Override
 	public CompletableFuture<Void> put(E element) {
 		byte[] encoded = encode(element);
-		if (!isBounded()) {
-			return this.operations.expose(offer(List.of(encoded)).thenApply((added) -> null));
-		}
-		return this.waits.exposePut(this.waits.put(encoded), (put) -> null);
+		return addOrWait(encoded, null, () -> this.waits.exposePut(this.waits.put(encoded), (put) -> null));
+	}
+
+	/**
+	 * Adds an element by a wait, or by an offer if this node has configured no capacity.
+	 * Since another node may have configured one, a refused offer is followed by the
+	 * wait.
+	 */
+	private <R> CompletableFuture<R> addOrWait(byte[] element, @Nullable R added, Supplier<CompletableFuture<R>> wait) {
+		return isBounded() ? wait.get() : this.operations.expose(offer(List.of(element))
+			.thenCompose((accepted) -> accepted ? CompletableFuture.completedFuture(added) : wait.get()));
 	}
 
 	@Override

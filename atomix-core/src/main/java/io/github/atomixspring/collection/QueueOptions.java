@@ -18,6 +18,7 @@ package io.github.atomixspring.collection;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.OptionalLong;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -29,11 +30,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <E> the type of the elements
  * @param codec the codec of the elements
- * @param capacity the maximum number of elements, or {@link #UNBOUNDED}. The first caller
- * that creates the primitive fixes this value for the whole cluster
+ * @param capacity the maximum number of elements, or {@link #UNBOUNDED}. The greatest
+ * capacity that a running node has configured holds for all. Options without one leave
+ * the capacity of an existing queue as it is
  * @param timeToLive the time to live of elements that are not taken, or null for no
- * limit. The first caller that creates the primitive fixes this value for the whole
- * cluster
+ * limit. Either all nodes have one or none, and the longest one of the running nodes
+ * holds for all
  * @param readConsistency the default consistency of reads
  * @since 0.1.0
  */
@@ -45,10 +47,16 @@ public record QueueOptions<E>(Codec<E> codec, int capacity, @Nullable Duration t
 	 */
 	public static final int UNBOUNDED = Integer.MAX_VALUE;
 
+	/**
+	 * Stands for the default capacity, which unlike the same number does not change the
+	 * capacity of an existing queue.
+	 */
+	private static final int NOT_CONFIGURED = Integer.MIN_VALUE;
+
 	public QueueOptions {
 		Objects.requireNonNull(codec, "'codec' must not be null");
 		Objects.requireNonNull(readConsistency, "'readConsistency' must not be null");
-		if (capacity <= 0) {
+		if (capacity <= 0 && capacity != NOT_CONFIGURED) {
 			throw new IllegalArgumentException("'capacity' must be positive, not " + capacity);
 		}
 		if (timeToLive != null && (timeToLive.isNegative() || timeToLive.isZero())) {
@@ -64,7 +72,7 @@ public record QueueOptions<E>(Codec<E> codec, int capacity, @Nullable Duration t
 	 * @return the options
 	 */
 	public static <E> QueueOptions<E> of(Codec<E> codec) {
-		return new QueueOptions<>(codec, UNBOUNDED, null, ReadConsistency.LINEARIZABLE);
+		return new QueueOptions<>(codec, NOT_CONFIGURED, null, ReadConsistency.LINEARIZABLE);
 	}
 
 	/**
@@ -93,6 +101,37 @@ public record QueueOptions<E>(Codec<E> codec, int capacity, @Nullable Duration t
 	 */
 	public QueueOptions<E> withReadConsistency(ReadConsistency newReadConsistency) {
 		return new QueueOptions<>(this.codec, this.capacity, this.timeToLive, newReadConsistency);
+	}
+
+	/**
+	 * Returns the configured capacity, or else the default one.
+	 * @return the capacity
+	 */
+	@Override
+	public int capacity() {
+		return (this.capacity != NOT_CONFIGURED) ? this.capacity : UNBOUNDED;
+	}
+
+	OptionalLong configuredCapacity() {
+		return (this.capacity != NOT_CONFIGURED) ? OptionalLong.of(this.capacity) : OptionalLong.empty();
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof QueueOptions<?> options && options.codec.equals(this.codec)
+				&& options.capacity() == capacity() && Objects.equals(options.timeToLive, this.timeToLive)
+				&& Objects.equals(options.readConsistency, this.readConsistency);
+	}
+
+	@Override
+	public int hashCode() {
+		return Objects.hash(this.codec, capacity(), this.timeToLive, this.readConsistency);
+	}
+
+	@Override
+	public String toString() {
+		return "QueueOptions[codec=" + this.codec + ", capacity=" + capacity() + ", timeToLive=" + this.timeToLive
+				+ ", readConsistency=" + this.readConsistency + "]";
 	}
 
 }

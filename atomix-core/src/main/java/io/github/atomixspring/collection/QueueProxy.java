@@ -66,6 +66,7 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	 */
 	QueueProxy(PrimitiveSession session, String name, QueueOptions<E> options, Runnable onClose) {
 		super(session, PrimitiveType.QUEUE, name, Configurations.queue(options), onClose);
+		options.configuredCapacity().ifPresent(this::chooseCapacity);
 		this.encoding = new Encoding<>(options.codec(), "an element of the queue '" + name + "'", session);
 		this.waits = new QueueWaitLists(session, id(), mailbox(), operations(), Configurations.queue(options));
 		this.calls = new QueueCalls<>(operations(), this.feed, this.waits, this.encoding, options);
@@ -93,10 +94,8 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 	public void put(E element) throws InterruptedException {
 		byte[] encoded = this.calls.encode(element);
 		checkInterrupt();
-		if (!this.calls.isBounded()) {
-			await(this.calls.offer(encoded));
-		}
-		else {
+		// Another node may have configured a capacity.
+		if (this.calls.isBounded() || !await(this.calls.offer(encoded))) {
 			this.waits.awaitPut(this.waits.put(encoded));
 		}
 	}
@@ -111,10 +110,11 @@ final class QueueProxy<E> extends ElementsProxy<E> implements DistributedQueue<E
 		Objects.requireNonNull(timeout, "'timeout' must not be null");
 		byte[] encoded = this.calls.encode(element);
 		checkInterrupt();
-		if (!this.calls.isBounded() || !isPositive(timeout)) {
+		if (!isPositive(timeout)) {
 			return await(this.calls.offer(encoded));
 		}
-		return this.waits.awaitPut(this.waits.put(encoded, Durations.bounded(timeout)));
+		return (!this.calls.isBounded() && await(this.calls.offer(encoded)))
+				|| this.waits.awaitPut(this.waits.put(encoded, Durations.bounded(timeout)));
 	}
 
 	@Override

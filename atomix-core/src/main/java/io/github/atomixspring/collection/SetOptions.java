@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param <E> the type of the elements
  * @param codec the codec of the elements
  * @param timeToLive the time to live of elements added without one, or null for no limit.
- * The first caller that creates the primitive fixes this value for the whole cluster
+ * Either all nodes have one or none, and each writes with its own
  * @param readConsistency the default consistency of reads
  * @since 0.1.0
  */

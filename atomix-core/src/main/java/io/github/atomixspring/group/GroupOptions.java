@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * the cluster.
  *
  * @param memberExpiration the time after which a dead persistent member is removed, or
- * null for never. The first caller that creates the primitive fixes this value for the
- * whole cluster
+ * null for never. Either all nodes have one or none, and the longest one of the running
+ * nodes holds for all
  * @param readConsistency the default consistency of reads
  * @since 0.1.0
  */

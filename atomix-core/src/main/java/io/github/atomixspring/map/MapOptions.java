@@ -32,8 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param keyCodec the codec of the keys
  * @param valueCodec the codec of the values
  * @param timeToLive the time to live of entries that are written without one, or null for
- * no limit. The first caller that creates the primitive fixes this value for the whole
- * cluster
+ * no limit. Either all nodes have one or none, and each writes with its own
  * @param readConsistency the default consistency of reads
  * @param nearCacheEntries the maximum number of entries that this node caches locally for
  * {@link ReadConsistency#SEQUENTIAL} reads; zero for no near cache

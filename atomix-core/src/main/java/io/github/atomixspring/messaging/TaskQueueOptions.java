@@ -17,9 +17,11 @@
 package io.github.atomixspring.messaging;
 
 import java.util.Objects;
+import java.util.OptionalLong;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.internal.protocol.TaskMessages;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The options of a task queue on this node, and the configuration that the queue must
@@ -28,15 +30,21 @@ import io.github.atomixspring.internal.protocol.TaskMessages;
  * @param <T> the type of the tasks
  * @param codec the codec of the tasks
  * @param capacity the maximum number of tasks that are pending, delayed or dead, by
- * default 100,000. The first caller that creates the primitive fixes this value for the
- * whole cluster
+ * default 100,000. The greatest capacity that a running node has configured holds for
+ * all. Options without one leave the capacity of an existing queue as it is
  * @since 0.1.0
  */
 public record TaskQueueOptions<T>(Codec<T> codec, long capacity) {
 
+	/**
+	 * Stands for the default capacity, which unlike the same number does not change the
+	 * capacity of an existing queue.
+	 */
+	private static final long NOT_CONFIGURED = Long.MIN_VALUE;
+
 	public TaskQueueOptions {
 		Objects.requireNonNull(codec, "'codec' must not be null");
-		if (capacity < 1) {
+		if (capacity < 1 && capacity != NOT_CONFIGURED) {
 			throw new IllegalArgumentException("'capacity' must be positive, not " + capacity);
 		}
 	}
@@ -48,7 +56,7 @@ public record TaskQueueOptions<T>(Codec<T> codec, long capacity) {
 	 * @return the options
 	 */
 	public static <T> TaskQueueOptions<T> of(Codec<T> codec) {
-		return new TaskQueueOptions<>(codec, TaskMessages.DEFAULT_CAPACITY);
+		return new TaskQueueOptions<>(codec, NOT_CONFIGURED);
 	}
 
 	/**
@@ -59,6 +67,35 @@ public record TaskQueueOptions<T>(Codec<T> codec, long capacity) {
 	 */
 	public TaskQueueOptions<T> withCapacity(long newCapacity) {
 		return new TaskQueueOptions<>(this.codec, newCapacity);
+	}
+
+	/**
+	 * Returns the configured capacity, or else the default one.
+	 * @return the capacity
+	 */
+	@Override
+	public long capacity() {
+		return (this.capacity != NOT_CONFIGURED) ? this.capacity : TaskMessages.DEFAULT_CAPACITY;
+	}
+
+	OptionalLong configuredCapacity() {
+		return (this.capacity != NOT_CONFIGURED) ? OptionalLong.of(this.capacity) : OptionalLong.empty();
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof TaskQueueOptions<?> options && options.codec.equals(this.codec)
+				&& options.capacity() == capacity();
+	}
+
+	@Override
+	public int hashCode() {
+		return Objects.hash(this.codec, capacity());
+	}
+
+	@Override
+	public String toString() {
+		return "TaskQueueOptions[codec=" + this.codec + ", capacity=" + capacity() + "]";
 	}
 
 }

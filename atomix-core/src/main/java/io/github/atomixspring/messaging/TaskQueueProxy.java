@@ -75,6 +75,7 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	TaskQueueProxy(PrimitiveSession session, String name, TaskQueueOptions<T> options, Runnable onClose) {
 		super(session, PrimitiveType.TASK_QUEUE, name,
 				List.of(new Setting(TaskMessages.CAPACITY, Long.toString(options.capacity()))), onClose);
+		options.configuredCapacity().ifPresent(this::chooseCapacity);
 		this.encoding = new Encoding<>(options.codec(), "a task of the queue '" + name + "'", session);
 		this.requests = new Requests<>(session, id(), mailbox(), this::pass, Receipt::status);
 		this.localConsumers = new LocalConsumers(session, id(), mailbox(), this::pass);

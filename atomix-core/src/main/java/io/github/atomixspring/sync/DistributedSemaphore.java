@@ -26,8 +26,8 @@ import io.github.atomixspring.primitive.Registration;
  * <p>
  * The cluster never grants more permits than exist, and grants them strictly in the order
  * of the requests. While one acquisition is waiting, later ones wait behind it or are
- * refused, even if there would be enough permits for them. The first caller that creates
- * the semaphore fixes its initial number of permits for the whole cluster.
+ * refused, even if there would be enough permits for them. If the running nodes have
+ * configured different numbers of permits, the smallest one holds.
  * <p>
  * Unlike those of {@link java.util.concurrent.Semaphore}, permits belong to the session
  * of the instance that acquired them. Any thread of that instance may release them, but

@@ -34,7 +34,6 @@ import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.proxy.ShakyNode;
-import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -165,8 +164,8 @@ class QueueProxyTests {
 		assertThat(this.bounded).containsExactly("b");
 		assertThat(this.bounded.remainingCapacity()).isEqualTo(1);
 		DistributedQueue<String> third = create(this.cluster.connect("n3"), "b", OPTIONS);
-		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(() -> third.offer("c"));
-		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(third::take);
+		assertThat(third.offer("c")).isTrue();
+		assertThat(third.offer("d")).isFalse();
 		assertThatIllegalArgumentException().isThrownBy(() -> OPTIONS.withCapacity(0));
 	}
 

@@ -19,6 +19,7 @@ package io.github.atomixspring.contract;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -207,9 +208,10 @@ class QueueContractIntegrationTests extends AbstractContractTests {
 	}
 
 	@Test
-	void firstCreatorFixesTheCapacity() {
-		node().queue(this.name, BOUNDED).add(1);
-		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(() -> otherQueue().add(2));
+	void configuredCapacityHoldsForANodeWithoutOne() {
+		DistributedQueue<Integer> bounded = node().queue(this.name, BOUNDED);
+		assertThat(bounded.addAll(Collections.nCopies(BOUNDED.capacity(), 1))).isTrue();
+		assertThat(otherQueue().offer(2)).isFalse();
 	}
 
 	@Test

@@ -26,7 +26,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.atomixspring.Atomix;
-import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveInfo;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.sync.DistributedSemaphore;
@@ -106,12 +105,9 @@ class SemaphoreContractIntegrationTests extends AbstractContractTests {
 	}
 
 	@Test
-	void numberOfPermitsIsFixedByTheFirstAndCanBeChangedForAll() throws Exception {
+	void smallestNumberOfPermitsHoldsAndCanBeChangedForAll() throws Exception {
 		assertThat(semaphore().totalPermits()).isEqualTo(PERMITS);
-		assertThatExceptionOfType(ConfigurationMismatchException.class)
-			.isThrownBy(() -> other().semaphore(this.name, PERMITS + 2).tryAcquire())
-			.withMessageContaining("3")
-			.withMessageContaining("5");
+		assertThat(other().semaphore(this.name, PERMITS + 2).totalPermits()).isEqualTo(PERMITS);
 		other().semaphore(this.name, PERMITS + 2).close();
 		assertThatIllegalArgumentException().isThrownBy(() -> node().semaphore(this.name, PERMITS + 2));
 		assertThatIllegalArgumentException().isThrownBy(() -> node().semaphore(this.name, -1));

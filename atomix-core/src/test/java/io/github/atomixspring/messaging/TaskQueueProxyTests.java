@@ -27,13 +27,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.primitive.AtomixException;
-import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -395,10 +395,8 @@ class TaskQueueProxyTests {
 		small.submit("b");
 		assertThatExceptionOfType(AtomixException.class).isThrownBy(() -> small.submit("c"))
 			.withMessageContaining("2 pending");
-		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(() -> large.submit("d"));
-		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(() -> large.consume((task) -> {
-		}));
-		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(() -> large.submitAndAwait("e"));
+		assertThatExceptionOfType(AtomixException.class).isThrownBy(() -> large.submit("d"))
+			.withMessageContaining("2 pending");
 		assertThat(small.statistics()).isEqualTo(new TaskQueueStatistics(2, 0, 0, 0));
 	}
 
@@ -488,7 +486,7 @@ class TaskQueueProxyTests {
 		assertThatIllegalArgumentException().isThrownBy(() -> ConsumerOptions.parallel(0));
 		assertThatIllegalArgumentException().isThrownBy(() -> ConsumerOptions.parallel(1_001));
 		assertThatIllegalArgumentException().isThrownBy(() -> TaskQueueOptions.of(Codecs.strings()).withCapacity(0));
-		assertThat(this.session.submitted()).isEmpty();
+		assertThat(this.session.submitted()).hasOnlyElementsOfType(Command.Create.class);
 	}
 
 	@Test

@@ -33,7 +33,6 @@ import io.github.atomixspring.internal.protocol.SemaphoreMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.primitive.CommandRejectedException;
-import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -467,17 +466,6 @@ class SemaphoreProxyTests {
 		assertThatExceptionOfType(NotPermitHolderException.class).isThrownBy(this.semaphore::release);
 		this.cluster.advance(Duration.ofSeconds(1));
 		assertThat(this.other.availablePermits()).isEqualTo(3);
-	}
-
-	@Test
-	void otherNumberOfPermitsIsAMismatch() {
-		this.semaphore.tryAcquire();
-		DistributedSemaphore different = create(this.cluster.connect("n3"), 5);
-		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(different::acquire)
-			.withMessageContaining("3")
-			.withMessageContaining("5");
-		assertThatExceptionOfType(ConfigurationMismatchException.class).isThrownBy(different::availablePermits);
-		assertThat(this.other.availablePermits()).isEqualTo(2);
 	}
 
 	@Test

@@ -22,8 +22,8 @@ import java.util.List;
  * A command on a primitive. Its answer is a {@link Result}. Durations are milliseconds of
  * replicated time; zero means none.
  */
-public sealed interface Command extends Operation permits Command.Create, Command.Destroy, Command.Listen,
-		Command.Unlisten, LockMessages.Acquire, LockMessages.Release, LockMessages.ForceRelease,
+public sealed interface Command extends Operation permits Command.Create, Command.Limit, Command.Destroy,
+		Command.Listen, Command.Unlisten, LockMessages.Acquire, LockMessages.Release, LockMessages.ForceRelease,
 		ElectionMessages.Campaign, ElectionMessages.Resign, ElectionMessages.Anoint, ElectionMessages.Promote,
 		ElectionMessages.Evict, MapMessages.Update, MapMessages.PutAll, MapMessages.Clear, ValueMessages.Update,
 		LongMessages.Add, LongMessages.Set, LongMessages.CompareAndSet, SemaphoreMessages.Acquire,
@@ -66,7 +66,9 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 
 	/**
 	 * Creates a primitive if it does not exist, and checks its configuration if it does.
-	 * Answers {@link Result.Done}.
+	 * From {@link FeatureLevel#CHANGING_LIMITS} on, its {@link Limits} may differ, and
+	 * count as those of a {@link Limit}. Answers {@link Result.Done}, or a false
+	 * {@link Result.Flag} if other limits hold.
 	 *
 	 * @param configuration pairs of name and value, sorted by name
 	 */
@@ -75,6 +77,25 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 		public Create {
 			RequiredFields.check(target);
 			configuration = List.copyOf(configuration);
+		}
+
+	}
+
+	/**
+	 * Says which limits a session has chosen for a primitive, if that was created.
+	 * Answers {@link Result.Configuration}.
+	 */
+	@Kind(230)
+	record Limit(PrimitiveId target, List<Setting> limits) implements Command {
+
+		public Limit {
+			RequiredFields.check(target);
+			limits = List.copyOf(limits);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.CHANGING_LIMITS;
 		}
 
 	}

@@ -99,6 +99,11 @@ public final class FeatureLevel {
 	public static final int OUTBOX = 5;
 
 	/**
+	 * The limits of a primitive follow the configuration of the nodes that use it.
+	 */
+	public static final int CHANGING_LIMITS = 5;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
 	public static final int LATEST = OUTBOX;

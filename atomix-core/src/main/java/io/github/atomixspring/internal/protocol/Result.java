@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The answer to a command or query.
  */
-public sealed interface Result permits Result.Failure, Result.Inspection, Result.Done, Result.Flag, Result.Number,
-		Result.Updated, Result.Entries, Result.Primitives, Result.Sessions, LockMessages.Reply, LockMessages.Released,
-		LockMessages.State, ElectionMessages.Leadership, LongMessages.Updated, SemaphoreMessages.Reply,
-		SemaphoreMessages.State, LongMessages.Versioned, TransactionMessages.Outcome, ReceiptMessages.Receipt,
-		DeliveryMessages.Assignments, TaskMessages.Counts, BarrierMessages.Reply, BarrierMessages.State, Result.Values,
-		QueueMessages.Reply, TreeMessages.Outcome, TreeMessages.Listing, GroupMessages.Joined, GroupMessages.State,
-		GroupMessages.Sent, TaskMessages.Listing {
+public sealed interface Result permits Result.Failure, Result.Inspection, Result.Configuration, Result.Done,
+		Result.Flag, Result.Number, Result.Updated, Result.Entries, Result.Primitives, Result.Sessions,
+		LockMessages.Reply, LockMessages.Released, LockMessages.State, ElectionMessages.Leadership,
+		LongMessages.Updated, SemaphoreMessages.Reply, SemaphoreMessages.State, LongMessages.Versioned,
+		TransactionMessages.Outcome, ReceiptMessages.Receipt, DeliveryMessages.Assignments, TaskMessages.Counts,
+		BarrierMessages.Reply, BarrierMessages.State, Result.Values, QueueMessages.Reply, TreeMessages.Outcome,
+		TreeMessages.Listing, GroupMessages.Joined, GroupMessages.State, GroupMessages.Sent, TaskMessages.Listing {
 
 	/**
 	 * Returns about how many bytes the result takes beside its fixed part.
@@ -62,6 +62,18 @@ public sealed interface Result permits Result.Failure, Result.Inspection, Result
 	 */
 	@Kind(2)
 	record Done() implements Result {
+
+	}
+
+	/**
+	 * The settings of a primitive.
+	 */
+	@Kind(230)
+	record Configuration(List<Setting> settings) implements Result {
+
+		public Configuration {
+			settings = List.copyOf(settings);
+		}
 
 	}
 

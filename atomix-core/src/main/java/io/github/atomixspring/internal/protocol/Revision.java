@@ -37,9 +37,15 @@ public final class Revision {
 	public static final int ELECTION_DELTAS = 1;
 
 	/**
+	 * The session expects that a queue may be full although it has configured no
+	 * capacity.
+	 */
+	public static final int FOREIGN_CAPACITIES = 2;
+
+	/**
 	 * The revision of this software.
 	 */
-	public static final int LATEST = RESEND;
+	public static final int LATEST = FOREIGN_CAPACITIES;
 
 	private static final Pattern TOKEN = Pattern.compile(".*/(\\d{1,9})");
 

@@ -72,6 +72,8 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 
 	private @Nullable EventFeed<?> feed;
 
+	private boolean announcesCapacity;
+
 	/**
 	 * Creates an instance that is not open yet, of a primitive that need not be created.
 	 * @param session the session of the node
@@ -94,7 +96,7 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 		this.type = type;
 		this.id = PrimitiveId.of(type, name);
 		this.onClose = onClose;
-		this.gate = (configuration != null) ? new CreationGate(session, this.id, configuration) : null;
+		this.gate = (configuration != null) ? new CreationGate(this, configuration) : null;
 		this.operations = new OperationChannel(this, this.gate);
 	}
 
@@ -114,6 +116,29 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	 */
 	protected void open() {
 		this.subscription = this.session.subscribe(this.id, this.subscriber);
+		if (this.session.state() == SessionState.CONNECTED) {
+			announceCapacity();
+		}
+	}
+
+	/**
+	 * Says in the constructor that this node has configured a capacity, and does not only
+	 * use the default.
+	 */
+	protected final void chooseCapacity(long capacity) {
+		Objects.requireNonNull(this.gate).limits().choose(new Setting(Setting.CAPACITY, Long.toString(capacity)));
+		this.announcesCapacity = this.type == PrimitiveType.TASK_QUEUE;
+	}
+
+	/**
+	 * Creates a task queue with a configured capacity before its first operation, because
+	 * tasks may reach it without this instance. If this fails, that operation tries
+	 * again, and reports the failure.
+	 */
+	private void announceCapacity() {
+		if (this.announcesCapacity) {
+			this.operations.pass(() -> CompletableFuture.completedFuture(this.id));
+		}
 	}
 
 	/**
@@ -186,6 +211,10 @@ public abstract class AbstractPrimitive implements DistributedPrimitive {
 	private void receive(long id, SessionState state) {
 		if (this.feed != null) {
 			this.feed.onState(state);
+		}
+		if (this.gate != null && state == SessionState.CONNECTED) {
+			this.gate.connected(id);
+			announceCapacity();
 		}
 		handle(id, state);
 	}

@@ -24,7 +24,6 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
-import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.primitive.AtomixException;
@@ -43,7 +42,9 @@ public final class CreationGate {
 
 	private final PrimitiveSession session;
 
-	private final Command create;
+	private final Command.Create create;
+
+	private final OwnLimits limits;
 
 	private final String what;
 
@@ -54,13 +55,32 @@ public final class CreationGate {
 	private boolean creating;
 
 	/**
-	 * Creates a closed gate.
-	 * @param session the session of the node
+	 * The session that has last created the primitive.
 	 */
-	public CreationGate(PrimitiveSession session, PrimitiveId id, List<Setting> configuration) {
-		this.session = session;
-		this.create = new Command.Create(id, configuration);
-		this.what = "'" + id.name() + "'";
+	private volatile long creator;
+
+	/**
+	 * Creates a closed gate.
+	 */
+	CreationGate(AbstractPrimitive primitive, List<Setting> configuration) {
+		this.session = primitive.session();
+		this.create = new Command.Create(primitive.id(), configuration);
+		this.limits = new OwnLimits(primitive, this.create);
+		this.what = "'" + primitive.name() + "'";
+	}
+
+	OwnLimits limits() {
+		return this.limits;
+	}
+
+	/**
+	 * Closes the gate if the limits of this node have ended with an earlier session.
+	 * @param id the id of the present session
+	 */
+	void connected(long id) {
+		if (id != this.creator && !this.limits.isEmpty()) {
+			reset();
+		}
 	}
 
 	/**
@@ -113,7 +133,9 @@ public final class CreationGate {
 				&& rejected.code() == ErrorCode.NOT_CREATED.code();
 	}
 
-	private void created(@Nullable Result result, @Nullable Throwable failure) {
+	private void created(@Nullable Result result, @Nullable Throwable refusal) {
+		this.creator = this.session.id();
+		Throwable failure = this.limits.created(result, refusal);
 		WaitingOperation<?> queued = next(failure == null);
 		while (queued != null) {
 			if (failure == null) {

@@ -106,6 +106,12 @@ interface Context {
 	String node(long session);
 
 	/**
+	 * Returns the {@link io.github.atomixspring.internal.protocol.Revision} of the
+	 * software that has opened a session.
+	 */
+	int revision(long session);
+
+	/**
 	 * Returns whether a session has not been heard for more than half of its timeout. It
 	 * has then missed a keep-alive, and its node is probably dead.
 	 */

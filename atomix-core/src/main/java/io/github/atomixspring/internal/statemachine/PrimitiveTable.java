@@ -31,12 +31,16 @@ import java.util.function.ToIntFunction;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.Limits;
 import io.github.atomixspring.internal.protocol.MessageCodec;
+import io.github.atomixspring.internal.protocol.Mismatch;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.ProtocolException;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.RenewalMessages;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
@@ -144,9 +148,8 @@ final class PrimitiveTable {
 			return destroy(service);
 		}
 		if (command instanceof Command.Create create && service != null && service.isExplicit()
-				&& !service.settings().equals(create.configuration())) {
-			return ErrorCode.CONFIGURATION.failure("'" + target.name() + "' exists with the configuration "
-					+ service.settings() + " and was asked for with " + create.configuration());
+				&& !isAcceptable(service.settings(), create.configuration())) {
+			return Mismatch.failure(target, service.settings(), create.configuration());
 		}
 		if (service == null) {
 			service = Services.create(target);
@@ -156,6 +159,11 @@ final class PrimitiveTable {
 		revise(target, session.id());
 		dispose(service);
 		return result;
+	}
+
+	private boolean isAcceptable(List<Setting> existing, List<Setting> asked) {
+		return (this.context.level() >= FeatureLevel.CHANGING_LIMITS) ? Limits.areCompatible(existing, asked)
+				: existing.equals(asked);
 	}
 
 	private Result perform(RenewalMessages.Renew renew, SessionRecord session) {
@@ -188,8 +196,10 @@ final class PrimitiveTable {
 
 	private Result applyTo(Service service, Command command, @Nullable KeyForms spellings, SessionRecord session) {
 		if (command instanceof Command.Create create) {
-			service.configure(create.configuration());
-			return new Result.Done();
+			return create(service, create, session.id());
+		}
+		if (command instanceof Command.Limit limit) {
+			return limit(service, limit.limits(), session.id());
 		}
 		if (command instanceof Command.Listen) {
 			service.listeners().add(session.id());
@@ -203,6 +213,27 @@ final class PrimitiveTable {
 		return service.isMissing() ? service.missing() : service.apply(command, spellings, session.id(), this.context);
 	}
 
+	private Result create(Service service, Command.Create create, long session) {
+		if (!service.isExplicit()) {
+			service.configure(create.configuration());
+		}
+		if (this.context.level() >= FeatureLevel.CHANGING_LIMITS) {
+			service.choose(session, Limits.chosenIn(create), this.context);
+		}
+		return service.settings().equals(create.configuration()) ? new Result.Done() : new Result.Flag(false);
+	}
+
+	private Result limit(Service service, List<Setting> limits, long session) {
+		if (!service.isExplicit()) {
+			return service.missing();
+		}
+		if (!limits.stream().allMatch(Limits::isLimit)) {
+			return ErrorCode.ILLEGAL.failure("Only the limits of " + service.describe() + " can be changed");
+		}
+		service.choose(session, limits, this.context);
+		return new Result.Configuration(service.settings());
+	}
+
 	private Result destroy(@Nullable Service service) {
 		if (service == null) {
 			return new Result.Flag(false);
@@ -211,6 +242,7 @@ final class PrimitiveTable {
 		this.services.remove(service.id());
 		service.listeners().forEach((session) -> revise(service.id(), session));
 		service.holders().forEach((session) -> revise(service.id(), session));
+		service.chosenLimits().sessions().forEach((session) -> revise(service.id(), session));
 		return new Result.Flag(true);
 	}
 
@@ -241,6 +273,7 @@ final class PrimitiveTable {
 			if (service != null) {
 				service.listeners().remove(session.id());
 				service.release(session.id(), this.context);
+				service.choose(session.id(), List.of(), this.context);
 				dispose(service);
 			}
 		}
@@ -341,6 +374,7 @@ final class PrimitiveTable {
 			parts.add(List.of(new SnapshotPart.Primitive(service.id(), service.isExplicit(), service.settings(),
 					List.copyOf(service.listeners())))
 				.iterator());
+			parts.add(service.chosenLimits().capture());
 			parts.add(service.capture());
 		}
 		return new Concatenation(parts.iterator());
@@ -370,6 +404,7 @@ final class PrimitiveTable {
 	private void restoreInterests(Service service) {
 		TreeSet<Long> concerned = new TreeSet<>(service.listeners());
 		concerned.addAll(service.holders());
+		concerned.addAll(service.chosenLimits().sessions());
 		for (long id : concerned) {
 			SessionRecord session = this.sessions.get(id);
 			if (session != null) {

@@ -38,6 +38,7 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.QueueMessages;
 import io.github.atomixspring.internal.protocol.QueueMessages.Reply;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +99,7 @@ final class QueueService extends Service {
 	@Override
 	Result apply(Command command, long session, Context context) {
 		if (command instanceof QueueMessages.Offer offer) {
-			return offer(offer, context);
+			return offer(offer, session, context);
 		}
 		if (command instanceof QueueMessages.Put put) {
 			return put(new Request(session, put.number()), put, context);
@@ -141,14 +142,29 @@ final class QueueService extends Service {
 		return misfit(command);
 	}
 
-	private Result offer(QueueMessages.Offer offer, Context context) {
+	private Result offer(QueueMessages.Offer offer, long session, Context context) {
 		createWith(offer.settings());
-		if (offer.elements().size() > room()) {
+		if (offer.elements().size() > room() && !cannotBeRefused(offer, session, context)) {
 			return new Result.Flag(false);
 		}
 		offer.elements().forEach((content) -> append(content, context));
 		serve(context);
 		return new Result.Flag(true);
+	}
+
+	/**
+	 * Returns whether an offer comes from an earlier release that has configured no
+	 * capacity. Its {@code put} ignores the answer, so a refusal would lose the element.
+	 */
+	private static boolean cannotBeRefused(QueueMessages.Offer offer, long session, Context context) {
+		return context.level() >= FeatureLevel.CHANGING_LIMITS
+				&& context.revision(session) < Revision.FOREIGN_CAPACITIES
+				&& offer.settings().stream().noneMatch((setting) -> setting.name().equals(Setting.CAPACITY));
+	}
+
+	@Override
+	void limitsChanged(Context context) {
+		serve(context);
 	}
 
 	private Result put(Request request, QueueMessages.Put put, Context context) {

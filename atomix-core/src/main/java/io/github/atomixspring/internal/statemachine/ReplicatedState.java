@@ -631,6 +631,9 @@ public final class ReplicatedState {
 			else if (service == null) {
 				throw new IllegalStateException("The part " + part + " belongs to no primitive");
 			}
+			else if (part instanceof ChosenLimits.Part choice) {
+				service.chosenLimits().choose(choice.session(), choice.limits());
+			}
 			else {
 				service.restore(part, state.context);
 			}
@@ -707,6 +710,12 @@ public final class ReplicatedState {
 		public String node(long session) {
 			SessionRecord state = ReplicatedState.this.sessions.get(session);
 			return (state != null) ? state.node() : "";
+		}
+
+		@Override
+		public int revision(long session) {
+			SessionRecord state = ReplicatedState.this.sessions.get(session);
+			return (state != null) ? Revision.ofToken(state.token()) : 0;
 		}
 
 		@Override

@@ -192,6 +192,13 @@ final class SemaphoreService extends Service {
 		return new Result.Number(total);
 	}
 
+	@Override
+	void limitsChanged(Context context) {
+		// The configured number replaces what was added or removed at run time.
+		this.growth = 0;
+		serve(context);
+	}
+
 	private void serve(Context context) {
 		Map.Entry<Request, Integer> next = this.waiters.first();
 		while (next != null && next.getValue() <= available()) {

@@ -44,6 +44,8 @@ abstract class Service {
 
 	private final TreeSet<Long> listeners = new TreeSet<>();
 
+	private final ChosenLimits chosenLimits = new ChosenLimits();
+
 	private List<Setting> settings = List.of();
 
 	private boolean explicit;
@@ -219,7 +221,7 @@ abstract class Service {
 	}
 
 	final boolean concerns(long session) {
-		return this.listeners.contains(session) || isHolder(session);
+		return this.listeners.contains(session) || isHolder(session) || this.chosenLimits.sessions().contains(session);
 	}
 
 	final TreeSet<Long> listeners() {
@@ -237,6 +239,28 @@ abstract class Service {
 	final void configure(List<Setting> newSettings) {
 		this.settings = newSettings;
 		this.explicit = true;
+	}
+
+	final ChosenLimits chosenLimits() {
+		return this.chosenLimits;
+	}
+
+	/**
+	 * Takes the limits that a session has chosen in place of its earlier choice.
+	 */
+	final void choose(long session, List<Setting> limits, Context context) {
+		this.chosenLimits.choose(session, limits);
+		List<Setting> before = this.settings;
+		this.settings = this.chosenLimits.applyTo(before);
+		if (!this.settings.equals(before)) {
+			limitsChanged(context);
+		}
+	}
+
+	/**
+	 * Called when a limit has got another value.
+	 */
+	void limitsChanged(Context context) {
 	}
 
 	/**

@@ -81,7 +81,7 @@ public class AtomixMetadataStore implements ListenableMetadataStore {
 	 * @param atomix the node
 	 * @param map the name of the map
 	 * @param timeToLive the time after its last write at which an entry is removed;
-	 * positive, or null for never. Must be the same on all instances
+	 * positive, or null for never. Either all instances have one or none
 	 */
 	public AtomixMetadataStore(Atomix atomix, String map, @Nullable Duration timeToLive) {
 		Assert.notNull(atomix, "'atomix' must not be null");
