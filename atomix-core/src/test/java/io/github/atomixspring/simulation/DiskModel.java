@@ -225,7 +225,8 @@ final class DiskModel implements LogStorage, Leftovers {
 			DiskModel.this.predecessors = note().peers();
 			InheritanceNote own = DiskModel.this.note;
 			DiskModel.this.note(own.history(), own.epoch(), own.clock());
-			return new AdoptedLog(new Closed(log), log.lastIndex());
+			return new AdoptedLog(new Closed(log), log.lastIndex(),
+					DiskModel.this.host.process.nanoTime() - age().toNanos());
 		}
 
 		@Override

@@ -17,9 +17,15 @@
 package io.github.atomixspring.simulation;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.messaging.AsyncDistributedTaskQueue;
+import io.github.atomixspring.messaging.Messaging;
+import io.github.atomixspring.messaging.TaskOptions;
+import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.registry.OutagePolicy;
 import io.github.atomixspring.registry.RegistryOptions;
 import io.github.atomixspring.registry.RegistryStatus;
@@ -28,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -72,6 +79,33 @@ class FastReturnScenarioTests {
 		this.cluster.startServer();
 		assertRecovers(1);
 		assertThat(this.cluster.losses.restores()).isOne();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void theDowntimeOfEachRestartCountsOnceForADelayedTask(boolean thenFromTheArchive) {
+		ServerInstance first = form(Settings.DEFAULTS.withArchive());
+		long due = this.world.after(Duration.ofSeconds(120));
+		await(tasks(first).submit("task", TaskOptions.after(Duration.ofSeconds(120)))::isDone, FAST);
+		ServerInstance heir = restartAfter(restartAfter(first, Duration.ofSeconds(15)), Duration.ofSeconds(15));
+		ServerInstance last = (thenFromTheArchive) ? restartAfter(heir, Duration.ofSeconds(45)) : heir;
+		List<Long> times = new ArrayList<>();
+		tasks(last).consume((task) -> times.add(this.world.now()));
+		await(() -> !times.isEmpty(), TIMEOUT);
+		assertThat(Duration.ofNanos(times.get(0) - due)).isBetween(Duration.ZERO, Duration.ofSeconds(8));
+		assertThat(this.cluster.losses.restores()).isEqualTo((thenFromTheArchive) ? 1 : 0);
+	}
+
+	@Test
+	void aTaskThatFellDueInTheDowntimeDoesNotGoToTheKilledConsumer() {
+		ServerInstance voter = form(Settings.DEFAULTS);
+		AsyncDistributedTaskQueue<String> queue = tasks(voter);
+		List<Integer> deliveries = new ArrayList<>();
+		queue.consume((task) -> deliveries.add(task.deliveryCount()));
+		await(queue.submit("task", TaskOptions.after(Duration.ofSeconds(10)))::isDone, FAST);
+		tasks(restartAfter(voter, Duration.ofSeconds(15))).consume((task) -> deliveries.add(task.deliveryCount()));
+		await(() -> !deliveries.isEmpty(), Duration.ofSeconds(1));
+		assertThat(deliveries).containsExactly(1);
 	}
 
 	@Test
@@ -187,6 +221,19 @@ class FastReturnScenarioTests {
 		ServerInstance voter = this.cluster.startServer();
 		this.cluster.awaitRecovery(TIMEOUT);
 		return voter;
+	}
+
+	private ServerInstance restartAfter(ServerInstance voter, Duration downtime) {
+		voter.kill(false);
+		this.world.time.runFor(downtime);
+		ServerInstance heir = this.cluster.startServerBeside(voter);
+		await(heir::isReady, FAST);
+		return heir;
+	}
+
+	private static AsyncDistributedTaskQueue<String> tasks(Instance instance) {
+		return Messaging.createTaskQueue(instance.session, "delayed", TaskQueueOptions.of(Codecs.strings()), () -> {
+		}).async();
 	}
 
 	private void assertWaitsForTheLease(ServerInstance killed, String reason) {

@@ -65,7 +65,7 @@ abstract class Instance {
 
 	@Nullable Workload workload;
 
-	private @Nullable SessionClient session;
+	@Nullable SessionClient session;
 
 	private long suspendedUntil;
 

@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.peer.Gossip;
+import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.raft.Consensus;
 import io.github.atomixspring.internal.raft.Leftovers;
 import io.github.atomixspring.internal.raft.Leftovers.Leftover;
@@ -268,6 +269,10 @@ final class FastReturn {
 		}
 		files.inherit(epoch.group(), this.context.log().peer());
 		this.adoption = null;
+		String dead = current.basis().cluster().voters().get(0).node();
+		this.context.servingLease()
+			.inherit(epoch, () -> new LogEntry.Downtime(dead,
+					TimeUnit.NANOSECONDS.toMillis(this.context.scheduler().nanoTime() - current.log().writtenAt())));
 		this.context.log().openAsFounder(node, epoch);
 		logger.info("Instance '{}' starts cluster '{}' with all data of the killed instance", this.context.node(),
 				this.context.member().cluster());

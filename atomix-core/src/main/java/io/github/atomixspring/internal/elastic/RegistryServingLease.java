@@ -16,7 +16,11 @@
 
 package io.github.atomixspring.internal.elastic;
 
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
 import io.github.atomixspring.internal.gateway.ServingLease;
+import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +38,8 @@ final class RegistryServingLease implements ServingLease {
 	private final RegistryAdmission admission;
 
 	private final boolean pauses;
+
+	private final AtomicReference<@Nullable Inheritance> inheritance = new AtomicReference<>();
 
 	private volatile boolean voter;
 
@@ -63,6 +69,23 @@ final class RegistryServingLease implements ServingLease {
 		return this.surrendered;
 	}
 
+	/**
+	 * Notes that an epoch begins with the log of a killed voter.
+	 * @param downtime returns the downtime until the moment of its call
+	 */
+	void inherit(ClusterRecord.Epoch epoch, Supplier<LogEntry.Downtime> downtime) {
+		this.inheritance.set(new Inheritance(epoch, downtime));
+	}
+
+	@Override
+	public LogEntry.@Nullable Downtime takeDowntime() {
+		Inheritance taken = this.inheritance.getAndSet(null);
+		ClusterRecord record = this.store.record();
+		// Another voter or another epoch may have let replicated time go on.
+		return (taken != null && record != null && record.epoch().equals(taken.epoch()) && record.voters().size() == 1)
+				? taken.downtime().get() : null;
+	}
+
 	@Override
 	public long history() {
 		ClusterRecord.Epoch epoch = this.log.epoch();
@@ -83,6 +106,10 @@ final class RegistryServingLease implements ServingLease {
 		// With OutagePolicy.CONTINUE, only an operator can replace the cluster, one lease
 		// after forcing it.
 		return (this.pauses) ? this.lease.remainingMillis(record.group()) : this.lease.fullMillis();
+	}
+
+	private record Inheritance(ClusterRecord.Epoch epoch, Supplier<LogEntry.Downtime> downtime) {
+
 	}
 
 }

@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.gateway;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
 import io.github.atomixspring.internal.protocol.LogEntry;
@@ -25,13 +26,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back what sessions submit until the log has the entries with which a cluster
- * begins.
+ * begins, and the downtime that must not count for new tasks.
  */
 final class BootstrapGate {
 
 	private final GatewayInfo info;
 
 	private final CompletableFuture<Void> preparation;
+
+	private final AtomicLong uncountedDowntime = new AtomicLong();
 
 	private volatile @Nullable LongFunction<LogEntry.Item> nextItem;
 
@@ -43,6 +46,12 @@ final class BootstrapGate {
 		this.info = info;
 		this.nextItem = info.bootstrapItem(state);
 		this.preparation = (this.nextItem != null) ? info.prepareBootstrap() : CompletableFuture.completedFuture(null);
+		LogEntry.Downtime downtime = info.servingLease().takeDowntime();
+		if (downtime != null && state.level() >= downtime.level()) {
+			// A failed append is repeated, although its entry may be in the log.
+			this.uncountedDowntime.set(downtime.millis());
+			this.nextItem = (stamp) -> new LogEntry.Downtime(downtime.node(), this.uncountedDowntime.getAndSet(0));
+		}
 		this.preparation.thenRun(onPrepared);
 	}
 
@@ -59,7 +68,7 @@ final class BootstrapGate {
 	}
 
 	void applied(ReplicatedState state) {
-		if (this.nextItem != null) {
+		if (this.nextItem != null && this.uncountedDowntime.get() == 0) {
 			this.nextItem = this.info.bootstrapItem(state);
 		}
 	}

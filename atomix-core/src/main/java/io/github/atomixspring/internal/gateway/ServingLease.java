@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.gateway;
 
+import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,15 @@ public interface ServingLease {
 	 * @return why the node is not admitted, or null if it is
 	 */
 	default @Nullable String objection(String node, RegistryClaim claim) {
+		return null;
+	}
+
+	/**
+	 * Returns the downtime before this member took over the log of the only voter. Only
+	 * the first call returns it, since it must not count twice.
+	 * @return the downtime until now, or null if there is none
+	 */
+	default LogEntry.@Nullable Downtime takeDowntime() {
 		return null;
 	}
 

@@ -104,6 +104,11 @@ public final class FeatureLevel {
 	public static final int CHANGING_LIMITS = 5;
 
 	/**
+	 * The time for which the only voter was dead counts toward the delays of tasks.
+	 */
+	public static final int DOWNTIME = 5;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
 	public static final int LATEST = OUTBOX;

@@ -194,4 +194,26 @@ public record LogEntry(int version, long stamp, List<Item> items) {
 
 	}
 
+	/**
+	 * Counts the time for which the only voter was dead toward the delays of tasks.
+	 * Replicated time does not advance, so sessions and leases keep their length.
+	 *
+	 * @param node the node that has died
+	 * @param millis for how long no entry was stamped, at least
+	 */
+	@Kind(230)
+	public record Downtime(String node, long millis) implements Item {
+
+		public Downtime {
+			RequiredFields.check(node);
+			millis = Math.max(0, millis);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.DOWNTIME;
+		}
+
+	}
+
 }

@@ -20,10 +20,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.InheritanceFile;
@@ -41,6 +44,11 @@ final class DirectoryLeftovers implements Leftovers {
 	 * Where a process keeps an adopted log until the registry has given it an epoch.
 	 */
 	private static final String ADOPTED = "adopted";
+
+	/**
+	 * By how much the modification time of a file may be rounded.
+	 */
+	private static final Duration FILE_TIME_PRECISION = Duration.ofSeconds(1);
 
 	private final Path own;
 
@@ -112,11 +120,27 @@ final class DirectoryLeftovers implements Leftovers {
 			if (verified.voters().size() != 1 || !peers.containsAll(verified.voters())) {
 				throw new IOException("its log has the voters " + verified.voters());
 			}
+			Instant written = lastModified(log);
 			// The note goes first, so that a kill leaves the log beside a note that names
 			// the voter.
 			DirectoryLeftovers.this.file.adopt(peers, verified.lastIndex());
 			Path moved = Files.move(log, DirectoryLeftovers.this.own.resolve(ADOPTED), StandardCopyOption.ATOMIC_MOVE);
-			return new AdoptedLog(DirectoryLeftovers.this.logs.apply(moved), verified.lastIndex());
+			// The move has stamped the directory, by the clock that has stamped the log.
+			Instant now = Files.getLastModifiedTime(DirectoryLeftovers.this.own).toInstant();
+			long age = Math.max(0, Duration.between(written, now).minus(FILE_TIME_PRECISION).toNanos());
+			return new AdoptedLog(DirectoryLeftovers.this.logs.apply(moved), verified.lastIndex(),
+					DirectoryLeftovers.this.scheduler.nanoTime() - age);
+		}
+
+		private static Instant lastModified(Path log) throws IOException {
+			try (Stream<Path> files = Files.walk(log)) {
+				FileTime last = FileTime.fromMillis(0);
+				for (Path file : files.filter(Files::isRegularFile).toList()) {
+					FileTime modified = Files.getLastModifiedTime(file);
+					last = (modified.compareTo(last) > 0) ? modified : last;
+				}
+				return last.toInstant();
+			}
 		}
 
 		@Override

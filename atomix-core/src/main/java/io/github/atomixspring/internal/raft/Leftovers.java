@@ -73,8 +73,11 @@ public interface Leftovers {
 
 	/**
 	 * A complete log that this process has taken from a killed one.
+	 *
+	 * @param writtenAt the latest time at which its last entry can have been written, by
+	 * {@link io.github.atomixspring.internal.runtime.Scheduler#nanoTime()}
 	 */
-	record AdoptedLog(LogStorage.ClosedLog files, long lastIndex) {
+	record AdoptedLog(LogStorage.ClosedLog files, long lastIndex, long writtenAt) {
 	}
 
 }

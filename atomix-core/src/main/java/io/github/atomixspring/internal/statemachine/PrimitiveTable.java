@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.Limits;
+import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.Mismatch;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -348,6 +349,10 @@ final class PrimitiveTable {
 
 	void stopDelivering() {
 		this.services.values().forEach(Service::stopDelivering);
+	}
+
+	void resume(LogEntry.Downtime downtime) {
+		this.services.values().forEach((service) -> service.resume(downtime, this.context));
 	}
 
 	int size() {

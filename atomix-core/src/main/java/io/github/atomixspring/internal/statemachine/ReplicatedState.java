@@ -163,7 +163,8 @@ public final class ReplicatedState {
 	}
 
 	private void apply(LogEntry.Item item) {
-		if (item instanceof LogEntry.Restore || item instanceof LogEntry.Begin || item instanceof LogEntry.Raise) {
+		if (item instanceof LogEntry.Restore || item instanceof LogEntry.Begin || item instanceof LogEntry.Raise
+				|| item instanceof LogEntry.Downtime) {
 			this.outcome.accessed(0, null);
 		}
 		if (item instanceof LogEntry.Batch batch) {
@@ -186,6 +187,9 @@ public final class ReplicatedState {
 		}
 		else if (item instanceof LogEntry.Refusal refusal) {
 			refuse(refusal);
+		}
+		else if (item instanceof LogEntry.Downtime downtime) {
+			this.primitives.resume(downtime);
 		}
 		else if (item instanceof LogEntry.Begin begin && isBelow(begin.floor())) {
 			endSessionsOf(this);

@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.RenewalMessages;
@@ -261,6 +262,12 @@ abstract class Service {
 	 * Called when a limit has got another value.
 	 */
 	void limitsChanged(Context context) {
+	}
+
+	/**
+	 * Called before the first command after the only voter was dead.
+	 */
+	void resume(LogEntry.Downtime downtime, Context context) {
 	}
 
 	/**

@@ -145,6 +145,18 @@ final class TaskBacklog {
 		releaseDue(context);
 	}
 
+	/**
+	 * Shortens all delays by a time that has passed while replicated time stood still.
+	 */
+	void shortenDelays(long millis, Context context) {
+		for (QueuedTask task : List.copyOf(this.delayed)) {
+			Delay delay = delayOf(task);
+			remove(task, context);
+			add(task.delayed(new Delay(delay.deadline() - millis, delay.dueAt(), delay.node())), context);
+		}
+		releaseDue(context);
+	}
+
 	private void updateTimer(Context context) {
 		Long first = this.delayed.isEmpty() ? null : delayOf(this.delayed.first()).deadline();
 		if (!Objects.equals(first, this.timer)) {

@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.Kind;
+import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.OmitIfNull;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
@@ -406,6 +407,15 @@ final class TaskService extends Service {
 	@Override
 	void timeOut(Bytes key, long deadline, Context context) {
 		this.backlog.releaseDue(context);
+		assign(context);
+	}
+
+	@Override
+	void resume(LogEntry.Downtime downtime, Context context) {
+		// The session of the dead node lasts for another timeout, and would hold tasks
+		// up.
+		this.ready.removeIf((consumer) -> context.node(consumer.session()).equals(downtime.node()));
+		this.backlog.shortenDelays(downtime.millis(), context);
 		assign(context);
 	}
 
