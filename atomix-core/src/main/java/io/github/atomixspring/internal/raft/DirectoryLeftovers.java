@@ -110,6 +110,8 @@ final class DirectoryLeftovers implements Leftovers {
 			if (!Files.exists(log)) {
 				throw new IOException("it has no log of the present epoch");
 			}
+			// The verification changes files.
+			Instant written = lastModified(log);
 			LogVerification.Result verified = LogVerification.verify(log);
 			long required = Math.max(minIndex, this.content.answered());
 			if (verified.lastIndex() < required) {
@@ -120,7 +122,6 @@ final class DirectoryLeftovers implements Leftovers {
 			if (verified.voters().size() != 1 || !peers.containsAll(verified.voters())) {
 				throw new IOException("its log has the voters " + verified.voters());
 			}
-			Instant written = lastModified(log);
 			// The note goes first, so that a kill leaves the log beside a note that names
 			// the voter.
 			DirectoryLeftovers.this.file.adopt(peers, verified.lastIndex());

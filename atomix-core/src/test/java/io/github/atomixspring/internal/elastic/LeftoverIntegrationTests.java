@@ -19,7 +19,9 @@ package io.github.atomixspring.internal.elastic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +36,8 @@ import io.github.atomixspring.internal.storage.InheritanceFile;
 import io.github.atomixspring.internal.storage.InheritanceNote;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.messaging.TaskOptions;
+import io.github.atomixspring.messaging.TaskQueueSummary;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.testing.LogWatch;
 import io.github.atomixspring.testing.TestCluster;
@@ -86,6 +90,9 @@ class LeftoverIntegrationTests {
 					assertThat(voter.takeSnapshot()).succeedsWithin(TestCluster.TIMEOUT);
 				}
 			}
+			for (int hours : List.of(1, 3)) {
+				voter.taskQueue("tasks", Integer.class).submit(hours, TaskOptions.after(Duration.ofHours(hours)));
+			}
 			entry = RecordText.parse(fleet.registry.entry.content(), "atomix");
 			template = copy(files(nodes, "atomix-temporary-.*").get(0), root.resolve("template"));
 		}
@@ -112,6 +119,17 @@ class LeftoverIntegrationTests {
 		assertThat(map(heir).size()).isEqualTo(ENTRIES);
 		assertThat(Fleet.status(heir).history()).isEqualTo(entry.cluster().epoch().history());
 		assertThat(this.leftover).doesNotExist();
+	}
+
+	@Test
+	void theAgeOfTheLogCountsTowardDelays() throws IOException {
+		for (Path file : files(this.leftover, ".*")) {
+			Files.setLastModifiedTime(file, FileTime.from(Instant.now().minus(Duration.ofHours(2))));
+		}
+		makeOriginal();
+		TaskQueueSummary tasks = this.fleet.form("heir").get(0).taskQueueAdmin().queue("tasks").join();
+		assertThat(tasks.pending()).isOne();
+		assertThat(tasks.delayed()).isOne();
 	}
 
 	@Test
