@@ -40,7 +40,6 @@ import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,7 +56,9 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	private static final ConsumerOptions ONE = ConsumerOptions.parallel(1);
 
-	private final AfterCommitOperations afterCommit = new AfterCommitOperations();
+	private static final TaskOptions NOW = TaskOptions.now();
+
+	private final TaskSubmissions submissions;
 
 	private final Encoding<T> encoding;
 
@@ -77,6 +78,7 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 				List.of(new Setting(TaskMessages.CAPACITY, Long.toString(options.capacity()))), onClose);
 		options.configuredCapacity().ifPresent(this::chooseCapacity);
 		this.encoding = new Encoding<>(options.codec(), "a task of the queue '" + name + "'", session);
+		this.submissions = new TaskSubmissions(operations(), this::isClosed);
 		this.requests = new Requests<>(session, id(), mailbox(), this::pass, Receipt::status);
 		this.localConsumers = new LocalConsumers(session, id(), mailbox(), this::pass);
 	}
@@ -87,68 +89,28 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	@Override
 	public void submit(T task) {
-		await(submitTask(task));
+		submit(task, NOW);
 	}
 
 	@Override
 	public void submit(T task, TaskOptions options) {
-		byte[] bytes = encode(task);
-		if (submitAfterCommit(bytes, options) == null) {
-			await(schedule(bytes, options));
-		}
-	}
-
-	/**
-	 * Puts off a task to the commit of the caller's transaction, if the options ask for
-	 * it.
-	 * @return the outcome, or null if the task is to be submitted now
-	 */
-	private @Nullable CompletableFuture<Receipt> submitAfterCommit(byte[] task, TaskOptions options) {
-		Objects.requireNonNull(options, "'options' must not be null");
-		CompletableFuture<Receipt> deferred = (options.transactional() && !isClosed()) ? this.afterCommit
-			.defer(options.key(), true, () -> "task for " + this + " with " + options, () -> schedule(task, options))
-				: null;
-		if (deferred == null) {
-			this.afterCommit.drop(options.key());
-		}
-		return deferred;
-	}
-
-	private CompletableFuture<Receipt> schedule(byte[] task, TaskOptions options) {
-		long now = session().scheduler().wallMillis();
-		long delay = options.delayMillis(now);
-		if (delay == 0 && options.key() == null) {
-			return submitBytes(task);
-		}
-		return TaskFeatureLevel.explained(name(), operations()
-			.submit(new TaskMessages.Schedule(id(), task, delay, now + delay, options.key()), Receipt.class));
+		awaitUnlessDeferred(this.submissions.submit(encode(task), options));
 	}
 
 	@Override
 	public boolean cancel(String key) {
-		return await(cancelNow(key));
+		return await(this.submissions.cancel(key));
 	}
 
 	@Override
 	public void cancelAfterCommit(String key) {
-		if (deferCancellation(key) == null) {
-			cancel(key);
+		awaitUnlessDeferred(this.submissions.cancelAfterCommit(key));
+	}
+
+	private void awaitUnlessDeferred(TaskSubmissions.Outcome outcome) {
+		if (!outcome.deferred()) {
+			await(outcome.future());
 		}
-	}
-
-	private @Nullable CompletableFuture<Boolean> deferCancellation(String key) {
-		TaskOptions.checkKey(key);
-		return isClosed() ? null : this.afterCommit.defer(key, false,
-				() -> "cancellation of the key '" + key + "' in " + this, () -> withdraw(key));
-	}
-
-	private CompletableFuture<Boolean> cancelNow(String key) {
-		boolean dropped = this.afterCommit.drop(TaskOptions.checkKey(key));
-		return withdraw(key).thenApply((inTime) -> inTime || dropped);
-	}
-
-	private CompletableFuture<Boolean> withdraw(String key) {
-		return TaskFeatureLevel.explained(name(), operations().flag(new TaskMessages.Withdraw(id(), key)));
 	}
 
 	@Override
@@ -201,20 +163,13 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 		return true;
 	}
 
-	private CompletableFuture<Receipt> submitTask(T task) {
-		return submitBytes(encode(task));
-	}
-
-	private CompletableFuture<Receipt> submitBytes(byte[] task) {
-		return operations().submit(new TaskMessages.Submit(id(), 0, false, task), Receipt.class);
-	}
-
 	/**
 	 * Submits a task that is encoded already.
 	 * @return completes when it is committed
 	 */
 	CompletableFuture<Void> submitEncoded(byte[] task) {
-		return session().expose(submitBytes(task).thenApply((receipt) -> null));
+		return session().expose(operations().submit(new TaskMessages.Submit(id(), 0, false, task), Receipt.class)
+			.thenApply((receipt) -> null));
 	}
 
 	private LongFunction<Command> request(T task) {
@@ -362,26 +317,26 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 		@Override
 		public CompletableFuture<Void> submit(T task) {
-			return session().expose(submitTask(task).thenApply((receipt) -> null));
+			return submit(task, NOW);
 		}
 
 		@Override
 		public CompletableFuture<Void> submit(T task, TaskOptions options) {
-			byte[] bytes = encode(task);
-			CompletableFuture<Receipt> deferred = submitAfterCommit(bytes, options);
-			return session()
-				.expose(((deferred != null) ? deferred : schedule(bytes, options)).thenApply((receipt) -> null));
+			return expose(TaskQueueProxy.this.submissions.submit(encode(task), options));
 		}
 
 		@Override
 		public CompletableFuture<Boolean> cancel(String key) {
-			return session().expose(cancelNow(key));
+			return session().expose(TaskQueueProxy.this.submissions.cancel(key));
 		}
 
 		@Override
 		public CompletableFuture<Void> cancelAfterCommit(String key) {
-			CompletableFuture<Boolean> deferred = deferCancellation(key);
-			return session().expose(((deferred != null) ? deferred : cancelNow(key)).thenApply((inTime) -> null));
+			return expose(TaskQueueProxy.this.submissions.cancelAfterCommit(key));
+		}
+
+		private CompletableFuture<Void> expose(TaskSubmissions.Outcome outcome) {
+			return session().expose(outcome.future().thenApply((result) -> null));
 		}
 
 		@Override

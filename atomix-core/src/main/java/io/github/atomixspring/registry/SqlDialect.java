@@ -22,6 +22,7 @@ import java.sql.Statement;
 import java.util.Locale;
 import java.util.Set;
 
+import io.github.atomixspring.internal.runtime.DatabaseClock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,20 +58,8 @@ enum SqlDialect {
 		return name().toLowerCase(Locale.ROOT);
 	}
 
-	/**
-	 * Returns SQL for the whole milliseconds since 1970. None goes by way of a local
-	 * time, which is ambiguous when daylight saving ends.
-	 * @return the expression
-	 */
 	String now() {
-		return switch (this) {
-			case POSTGRESQL -> "CAST(FLOOR(EXTRACT(EPOCH FROM CLOCK_TIMESTAMP()) * 1000) AS BIGINT)";
-			case MYSQL, MARIADB -> "(TIMESTAMPDIFF(MICROSECOND, '1970-01-01 00:00:00', UTC_TIMESTAMP(6)) DIV 1000)";
-			case ORACLE -> "((TRUNC(SYS_EXTRACT_UTC(SYSTIMESTAMP)) - DATE '1970-01-01') * 86400000"
-					+ " + TO_NUMBER(TO_CHAR(SYS_EXTRACT_UTC(SYSTIMESTAMP), 'SSSSSFF3')))";
-			case SQLSERVER -> "DATEDIFF_BIG(MILLISECOND, CAST('19700101' AS DATETIME2), SYSUTCDATETIME())";
-			case H2 -> "CAST(FLOOR(EXTRACT(EPOCH FROM CURRENT_TIMESTAMP) * 1000) AS BIGINT)";
-		};
+		return DatabaseClock.millis(platform());
 	}
 
 	/**

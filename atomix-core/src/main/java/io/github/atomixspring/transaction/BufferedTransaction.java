@@ -17,6 +17,7 @@
 package io.github.atomixspring.transaction;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -24,11 +25,17 @@ import java.util.function.Function;
 import io.github.atomixspring.collection.Collections;
 import io.github.atomixspring.collection.DistributedSet;
 import io.github.atomixspring.election.DistributedLeaderElection;
+import io.github.atomixspring.internal.protocol.OutboxMessages.Call;
+import io.github.atomixspring.internal.protocol.OutboxMessages.Forward;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.proxy.KeyedCommand;
+import io.github.atomixspring.internal.runtime.OutboxCall;
+import io.github.atomixspring.internal.runtime.OutboxTransaction;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.Maps;
 import io.github.atomixspring.primitive.DistributedPrimitive;
+import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.proxy.Participant;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.value.DistributedLong;
@@ -40,7 +47,7 @@ import io.github.atomixspring.value.Values;
  * view in it.
  */
 @SuppressWarnings("deprecation")
-final class BufferedTransaction implements Transaction {
+final class BufferedTransaction implements Transaction, OutboxTransaction {
 
 	private final TransactionRouter router;
 
@@ -113,6 +120,33 @@ final class BufferedTransaction implements Transaction {
 	public void requireLeadership(DistributedLeaderElection election, long term) {
 		Objects.requireNonNull(election, "'election' must not be null");
 		require(election, term, "term");
+	}
+
+	@Override
+	public String tagBeside(String name) {
+		return this.router.tagBeside(name);
+	}
+
+	@Override
+	public void add(String queue, List<OutboxCall> calls) {
+		Forward forward = toForward(queue, calls);
+		this.router.include(forward.target());
+		int size = calls.stream().mapToInt((call) -> (call.content() != null) ? call.content().length : 0).sum();
+		this.buffer.write(forward.target(), new byte[0], new KeyedCommand(forward, null), size);
+	}
+
+	@Override
+	public void sendNow(OutboxCall call) {
+		Forward forward = toForward(call.destination(), List.of(call));
+		PrimitiveSession session = this.router.include(forward.target());
+		session.await(session.submit(forward.calls().get(0).toCommand(forward.target())));
+	}
+
+	private static Forward toForward(String queue, List<OutboxCall> calls) {
+		return new Forward(PrimitiveId.of(PrimitiveType.TASK_QUEUE, queue),
+				calls.stream()
+					.map((call) -> new Call(call.key(), call.content(), Math.max(0, call.delay()), call.dueAt()))
+					.toList());
 	}
 
 	private void require(DistributedPrimitive guard, long number, String parameter) {

@@ -66,6 +66,16 @@ final class TransactionRouter {
 		return session();
 	}
 
+	String tagBeside(String name) {
+		int count = this.sessions.partitions();
+		int wanted = Placement.partitionOf(name, count);
+		int tag = 0;
+		while (Placement.partitionOf(Integer.toString(tag), count) != wanted) {
+			tag++;
+		}
+		return "{" + tag + "}";
+	}
+
 	private static String describe(PrimitiveId id) {
 		return PrimitiveType.ofCode(id.type()) + " '" + id.name() + "'";
 	}

@@ -39,8 +39,8 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 		GroupMessages.Join, GroupMessages.Leave, GroupMessages.Remove, GroupMessages.Attach, GroupMessages.Detach,
 		GroupMessages.Send, GroupMessages.Settle, GroupMessages.Forget, GroupMessages.Inquire, MultimapMessages.Put,
 		MultimapMessages.Remove, MultimapMessages.Replace, MultimapMessages.Clear, RenewalMessages.Renew,
-		TaskMessages.Schedule, TaskMessages.Withdraw, TaskMessages.Fail, TaskMessages.Retry, TaskMessages.Delete,
-		TaskMessages.CatchUp {
+		OutboxMessages.Forward, TaskMessages.Schedule, TaskMessages.Withdraw, TaskMessages.Fail, TaskMessages.Retry,
+		TaskMessages.Delete, TaskMessages.CatchUp {
 
 	/**
 	 * Returns the primitive the command is for.

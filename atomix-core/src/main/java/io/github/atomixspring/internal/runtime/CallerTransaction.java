@@ -16,19 +16,39 @@
 
 package io.github.atomixspring.internal.runtime;
 
-import java.util.function.Consumer;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The database transaction of the calling thread. The core knows no transaction manager,
  * so the Spring module provides this as a {@linkplain java.util.ServiceLoader service}.
+ * Each node has a scheduler of its own, which stands for the node here.
  */
 public interface CallerTransaction {
 
 	/**
-	 * Registers a callback for the end of the transaction.
-	 * @param callback is told whether the caller's work was committed
-	 * @return whether there is a transaction. If not, the callback is never called
+	 * Puts off a call until the transaction has committed.
+	 * @param requested whether the caller has asked for that. Otherwise the configuration
+	 * decides
+	 * @param send makes the call without blocking, if no outbox can take it
+	 * @return the outcome, or null if the call is to be made now
 	 */
-	boolean whenCompleted(Consumer<Boolean> callback);
+	@Nullable CompletableFuture<?> defer(Scheduler node, OutboxCall call, boolean requested, Supplier<CompletableFuture<?>> send);
+
+	/**
+	 * Drops what the calling thread has put off for a key. At the commit, it would undo a
+	 * later call that takes effect at once.
+	 * @return whether the last of these calls would have added something
+	 */
+	boolean drop(Scheduler node, String destination, String key);
+
+	/**
+	 * Forwards what committed transactions have left in the outbox, so that it cannot
+	 * undo a later call.
+	 * @return completes when that call can be made
+	 */
+	CompletableFuture<Void> flush(Scheduler node, String destination);
 
 }

@@ -23,6 +23,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -37,6 +38,7 @@ import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.OmitIfNull;
+import io.github.atomixspring.internal.protocol.OutboxMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.ReceiptMessages.Receipt;
@@ -115,6 +117,9 @@ final class TaskService extends Service {
 		if (command instanceof TaskMessages.Schedule schedule) {
 			return schedule(schedule, session, context);
 		}
+		if (command instanceof OutboxMessages.Forward forward) {
+			return forward(forward, session, context);
+		}
 		if (command instanceof TaskMessages.Withdraw withdraw) {
 			return new Result.Flag(withdraw(withdraw.key(), context));
 		}
@@ -181,6 +186,38 @@ final class TaskService extends Service {
 		return new Receipt(task.id(), Receipt.DONE);
 	}
 
+	private Result forward(OutboxMessages.Forward forward, long session, Context context) {
+		Result refusal = refusal(forward);
+		if (refusal != null) {
+			return refusal;
+		}
+		forward.calls().forEach((call) -> perform(call.toCommand(id()), session, context));
+		return new Result.Done();
+	}
+
+	@Override
+	Result.@Nullable Failure refusal(Command write) {
+		if (!(write instanceof OutboxMessages.Forward forward)) {
+			return super.refusal(write);
+		}
+		long size = this.backlog.size();
+		Set<String> keys = new TreeSet<>();
+		for (OutboxMessages.Call call : forward.calls()) {
+			String key = call.key();
+			if (call.delay() < 0 || (key != null && (key.length() > TaskMessages.MAX_KEY_LENGTH || !keys.add(key)))) {
+				return ErrorCode.ILLEGAL.failure("The delay of a task is negative, or its key is too long or repeated");
+			}
+			boolean replaces = key != null && this.backlog.withKey(key) != null;
+			if (call.task() == null) {
+				size -= replaces ? 1 : 0;
+			}
+			else if (!replaces && size++ >= capacity()) {
+				return full();
+			}
+		}
+		return null;
+	}
+
 	private QueuedTask newTask(@Nullable Request request, byte[] content, @Nullable String key, Context context) {
 		long id = context.nextNumber();
 		this.born = Math.min(this.born, id);
@@ -197,7 +234,7 @@ final class TaskService extends Service {
 		return setting(TaskMessages.CAPACITY, TaskMessages.DEFAULT_CAPACITY);
 	}
 
-	private Result full() {
+	private Result.Failure full() {
 		String queue = "The task queue '" + id().name() + "' has ";
 		if (this.backlog.size() == this.backlog.pending().size()) {
 			// Results are part of the state, so this must stay the text of earlier

@@ -201,6 +201,13 @@ public class AtomixProperties extends PrimitivesProperties {
 	 * Takes notice of a group that has a class of its own, so that it counts as known.
 	 * @param properties the properties of the group
 	 */
+	void setOutbox(Map<String, Object> properties) {
+	}
+
+	/**
+	 * Takes notice of a group that has a class of its own, so that it counts as known.
+	 * @param properties the properties of the group
+	 */
 	void setBucket4j(Map<String, Object> properties) {
 	}
 

@@ -54,7 +54,7 @@ public final class ForeignVariablesBindHandler extends AbstractBindHandler {
 			ConfigurationPropertyName.of("atomix.shedlock"), ConfigurationPropertyName.of("atomix.discovery"),
 			ConfigurationPropertyName.of("atomix.config"), ConfigurationPropertyName.of("atomix.registry"),
 			ConfigurationPropertyName.of("atomix.console"), ConfigurationPropertyName.of("atomix.jobs"),
-			ConfigurationPropertyName.of("atomix.limits"));
+			ConfigurationPropertyName.of("atomix.outbox"), ConfigurationPropertyName.of("atomix.limits"));
 
 	/**
 	 * Creates a handler.

@@ -61,7 +61,7 @@ final class PropertyNames {
 			group("console", "console.AtomixConsoleProperties"),
 			group("discovery", "discovery.AtomixDiscoveryProperties"),
 			group("fencing", "fencing.AtomixFencingProperties"), group("jobs", "schedule.AtomixJobsProperties"),
-			group("shedlock", "shedlock.AtomixShedLockProperties"));
+			group("outbox", "jdbc.AtomixOutboxProperties"), group("shedlock", "shedlock.AtomixShedLockProperties"));
 
 	/**
 	 * A similar name has at most one typo for this many characters.

@@ -246,8 +246,8 @@ public class RegistryProperties {
 		private @Nullable String password;
 
 		/**
-		 * When to create the tables of the registry and the archive if they are missing;
-		 * embedded is for in-memory databases only.
+		 * When to create the tables of the registry, the archive, the outbox and fencing
+		 * if they are missing; embedded is for in-memory databases only.
 		 */
 		private SchemaInitialization initializeSchema = SchemaInitialization.EMBEDDED;
 

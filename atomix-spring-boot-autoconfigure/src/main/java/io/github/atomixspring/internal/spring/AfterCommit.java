@@ -19,7 +19,6 @@ package io.github.atomixspring.internal.spring;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
-import java.util.function.Consumer;
 
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -45,30 +44,17 @@ public final class AfterCommit {
 	 * @return whether there is a transaction
 	 */
 	public static boolean defer(Runnable work) {
-		return whenCompleted((committed) -> {
-			if (committed) {
-				work.run();
-			}
-		});
-	}
-
-	/**
-	 * Registers a callback for the end of the transaction.
-	 * @param callback is told whether the caller's work was committed
-	 * @return whether there is a transaction
-	 */
-	static boolean whenCompleted(Consumer<Boolean> callback) {
 		if (!TransactionSynchronizationManager.isSynchronizationActive()
 				|| !TransactionSynchronizationManager.isActualTransactionActive()) {
 			return false;
 		}
-		TransactionSynchronizationManager.registerSynchronization(new Synchronization(callback));
+		TransactionSynchronizationManager.registerSynchronization(new Synchronization(work));
 		return true;
 	}
 
 	private static final class Synchronization implements TransactionSynchronization {
 
-		private final Consumer<Boolean> callback;
+		private final Runnable work;
 
 		/**
 		 * The savepoints that were set after the caller's work, and so cannot undo it.
@@ -77,8 +63,8 @@ public final class AfterCommit {
 
 		private boolean undone;
 
-		Synchronization(Consumer<Boolean> callback) {
-			this.callback = callback;
+		Synchronization(Runnable work) {
+			this.work = work;
 		}
 
 		/**
@@ -105,7 +91,9 @@ public final class AfterCommit {
 		 */
 		@Override
 		public void afterCompletion(int status) {
-			this.callback.accept(status == STATUS_COMMITTED && !this.undone);
+			if (status == STATUS_COMMITTED && !this.undone) {
+				this.work.run();
+			}
 		}
 
 	}

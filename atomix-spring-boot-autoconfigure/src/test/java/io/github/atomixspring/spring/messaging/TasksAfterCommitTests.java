@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
 import javax.sql.DataSource;
@@ -135,6 +136,22 @@ class TasksAfterCommitTests {
 		});
 		assertThat(submitted()).containsExactly("replacement");
 		assertThat(this.queue.cancel("c")).isFalse();
+	}
+
+	@Test
+	void idleConsumerGetsOnlyTheLastCallForAKey() {
+		List<String> received = new CopyOnWriteArrayList<>();
+		this.queue.consume((task) -> received.add(task.value()));
+		transaction((outer) -> {
+			this.queue.submit("canceled", AFTER_COMMIT.withKey("a"));
+			this.queue.cancelAfterCommit("a");
+			this.queue.submit("canceled by an inner transaction", AFTER_COMMIT.withKey("b"));
+			transaction(TransactionDefinition.PROPAGATION_REQUIRES_NEW, (inner) -> this.queue.cancelAfterCommit("b"));
+			this.queue.submit("replaced", AFTER_COMMIT.withKey("c"));
+			this.queue.submit("last", AFTER_COMMIT.withKey("c"));
+		});
+		await().until(() -> received.contains("last"));
+		assertThat(received).containsExactly("last");
 	}
 
 	@Test

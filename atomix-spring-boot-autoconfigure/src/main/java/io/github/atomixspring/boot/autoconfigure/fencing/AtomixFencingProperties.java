@@ -43,7 +43,8 @@ public class AtomixFencingProperties {
 	private String tableName = "ATOMIX_FENCE";
 
 	/**
-	 * When to create the table if it is missing.
+	 * When to create the table if it is missing. Unless this is never, it is also created
+	 * with atomix.registry.jdbc.initialize-schema=always.
 	 */
 	private DatabaseInitializationMode initializeSchema = DatabaseInitializationMode.EMBEDDED;
 

@@ -31,7 +31,9 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
+import io.github.atomixspring.boot.autoconfigure.RegistryProperties;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.spring.fencing.FenceTable;
@@ -118,7 +120,7 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 		AtomixFencingProperties fencing = this.properties.get();
 		BooleanSupplier create = () -> switch (fencing.getInitializeSchema()) {
 			case ALWAYS -> true;
-			case EMBEDDED -> EmbeddedDatabaseConnection.isEmbedded(dataSource);
+			case EMBEDDED -> createsAllTables() || EmbeddedDatabaseConnection.isEmbedded(dataSource);
 			case NEVER -> false;
 		};
 		try {
@@ -128,6 +130,13 @@ final class FencedManagers implements BeanPostProcessor, SmartInitializingSingle
 			throw new InvalidConfigurationException(PREFIX + "table-name", fencing.getTableName(),
 					String.valueOf(ex.getMessage()), "Correct the name or leave it out");
 		}
+	}
+
+	private boolean createsAllTables() {
+		return this.beans.getBean(AtomixProperties.class)
+			.getRegistry()
+			.getJdbc()
+			.getInitializeSchema() == RegistryProperties.SchemaInitialization.ALWAYS;
 	}
 
 	@Override

@@ -25,6 +25,7 @@ import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.SingleNode;
 import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
 import io.github.atomixspring.spring.fencing.ForeignTokens;
 import io.github.atomixspring.spring.health.AtomixClusterHealthIndicator;
 import io.github.atomixspring.spring.health.AtomixRegistryHealthIndicator;
@@ -75,7 +76,7 @@ public final class AtomixHealthContributorAutoConfiguration {
 	@SuppressWarnings("deprecation")
 	CompositeHealthContributor atomixHealthContributor(Atomix atomix, ObjectProvider<SingleNode> singleNode,
 			ObjectProvider<ForeignTokens> foreignTokens, ObjectProvider<ClusterJobs> clusterJobs,
-			ObjectProvider<TaskQueueMonitor> taskQueues) {
+			ObjectProvider<TaskQueueMonitor> taskQueues, ObjectProvider<OutboxLifecycle> outboxes) {
 		Map<String, HealthIndicator> contributors = new LinkedHashMap<>();
 		if (atomix instanceof AtomixReplica replica) {
 			SingleNode single = singleNode.getIfAvailable();
@@ -107,6 +108,11 @@ public final class AtomixHealthContributorAutoConfiguration {
 		if (tasks != null) {
 			node = new HealthWithOptionalPart(node, "tasks", new TasksHealthIndicator(tasks),
 					() -> !tasks.queues().isEmpty());
+		}
+		OutboxLifecycle outbox = outboxes.getIfAvailable();
+		if (outbox != null) {
+			OutboxHealthIndicator ofOutbox = new OutboxHealthIndicator(outbox);
+			node = new HealthWithOptionalPart(node, "outbox", ofOutbox, ofOutbox::hasTable);
 		}
 		ClusterJobs jobs = clusterJobs.getIfAvailable();
 		if (jobs == null) {

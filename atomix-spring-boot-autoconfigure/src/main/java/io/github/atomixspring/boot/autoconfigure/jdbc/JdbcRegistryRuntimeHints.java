@@ -35,7 +35,9 @@ class JdbcRegistryRuntimeHints implements RuntimeHintsRegistrar {
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-		hints.resources().registerPattern("io/github/atomixspring/registry/schema-*.sql");
+		hints.resources()
+			.registerPattern("io/github/atomixspring/registry/schema-*.sql")
+			.registerPattern("io/github/atomixspring/schema-*.sql");
 		hints.reflection()
 			.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariConfig", MemberCategory.ACCESS_DECLARED_FIELDS)
 			.registerTypeIfPresent(classLoader, "com.zaxxer.hikari.HikariDataSource", (type) -> type

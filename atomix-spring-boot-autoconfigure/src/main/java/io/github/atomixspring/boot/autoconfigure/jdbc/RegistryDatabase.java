@@ -104,17 +104,11 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 	 * Uses the database of the application, if possible without its pool. Threads that
 	 * wait for a lock in a transaction may hold all connections of that, and would wait
 	 * for good if the cluster paused for lack of one.
-	 * @param dataSource the connections of the application
+	 * @param primary the connections of the application
 	 * @param user the user of the registry, or null for that of the application
 	 */
-	static RegistryDatabase derivedFrom(DataSource dataSource, @Nullable String user, @Nullable String password) {
-		if (dataSource instanceof LazyConnectionDataSourceProxy
-				|| dataSource instanceof TransactionAwareDataSourceProxy) {
-			DataSource target = ((DelegatingDataSource) dataSource).getTargetDataSource();
-			if (target != null) {
-				return derivedFrom(target, user, password);
-			}
-		}
+	static RegistryDatabase derivedFrom(DataSource primary, @Nullable String user, @Nullable String password) {
+		DataSource dataSource = withoutProxies(primary);
 		// Subclasses and other wrappers may route or log in as no copy would.
 		if (dataSource.getClass().getName().equals(HIKARI)) {
 			return Hikari.copy(dataSource, user, password);
@@ -132,6 +126,22 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 				+ " cannot be copied. While all of them are in use, this node "
 				+ "cannot renew the lease of the cluster. Set atomix.registry.jdbc.url, or define a small DataSource bean with @AtomixDataSource");
 		return new RegistryDatabase(dataSource, null, true);
+	}
+
+	/**
+	 * Uses the database of the application for the outbox, if possible without its pool.
+	 * Threads that wait for the outbox in a transaction may hold all connections of that.
+	 */
+	static RegistryDatabase forOutbox(DataSource dataSource) {
+		DataSource target = withoutProxies(dataSource);
+		return (target.getClass().getName().equals(HIKARI)) ? Hikari.copyForOutbox(target) : of(target);
+	}
+
+	private static DataSource withoutProxies(DataSource dataSource) {
+		DataSource target = (dataSource instanceof LazyConnectionDataSourceProxy
+				|| dataSource instanceof TransactionAwareDataSourceProxy)
+						? ((DelegatingDataSource) dataSource).getTargetDataSource() : null;
+		return (target != null) ? withoutProxies(target) : dataSource;
 	}
 
 	/**
@@ -231,6 +241,14 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 				pool.setCredentialsProvider(original::getCredentials);
 			}
 			return new RegistryDatabase(pool, pool::close, false);
+		}
+
+		static RegistryDatabase copyForOutbox(DataSource dataSource) {
+			RegistryDatabase copy = copy(dataSource, null, null);
+			HikariDataSource pool = (HikariDataSource) copy.dataSource;
+			pool.setPoolName("atomix-outbox");
+			pool.setMaximumPoolSize(1);
+			return copy;
 		}
 
 		// Null if each pool creates or looks up its own.

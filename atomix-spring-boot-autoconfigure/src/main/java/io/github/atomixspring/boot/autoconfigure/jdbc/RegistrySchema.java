@@ -22,6 +22,8 @@ import java.sql.SQLException;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -44,15 +46,17 @@ import org.springframework.jdbc.datasource.init.ScriptException;
 import org.springframework.util.StringUtils;
 
 /**
- * Creates the table of the registry or of the archive. Several instances may do so at
- * once, so a script may fail if the table is there afterward. The initializers of Spring
- * Boot would ignore each failure, missing rights among them.
+ * Creates the table of the registry, the archive or the outbox. Several instances may do
+ * so at once, so a script may fail if the table is there afterward. The initializers of
+ * Spring Boot would ignore each failure, missing rights among them.
  */
 final class RegistrySchema {
 
 	private static final Log logger = LogFactory.getLog(RegistrySchema.class);
 
 	private static final String ARCHIVE_SCRIPT = "classpath:io/github/atomixspring/registry/schema-archive-@@platform@@.sql";
+
+	private static final String ALL_TABLES = "classpath:io/github/atomixspring/schema-@@platform@@.sql";
 
 	private final RegistryDatabase database;
 
@@ -89,6 +93,12 @@ final class RegistrySchema {
 			ResourceLoader resources, String table) {
 		return new RegistrySchema(database, properties, resources,
 				new Table("archive", table, JdbcClusterArchive.DEFAULT_TABLE, ARCHIVE_SCRIPT));
+	}
+
+	static RegistrySchema ofOutbox(RegistryDatabase database, RegistryProperties.Jdbc properties,
+			ResourceLoader resources, String table) {
+		return new RegistrySchema(database, properties, resources,
+				new Table("outbox", table, "ATOMIX_OUTBOX", ALL_TABLES));
 	}
 
 	/**
@@ -155,6 +165,11 @@ final class RegistrySchema {
 					: resolver.resolveAll(connection, schema))
 				.get(0);
 			String script = this.resources.getResource(location).getContentAsString(StandardCharsets.UTF_8);
+			if (schema.equals(ALL_TABLES)) {
+				script = Stream.of(script.split(";"))
+					.filter((sql) -> sql.contains(this.table.nameInScript()))
+					.collect(Collectors.joining(";", "", ";"));
+			}
 			String renamed = script.replaceAll("\\b" + this.table.nameInScript() + "\\b",
 					Matcher.quoteReplacement(this.table.name()));
 			return new ByteArrayResource(renamed.getBytes(StandardCharsets.UTF_8), location);
