@@ -20,16 +20,33 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.DeliveryMessages.Suspicion;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.TaskMessages;
+import io.github.atomixspring.internal.runtime.TaskDelivery;
 import io.github.atomixspring.session.PrimitiveSession;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a task knows of its delivery, whether it can be read or not.
  *
  * @param <T> the type of the tasks
  */
-abstract class AbstractDeliveredTask<T> implements Task<T> {
+abstract class AbstractDeliveredTask<T> implements Task<T>, TaskDelivery {
+
+	private static final Logger logger = LoggerFactory.getLogger(AbstractDeliveredTask.class);
+
+	private static final long FIRST_PAUSE = 10;
+
+	private static final long LONGEST_PAUSE = 60_000;
+
+	/**
+	 * The longest pause that a consumer spends with a task, where the cluster cannot.
+	 */
+	private static final long LONGEST_HOLD = 1_000;
+
+	private static final Duration HOLD_WITHOUT_BACKOFF = Duration.ofMillis(500);
 
 	final PrimitiveSession session;
 
@@ -64,20 +81,86 @@ abstract class AbstractDeliveredTask<T> implements Task<T> {
 	}
 
 	@Override
+	public final boolean isSuspect() {
+		return this.delivery.assignment().suspicion() != null;
+	}
+
+	@Override
+	public final boolean isExcused() {
+		Suspicion suspicion = this.delivery.assignment().suspicion();
+		return suspicion != null && suspicion.excused();
+	}
+
+	@Override
+	public final CompletableFuture<Boolean> complete() {
+		return this.session.expose(this.delivery.settle(settlement(true)));
+	}
+
+	@Override
+	public final void postpone(Duration delay, Duration consumerPause) {
+		long millis = TaskOptions.millis(delay);
+		this.delivery.postpone(new TaskMessages.Postpone(this.queue, fencingToken(), millis, now() + millis),
+				consumerPause);
+	}
+
+	@Override
+	public final CompletableFuture<Boolean> fail() {
+		return fail(new IllegalStateException("The consumer has called Task.fail()"));
+	}
+
+	@Override
+	public final CompletableFuture<Boolean> fail(Throwable failure) {
+		long pause = pause();
+		if (pause == 0) {
+			return this.session.expose(this.delivery.settle(settlement(false)));
+		}
+		return fail(false, pause, failure,
+				() -> this.delivery.settleInstead(settlement(false), Duration.ofMillis(Math.min(pause, LONGEST_HOLD))));
+	}
+
+	/**
+	 * Returns the pause in milliseconds after a failure of this delivery. A task that
+	 * always fails must not go round as fast as the cluster can: that would fill the log.
+	 */
+	long pause() {
+		int count = deliveryCount();
+		return (count > 1) ? Math.min(LONGEST_PAUSE, FIRST_PAUSE << Math.min(count - 2, Short.SIZE)) : 0;
+	}
+
+	@Override
 	public final CompletableFuture<Boolean> retryAfter(Duration pause, Throwable failure) {
-		return fail(false, TaskOptions.millis(Objects.requireNonNull(pause, "'pause' must not be null")), failure);
+		return fail(false, TaskOptions.millis(Objects.requireNonNull(pause, "'pause' must not be null")), failure,
+				this::failWithoutBackoff);
 	}
 
 	@Override
 	public final CompletableFuture<Boolean> deadLetter(Throwable failure) {
-		return fail(true, 0, failure);
+		return fail(true, 0, failure, this::failWithoutBackoff);
 	}
 
-	private CompletableFuture<Boolean> fail(boolean dead, long pause, Throwable failure) {
+	private CompletableFuture<Boolean> fail(boolean dead, long pause, Throwable failure, Runnable fallback) {
 		Objects.requireNonNull(failure, "'failure' must not be null");
 		TaskMessages.Fail command = new TaskMessages.Fail(this.queue, fencingToken(), dead, pause,
-				TaskFailures.describe(failure, this.session.scheduler().wallMillis()));
-		return this.session.expose(this.delivery.settle(command, Duration.ZERO));
+				TaskFailures.describe(failure, now()));
+		return this.session.expose(this.delivery.settle(command, fallback));
+	}
+
+	private void failWithoutBackoff() {
+		logger.warn("Task {} of the queue '{}' has failed, and will be delivered again in a moment. {}", id(),
+				this.queue.name(), TaskFeatureLevel.REQUIREMENT);
+		this.delivery.settleInstead(settlement(false), HOLD_WITHOUT_BACKOFF);
+	}
+
+	/**
+	 * Returns the command that ends this delivery without further details.
+	 * @param done whether the task is done, or is to be delivered again
+	 */
+	final TaskMessages.Settle settlement(boolean done) {
+		return new TaskMessages.Settle(this.queue, fencingToken(), done);
+	}
+
+	private long now() {
+		return this.session.scheduler().wallMillis();
 	}
 
 }

@@ -16,12 +16,10 @@
 
 package io.github.atomixspring.messaging;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.session.PrimitiveSession;
 
 /**
@@ -35,7 +33,7 @@ final class DeliveredUnreadableTask<T> extends AbstractDeliveredTask<T> implemen
 	 * From the first delivery on: what cannot be read here is no better a moment later,
 	 * and others need time to come to it.
 	 */
-	private static final Duration PAUSE = Duration.ofSeconds(1);
+	private static final long SHORTEST_PAUSE = 1_000;
 
 	private final CodecException reason;
 
@@ -64,14 +62,8 @@ final class DeliveredUnreadableTask<T> extends AbstractDeliveredTask<T> implemen
 	}
 
 	@Override
-	public CompletableFuture<Boolean> complete() {
-		return this.session.expose(DeliveredTask.complete(this.delivery, this.queue));
-	}
-
-	@Override
-	public CompletableFuture<Boolean> fail() {
-		TaskMessages.Settle command = new TaskMessages.Settle(this.queue, fencingToken(), false);
-		return this.session.expose(this.delivery.settle(command, PAUSE));
+	long pause() {
+		return Math.max(SHORTEST_PAUSE, super.pause());
 	}
 
 	@Override

@@ -19,9 +19,11 @@ package io.github.atomixspring.messaging;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Assignment;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,11 @@ final class Delivery {
 	private final long session;
 
 	private final AtomicBoolean settling = new AtomicBoolean();
+
+	/**
+	 * Whether the receiver has it. Null until that or the close of the consumer decides.
+	 */
+	private final AtomicReference<@Nullable Boolean> begun = new AtomicReference<>();
 
 	private final CompletableFuture<Boolean> settled = new CompletableFuture<>();
 
@@ -62,15 +69,62 @@ final class Delivery {
 	}
 
 	/**
+	 * Notes that the receiver gets it now.
+	 * @return false if the consumer was closed first
+	 */
+	boolean begin() {
+		return this.begun.compareAndSet(null, true);
+	}
+
+	/**
+	 * Keeps it from the receiver, unless that has it already.
+	 * @return whether the receiver has not worked on it, and never will
+	 */
+	boolean withhold() {
+		this.begun.compareAndSet(null, false);
+		return Boolean.FALSE.equals(this.begun.get());
+	}
+
+	/**
 	 * Tells the cluster how it ended, unless that was told before.
-	 * @param delay how long to wait before that
 	 * @return whether the cluster took it from this consumer, also for later calls
 	 */
-	CompletableFuture<Boolean> settle(Command command, Duration delay) {
+	CompletableFuture<Boolean> settle(Command command) {
+		return settle(command, null);
+	}
+
+	/**
+	 * Like {@link #settle(Command)}, for a command that not every cluster knows.
+	 * @param fallback is run in the mailbox if the feature level is too low
+	 */
+	CompletableFuture<Boolean> settle(Command command, @Nullable Runnable fallback) {
 		if (this.settling.compareAndSet(false, true)) {
-			this.localConsumer.settle(this, command, delay);
+			this.localConsumer.settle(this, command, fallback, Duration.ZERO);
 		}
 		return this.settled;
+	}
+
+	/**
+	 * Sends another command after a delay, in place of one that the cluster does not
+	 * know.
+	 */
+	void settleInstead(Command command, Duration delay) {
+		this.localConsumer.settle(this, command, null, delay);
+	}
+
+	/**
+	 * Gives a task back that the receiver has not worked on.
+	 * @param consumerPause for how long the consumer takes no further task, or zero
+	 */
+	void postpone(TaskMessages.Postpone command, Duration consumerPause) {
+		if (isSettling()) {
+			return;
+		}
+		this.begun.set(false);
+		if (!consumerPause.isZero()) {
+			this.localConsumer.pause(consumerPause);
+		}
+		settle(command, () -> this.localConsumer.deliverAgain(this, Duration.ofMillis(command.delay())));
 	}
 
 	boolean isSettling() {

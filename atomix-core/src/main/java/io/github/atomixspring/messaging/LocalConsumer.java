@@ -25,7 +25,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
@@ -37,13 +37,12 @@ import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
+import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One consumer of this node with its deliveries, in the mailbox of its primitive.
@@ -54,9 +53,9 @@ import org.slf4j.LoggerFactory;
  */
 final class LocalConsumer {
 
-	private static final Logger logger = LoggerFactory.getLogger(LocalConsumer.class);
-
 	private static final Duration PAUSE = Duration.ofMillis(500);
+
+	private static final Duration SHORTEST_HOLD = Duration.ofMillis(100);
 
 	private final PrimitiveSession session;
 
@@ -66,9 +65,9 @@ final class LocalConsumer {
 
 	private final RetryingCleanup cleanup;
 
-	private final long number;
+	private final DeliveryMessages.Consume registration;
 
-	private final Supplier<CompletableFuture<Result>> registration;
+	private final Function<Command, CompletableFuture<Result>> operations;
 
 	private final Executor executor;
 
@@ -89,32 +88,38 @@ final class LocalConsumer {
 
 	private long sessionId;
 
+	/**
+	 * How many pauses have begun and not ended. It takes no tasks while there is one.
+	 */
+	private int pauses;
+
 	private boolean closed;
 
 	/**
 	 * Creates a consumer that is not registered.
 	 * @param session the session of the node
 	 * @param mailbox the mailbox of the primitive
-	 * @param number the number of the consumer, unique in the session
-	 * @param registration submits the registration
+	 * @param registration registers the consumer
+	 * @param operations submits the registration
 	 * @param executor runs the receiver
 	 * @param receiver called for each delivery
 	 */
-	LocalConsumer(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox, long number,
-			Supplier<CompletableFuture<Result>> registration, Executor executor, Consumer<Delivery> receiver) {
+	LocalConsumer(PrimitiveSession session, PrimitiveId id, SerialExecutor mailbox,
+			DeliveryMessages.Consume registration, Function<Command, CompletableFuture<Result>> operations,
+			Executor executor, Consumer<Delivery> receiver) {
 		this.session = session;
 		this.id = id;
 		this.mailbox = mailbox;
 		this.cleanup = new RetryingCleanup(session, mailbox);
-		this.number = number;
 		this.registration = registration;
+		this.operations = operations;
 		this.executor = executor;
 		this.receiver = receiver;
 		this.sessionId = session.id();
 	}
 
 	long number() {
-		return this.number;
+		return this.registration.consumer();
 	}
 
 	boolean isLive(long ofSession) {
@@ -126,7 +131,7 @@ final class LocalConsumer {
 	 * @return the answer
 	 */
 	CompletableFuture<Result> open() {
-		CompletableFuture<Result> answer = this.registration.get();
+		CompletableFuture<Result> answer = this.operations.apply(this.registration);
 		long asked = this.generation;
 		Set<Long> known = Set.copyOf(this.deliveries.keySet());
 		answer.whenComplete((result, ex) -> this.mailbox.execute(() -> registered(asked, known, result, ex)));
@@ -141,6 +146,9 @@ final class LocalConsumer {
 		else if (asked == this.generation) {
 			if (result instanceof DeliveryMessages.Assignments assignments) {
 				compare(known, assignments.assignments());
+				if (this.pauses > 0) {
+					resize();
+				}
 			}
 			else if (ex != null && this.session.state() != SessionState.CLOSED) {
 				this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> {
@@ -211,40 +219,93 @@ final class LocalConsumer {
 		if (!this.deliveries.containsKey(assignment.token())) {
 			Delivery delivery = new Delivery(this, assignment, content, this.sessionId);
 			this.deliveries.put(assignment.token(), delivery);
-			this.executor.execute(() -> this.receiver.accept(delivery));
+			this.executor.execute(() -> {
+				if (delivery.begin()) {
+					this.receiver.accept(delivery);
+				}
+			});
 		}
+	}
+
+	/**
+	 * Keeps a task for a while, and then hands it to the receiver again. Where the
+	 * cluster cannot postpone a task, only that leaves its count of deliveries as it is.
+	 */
+	void deliverAgain(Delivery delivery, Duration delay) {
+		this.session.schedule((delay.compareTo(SHORTEST_HOLD) > 0) ? delay : SHORTEST_HOLD,
+				() -> this.mailbox.execute(() -> {
+					if (this.pauses > 0 && isCurrent(delivery)) {
+						deliverAgain(delivery, Duration.ZERO);
+					}
+					else if (this.deliveries.remove(delivery.assignment().token(), delivery)) {
+						deliver(delivery.assignment(), delivery.content());
+					}
+				}));
+	}
+
+	/**
+	 * Takes no further tasks for a while.
+	 */
+	void pause(Duration duration) {
+		this.mailbox.execute(() -> {
+			if (this.pauses++ == 0) {
+				resize();
+			}
+			this.session.schedule(duration, () -> this.mailbox.execute(() -> {
+				if (--this.pauses == 0) {
+					resize();
+				}
+			}));
+		});
+	}
+
+	private void resize() {
+		if (this.closed || this.session.state() == SessionState.CLOSED) {
+			return;
+		}
+		int parallelism = (this.pauses > 0) ? 0 : this.registration.parallelism();
+		this.session.submit(new TaskMessages.Resize(this.id, number(), parallelism)).whenComplete((result, ex) -> {
+			if (ex != null && !TaskFeatureLevel.isTooLow(ex)) {
+				this.session.schedule(PAUSE, () -> this.mailbox.execute(this::resize));
+			}
+		});
 	}
 
 	/**
 	 * Tells the cluster how a delivery ended, until it knows.
 	 * @param command tells it
+	 * @param fallback is run instead if the feature level is too low for the command
 	 * @param delay how long to wait before that
 	 */
-	void settle(Delivery delivery, Command command, Duration delay) {
+	void settle(Delivery delivery, Command command, @Nullable Runnable fallback, Duration delay) {
 		if (delay.isZero()) {
-			this.mailbox.execute(() -> submit(delivery, command));
+			this.mailbox.execute(() -> submit(delivery, command, fallback));
 		}
 		else {
-			this.session.schedule(delay, () -> this.mailbox.execute(() -> submit(delivery, command)));
+			this.session.schedule(delay, () -> this.mailbox.execute(() -> submit(delivery, command, fallback)));
 		}
 	}
 
-	private void submit(Delivery delivery, Command command) {
-		if (this.deliveries.get(delivery.assignment().token()) == delivery) {
+	private boolean isCurrent(Delivery delivery) {
+		return this.deliveries.get(delivery.assignment().token()) == delivery;
+	}
+
+	private void submit(Delivery delivery, Command command, @Nullable Runnable fallback) {
+		if (isCurrent(delivery)) {
 			this.session.submit(command)
-				.whenComplete((result, ex) -> this.mailbox.execute(() -> submitted(delivery, command, result, ex)));
+				.whenComplete(
+						(result, ex) -> this.mailbox.execute(() -> submitted(delivery, command, fallback, result, ex)));
 		}
 	}
 
-	private void submitted(Delivery delivery, Command command, @Nullable Result result, @Nullable Throwable ex) {
+	private void submitted(Delivery delivery, Command command, @Nullable Runnable fallback, @Nullable Result result,
+			@Nullable Throwable ex) {
 		Throwable failure = (ex != null) ? AtomixException.unwrap(ex) : null;
 		if (failure instanceof UnknownOutcomeException unknown) {
 			delivery.markOutcomeUnknown(unknown);
 		}
-		if (command instanceof TaskMessages.Fail fail && TaskFeatureLevel.isTooLow(failure)) {
-			logger.warn("Task {} of the queue '{}' has failed, and will be delivered again in a moment. {}",
-					delivery.assignment().id(), this.id.name(), TaskFeatureLevel.REQUIREMENT);
-			settle(delivery, new TaskMessages.Settle(this.id, fail.token(), false), PAUSE);
+		if (fallback != null && TaskFeatureLevel.isTooLow(failure)) {
+			fallback.run();
 		}
 		else if (result != null || failure instanceof CommandRejectedException) {
 			this.deliveries.remove(delivery.assignment().token(), delivery);
@@ -252,7 +313,7 @@ final class LocalConsumer {
 		}
 		else if (this.session.state() != SessionState.CLOSED) {
 			// What was sent may yet be applied, but then once more does no harm.
-			settle(delivery, command, PAUSE);
+			settle(delivery, command, fallback, PAUSE);
 		}
 	}
 
@@ -301,13 +362,22 @@ final class LocalConsumer {
 	void close() {
 		if (!this.closed) {
 			this.closed = true;
+			List<Long> begun = this.deliveries.values()
+				.stream()
+				.filter((delivery) -> !delivery.withhold())
+				.map((delivery) -> delivery.assignment().token())
+				.toList();
 			forget();
+			if (this.id.type() == PrimitiveType.TASK_QUEUE.code()) {
+				// The cancellation follows for a cluster that does not know this command.
+				this.cleanup.submit(new TaskMessages.Leave(this.id, number(), begun));
+			}
 			this.cleanup.submit(cancellation());
 		}
 	}
 
 	private Command cancellation() {
-		return new DeliveryMessages.Cancel(this.id, this.number);
+		return new DeliveryMessages.Cancel(this.id, number());
 	}
 
 }

@@ -81,7 +81,8 @@ final class LocalConsumers {
 	 * @param receiver called for each delivery
 	 * @return the registration, once the cluster knows of it
 	 */
-	CompletableFuture<Registration> add(LongFunction<Command> command, Executor executor, Consumer<Delivery> receiver) {
+	CompletableFuture<Registration> add(LongFunction<DeliveryMessages.Consume> command, Executor executor,
+			Consumer<Delivery> receiver) {
 		CompletableFuture<Registration> added = new CompletableFuture<>();
 		this.mailbox.execute(() -> {
 			PrimitiveClosedException reason = this.closed;
@@ -90,8 +91,8 @@ final class LocalConsumers {
 				return;
 			}
 			long number = this.nextNumber++;
-			LocalConsumer localConsumer = new LocalConsumer(this.session, this.id, this.mailbox, number,
-					() -> this.operations.apply(command.apply(number)), executor, receiver);
+			LocalConsumer localConsumer = new LocalConsumer(this.session, this.id, this.mailbox, command.apply(number),
+					this.operations, executor, receiver);
 			this.localConsumers.put(number, localConsumer);
 			localConsumer.open().whenComplete((result, ex) -> {
 				if (ex != null) {

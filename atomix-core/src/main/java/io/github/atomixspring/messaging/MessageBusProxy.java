@@ -17,7 +17,6 @@
 package io.github.atomixspring.messaging;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -115,7 +114,7 @@ final class MessageBusProxy extends AbstractPrimitive implements DistributedMess
 			reply = failure(token, ex.toString());
 		}
 		finally {
-			delivery.settle(reply, Duration.ZERO);
+			delivery.settle(reply);
 		}
 	}
 

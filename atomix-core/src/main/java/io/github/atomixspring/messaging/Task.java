@@ -75,8 +75,8 @@ public interface Task<T> {
 
 	/**
 	 * Reports that the task has failed, so that it moves to the end of the queue and is
-	 * delivered again. After the first failure this happens immediately, and after
-	 * further failures with a delay of up to one second.
+	 * delivered again. After the first failure this happens immediately. Then the pause
+	 * doubles from 10 milliseconds up to a minute, and this consumer is free meanwhile.
 	 * @return as for {@link #complete()}
 	 */
 	CompletableFuture<Boolean> fail();

@@ -40,7 +40,8 @@ public interface TaskHandler<T> {
 	 * a consumer can decode it or handles it in this method. To remove the task from the
 	 * queue, return normally, as for any task that is done.
 	 * @param task the task
-	 * @throws Exception if the task has failed: it is delivered again after a second
+	 * @throws Exception if the task has failed: it is delivered again after a second or
+	 * more
 	 */
 	default void handle(UnreadableTask<T> task) throws Exception {
 		throw task.reason();

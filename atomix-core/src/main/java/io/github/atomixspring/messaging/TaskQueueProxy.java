@@ -203,10 +203,10 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 	}
 
 	private void handle(Delivery delivery, Acknowledgement acknowledgement, TaskHandler<T> handler) {
-		Task<T> task = read(delivery);
+		AbstractDeliveredTask<T> task = read(delivery);
 		boolean failed = true;
 		try {
-			if (task instanceof UnreadableTask<T> unreadable) {
+			if (task instanceof DeliveredUnreadableTask<T> unreadable) {
 				handler.handle(unreadable);
 			}
 			else {
@@ -215,6 +215,7 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 			failed = false;
 		}
 		catch (Exception ex) {
+			task.fail(ex);
 			report(task, ex);
 		}
 		finally {
@@ -222,12 +223,12 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 				task.fail();
 			}
 			else if (acknowledgement == Acknowledgement.AUTOMATIC) {
-				DeliveredTask.complete(delivery, id());
+				delivery.settle(task.settlement(true));
 			}
 		}
 	}
 
-	private Task<T> read(Delivery delivery) {
+	private AbstractDeliveredTask<T> read(Delivery delivery) {
 		try {
 			return new DeliveredTask<>(session(), id(), delivery, this.encoding.decode(delivery.content()));
 		}

@@ -26,8 +26,12 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.runtime.TaskDelivery;
 import io.github.atomixspring.primitive.CommandRejectedException;
+import io.github.atomixspring.primitive.Registration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -88,6 +92,54 @@ class DelayedTaskQueueTests {
 		this.cluster.advance(Duration.ofMinutes(30));
 		assertThat(this.delivered).containsExactly("a1", "a2");
 		assertThat(this.queue.statistics().completed()).isZero();
+	}
+
+	@Test
+	void failingTaskDoesNotOccupyTheConsumerDuringItsPause() {
+		this.cluster.raise(FeatureLevel.DELAYED_TASKS);
+		this.queue.consume((task) -> {
+			if (task.value().equals("failing")) {
+				task.fail();
+			}
+			else {
+				this.delivered.add(task.value());
+			}
+		});
+		this.queue.submit("failing");
+		this.cluster.advance(Duration.ofSeconds(5));
+		this.queue.submit("healthy");
+		assertThat(this.delivered).containsExactly("healthy");
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { FeatureLevel.UNTOUCHED_TASKS - 1, FeatureLevel.UNTOUCHED_TASKS })
+	void postponedTaskLosesNoAttemptAndWaitsForThePauseOfItsConsumer(int level) {
+		this.cluster.raise(level);
+		this.queue.consume((task) -> {
+			this.delivered.add(task.value() + task.deliveryCount());
+			if (this.delivered.size() == 1) {
+				((TaskDelivery) task).postpone(Duration.ZERO, Duration.ofSeconds(3));
+			}
+		});
+		this.queue.submit("a");
+		this.queue.submit("b");
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(this.delivered).containsExactly("a1");
+		assertThat(this.queue.statistics().running()).isEqualTo((level < FeatureLevel.UNTOUCHED_TASKS) ? 1 : 0);
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(this.delivered).containsExactly("a1", "a1", "b1");
+	}
+
+	@Test
+	void taskThatAClosedConsumerHasNeverSeenLosesNoAttempt() {
+		this.cluster.raise(FeatureLevel.UNTOUCHED_TASKS);
+		FakeSession stopping = this.cluster.connect("n2");
+		Registration first = create(stopping).consume((task) -> this.delivered.add("on the stopping node"));
+		stopping.dropEvents();
+		this.queue.submit("b");
+		first.close();
+		this.queue.consume((task) -> this.delivered.add(task.value() + task.deliveryCount()));
+		assertThat(this.delivered).containsExactly("b1");
 	}
 
 	@Test

@@ -187,8 +187,15 @@ class TaskQueueProxyTests {
 			throw new IllegalStateException("expected by the test");
 		});
 		this.other.submit("a");
-		this.cluster.advance(Duration.ofSeconds(60));
-		assertThat(this.tasks).hasSizeBetween(50, 80);
+		passSeconds(600);
+		assertThat(this.tasks).hasSizeBetween(20, 25);
+	}
+
+	// The cluster looks at its timers only at the end of each step.
+	private void passSeconds(int seconds) {
+		for (int i = 0; i < seconds; i++) {
+			this.cluster.advance(Duration.ofSeconds(1));
+		}
 	}
 
 	@Test
@@ -199,24 +206,24 @@ class TaskQueueProxyTests {
 		wrong.consume((task) -> numbers.add(task.value()));
 		this.queue.submit("a long text");
 		this.queue.consume(this.tasks::add);
-		this.cluster.advance(Duration.ofSeconds(5));
+		passSeconds(5);
 		assertThat(values()).containsExactly("a long text");
 		assertThat(numbers).isEmpty();
 		assertThat(this.queue.statistics()).isEqualTo(new TaskQueueStatistics(0, 0, 1, 2));
 	}
 
 	@Test
-	void taskThatNobodyCanDecodeIsGivenBackOnceASecond() {
+	void taskThatNobodyCanDecodeIsGivenBackAfterGrowingPauses() {
 		DistributedTaskQueue<Integer> wrong = create(this.otherSession,
 				TaskQueueOptions.of(Codecs.ints()).withCapacity(100));
 		List<Integer> numbers = new CopyOnWriteArrayList<>();
 		wrong.consume((task) -> numbers.add(task.value()));
 		this.queue.submit("a long text");
-		this.cluster.advance(Duration.ofSeconds(60));
+		passSeconds(60);
 		this.queue.consume(this.tasks::add);
-		this.cluster.advance(Duration.ofSeconds(2));
+		passSeconds(122);
 		assertThat(values()).containsExactly("a long text");
-		assertThat(this.tasks.get(0).deliveryCount()).isBetween(55, 65);
+		assertThat(this.tasks.get(0).deliveryCount()).isBetween(10, 20);
 		assertThat(numbers).isEmpty();
 	}
 

@@ -18,6 +18,8 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Messages by which work is handed to consumers: tasks, and requests of the message bus.
  */
@@ -110,9 +112,23 @@ public final class DeliveryMessages {
 	 * @param token the number of this assignment; it only increases
 	 * @param id the number of what is assigned, the same each time
 	 * @param delivery how often it was assigned, this time included
+	 * @param suspicion not null if it is a task that may have crashed a consumer
 	 */
-	public record Assignment(long token, long id, int delivery) {
+	public record Assignment(long token, long id, int delivery, @OmitIfNull @Nullable Suspicion suspicion) {
 
+		public Assignment(long token, long id, int delivery) {
+			this(token, id, delivery, null);
+		}
+
+	}
+
+	/**
+	 * That the session of a consumer has ended while it had a task.
+	 *
+	 * @param excused whether that has happened only once, and there is another
+	 * explanation: the session had further tasks, or was silent before it got this one
+	 */
+	public record Suspicion(boolean excused) {
 	}
 
 }

@@ -109,6 +109,22 @@ public final class FeatureLevel {
 	public static final int DOWNTIME = 5;
 
 	/**
+	 * A task that a consumer has not attempted goes back without counting as delivered,
+	 * and a consumer can stop taking tasks.
+	 */
+	public static final int UNTOUCHED_TASKS = 5;
+
+	/**
+	 * A consumer gets only one task at a time that may have crashed another one.
+	 */
+	public static final int SUSPECT_TASKS = 5;
+
+	/**
+	 * Tasks for the same instant are due in the order in which they were submitted.
+	 */
+	public static final int ORDERED_DELAYS = 5;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
 	public static final int LATEST = OUTBOX;

@@ -154,6 +154,72 @@ public final class TaskMessages {
 	}
 
 	/**
+	 * Ends an assignment that does not count as a delivery. Answers {@link Result.Flag}:
+	 * whether it was in force.
+	 *
+	 * @param token the token of the assignment
+	 * @param delay the pause before the task is assigned again. With zero, it goes back
+	 * to its place in the line
+	 * @param dueAt when the pause ends by the wall clock of the sender
+	 */
+	@Kind(220)
+	public record Postpone(PrimitiveId target, long token, long delay, long dueAt) implements Command, Releasing {
+
+		public Postpone {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.UNTOUCHED_TASKS;
+		}
+
+	}
+
+	/**
+	 * Changes how many tasks a consumer takes at a time. It keeps those that it has.
+	 * Answers {@link Result.Flag}: whether the consumer was there.
+	 *
+	 * @param consumer the number of the consumer
+	 * @param parallelism the new number, which may be zero
+	 */
+	@Kind(221)
+	public record Resize(PrimitiveId target, long consumer, int parallelism) implements Command, Releasing {
+
+		public Resize {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.UNTOUCHED_TASKS;
+		}
+
+	}
+
+	/**
+	 * Takes a consumer away, as {@link DeliveryMessages.Cancel} does, but only counts the
+	 * deliveries that have reached its handler.
+	 *
+	 * @param consumer the number of the consumer
+	 * @param begun the tokens of those deliveries
+	 */
+	@Kind(222)
+	public record Leave(PrimitiveId target, long consumer, List<Long> begun) implements Command, Releasing {
+
+		public Leave {
+			RequiredFields.check(target);
+			begun = List.copyOf(begun);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.UNTOUCHED_TASKS;
+		}
+
+	}
+
+	/**
 	 * Makes a delayed or dead task pending. Answers {@link Result.Number}: how many there
 	 * were.
 	 *

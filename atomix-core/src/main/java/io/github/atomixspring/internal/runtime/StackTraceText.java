@@ -68,8 +68,18 @@ public final class StackTraceText {
 	 */
 	public static String title(Throwable failure, int maxLength) {
 		// The message itself may have half a surrogate pair, which CBOR cannot encode.
-		return new String(Texts.truncate(failure.toString(), maxLength).getBytes(StandardCharsets.UTF_8),
+		return new String(Texts.truncate(describe(failure), maxLength).getBytes(StandardCharsets.UTF_8),
 				StandardCharsets.UTF_8);
+	}
+
+	private static String describe(Throwable failure) {
+		try {
+			return Objects.requireNonNull(failure.toString());
+		}
+		catch (RuntimeException | LinkageError | StackOverflowError ex) {
+			// A message that is built on demand can fail, as with a lazy JPA entity.
+			return failure.getClass().getName() + ", whose message fails with a " + ex.getClass().getName();
+		}
 	}
 
 }

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.statemachine;
 
+import io.github.atomixspring.internal.protocol.DeliveryMessages.Suspicion;
 import io.github.atomixspring.internal.protocol.TaskMessages.Failure;
 import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +32,11 @@ import org.jspecify.annotations.Nullable;
  * @param delay what it waits for, or null if it is not delayed
  * @param failure its last failure, or null
  * @param dead whether it is in the dead-letter queue
+ * @param suspicion not null if its last attempt may have crashed the consumer
  */
 record QueuedTask(long id, long position, int deliveries, @Nullable Request request, byte[] content,
-		@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead) {
+		@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
+		@Nullable Suspicion suspicion) {
 
 	boolean wasDelivered() {
 		// A task that an operator has retried counts its deliveries from zero again.
@@ -46,22 +49,31 @@ record QueuedTask(long id, long position, int deliveries, @Nullable Request requ
 
 	QueuedTask withDeliveries(int count) {
 		return new QueuedTask(this.id, this.position, count, this.request, this.content, this.key, this.delay,
-				this.failure, this.dead);
+				this.failure, this.dead, this.suspicion);
+	}
+
+	QueuedTask undelivered() {
+		return withDeliveries(this.deliveries - 1);
+	}
+
+	QueuedTask withSuspicion(@Nullable Suspicion newSuspicion) {
+		return new QueuedTask(this.id, this.position, this.deliveries, this.request, this.content, this.key, this.delay,
+				this.failure, this.dead, newSuspicion);
 	}
 
 	QueuedTask pendingAt(long newPosition) {
 		return new QueuedTask(this.id, newPosition, this.deliveries, this.request, this.content, this.key, null,
-				(this.failure != null) ? this.failure.withoutStackTrace() : null, false);
+				(this.failure != null) ? this.failure.withoutStackTrace() : null, false, this.suspicion);
 	}
 
 	QueuedTask delayed(Delay newDelay) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.request, this.content, this.key, newDelay,
-				this.failure, false);
+				this.failure, false, this.suspicion);
 	}
 
 	QueuedTask failed(Failure newFailure, boolean nowDead) {
 		return new QueuedTask(this.id, this.position, this.deliveries, this.request, this.content, this.key, null,
-				newFailure, nowDead);
+				newFailure, nowDead, null);
 	}
 
 	/**

@@ -52,6 +52,12 @@ final class TaskBacklog {
 			Comparator.<QueuedTask>comparingLong((task) -> delayOf(task).deadline()).thenComparingLong(QueuedTask::id));
 
 	/**
+	 * The delayed tasks again, by the times that wall clocks have given them.
+	 */
+	private final TreeSet<QueuedTask> byDueTime = new TreeSet<>(
+			Comparator.<QueuedTask>comparingLong((task) -> delayOf(task).dueAt()).thenComparingLong(QueuedTask::id));
+
+	/**
 	 * The dead tasks, by id.
 	 */
 	private final TreeMap<Long, QueuedTask> dead = new TreeMap<>();
@@ -77,6 +83,7 @@ final class TaskBacklog {
 		}
 		else if (task.delay() != null) {
 			this.delayed.add(task);
+			this.byDueTime.add(task);
 			updateTimer(context);
 		}
 		else {
@@ -85,6 +92,24 @@ final class TaskBacklog {
 		if (task.key() != null) {
 			this.keys.put(task.key(), task);
 		}
+	}
+
+	/**
+	 * Returns a new delayed task with a deadline that does not overtake the task that is
+	 * due just before it. Each deadline is late by the time that its command took to
+	 * reach the log, so tasks for the same instant would otherwise be shuffled.
+	 */
+	QueuedTask inOrder(QueuedTask task) {
+		QueuedTask previous = this.byDueTime.lower(task);
+		if (previous == null) {
+			return task;
+		}
+		Delay own = delayOf(task);
+		Delay other = delayOf(previous);
+		long lead = other.deadline() - own.deadline();
+		boolean comparable = other.node().equals(own.node()) || other.dueAt() == own.dueAt();
+		return (comparable && lead > 0 && lead <= CLOCK_TOLERANCE)
+				? task.delayed(new Delay(other.deadline(), own.dueAt(), own.node())) : task;
 	}
 
 	/**
@@ -100,6 +125,7 @@ final class TaskBacklog {
 		}
 		else if (task.delay() != null) {
 			this.delayed.remove(task);
+			this.byDueTime.remove(task);
 			updateTimer(context);
 		}
 		else {
@@ -110,10 +136,17 @@ final class TaskBacklog {
 		}
 	}
 
-	QueuedTask takeFirstPending(Context context) {
-		QueuedTask first = this.pending.firstEntry().getValue();
-		remove(first, context);
-		return first;
+	/**
+	 * Returns the first pending task, or null if there is none.
+	 * @param skipSuspects whether to pass over the tasks that may have crashed a consumer
+	 */
+	@Nullable QueuedTask firstPending(boolean skipSuspects) {
+		for (QueuedTask task : this.pending.values()) {
+			if (!skipSuspects || task.suspicion() == null) {
+				return task;
+			}
+		}
+		return null;
 	}
 
 	/**

@@ -26,11 +26,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Assignment;
+import io.github.atomixspring.internal.protocol.DeliveryMessages.Suspicion;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
@@ -129,6 +131,15 @@ final class TaskService extends Service {
 		if (command instanceof TaskMessages.Fail fail) {
 			return fail(fail, session, context);
 		}
+		if (command instanceof TaskMessages.Postpone postpone) {
+			return new Result.Flag(postpone(postpone, session, context));
+		}
+		if (command instanceof TaskMessages.Resize resize) {
+			return resize(new Request(session, resize.consumer()), resize.parallelism());
+		}
+		if (command instanceof TaskMessages.Leave leave) {
+			return new Result.Flag(leave(new Request(session, leave.consumer()), leave.begun(), context));
+		}
 		if (command instanceof TaskMessages.Retry retry) {
 			return retry(retry.id(), context);
 		}
@@ -143,7 +154,8 @@ final class TaskService extends Service {
 			return consume(new Request(session, consume.consumer()), consume.parallelism(), context);
 		}
 		if (command instanceof DeliveryMessages.Cancel cancel) {
-			return new Result.Flag(cancel(new Request(session, cancel.consumer()), false, context));
+			return new Result.Flag(
+					cancel(new Request(session, cancel.consumer()), (token) -> running(token).task(), context));
 		}
 		Result result = this.receipts.apply(command, session, this.born);
 		return (result != null) ? result : misfit(command);
@@ -181,8 +193,11 @@ final class TaskService extends Service {
 			withdraw(key, context);
 		}
 		QueuedTask task = newTask(null, schedule.task(), key, context);
-		this.backlog.add((schedule.delay() > 0)
-				? task.delayed(delay(schedule.delay(), schedule.dueAt(), session, context)) : task, context);
+		if (schedule.delay() > 0) {
+			task = task.delayed(delay(schedule.delay(), schedule.dueAt(), session, context));
+			task = (context.level() >= FeatureLevel.ORDERED_DELAYS) ? this.backlog.inOrder(task) : task;
+		}
+		this.backlog.add(task, context);
 		return new Receipt(task.id(), Receipt.DONE);
 	}
 
@@ -221,7 +236,7 @@ final class TaskService extends Service {
 	private QueuedTask newTask(@Nullable Request request, byte[] content, @Nullable String key, Context context) {
 		long id = context.nextNumber();
 		this.born = Math.min(this.born, id);
-		return new QueuedTask(id, id, 0, request, content, key, null, null, false);
+		return new QueuedTask(id, id, 0, request, content, key, null, null, false, null);
 	}
 
 	private static Delay delay(long millis, long dueAt, long session, Context context) {
@@ -320,7 +335,7 @@ final class TaskService extends Service {
 	}
 
 	private static Assignment assignment(long token, QueuedTask task) {
-		return new Assignment(token, task.id(), task.deliveries());
+		return new Assignment(token, task.id(), task.deliveries(), task.suspicion());
 	}
 
 	private Running running(long token) {
@@ -343,7 +358,7 @@ final class TaskService extends Service {
 			this.receipts.done(task.request(), task.id(), context);
 		}
 		else if (wanted) {
-			this.backlog.append(task, context);
+			this.backlog.append(task.withSuspicion(null), context);
 		}
 		return true;
 	}
@@ -374,6 +389,39 @@ final class TaskService extends Service {
 		return new Result.Flag(true);
 	}
 
+	private boolean postpone(TaskMessages.Postpone postpone, long session, Context context) {
+		if (!isAssigned(postpone.token(), session)) {
+			return false;
+		}
+		QueuedTask task = running(postpone.token()).task().undelivered();
+		if (unassign(postpone.token())) {
+			this.backlog.add((postpone.delay() > 0)
+					? task.delayed(delay(postpone.delay(), postpone.dueAt(), session, context)) : task, context);
+		}
+		return true;
+	}
+
+	private Result resize(Request request, int parallelism) {
+		if (parallelism < 0 || parallelism > TaskMessages.MAX_PARALLELISM) {
+			return ErrorCode.ILLEGAL.failure("The parallelism must be from 0 to " + TaskMessages.MAX_PARALLELISM);
+		}
+		Consumer consumer = this.consumers.get(request);
+		if (consumer != null) {
+			consumer.parallelism = parallelism;
+			updateTurn(request, consumer);
+		}
+		return new Result.Flag(consumer != null);
+	}
+
+	private void updateTurn(Request request, Consumer consumer) {
+		if (consumer.tokens.size() < consumer.parallelism) {
+			this.ready.add(request);
+		}
+		else {
+			this.ready.remove(request);
+		}
+	}
+
 	/**
 	 * Ends an assignment.
 	 * @return whether the task is still wanted, which means that it was not withdrawn
@@ -388,54 +436,89 @@ final class TaskService extends Service {
 		Consumer consumer = this.consumers.get(assigned.consumer());
 		if (consumer != null) {
 			consumer.tokens.remove(token);
-			this.ready.add(assigned.consumer());
+			consumer.suspects.remove(token);
+			updateTurn(assigned.consumer(), consumer);
 		}
 		return wanted;
 	}
 
-	private boolean cancel(Request request, boolean sessionEnded, Context context) {
+	private boolean leave(Request request, List<Long> begun, Context context) {
+		TreeSet<Long> counted = new TreeSet<>(begun);
+		return cancel(request, (token) -> {
+			QueuedTask task = running(token).task();
+			return counted.contains(token) ? task : task.undelivered();
+		}, context);
+	}
+
+	/**
+	 * Returns what becomes of a task whose consumer's session has ended.
+	 * @param several whether the session had other tasks too
+	 */
+	private static QueuedTask abandoned(Running assigned, boolean several, Context context) {
+		QueuedTask task = assigned.task();
+		// A first delivery always counts, so that a count of 1 proves that the task has
+		// not run before.
+		if (assigned.doubtful() && task.deliveries() > 1) {
+			return task.undelivered();
+		}
+		return (context.level() >= FeatureLevel.SUSPECT_TASKS)
+				? task.withSuspicion(new Suspicion(task.suspicion() == null && (several || assigned.doubtful())))
+				: task;
+	}
+
+	/**
+	 * Takes a consumer away, and puts its tasks back in their places.
+	 * @param returned gives the task to put back for each token
+	 */
+	private boolean cancel(Request request, LongFunction<QueuedTask> returned, Context context) {
 		Consumer consumer = this.consumers.remove(request);
 		if (consumer == null) {
 			return false;
 		}
 		this.ready.remove(request);
 		for (long token : consumer.tokens) {
-			Running assigned = running(token);
-			QueuedTask task = assigned.task();
+			QueuedTask task = returned.apply(token);
 			if (unassign(token)) {
-				this.backlog.add(
-						(sessionEnded && assigned.doubtful()) ? task.withDeliveries(task.deliveries() - 1) : task,
-						context);
+				this.backlog.add(task, context);
 			}
 		}
 		return true;
 	}
 
 	private void assign(Context context) {
-		while (!this.backlog.pending().isEmpty() && !this.ready.isEmpty()) {
-			Request request = this.ready.iterator().next();
-			this.ready.remove(request);
+		Iterator<Request> turns = this.ready.iterator();
+		while (!this.backlog.pending().isEmpty() && turns.hasNext()) {
+			Request request = turns.next();
 			Consumer consumer = this.consumers.get(request);
-			if (consumer != null) {
-				QueuedTask task = this.backlog.takeFirstPending(context).delivered();
-				long token = context.nextNumber();
-				// A first delivery always counts, so that a count of 1 proves that the
-				// task has not run before.
-				boolean doubtful = task.deliveries() > 1 && context.level() >= FeatureLevel.FAIR_DELIVERY_COUNTS
-						&& context.isSilent(request.session());
-				start(token, new Running(task, request, doubtful), consumer, false);
-				if (consumer.tokens.size() < consumer.parallelism) {
-					this.ready.add(request);
+			// With one suspect at a time, the next crash shows which one is to blame.
+			QueuedTask task = this.backlog.firstPending(consumer != null && !consumer.suspects.isEmpty());
+			if (task != null) {
+				turns.remove();
+				if (consumer != null) {
+					this.backlog.remove(task, context);
+					deliver(task.delivered(), request, consumer, context);
 				}
-				context.send(request.session(),
-						new DeliveryMessages.Assigned(id(), request.number(), assignment(token, task), task.content()));
+				turns = this.ready.iterator();
 			}
 		}
+	}
+
+	private void deliver(QueuedTask task, Request request, Consumer consumer, Context context) {
+		long token = context.nextNumber();
+		int level = (task.deliveries() > 1) ? FeatureLevel.FAIR_DELIVERY_COUNTS : FeatureLevel.SUSPECT_TASKS;
+		boolean doubtful = context.level() >= level && context.isSilent(request.session());
+		start(token, new Running(task, request, doubtful), consumer, false);
+		updateTurn(request, consumer);
+		context.send(request.session(),
+				new DeliveryMessages.Assigned(id(), request.number(), assignment(token, task), task.content()));
 	}
 
 	private void start(long token, Running assigned, Consumer consumer, boolean withdrawn) {
 		this.running.put(token, assigned);
 		consumer.tokens.add(token);
+		if (assigned.task().suspicion() != null) {
+			consumer.suspects.add(token);
+		}
 		if (assigned.task().key() != null && !withdrawn) {
 			this.runningKeys.put(assigned.task().key(), token);
 		}
@@ -465,7 +548,12 @@ final class TaskService extends Service {
 	void release(long session, Context context) {
 		this.receipts.release(session);
 		if (this.consumers.hasSession(session)) {
-			this.consumers.requests(session).forEach((request) -> cancel(request, true, context));
+			boolean several = this.running.values()
+				.stream()
+				.filter((assigned) -> assigned.consumer().session() == session)
+				.count() > 1;
+			this.consumers.requests(session)
+				.forEach((request) -> cancel(request, (token) -> abandoned(running(token), several, context), context));
 			assign(context);
 		}
 	}
@@ -561,7 +649,8 @@ final class TaskService extends Service {
 		Request request = task.request();
 		boolean awaited = this.receipts.isAwaited(request, task.id());
 		Details details = new Details(task.key(), task.delay(), task.failure(), task.dead(),
-				assigned != null && isWithdrawn(token, task), assigned != null && assigned.doubtful());
+				assigned != null && isWithdrawn(token, task), assigned != null && assigned.doubtful(),
+				task.suspicion());
 		return new TaskEntry(task.id(), task.position(), task.deliveries(), awaited ? request : null, task.content(),
 				token, (assigned != null) ? assigned.consumer() : null, details.equals(Details.NONE) ? null : details);
 	}
@@ -579,7 +668,8 @@ final class TaskService extends Service {
 		for (TaskEntry entry : ((Tasks) part).tasks()) {
 			Details details = Objects.requireNonNullElse(entry.details(), Details.NONE);
 			QueuedTask task = new QueuedTask(entry.id(), entry.position(), entry.deliveries(), entry.request(),
-					entry.content(), details.key(), details.delay(), details.failure(), details.dead());
+					entry.content(), details.key(), details.delay(), details.failure(), details.dead(),
+					details.suspicion());
 			if (entry.request() != null) {
 				this.receipts.await(entry.request(), entry.id());
 			}
@@ -597,8 +687,8 @@ final class TaskService extends Service {
 	/**
 	 * A task that is assigned.
 	 *
-	 * @param doubtful whether the consumer's session was already silent, so that the
-	 * delivery does not count if the session ends
+	 * @param doubtful whether the consumer's session was already silent, so that the task
+	 * is not to blame if the session ends
 	 */
 	private record Running(QueuedTask task, Request consumer, boolean doubtful) {
 
@@ -609,9 +699,14 @@ final class TaskService extends Service {
 	 */
 	private static final class Consumer {
 
-		private final int parallelism;
-
 		private final TreeSet<Long> tokens = new TreeSet<>();
+
+		/**
+		 * The tokens of those of its tasks that may have crashed another consumer.
+		 */
+		private final TreeSet<Long> suspects = new TreeSet<>();
+
+		private int parallelism;
 
 		Consumer(int parallelism) {
 			this.parallelism = parallelism;
@@ -675,9 +770,9 @@ final class TaskService extends Service {
 	 * What a task can have from {@link FeatureLevel#DELAYED_TASKS} on.
 	 */
 	record Details(@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
-			boolean withdrawn, boolean doubtful) {
+			boolean withdrawn, boolean doubtful, @OmitIfNull @Nullable Suspicion suspicion) {
 
-		static final Details NONE = new Details(null, null, null, false, false, false);
+		static final Details NONE = new Details(null, null, null, false, false, false, null);
 
 	}
 

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.DeliveryMessages;
@@ -119,7 +120,10 @@ class DelayedTaskModelTests {
 		else if (operation < 98) {
 			this.log.close(this.consumer);
 			this.consumer = 0;
-			in(TaskState.RUNNING).forEach((task) -> task.state = TaskState.PENDING);
+			in(TaskState.RUNNING).forEach((task) -> {
+				task.state = TaskState.PENDING;
+				task.suspect = true;
+			});
 			this.tasks.removeIf((task) -> task.withdrawn);
 		}
 	}
@@ -134,7 +138,7 @@ class DelayedTaskModelTests {
 
 	private void schedule(String key, long delay) {
 		List<ModelTask> waiting = matching((task) -> task.state != TaskState.RUNNING);
-		Result result = submit(new TaskMessages.Schedule(QUEUE, new byte[1], delay, 0, key));
+		Result result = submit(new TaskMessages.Schedule(QUEUE, new byte[1], delay, this.log.now() + delay, key));
 		if (waiting.size() >= CAPACITY && waiting.stream().noneMatch((task) -> key != null && key.equals(task.key))) {
 			see("full");
 			assertThat(((Result.Failure) result).code()).isEqualTo(ErrorCode.LIMIT.code());
@@ -179,6 +183,7 @@ class DelayedTaskModelTests {
 				QUEUE, task.token, outcome == 5, pause, new TaskMessages.Failure("e", "trace", 1));
 		assertThat(submit(command)).as("by another session").isEqualTo(new Result.Flag(false));
 		assertThat(this.log.submit(this.consumer, command)).isEqualTo(new Result.Flag(true));
+		task.suspect = false;
 		if (done || task.withdrawn) {
 			this.tasks.remove(task);
 		}
@@ -224,7 +229,14 @@ class DelayedTaskModelTests {
 
 	private void assign() {
 		int room = (this.consumer != 0) ? PARALLELISM - in(TaskState.RUNNING).size() : 0;
-		List<ModelTask> next = in(TaskState.PENDING).stream().limit(room).toList();
+		ModelTask suspect = Stream.concat(in(TaskState.RUNNING).stream(), in(TaskState.PENDING).stream())
+			.filter((task) -> task.suspect)
+			.findFirst()
+			.orElse(null);
+		List<ModelTask> next = in(TaskState.PENDING).stream()
+			.filter((task) -> !task.suspect || task == suspect)
+			.limit(room)
+			.toList();
 		List<DeliveryMessages.Assignment> sent = this.log.events(this.consumer)
 			.stream()
 			.map((event) -> ((DeliveryMessages.Assigned) event).assignment())
@@ -284,6 +296,8 @@ class DelayedTaskModelTests {
 		private boolean delivered;
 
 		private boolean withdrawn;
+
+		private boolean suspect;
 
 		ModelTask(long id, String key) {
 			this.id = id;
