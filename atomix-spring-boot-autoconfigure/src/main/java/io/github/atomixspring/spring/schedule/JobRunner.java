@@ -238,6 +238,9 @@ final class JobRunner {
 	}
 
 	private @Nullable Claim claim(LockHandle lock) {
+		// While the database is down, a claim would take effect without being answered.
+		// If this node ended then, nobody could tell that the method was never called.
+		this.store.awaitWritable();
 		AtomicReference<@Nullable Claim> sent = new AtomicReference<>();
 		try {
 			update(lock, (state, change, transaction) -> {

@@ -47,6 +47,8 @@ final class JobStore {
 
 	static final String PREFIX = "atomix:{jobs}:";
 
+	private static final String NO_JOB = "";
+
 	private static final int ATTEMPTS = 100;
 
 	private static final int STACK_TRACES = 10;
@@ -104,6 +106,21 @@ final class JobStore {
 
 	DistributedMap<String, ClusterClock.Reading> readings() {
 		return this.atomix.map(PREFIX + "clocks", String.class, ClusterClock.Reading.class);
+	}
+
+	/**
+	 * Returns what the latest instance of each role has offered. See {@link MissingJobs}.
+	 */
+	DistributedMap<String, JobOffer> roles() {
+		return this.atomix.map(PREFIX + "roles", String.class, JobOffer.class);
+	}
+
+	/**
+	 * Returns once the cluster has stored a write that changes nothing. A read would not
+	 * do, because it only waits for the database if there is a write to store.
+	 */
+	void awaitWritable() {
+		states().remove(NO_JOB);
 	}
 
 	JobState require(String job) {

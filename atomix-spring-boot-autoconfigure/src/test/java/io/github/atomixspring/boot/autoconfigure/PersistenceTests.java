@@ -18,10 +18,13 @@ package io.github.atomixspring.boot.autoconfigure;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,6 +36,7 @@ import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
 import io.github.atomixspring.spring.schedule.JobExecution;
 import io.github.atomixspring.spring.schedule.JobOutcome;
+import io.github.atomixspring.spring.schedule.JobSchedule;
 import io.github.atomixspring.spring.schedule.NoSuchJobException;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Tag;
@@ -164,6 +168,40 @@ class PersistenceTests {
 			assertThat(this.jobs.runs).containsOnly("often");
 			assertThat(output).doesNotContain("has lost its data");
 		}
+	}
+
+	@Test
+	void tickDuringAnOutageRunsAlthoughItsInstanceStopsBeforeTheDatabaseIsBack(CapturedOutput output) {
+		JdbcTemplate jdbc = new JdbcTemplate(this.database);
+		AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
+		try (ConfigurableApplicationContext context = start("--atomix.session.operation-timeout=2s")) {
+			ClusterJobs before = startNightlyJob(context, now::get);
+			// After a run, the job has nothing more to write until its tick.
+			await().ignoreException(NoSuchJobException.class).untilAsserted(() -> before.runNow("nightly"));
+			await().until(() -> before.job("nightly").last() != null);
+			this.jobs.runs.clear();
+			jdbc.execute("ALTER TABLE ATOMIX_ARCHIVE RENAME TO UNREACHABLE");
+			now.set(now.get().plusSeconds(1));
+			await().atMost(Duration.ofMinutes(1)).until(() -> output.getAll().contains("schedule job 'nightly'"));
+			before.stop();
+			assertThat(this.jobs.runs).isEmpty();
+			jdbc.execute("ALTER TABLE UNREACHABLE RENAME TO ATOMIX_ARCHIVE");
+			ClusterJobs after = startNightlyJob(context, now::get);
+			await().atMost(Duration.ofMinutes(1)).ignoreExceptions().until(() -> !after.job("nightly").last().manual());
+			after.stop();
+			assertThat(after.history("nightly")).extracting(JobExecution::outcome)
+				.containsExactly(JobOutcome.SUCCEEDED, JobOutcome.SUCCEEDED);
+			assertThat(this.jobs.runs).containsExactly("nightly");
+		}
+	}
+
+	private ClusterJobs startNightlyJob(ApplicationContext context, InstantSource time) {
+		ClusterJobs cluster = new ClusterJobs(context.getBean(Atomix.class), time.withZone(ZoneOffset.UTC), Thread::new,
+				10, Duration.ZERO);
+		cluster.register("nightly", JobSchedule.fixedRate(Duration.ofDays(1)).initialDelay(Duration.ofSeconds(1)),
+				(run) -> this.jobs.runs.add("nightly"));
+		cluster.start();
+		return cluster;
 	}
 
 	@Test
