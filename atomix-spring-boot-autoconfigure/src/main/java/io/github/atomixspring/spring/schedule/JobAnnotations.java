@@ -103,7 +103,7 @@ final class JobAnnotations {
 						positive("missedAfter", resolve(this.annotation.missedAfter()), TimeUnit.MILLISECONDS),
 						this.annotation.overrun(), this.annotation.reruns(),
 						(timeout.isEmpty()) ? null : positive("timeout", timeout, TimeUnit.MILLISECONDS)),
-				work, initialDelay.equals(Schedule.NEVER));
+				work);
 	}
 
 	int springTasks() {

@@ -39,7 +39,7 @@ final class JobDeclaration {
 
 	private volatile boolean mustReview;
 
-	private @Nullable Schedule declared;
+	private @Nullable JobSettings declared;
 
 	private @Nullable String logged;
 
@@ -75,7 +75,7 @@ final class JobDeclaration {
 
 	void nodesChanged(@Nullable JobState state) {
 		JobDefinition own = this.job;
-		if (own != null && (state == null || !state.schedule().equals(own.schedule()) || this.check.isShared()
+		if (own != null && (state == null || !state.follows(own.settings()) || this.check.isShared()
 				|| state.isAhead(this.clock.now()))) {
 			this.mustReview = true;
 		}
@@ -147,19 +147,20 @@ final class JobDeclaration {
 	private boolean mustDeclare(JobDefinition own, JobState state) {
 		// The node that started last decides while it lives, so that a rolling update and
 		// its rollback both end with the schedule of the nodes that are left.
-		return !own.schedule().equals(this.declared)
-				|| (!state.schedule().equals(own.schedule()) && !this.clock.isAlive(state.declarer()));
+		JobSettings before = this.declared;
+		return before == null || !before.schedule().equals(own.schedule())
+				|| !before.initialDelay().equals(own.settings().initialDelay())
+				|| (!state.follows(own.settings()) && !this.clock.isAlive(state.declarer()));
 	}
 
 	private void declare(JobDefinition own, JobState before) {
 		Schedule schedule = own.schedule();
 		this.store.update(own.name(), null, this.clock::now, (state, step, transaction) -> {
 			if (state.handler() == null) {
-				state.planFirstTick(own.settings(), step);
-				state.declare(schedule, this.clock.process(), step);
+				state.declare(own.settings(), this.clock.process(), step);
 			}
 		});
-		this.declared = schedule;
+		this.declared = own.settings();
 		if (!before.schedule().equals(schedule)) {
 			logger.info(
 					"Job '" + own.name() + "' changes from " + before.schedule() + " to " + schedule + " on all nodes");

@@ -23,10 +23,8 @@ import java.util.regex.Pattern;
  * schedule with its handler.
  *
  * @param work what a run does
- * @param manualOnly whether this node leaves the schedule and its ticks to other nodes,
- * and takes only runs that were triggered manually
  */
-record JobDefinition(String name, JobSettings settings, Work work, boolean manualOnly) {
+record JobDefinition(String name, JobSettings settings, Work work) {
 
 	/**
 	 * Separates the name of a method's job from the number of a further schedule of that
@@ -47,10 +45,6 @@ record JobDefinition(String name, JobSettings settings, Work work, boolean manua
 	private static final Pattern NAME = Pattern
 		.compile("[\\p{L}\\p{N}_$][" + NAME_CHARACTERS + "]{0," + (MAX_NAME - 1) + "}");
 
-	JobDefinition(String name, JobSettings settings, Work work) {
-		this(name, settings, work, false);
-	}
-
 	static boolean isValidName(String name) {
 		return NAME.matcher(name).matches();
 	}
@@ -62,6 +56,14 @@ record JobDefinition(String name, JobSettings settings, Work work, boolean manua
 	static String toName(String text) {
 		String name = text.replaceAll("[^" + NAME_CHARACTERS + "]", "_");
 		return name.substring(Math.max(0, name.length() - MAX_NAME));
+	}
+
+	/**
+	 * Returns whether this node leaves the schedule and its ticks to other nodes, and
+	 * takes only runs that were triggered manually.
+	 */
+	boolean manualOnly() {
+		return this.settings.hasEndlessDelay();
 	}
 
 	boolean isAnnotated() {
@@ -79,6 +81,13 @@ record JobDefinition(String name, JobSettings settings, Work work, boolean manua
 	interface Work {
 
 		void run(JobRun run) throws Throwable;
+
+		/**
+		 * Returns what is equal for all jobs that run the same code.
+		 */
+		default Object code() {
+			return this;
+		}
 
 		/**
 		 * Prepares for runs, once the application has started.

@@ -98,8 +98,9 @@ public final class JobSchedule {
 	}
 
 	/**
-	 * Sets the time from when the cluster first sees the job to its first run. A cron
-	 * schedule cannot have one.
+	 * Sets the time from when the cluster first sees the job with this delay to its first
+	 * scheduled run. A cron schedule cannot have one. A delay of 36,500 days or more
+	 * turns the scheduled runs off.
 	 * @param initialDelay zero or a positive duration
 	 * @return a copy with this option
 	 */

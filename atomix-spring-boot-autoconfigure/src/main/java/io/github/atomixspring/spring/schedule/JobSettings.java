@@ -48,6 +48,13 @@ record JobSettings(Schedule schedule, Duration initialDelay, MissedTicks missed,
 		return Collections.min(List.of(Collections.max(List.of(duration, SHORTEST)), Schedule.NEVER));
 	}
 
+	/**
+	 * Returns whether the initial delay is the one that turns the scheduled runs off.
+	 */
+	boolean hasEndlessDelay() {
+		return this.initialDelay.equals(Schedule.NEVER);
+	}
+
 	boolean isTooLate(Instant tick, Instant now) {
 		return this.missed == MissedTicks.SKIP && tick.plus(this.missedAfter).isBefore(now);
 	}

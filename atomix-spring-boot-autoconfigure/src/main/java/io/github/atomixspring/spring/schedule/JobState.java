@@ -61,9 +61,15 @@ final class JobState {
 	private @Nullable Instant next;
 
 	/**
-	 * The last tick that was dealt with, or when the job was created.
+	 * The last tick that was dealt with, or when the initial delay began.
 	 */
 	private Instant previous = Instant.EPOCH;
+
+	/**
+	 * Whether no tick has been dealt with since the first one was planned. A write by an
+	 * earlier release resets it.
+	 */
+	private boolean beforeFirstTick;
 
 	private List<OwedRun> owed = new ArrayList<>();
 
@@ -99,23 +105,59 @@ final class JobState {
 
 	private void plan(JobSettings job, Instant now) {
 		this.schedule = job.schedule();
+		this.beforeFirstTick = true;
 		this.previous = now;
 		this.next = (job.schedule().kind() == Schedule.Kind.CRON) ? job.schedule().after(now)
 				: now.plus(job.initialDelay());
 	}
 
 	/**
-	 * Puts a schedule in force. The last tick that is due by the former one stays owed.
+	 * Puts a schedule in force, with its initial delay if the first tick is still to
+	 * come.
 	 * @param process who declares it
 	 * @param step the circumstances
 	 */
-	void declare(Schedule declared, String process, Step step) {
+	void declare(JobSettings job, String process, Step step) {
 		correctNextTick(step);
 		endPause(step);
-		this.declarer = process;
-		if (declared.equals(this.schedule)) {
-			return;
+		// A tick of a cron expression that is due already is not put off by a delay.
+		boolean cronIsDue = this.schedule.kind() == Schedule.Kind.CRON && due(step.now()) != null;
+		if (delayApplies(job) && (!cronIsDue || job.hasEndlessDelay())) {
+			// Only a new delay counts from now, or each deployment would postpone the
+			// job.
+			plan(job, (waitsFor(job.initialDelay())) ? this.previous : step.now());
 		}
+		else if (!job.schedule().equals(this.schedule)) {
+			change(job.schedule(), step);
+		}
+		this.declarer = process;
+	}
+
+	/**
+	 * Returns whether declaring these settings would leave the ticks as they are.
+	 */
+	boolean follows(JobSettings job) {
+		return job.schedule().equals(this.schedule) && (!delayApplies(job) || waitsFor(job.initialDelay()));
+	}
+
+	private boolean delayApplies(JobSettings job) {
+		return job.schedule().kind() != Schedule.Kind.CRON && (job.hasEndlessDelay() || awaitsFirstTick());
+	}
+
+	private boolean awaitsFirstTick() {
+		// Without the field, an empty history tells, and so does an endless delay.
+		boolean endless = waitsFor(Schedule.NEVER) && (!this.schedule.runsOnce() || this.declarer.isEmpty());
+		return this.beforeFirstTick || (this.nextEntry == 0 && this.runs == 0) || endless;
+	}
+
+	private boolean waitsFor(Duration delay) {
+		return this.schedule.kind() != Schedule.Kind.CRON && this.previous.plus(delay).equals(this.next);
+	}
+
+	/**
+	 * Changes the schedule. The last tick that is due by the former one stays owed.
+	 */
+	private void change(Schedule declared, Step step) {
 		if (this.mode == Mode.PAUSED) {
 			skipPause(step);
 		}
@@ -128,18 +170,8 @@ final class JobState {
 				: later(declared.after(this.previous), step.now());
 	}
 
-	/**
-	 * Plans the first tick anew if the job was created by a node that only runs it
-	 * manually, and no node has declared a schedule since.
-	 */
-	void planFirstTick(JobSettings job, Step step) {
-		if (this.declarer.isEmpty() && this.previous.plus(Schedule.NEVER).equals(this.next)) {
-			plan(job, step.now());
-		}
-	}
-
 	void store(StoredSchedule stored, Step step) {
-		declare(stored.settings().schedule(), handlerId(stored.handler()), step);
+		declare(stored.settings(), handlerId(stored.handler()), step);
 		this.missedAfter = stored.settings().missedAfter();
 	}
 
@@ -232,6 +264,7 @@ final class JobState {
 	}
 
 	private OwedRun take(Instant tick) {
+		this.beforeFirstTick = false;
 		this.previous = tick;
 		this.next = (this.schedule.kind() != Schedule.Kind.FIXED_DELAY) ? this.schedule.after(tick) : null;
 		return new OwedRun(++this.runs, 1, false, tick);
@@ -291,7 +324,8 @@ final class JobState {
 			return false;
 		}
 		this.running = null;
-		if (this.schedule.kind() == Schedule.Kind.FIXED_DELAY && (this.next == null || !claim.execution().manual())) {
+		boolean keepsNextTick = this.next != null && (claim.execution().manual() || this.beforeFirstTick);
+		if (this.schedule.kind() == Schedule.Kind.FIXED_DELAY && !keepsNextTick) {
 			this.next = this.schedule.after(later(this.previous, step.now()));
 		}
 		return true;
@@ -324,6 +358,7 @@ final class JobState {
 		Instant first = due(until);
 		if (first != null) {
 			Schedule.Ticks ticks = this.schedule.ticks(first, until);
+			this.beforeFirstTick = false;
 			this.previous = ticks.last();
 			this.next = ticks.next();
 			recordWithoutRun(first, ticks.count(), outcome, reason, step);
@@ -407,6 +442,13 @@ final class JobState {
 	 */
 	@Nullable String handler() {
 		return (this.declarer.startsWith(HANDLER_PREFIX)) ? this.declarer.substring(HANDLER_PREFIX.length()) : null;
+	}
+
+	/**
+	 * Returns whether this is a one-time job that has had its run.
+	 */
+	boolean isFinished() {
+		return this.schedule.runsOnce() && !awaitsFirstTick() && this.owed.isEmpty() && !this.requested;
 	}
 
 	Duration missedAfter() {

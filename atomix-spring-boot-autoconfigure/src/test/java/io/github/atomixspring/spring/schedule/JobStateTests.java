@@ -30,6 +30,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.test.util.ReflectionTestUtils;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -134,9 +136,9 @@ class JobStateTests {
 	@Test
 	void changedScheduleKeepsTheDueTickAndInventsNone() {
 		create(cron("*/10 * * * * *", "UTC"), MissedTicks.RUN_ALL, Overrun.WAIT, 0);
-		this.state.declare(cron("*/2 * * * * *", "UTC"), "new", at(15));
+		this.state.declare(with(cron("*/2 * * * * *", "UTC"), Duration.ZERO), "new", at(15));
 		runAt(15, 15, 16);
-		this.state.declare(cron("*/4 * * * * *", "UTC"), "behind", at(9));
+		this.state.declare(with(cron("*/4 * * * * *", "UTC"), Duration.ZERO), "behind", at(9));
 		runAt(16, 20);
 		assertThat(entries()).containsExactly("10 SUCCEEDED", "16 SUCCEEDED", "20 SUCCEEDED");
 	}
@@ -145,9 +147,31 @@ class JobStateTests {
 	@CsvSource({ "11, 11, 10 SUCCEEDED", "15, 15, 10 MISSED", "11, 15, 10 MISSED" })
 	void dueTickOfAChangedScheduleIsSkippedWhenItIsLate(int changed, int claimed, String expected) {
 		create(cron("*/10 * * * * *", "UTC"), MissedTicks.SKIP, Overrun.WAIT, 0);
-		this.state.declare(cron("@daily", "UTC"), "new", at(changed));
+		this.state.declare(with(cron("@daily", "UTC"), Duration.ZERO), "new", at(changed));
 		runAt(claimed, claimed);
 		assertThat(entries()).containsExactly(expected);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "100, false, 100", "100, true, 100", "30, false, 80", "30, true, 80", "200, true, 250" })
+	void changedInitialDelayCountsFromTheChange(int delay, boolean writtenByEarlierRelease, int expected) {
+		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, 0);
+		this.state = JobState.create(with(RATE, Duration.ofSeconds(100)), Instant.EPOCH);
+		ReflectionTestUtils.setField(this.state, "beforeFirstTick", !writtenByEarlierRelease);
+		Schedule hourly = Schedule.of(Schedule.Kind.FIXED_RATE, Duration.ofHours(1));
+		this.state.declare(with(hourly, Duration.ofSeconds(delay)), "new", at(50));
+		assertThat(next()).isEqualTo(expected);
+	}
+
+	@Test
+	void oneTimeJobThatHasRunIgnoresANewInitialDelay() {
+		Schedule once = Schedule.of(Schedule.Kind.FIXED_DELAY, Schedule.NEVER);
+		create(once, MissedTicks.RUN_LAST, Overrun.WAIT, 0);
+		this.state.declare(this.job, "old", at(0));
+		runAt(0);
+		this.state.declare(with(once, Duration.ofSeconds(1)), "new", at(5));
+		runAt(10);
+		assertThat(entries()).containsExactly("0 SUCCEEDED");
 	}
 
 	@Test
@@ -173,6 +197,7 @@ class JobStateTests {
 		assertThat(read.describe("job").next()).isEqualTo("2027-10-31T01:00:00Z");
 		assertThat(codec.encode(read)).asString(StandardCharsets.UTF_8)
 			.isEqualTo(stored.replace("\"firstEntry\"", "\"failures\":0,\"firstEntry\"")
+				.replace("\"declarer\"", "\"beforeFirstTick\":false,\"declarer\"")
 				.replace("\"mode\"", "\"missedAfter\":null,\"mode\""));
 	}
 
@@ -196,6 +221,11 @@ class JobStateTests {
 	private void create(Schedule schedule, MissedTicks missed, Overrun overrun, int reruns) {
 		this.job = new JobSettings(schedule, Duration.ZERO, missed, Duration.ofSeconds(2), overrun, reruns, null);
 		this.state = JobState.create(this.job, Instant.EPOCH);
+	}
+
+	private JobSettings with(Schedule schedule, Duration initialDelay) {
+		return new JobSettings(schedule, initialDelay, this.job.missed(), this.job.missedAfter(), this.job.overrun(),
+				this.job.reruns(), null);
 	}
 
 	private void runAt(int... times) {
