@@ -220,6 +220,14 @@ final class ClusterClock extends AbstractLoop {
 			.toList();
 	}
 
+	/**
+	 * Returns false if all other nodes certainly lack the code of a job. Makes no call to
+	 * the cluster.
+	 */
+	boolean othersMayHave(String job, @Nullable String handler) {
+		return this.others.values().stream().anyMatch((other) -> other.reading().mayHave(job, handler));
+	}
+
 	boolean isAlive(String other) {
 		return this.readings.values().stream().anyMatch((reading) -> reading.process().equals(other));
 	}
@@ -250,6 +258,11 @@ final class ClusterClock extends AbstractLoop {
 
 		boolean offers(String job, @Nullable String handler) {
 			return this.offer != null && this.offer.includes(job, handler);
+		}
+
+		boolean mayHave(String job, @Nullable String handler) {
+			// Releases that make no offers have no handlers either.
+			return (this.offer != null) ? this.offer.mayHave(job, handler) : handler == null;
 		}
 
 	}

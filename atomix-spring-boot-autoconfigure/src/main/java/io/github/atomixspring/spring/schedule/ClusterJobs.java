@@ -32,6 +32,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -118,9 +119,9 @@ public class ClusterJobs
 
 	private volatile Supplier<JobHandlers> handlers = () -> JobHandlers.NONE;
 
-	private volatile boolean usesStoredSchedules;
+	private volatile boolean clusterHasJobs;
 
-	private @Nullable RetryingRegistration<Boolean> storedSchedulesQuery;
+	private @Nullable RetryingRegistration<Boolean> jobsQuery;
 
 	private volatile boolean running;
 
@@ -131,6 +132,8 @@ public class ClusterJobs
 	private volatile @Nullable ApplicationContext context;
 
 	private volatile String application = "";
+
+	private volatile String role = MissingJobs.roleOf("");
 
 	private volatile boolean contextReady = true;
 
@@ -218,7 +221,7 @@ public class ClusterJobs
 		JobHandlers local = this.handlers.get();
 		this.store.save(name, new StoredSchedule(handler, local.encode(handler, argument), schedule.settings()),
 				this::now);
-		watchStoredSchedules();
+		watchJobs();
 		if (!local.names().contains(handler) && this.checkedHandlers.add(handler)) {
 			warnIfMissing(handler, name, local);
 		}
@@ -285,15 +288,15 @@ public class ClusterJobs
 	 * Reads the status of all jobs from the cluster.
 	 */
 	List<JobStatus> readStatuses() {
-		List<ClusterClock.Reading> nodes = List.copyOf(this.store.readings().values());
+		JobScheduler started = this.scheduler;
+		BiPredicate<String, JobState> missing = (started != null) ? started.missing()::includes
+				: MissingJobs.read(this.store);
 		Instant now = now();
 		List<JobStatus> statuses = new ArrayList<>();
 		this.store.states().forEach((name, state) -> {
-			boolean lacksHandler = state.handler() != null
-					&& nodes.stream().noneMatch((node) -> node.offers(name, state.handler()));
 			JobDefinition own = this.definitions.get(name);
 			Duration missedAfter = (own != null) ? own.settings().missedAfter() : state.missedAfter();
-			statuses.add(JobStatus.of(name, state, now, missedAfter, lacksHandler, null));
+			statuses.add(JobStatus.of(name, state, now, missedAfter, own == null && missing.test(name, state), null));
 		});
 		return statuses;
 	}
@@ -496,28 +499,28 @@ public class ClusterJobs
 		}
 		this.activatedAt = this.clock.instant();
 		this.definitions.values().forEach(this::activate);
-		if (this.usesStoredSchedules || !this.handlers.get().names().isEmpty()) {
+		if (this.clusterHasJobs || !this.handlers.get().names().isEmpty()) {
 			startScheduler();
 		}
 		else if (this.scheduler == null) {
-			// Health names schedules whose handler is gone, even if it was the last one.
+			// A job or handler that is gone is reported, even if it was the last one.
 			RetryingRegistration<Boolean> query = new RetryingRegistration<>(Schedulers.of(this.atomix),
-					"The query for stored schedules", () -> this.store.schedules().async().isEmpty(),
+					"The query for jobs", () -> this.store.states().async().isEmpty(),
 					(empty) -> CompletableFuture.completedFuture(null))
 				.quiet();
-			this.storedSchedulesQuery = query;
+			this.jobsQuery = query;
 			query.registered().thenAccept((empty) -> {
 				if (!empty) {
-					watchStoredSchedules();
+					watchJobs();
 				}
 			});
 			query.open();
 		}
 	}
 
-	private void watchStoredSchedules() {
+	private void watchJobs() {
 		locked(() -> {
-			this.usesStoredSchedules = true;
+			this.clusterHasJobs = true;
 			if (this.running && this.contextReady) {
 				startScheduler();
 			}
@@ -535,8 +538,8 @@ public class ClusterJobs
 		if (existing != null) {
 			return existing;
 		}
-		JobScheduler started = new JobScheduler(this.atomix, this.application, this.store, this.handlers.get(),
-				this.clock, this.threads, this.maxConcurrentRuns);
+		JobScheduler started = new JobScheduler(this.atomix, this.application, this.role, this.store,
+				this.handlers.get(), this.clock, this.threads, this.maxConcurrentRuns);
 		this.scheduler = started;
 		this.observers.forEach((observer) -> announceHandlers(started, observer));
 		return started;
@@ -546,6 +549,7 @@ public class ClusterJobs
 	public void setApplicationContext(ApplicationContext context) {
 		this.context = context;
 		this.application = context.getEnvironment().getProperty("spring.application.name", "");
+		this.role = MissingJobs.roleOf(this.application, context.getEnvironment().getActiveProfiles());
 		this.contextReady = false;
 		if (context.getAutowireCapableBeanFactory() instanceof ConfigurableListableBeanFactory beanFactory) {
 			this.handlers = SingletonSupplier.of(() -> JobHandlers.of(beanFactory, () -> this.runContext.get()));
@@ -608,8 +612,8 @@ public class ClusterJobs
 	}
 
 	private void stopScheduler() {
-		if (this.storedSchedulesQuery != null) {
-			this.storedSchedulesQuery.close();
+		if (this.jobsQuery != null) {
+			this.jobsQuery.close();
 		}
 		JobScheduler stopping = this.scheduler;
 		if (stopping != null) {
@@ -675,6 +679,11 @@ public class ClusterJobs
 		public void run(JobRun run) throws Throwable {
 			ClusterJobs.this.runContext.get()
 				.run(run, () -> this.callback, CALLBACK, (target, observation) -> this.callback.accept(run));
+		}
+
+		@Override
+		public Object code() {
+			return this.callback.getClass();
 		}
 
 	}

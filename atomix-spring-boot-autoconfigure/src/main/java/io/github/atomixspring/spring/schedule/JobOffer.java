@@ -27,8 +27,10 @@ import org.jspecify.annotations.Nullable;
  * @param handlers the names of its {@link JobHandler} beans
  * @param jobs the hash codes of the names of its other jobs, or null if they are too many
  * to tell. A wrong guess only delays a run until the next node takes it
+ * @param manualJobs the same for the jobs that it only runs when they are triggered. It
+ * is also null from an earlier release
  */
-record JobOffer(Set<String> handlers, @Nullable Set<Integer> jobs) {
+record JobOffer(Set<String> handlers, @Nullable Set<Integer> jobs, @Nullable Set<Integer> manualJobs) {
 
 	private static final int MAX_JOBS = 500;
 
@@ -36,16 +38,28 @@ record JobOffer(Set<String> handlers, @Nullable Set<Integer> jobs) {
 	JobOffer {
 		handlers = Set.copyOf(handlers);
 		jobs = (jobs != null) ? Set.copyOf(jobs) : null;
+		manualJobs = (manualJobs != null) ? Set.copyOf(manualJobs) : null;
 	}
 
-	static JobOffer of(Set<String> handlers, Set<String> jobs) {
-		return new JobOffer(handlers,
-				(jobs.size() <= MAX_JOBS) ? jobs.stream().map(String::hashCode).collect(Collectors.toSet()) : null);
+	static JobOffer of(Set<String> handlers, Set<String> jobs, Set<String> manualJobs) {
+		return new JobOffer(handlers, hashCodes(jobs), hashCodes(manualJobs));
+	}
+
+	private static @Nullable Set<Integer> hashCodes(Set<String> names) {
+		return (names.size() <= MAX_JOBS) ? names.stream().map(String::hashCode).collect(Collectors.toSet()) : null;
 	}
 
 	boolean includes(String job, @Nullable String handler) {
 		return (handler != null) ? this.handlers.contains(handler)
 				: this.jobs == null || this.jobs.contains(job.hashCode());
+	}
+
+	/**
+	 * Returns false if the node certainly lacks the code of a job.
+	 */
+	boolean mayHave(String job, @Nullable String handler) {
+		return includes(job, handler)
+				|| (handler == null && (this.manualJobs == null || this.manualJobs.contains(job.hashCode())));
 	}
 
 }

@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
@@ -33,6 +34,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -42,15 +44,24 @@ import org.jspecify.annotations.Nullable;
  * that is not due.
  * <p>
  * A few threads are enough for any number of short runs. A thread whose run takes long no
- * longer counts as one of those few, so that long runs delay other jobs only when the
- * maximum is reached. A thread ends when no step is due, and after the run of an
+ * longer counts as one of those few, and allows one more, so that a backlog of long runs
+ * soon has all threads. A thread ends when no step is due, and after the run of an
  * annotated method, so that no other run finds its thread-locals.
+ * <p>
+ * The jobs that run the same code form a group, as the schedules of one handler do. The
+ * groups take turns, and the last threads only go to groups that have none. So the
+ * backlog of one group does not stop the others.
  */
 final class JobQueue {
 
 	private static final int THREADS_FOR_SHORT_RUNS = 3;
 
-	private static final Duration LONG_RUN = Duration.ofMillis(200);
+	private static final Duration LONG_RUN = Duration.ofMillis(25);
+
+	/**
+	 * The share of the threads that is kept for idle groups, at most.
+	 */
+	private static final float RESERVE = 1f / 8;
 
 	/**
 	 * How long the timer sleeps at most, because clocks can be set meanwhile.
@@ -69,7 +80,10 @@ final class JobQueue {
 
 	private final NavigableSet<Entry> waiting = new TreeSet<>(ORDER);
 
-	private final NavigableSet<Entry> ready = new TreeSet<>(ORDER);
+	/**
+	 * The steps that are due, by group. The first group has waited longest for its turn.
+	 */
+	private final Map<Object, NavigableSet<Entry>> ready = new LinkedHashMap<>();
 
 	private final Map<JobRunner, Entry> entries = new HashMap<>();
 
@@ -83,16 +97,20 @@ final class JobQueue {
 
 	private final IntSupplier maxThreads;
 
+	private final IntSupplier maxGroups;
+
 	private final Runnable wakeTimer;
 
 	private long sequence;
 
 	private boolean stopped;
 
-	JobQueue(ClusterClock clock, ThreadFactory threads, IntSupplier maxThreads, Runnable wakeTimer) {
+	JobQueue(ClusterClock clock, ThreadFactory threads, IntSupplier maxThreads, IntSupplier maxGroups,
+			Runnable wakeTimer) {
 		this.clock = clock;
 		this.threads = threads;
 		this.maxThreads = maxThreads;
+		this.maxGroups = maxGroups;
 		this.wakeTimer = wakeTimer;
 	}
 
@@ -116,18 +134,21 @@ final class JobQueue {
 		Entry before = this.entries.remove(job);
 		if (before != null) {
 			this.waiting.remove(before);
-			this.ready.remove(before);
+			this.ready.computeIfPresent(before.group(), (group, due) -> {
+				due.remove(before);
+				return (due.isEmpty()) ? null : due;
+			});
 		}
 		if (time != null) {
-			Entry entry = add(this.waiting, job, time, 0);
+			Entry entry = add(this.waiting, job, job.group(), time, 0);
 			if (this.waiting.first() == entry) {
 				this.wakeTimer.run();
 			}
 		}
 	}
 
-	private Entry add(NavigableSet<Entry> queue, JobRunner job, Instant time, int rank) {
-		Entry entry = new Entry(job, time, this.sequence++, rank);
+	private Entry add(NavigableSet<Entry> queue, JobRunner job, Object group, Instant time, int rank) {
+		Entry entry = new Entry(job, group, time, this.sequence++, rank);
 		this.entries.put(job, entry);
 		queue.add(entry);
 		return entry;
@@ -142,10 +163,12 @@ final class JobQueue {
 			while (!this.waiting.isEmpty() && !this.waiting.first().time().isAfter(now)) {
 				becomeDue(Objects.requireNonNull(this.waiting.pollFirst()), now);
 			}
-			while (this.workers.size() < this.maxThreads.getAsInt() && mayTakeStep(null)) {
-				startWorker();
+			for (Object group = nextTurn(null); group != null; group = nextTurn(null)) {
+				startWorker(group);
 			}
-			Duration pause = (this.ready.isEmpty()) ? MAX_PAUSE : LONG_RUN.dividedBy(2);
+			// A thread that ends wakes the timer, but a run that becomes a long one does
+			// not.
+			Duration pause = (firstGroupWithAThread(null) != null) ? LONG_RUN : MAX_PAUSE;
 			return (this.waiting.isEmpty()) ? pause
 					: Collections.min(List.of(pause, Duration.between(now, this.waiting.first().time())));
 		});
@@ -155,33 +178,63 @@ final class JobQueue {
 		JobRunner job = entry.job();
 		int rank = (entry.rank() == 0) ? job.rank() : 0;
 		if (rank > 0) {
-			add(this.waiting, job, now.plus(job.fallbackDelay(rank)), rank);
+			add(this.waiting, job, entry.group(), now.plus(job.fallbackDelay(rank)), rank);
 		}
 		else {
-			add(this.ready, job, entry.time().plus(OWN_TICKS_FIRST.multipliedBy(entry.rank())), entry.rank());
+			add(this.ready.computeIfAbsent(entry.group(), (group) -> new TreeSet<>(ORDER)), job, entry.group(),
+					entry.time().plus(OWN_TICKS_FIRST.multipliedBy(entry.rank())), entry.rank());
 		}
 	}
 
-	private boolean mayTakeStep(@Nullable Worker taker) {
+	/**
+	 * Returns the group whose step may begin now, if any.
+	 * @param taker the thread that would take it, or null for a new one
+	 */
+	private @Nullable Object nextTurn(@Nullable Worker taker) {
 		long nanoTime = this.clock.scheduler().nanoTime();
-		return !this.stopped && !this.ready.isEmpty()
-				&& this.workers.stream()
-					.filter((worker) -> worker != taker && !worker.hasLongRun(nanoTime))
-					.count() < THREADS_FOR_SHORT_RUNS;
+		long longRuns = workersExcept(taker).filter((worker) -> worker.hasLongRun(nanoTime)).count();
+		long others = workersExcept(taker).count() - longRuns;
+		return (!this.stopped && others < THREADS_FOR_SHORT_RUNS + longRuns) ? firstGroupWithAThread(taker) : null;
 	}
 
-	private void startWorker() {
+	/**
+	 * Returns the first group with a due step for which the maximum leaves a thread.
+	 */
+	private @Nullable Object firstGroupWithAThread(@Nullable Worker taker) {
+		int max = this.maxThreads.getAsInt();
+		long free = max - workersExcept(taker).count();
+		int reserved = Math.min(Math.round(max * RESERVE), this.maxGroups.getAsInt() - 1);
+		if (free <= 0) {
+			return null;
+		}
+		return this.ready.keySet()
+			.stream()
+			.filter((group) -> free > reserved || workersExcept(taker).noneMatch((worker) -> worker.serves(group)))
+			.findFirst()
+			.orElse(null);
+	}
+
+	private Stream<Worker> workersExcept(@Nullable Worker taker) {
+		return this.workers.stream().filter((worker) -> worker != taker);
+	}
+
+	private void startWorker(Object group) {
 		Worker worker = new Worker();
 		Thread thread = this.threads.newThread(worker);
 		thread.setName("atomix-jobs-worker");
 		// The thread waits for the lock. If it cannot be started, the step stays ready.
 		thread.start();
 		this.workers.add(worker);
-		worker.first = takeStep(worker);
+		worker.first = takeStep(group, worker);
 	}
 
-	private Step takeStep(Worker worker) {
-		JobRunner job = Objects.requireNonNull(this.ready.pollFirst()).job();
+	private Step takeStep(Object group, Worker worker) {
+		NavigableSet<Entry> due = Objects.requireNonNull(this.ready.remove(group));
+		JobRunner job = Objects.requireNonNull(due.pollFirst()).job();
+		if (!due.isEmpty()) {
+			this.ready.put(group, due);
+		}
+		worker.group = group;
 		this.entries.remove(job);
 		Step step = new Step(job, worker);
 		this.steps.put(job, step);
@@ -189,7 +242,7 @@ final class JobQueue {
 	}
 
 	boolean isSaturated() {
-		return locked(() -> this.workers.size() >= this.maxThreads.getAsInt() && !this.ready.isEmpty());
+		return locked(() -> !this.ready.isEmpty() && firstGroupWithAThread(null) == null);
 	}
 
 	/**
@@ -218,7 +271,7 @@ final class JobQueue {
 	 *
 	 * @param rank how many nodes were given the chance to take it first
 	 */
-	private record Entry(JobRunner job, Instant time, long sequence, int rank) {
+	private record Entry(JobRunner job, Object group, Instant time, long sequence, int rank) {
 
 	}
 
@@ -276,6 +329,8 @@ final class JobQueue {
 
 		private @Nullable Step step;
 
+		private @Nullable Object group;
+
 		@Override
 		public void run() {
 			try {
@@ -292,17 +347,22 @@ final class JobQueue {
 			Step next = this.first;
 			this.first = null;
 			boolean mustEnd = this.step != null && this.step.endsThread;
-			if (next == null && !mustEnd && mayTakeStep(this)) {
-				next = takeStep(this);
+			Object turn = (next == null && !mustEnd) ? nextTurn(this) : null;
+			if (turn != null) {
+				next = takeStep(turn, this);
 			}
 			if (next == null) {
 				JobQueue.this.workers.remove(this);
-				if (mayTakeStep(null)) {
+				if (!JobQueue.this.ready.isEmpty()) {
 					// A thread started from here would inherit the run's thread-locals.
 					JobQueue.this.wakeTimer.run();
 				}
 			}
 			return Optional.ofNullable(next);
+		}
+
+		private boolean serves(Object other) {
+			return other.equals(this.group);
 		}
 
 		private boolean hasLongRun(long nanoTime) {

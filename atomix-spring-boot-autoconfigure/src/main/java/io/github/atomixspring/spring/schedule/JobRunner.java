@@ -129,6 +129,16 @@ final class JobRunner {
 	}
 
 	/**
+	 * Returns what this job has in common with the other jobs that run the same code.
+	 */
+	Object group() {
+		JobState state = this.seen;
+		JobDefinition job = this.declaration.job();
+		String handler = (state != null) ? state.handler() : null;
+		return (handler != null) ? handler : (job != null) ? job.work().code() : this;
+	}
+
+	/**
 	 * Returns how many nodes get the chance to take the next run before this one. The
 	 * nodes that have the job take turns, run by run. They need not agree on the order,
 	 * since the claim decides.
@@ -417,10 +427,9 @@ final class JobRunner {
 		if (state == null) {
 			return null;
 		}
-		String handler = state.handler();
-		boolean lacksHandler = handler != null && this.node.isMissing(handler);
 		Duration overdueAfter = (isManualOnly(state)) ? Schedule.NEVER : missedAfter(state);
-		return JobStatus.of(this.name, state, now, overdueAfter, lacksHandler, localProblem());
+		return JobStatus.of(this.name, state, now, overdueAfter, this.node.missing().includes(this.name, state),
+				localProblem());
 	}
 
 	private record Claim(JobDefinition job, ClaimedRun run) {

@@ -65,6 +65,8 @@ final class JobScheduler extends AbstractLoop {
 
 	private final Set<String> declared = ConcurrentHashMap.newKeySet();
 
+	private final Set<String> manualOnly = ConcurrentHashMap.newKeySet();
+
 	/**
 	 * The jobs that have had an event since the states began to be read. The event is
 	 * newer than what is read, or is followed by one that is.
@@ -83,6 +85,8 @@ final class JobScheduler extends AbstractLoop {
 
 	private final JobQueue queue;
 
+	private final MissingJobs missing;
+
 	private final RetryingRegistration<Registration> listener;
 
 	private @Nullable KeepAliveThread keepAlive;
@@ -95,13 +99,16 @@ final class JobScheduler extends AbstractLoop {
 
 	private Instant lastTime = Instant.EPOCH;
 
-	JobScheduler(Atomix atomix, String application, JobStore store, JobHandlers handlers, Clock clock,
+	JobScheduler(Atomix atomix, String application, String role, JobStore store, JobHandlers handlers, Clock clock,
 			ThreadFactory threads, IntSupplier maxThreads) {
 		super("This node cannot read the jobs of the cluster");
 		this.store = store;
 		this.handlers = handlers;
-		this.clock = new ClusterClock(atomix, store, application, clock, this::offer, () -> request(this.nodesChanged));
-		this.queue = new JobQueue(this.clock, threads, maxThreads, this::wake);
+		this.missing = new MissingJobs(this, store, role);
+		this.clock = new ClusterClock(atomix, store, application, clock,
+				() -> (isStopped()) ? JobOffer.of(Set.of(), Set.of(), Set.of()) : offer(), this::nodesChanged);
+		this.queue = new JobQueue(this.clock, threads, maxThreads,
+				() -> handlers.names().size() + this.declared.size() + this.manualOnly.size(), this::wake);
 		this.nextOutageLog = this.clock.scheduler().nanoTime();
 		this.listener = RetryingRegistration.ofListener(Schedulers.of(atomix), "The listener for changes of jobs",
 				() -> store.states().async().addListener(this::changed));
@@ -109,6 +116,7 @@ final class JobScheduler extends AbstractLoop {
 		this.listener.open();
 		start(threads, this.clock, "atomix-jobs-clock");
 		start(threads, this, "atomix-jobs-timer");
+		start(threads, this.missing, "atomix-jobs-check");
 		if (!handlers.names().isEmpty()) {
 			keepProcessAlive();
 		}
@@ -126,8 +134,13 @@ final class JobScheduler extends AbstractLoop {
 		}
 	}
 
-	private JobOffer offer() {
-		return (isStopped()) ? JobOffer.of(Set.of(), Set.of()) : JobOffer.of(this.handlers.names(), this.declared);
+	JobOffer offer() {
+		return JobOffer.of(this.handlers.names(), this.declared, this.manualOnly);
+	}
+
+	private void nodesChanged() {
+		request(this.nodesChanged);
+		this.missing.wake();
 	}
 
 	private void request(AtomicBoolean work) {
@@ -139,14 +152,15 @@ final class JobScheduler extends AbstractLoop {
 		keepProcessAlive();
 		update(job.name(), (runner) -> runner.declaration().define(job));
 		// Other nodes must not leave ticks to a node that takes none.
-		if ((job.manualOnly()) ? this.declared.remove(job.name()) : this.declared.add(job.name())) {
+		if (((job.manualOnly()) ? this.manualOnly : this.declared).add(job.name())) {
+			((job.manualOnly()) ? this.declared : this.manualOnly).remove(job.name());
 			this.clock.wake();
 		}
 	}
 
 	void remove(String job) {
 		update(job, (runner) -> runner.declaration().define(null));
-		if (this.declared.remove(job)) {
+		if (this.declared.remove(job) || this.manualOnly.remove(job)) {
 			this.clock.wake();
 		}
 	}
@@ -204,6 +218,7 @@ final class JobScheduler extends AbstractLoop {
 			}
 			absent.forEach((job) -> loaded(job, null));
 			this.loaded = true;
+			this.missing.wake();
 		}
 		catch (RuntimeException ex) {
 			this.mustLoad.set(true);
@@ -272,11 +287,16 @@ final class JobScheduler extends AbstractLoop {
 	}
 
 	/**
-	 * Returns whether no node has a handler. Makes no call to the cluster.
+	 * Returns whether this node has the code of a job.
+	 * @param handler the handler of a stored schedule, or null
 	 */
-	boolean isMissing(String handler) {
-		return !this.handlers.names().contains(handler) && this.clock.othersThatOffer("", handler).isEmpty()
-				&& this.clock.isKnown();
+	boolean has(String job, @Nullable String handler) {
+		return (handler != null) ? this.handlers.names().contains(handler)
+				: this.declared.contains(job) || this.manualOnly.contains(job);
+	}
+
+	MissingJobs missing() {
+		return this.missing;
 	}
 
 	boolean isSaturated() {
@@ -293,6 +313,7 @@ final class JobScheduler extends AbstractLoop {
 
 	CompletableFuture<Void> stop(Duration timeout) {
 		stop();
+		this.missing.stop();
 		// The other nodes no longer leave ticks to this one.
 		this.clock.wake();
 		KeepAliveThread alive = this.keepAlive;

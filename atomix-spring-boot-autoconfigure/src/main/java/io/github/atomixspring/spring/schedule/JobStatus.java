@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param handler the name of the {@link JobHandler} bean, if this is a stored schedule
  * @param consecutiveFailures how many runs in a row have not succeeded
  * @param failing whether the job is not paused, and either its last two runs have not
- * succeeded or no instance has its handler
+ * succeeded or no instance has the job or its handler
  * @param problem what is wrong with the job, as a sentence
  * @since 0.1.0
  */
@@ -43,12 +43,16 @@ public record JobStatus(String name, String schedule, boolean paused, boolean re
 		@Nullable JobExecution running, @Nullable JobExecution last, @Nullable Instant lastSuccess,
 		@Nullable String handler, int consecutiveFailures, boolean failing, @Nullable String problem) {
 
-	static JobStatus of(String name, JobState state, Instant now, Duration missedAfter, boolean lacksHandler,
+	static JobStatus of(String name, JobState state, Instant now, Duration missedAfter, boolean missing,
 			@Nullable String localProblem) {
 		JobInfo info = state.describe(name);
 		JobExecution last = info.last();
 		String problem = localProblem;
-		if (problem == null && lacksHandler) {
+		if (missing && state.handler() == null) {
+			// The console recognizes such a job by the beginning of this text.
+			problem = "No instance has this job. Deploy its code again, or forget the job";
+		}
+		else if (problem == null && missing) {
 			problem = "No instance that runs jobs has a JobHandler bean named '" + state.handler()
 					+ "'. Deploy that bean, or delete the schedule";
 		}
@@ -64,7 +68,7 @@ public record JobStatus(String name, String schedule, boolean paused, boolean re
 		}
 		return new JobStatus(name, info.schedule(), info.paused(), info.requested(), info.next(), info.running(), last,
 				info.lastSuccess(), state.handler(), state.failures(),
-				!info.paused() && (lacksHandler || state.failures() > 1), problem);
+				!info.paused() && (missing || state.failures() > 1), problem);
 	}
 
 }

@@ -54,7 +54,7 @@ public class JobsHealthIndicator implements HealthIndicator {
 
 	/**
 	 * Returns whether there is anything to report.
-	 * @return whether this application has jobs, handlers or stored schedules
+	 * @return whether this application has jobs or handlers, or its cluster has jobs
 	 */
 	public boolean hasJobs() {
 		return !this.jobs.names().isEmpty() || this.jobs.scheduler().isPresent();
@@ -75,18 +75,24 @@ public class JobsHealthIndicator implements HealthIndicator {
 		List<String> paused = new ArrayList<>();
 		Map<String, String> problems = new TreeMap<>();
 		Set<String> missingHandlers = new TreeSet<>();
+		Set<String> missingJobs = new TreeSet<>();
 		int stored = 0;
 		for (JobRunner runner : scheduler.runners()) {
 			JobStatus status = runner.status(now);
 			String handler = (status != null) ? status.handler() : null;
-			if (handler == null && runner.declaration().job() == null) {
-				continue;
-			}
+			JobState state = runner.seen();
+			boolean missing = state != null && scheduler.missing().includes(runner.name(), state);
 			if (handler != null) {
 				stored++;
-				if (scheduler.isMissing(handler)) {
+				if (missing) {
 					missingHandlers.add(handler);
 				}
+			}
+			else if (missing) {
+				missingJobs.add(runner.name());
+			}
+			else if (runner.declaration().job() == null) {
+				continue;
 			}
 			if (status != null && status.paused()) {
 				paused.add(runner.name());
@@ -103,6 +109,7 @@ public class JobsHealthIndicator implements HealthIndicator {
 			.withDetail("pausedCount", paused.size())
 			.withDetail("problems", named)
 			.withDetail("problemCount", problems.size())
+			.withDetail("missingJobs", missingJobs.stream().limit(maxNamed).toList())
 			.withDetail("missingHandlers", missingHandlers.stream().limit(MAX_NAMED).toList())
 			.withDetail("maxConcurrentRunsReached", scheduler.isSaturated())
 			.withDetail("clockOffsetMillis", scheduler.clock().ownOffset().toMillis());

@@ -27,6 +27,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,6 +49,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -60,6 +65,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.fail;
+import static org.assertj.core.api.Assertions.within;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -98,7 +104,7 @@ class JobsFromCodeTests {
 		this.calls.proceed().complete(null);
 		this.contexts.forEach(AnnotationConfigApplicationContext::close);
 		JobStore store = store();
-		Stream.of(store.states(), store.schedules(), store.stackTraces()).forEach(Map::clear);
+		Stream.of(store.states(), store.schedules(), store.stackTraces(), store.roles()).forEach(Map::clear);
 	}
 
 	@Test
@@ -293,6 +299,99 @@ class JobsFromCodeTests {
 	}
 
 	@Test
+	void schedulesThatWaitBrieflyUseAllThreads() {
+		ClusterJobs jobs = start(0, List.of("atomix.jobs.max-concurrent-runs=8"), Gathering.class);
+		IntStream.range(0, 10)
+			.forEach((i) -> jobs.schedule("mail-" + i, JobSchedule.fixedDelay(Duration.ofMillis(1)), "mail", 8));
+		assertThat(this.calls.proceed()).succeedsWithin(Duration.ofSeconds(30));
+	}
+
+	@Test
+	void schedulesLeaveAThreadToAnotherJob() {
+		ClusterJobs jobs = start(0, List.of("atomix.jobs.max-concurrent-runs=4"), Reports.class, Annotated.class);
+		awaitRuns(jobs, "annotated", 1);
+		IntStream.range(0, 6).forEach((i) -> jobs.schedule("long-" + i, DAILY, "report", new Tenant(i, "block")));
+		await().until(() -> health(jobs).get("maxConcurrentRunsReached").equals(true) && this.calls.list().size() > 2);
+		jobs.runNow("annotated");
+		awaitRuns(jobs, "annotated", 2);
+		assertThat(this.calls.list()).hasSize(3);
+	}
+
+	@Test
+	void jobTakesTurnsWithABacklogOfSchedulesAndOfRegisteredJobs() {
+		ClusterJobs jobs = start(0, List.of("atomix.jobs.max-concurrent-runs=1"), Reports.class);
+		jobs.schedule("first", DAILY, "report", new Tenant(0, "block"));
+		await().until(() -> this.calls.list().size() == 1);
+		for (int i = 0; i < 8; i++) {
+			jobs.schedule("report-" + i, DAILY, "report", new Tenant(i, "pdf"));
+			jobs.register("prices-" + i, DAILY, (run) -> this.calls.list().add("prices"));
+		}
+		jobs.register("other", DAILY, (run) -> this.calls.list().add("other"));
+		this.calls.proceed().complete(null);
+		await().until(() -> this.calls.list().size() == 18);
+		assertThat(this.calls.list().subList(0, 9)).contains("other");
+	}
+
+	@Test
+	void storedScheduleFollowsItsInitialDelayUntilItsFirstTick() {
+		ClusterJobs jobs = start(0, Reports.class);
+		Function<JobSchedule, Instant> save = (schedule) -> {
+			jobs.schedule("report", schedule, "report", new Tenant(1, "pdf"));
+			return jobs.job("report").next();
+		};
+		Duration month = Duration.ofDays(30);
+		save.apply(JobSchedule.cron("0 0 0 29 2 *"));
+		Instant first = save.apply(DAILY.initialDelay(month));
+		assertThat(first).isCloseTo(Instant.now().plus(month), within(Duration.ofMinutes(10)));
+		jobs.runNow("report");
+		awaitRuns(jobs, "report", 1);
+		assertThat(save.apply(JobSchedule.fixedDelay(Duration.ofHours(1)).initialDelay(month))).isEqualTo(first);
+		assertThat(save.apply(TOMORROW)).isCloseTo(Instant.now().plus(DAY), within(Duration.ofMinutes(10)));
+		save.apply(DAILY);
+		awaitRuns(jobs, "report", 2);
+		Instant second = jobs.job("report").next();
+		assertThat(save.apply(DAILY.initialDelay(month))).isEqualTo(second);
+		assertThat(save.apply(DAILY.initialDelay(Schedule.NEVER))).isAfter(second.plus(month));
+		save.apply(DAILY);
+		awaitRuns(jobs, "report", 3);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 365, 36_500, 1_000_000 })
+	void jobRunsOnceItsLongInitialDelayIsRemoved(int days) {
+		ClusterJobs before = start(0);
+		before.register("sync", DAILY.initialDelay(Duration.ofDays(days)), JobRun::ensureHeld);
+		await().ignoreException(NoSuchJobException.class).untilAsserted(() -> before.runNow("sync"));
+		awaitRuns(before, "sync", 1);
+		this.contexts.get(0).close();
+		ClusterJobs after = start(0);
+		after.register("sync", DAILY, JobRun::ensureHeld);
+		awaitRuns(after, "sync", 2);
+	}
+
+	@Test
+	void initialDelayOfAnInstanceEndsWithThatInstance() {
+		ClusterJobs old = start(0);
+		old.register("sync", TOMORROW, JobRun::ensureHeld);
+		await().ignoreExceptions().until(() -> !store().require("sync").declarer().isEmpty());
+		start(1).register("sync", DAILY.initialDelay(Duration.ofDays(30)), JobRun::ensureHeld);
+		await().until(() -> Duration.between(Instant.now(), old.job("sync").next()).toDays() > 20);
+		this.contexts.get(1).close();
+		await().until(() -> Duration.between(Instant.now(), old.job("sync").next()).toDays() < 2);
+	}
+
+	@Test
+	void registeredJobIsTurnedOffByAHugeInitialDelay() {
+		ClusterJobs jobs = start(0);
+		JobSchedule often = JobSchedule.fixedDelay(Duration.ofMillis(1));
+		jobs.register("sync", often, (run) -> this.calls.list().add("on"));
+		await().until(() -> !this.calls.list().isEmpty());
+		jobs.register("sync", often.initialDelay(Schedule.NEVER), (run) -> this.calls.list().add("off"));
+		await().until(() -> jobs.job("sync").running() == null);
+		await().during(Duration.ofMillis(200)).until(() -> !this.calls.list().contains("off"));
+	}
+
+	@Test
 	@Tag("slow")
 	void runsThatIgnoreTheirTimeoutAreLeftBehindAndDelayNoOther() {
 		ClusterJobs jobs = start(0);
@@ -377,6 +476,25 @@ class JobsFromCodeTests {
 				if (tenant.format().equals("block")) {
 					calls.proceed().get();
 				}
+			};
+		}
+
+	}
+
+	static class Gathering {
+
+		/**
+		 * Returns a handler whose runs wait briefly for a number of others.
+		 */
+		@Bean
+		JobHandler<Integer> mail(Calls calls) {
+			AtomicInteger running = new AtomicInteger();
+			return (expected, run) -> {
+				if (running.incrementAndGet() == expected) {
+					calls.proceed().complete(null);
+				}
+				calls.proceed().copy().completeOnTimeout(null, 150, TimeUnit.MILLISECONDS).join();
+				running.decrementAndGet();
 			};
 		}
 
