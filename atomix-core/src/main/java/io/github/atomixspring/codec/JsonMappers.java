@@ -205,6 +205,7 @@ final class JsonMappers {
 			.defaultAttributes(ContentOrder.attributes(() -> get(scope.isExtended() ? scope : StateModule.Scope.WHOLE)))
 			.addModules(scope.isExtended() ? KotlinSupport.modules(this) : List.of())
 			.addModules(this.modules)
+			.addModule(WholeNumbers.module())
 			.addModule(new StateModule(this, scope));
 		return ((scope == StateModule.Scope.COMPARED) ? builder.setDefaultTyping(new KindTyping()) : builder).build();
 	}

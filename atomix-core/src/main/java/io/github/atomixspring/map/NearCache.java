@@ -114,7 +114,7 @@ final class NearCache<K> {
 			K key = this.keys.decode(bytes);
 			// Other bytes than those of this codec are another key, which nobody here
 			// has.
-			return Arrays.equals(this.keys.encode(key), bytes) ? key : null;
+			return Arrays.equals(this.keys.bytesOfKey(key), bytes) ? key : null;
 		}
 		catch (CodecException ex) {
 			return null;

@@ -31,6 +31,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TaskMessages;
+import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.internal.proxy.Names;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.primitive.ReadConsistency;
@@ -102,21 +103,22 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin {
 
 	private static TaskInfo describe(TaskMessages.Listed task) {
 		TaskMessages.Failure failure = task.failure();
-		return new TaskInfo(task.id(), task.key(), text(task), task.size(), task.deliveries(),
+		int size = task.size() - task.preview().length + ValueFormat.content(task.preview()).length;
+		return new TaskInfo(task.id(), task.key(), text(task), size, task.deliveries(),
 				(task.dueAt() != 0) ? Instant.ofEpochMilli(task.dueAt()) : null,
 				(failure != null) ? new TaskInfo.Failure(failure.exception(), failure.stackTrace(),
 						Instant.ofEpochMilli(failure.time())) : null);
 	}
 
 	private static String text(TaskMessages.Listed task) {
-		String text = new String(task.preview(), StandardCharsets.UTF_8);
+		String text = new String(ValueFormat.printable(task.preview()), StandardCharsets.UTF_8);
 		if (task.size() > task.preview().length && text.endsWith("\uFFFD")) {
 			// The preview ends in the middle of a character.
 			text = text.substring(0, text.length() - 1);
 		}
 		boolean binary = text.chars()
 			.anyMatch((next) -> next == '\uFFFD' || (Character.isISOControl(next) && "\t\r\n".indexOf(next) < 0));
-		return binary ? "0x" + HexFormat.of().formatHex(task.preview()) : text;
+		return binary ? "0x" + HexFormat.of().formatHex(ValueFormat.content(task.preview())) : text;
 	}
 
 	@Override

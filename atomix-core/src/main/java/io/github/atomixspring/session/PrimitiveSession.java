@@ -83,6 +83,15 @@ public interface PrimitiveSession extends Session {
 	long keyRenewalVersion();
 
 	/**
+	 * Returns the feature level of the cluster, as this node has last heard of it.
+	 * @return the level, or 0 if no leader has named it, as those of earlier releases do
+	 * not
+	 */
+	default int featureLevel() {
+		return 0;
+	}
+
+	/**
 	 * Asks a query. A linearizable query sees all commands submitted before by this
 	 * session.
 	 * @param query the query

@@ -277,7 +277,7 @@ class FrameDispatcher {
 		GatewayLink link = this.openings.remove(token);
 		if (link != null) {
 			bind(session, link);
-			link.deliver(new ServerFrame.Opened(session, link.lease()));
+			link.deliver(new ServerFrame.Opened(session, link.lease(), link.featureLevel()));
 		}
 	}
 

@@ -60,6 +60,12 @@ public interface GatewayInfo {
 	long keyRenewalVersion();
 
 	/**
+	 * Returns the {@link io.github.atomixspring.internal.protocol.FeatureLevel} of the
+	 * state.
+	 */
+	int level();
+
+	/**
 	 * Returns the address of the leader.
 	 * @return {@code host:port}, or null if it is not known
 	 */

@@ -27,6 +27,7 @@ import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.ElectionDeltas;
 import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
@@ -38,6 +39,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -285,7 +287,7 @@ class GatewayLink implements Link {
 				(overtakes) ? Submission.Urgency.OVERTAKING : Submission.Urgency.LINGERING, (index, state) -> {
 					if (state.hasSession(alive.session())) {
 						ServerFrame.Alive frame = new ServerFrame.Alive(alive.number(), changedMembers(),
-								state.renewal(), lease(), state.eventNumber(alive.session()), overtakes);
+								state.renewal(), lease(), state.eventNumber(alive.session()), overtakes, state.level());
 						this.gateway.dispatcher().send(0, () -> deliverAlive(frame));
 					}
 				}));
@@ -541,8 +543,13 @@ class GatewayLink implements Link {
 			close();
 		}
 		else if (!this.closed.get()) {
-			passToHandler(frame);
+			passToHandler((this.revision < Revision.VALUE_FORMATS && featureLevel() >= FeatureLevel.VALUE_FORMATS)
+					? MessageCodec.SERVER_FRAME.replaceBytes(frame, ValueFormat::content) : frame);
 		}
+	}
+
+	int featureLevel() {
+		return this.gateway.info().level();
 	}
 
 	private void passToHandler(ServerFrame frame) {

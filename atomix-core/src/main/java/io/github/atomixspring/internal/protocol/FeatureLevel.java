@@ -125,6 +125,11 @@ public final class FeatureLevel {
 	public static final int ORDERED_DELAYS = 5;
 
 	/**
+	 * Values may end with a mark of their {@link ValueFormat}.
+	 */
+	public static final int VALUE_FORMATS = 5;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
 	public static final int LATEST = OUTBOX;

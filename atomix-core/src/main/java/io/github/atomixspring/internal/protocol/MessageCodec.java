@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.internal.protocol;
 
+import java.util.function.UnaryOperator;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,6 +82,14 @@ public final class MessageCodec<T> {
 		CborWriter writer = new CborWriter();
 		layout().write(writer, message);
 		return writer.toByteArray();
+	}
+
+	/**
+	 * Returns a message with other byte arrays. It shares all parts that have not
+	 * changed.
+	 */
+	public T replaceBytes(T message, UnaryOperator<byte[]> replacement) {
+		return this.type.cast(layout().replaceBytes(message, replacement));
 	}
 
 	private Layout layout() {

@@ -43,6 +43,11 @@ public final class Revision {
 	public static final int FOREIGN_CAPACITIES = 2;
 
 	/**
+	 * The session understands the marks of {@link ValueFormat}.
+	 */
+	public static final int VALUE_FORMATS = 2;
+
+	/**
 	 * The revision of this software.
 	 */
 	public static final int LATEST = FOREIGN_CAPACITIES;

@@ -89,9 +89,14 @@ public sealed interface ServerFrame {
 	 * @param session the id of the session
 	 * @param lease for how many milliseconds the session may be relied on at most, or 0
 	 * if only its timeout counts
+	 * @param level the {@link FeatureLevel}, or 0 from an earlier release
 	 */
 	@Kind(5)
-	record Opened(long session, long lease) implements ServerFrame {
+	record Opened(long session, long lease, int level) implements ServerFrame {
+
+		public Opened(long session, long lease) {
+			this(session, lease, 0);
+		}
 
 	}
 
@@ -159,23 +164,24 @@ public sealed interface ServerFrame {
 	 * @param lastEvent the number of the last event that was sent before it, or 0 if that
 	 * is not known
 	 * @param overtook whether it, or its keep-alive, has overtaken commands or answers
+	 * @param level the {@link FeatureLevel}, or 0 from an earlier release
 	 */
 	@Kind(10)
 	record Alive(long number, @Nullable List<String> members, long renewal, long lease, long lastEvent,
-			boolean overtook) implements ServerFrame {
+			boolean overtook, int level) implements ServerFrame {
 		public Alive {
 			members = (members != null) ? List.copyOf(members) : null;
 		}
 
 		public Alive(long number, @Nullable List<String> members, long renewal, long lease) {
-			this(number, members, renewal, lease, 0, false);
+			this(number, members, renewal, lease, 0, false, 0);
 		}
 
 		/**
 		 * Returns this frame as it is sent ahead of earlier ones.
 		 */
 		public Alive overtaking() {
-			return new Alive(this.number, this.members, this.renewal, this.lease, 0, true);
+			return new Alive(this.number, this.members, this.renewal, this.lease, 0, true, this.level);
 		}
 
 	}

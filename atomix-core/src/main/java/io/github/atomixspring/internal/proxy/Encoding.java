@@ -32,9 +32,11 @@ import io.github.atomixspring.internal.keyform.KeyForm;
 import io.github.atomixspring.internal.keyform.KeyFormCodec;
 import io.github.atomixspring.internal.keyform.KeyForms;
 import io.github.atomixspring.internal.keyform.WrittenKey;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,8 @@ import org.jspecify.annotations.Nullable;
 public final class Encoding<T> {
 
 	private final Codec<T> codec;
+
+	private final Conversion<T> conversion;
 
 	/**
 	 * Writes keys for comparisons, which must not log what such a key would lose.
@@ -81,6 +85,7 @@ public final class Encoding<T> {
 	@SuppressWarnings("unchecked")
 	public Encoding(Codec<T> codec, String what, PrimitiveSession session) {
 		this.codec = codec;
+		this.conversion = new Conversion<>(codec);
 		Codec<T> keyCodec = Codecs.forKeys(codec);
 		this.hasKeyVariant = keyCodec != codec;
 		this.evolved = (codec instanceof EvolvedCodec<T> changed) ? changed : null;
@@ -107,10 +112,13 @@ public final class Encoding<T> {
 	}
 
 	/**
-	 * Encodes a value.
+	 * Encodes a value, with the mark of its {@link ValueFormat} if this node has heard
+	 * that the cluster takes those. Does not wait for the cluster.
 	 */
 	public byte[] encode(T value) {
-		return encode(value, this.codec::encode);
+		byte[] content = encode(value, this.codec::encode);
+		return (this.session.featureLevel() >= FeatureLevel.VALUE_FORMATS) ? this.conversion.format().mark(content)
+				: content;
 	}
 
 	private byte[] encode(T value, Writer<T> writer) {
@@ -249,7 +257,7 @@ public final class Encoding<T> {
 	 */
 	public T decode(byte[] bytes) {
 		try {
-			return this.codec.decode(bytes);
+			return this.conversion.decode(bytes);
 		}
 		catch (RuntimeException ex) {
 			throw new CodecException("Cannot decode " + this.what + ": " + ex.getMessage(), ex);
@@ -304,8 +312,8 @@ public final class Encoding<T> {
 	 */
 	public static UnreadableResultException unreadable(List<byte[]> contents, CodecException reason) {
 		return new UnreadableResultException(
-				"The operation took effect, but its result cannot be decoded: " + reason.getMessage(), contents,
-				reason);
+				"The operation took effect, but its result cannot be decoded: " + reason.getMessage(),
+				contents.stream().map(ValueFormat::content).toList(), reason);
 	}
 
 	/**
@@ -402,15 +410,14 @@ public final class Encoding<T> {
 	 */
 	public ExpectedValue expect(@Nullable T value) {
 		byte[] bytes = encodeNullable(value);
-		return new ExpectedValue(bytes,
-				(stored, version) -> value != null && bytes != null
-						&& (isAlike(stored, bytes) || isFormer(value, stored, version))
-						&& !(this.codec instanceof KeyFormCodec && hidesOtherThan(stored, value)));
+		return new ExpectedValue(bytes, (stored, version) -> value != null && bytes != null
+				&& (isAlike(stored, bytes) || isFormer(value, stored, version)) && !(this.codec instanceof KeyFormCodec
+						&& !this.conversion.isNeeded(stored) && hidesOtherThan(stored, value)));
 	}
 
 	@SuppressWarnings("unchecked")
 	private boolean hidesOtherThan(byte[] stored, T value) {
-		return ((KeyFormCodec<T>) this.codec).hidesOtherThan(stored, value);
+		return ((KeyFormCodec<T>) this.codec).hidesOtherThan(ValueFormat.content(stored), value);
 	}
 
 	/**
@@ -428,12 +435,16 @@ public final class Encoding<T> {
 	/**
 	 * Returns whether this node reads the same value from other bytes.
 	 * @param stored bytes from the cluster, which may be none of a value
-	 * @param written bytes that this node has written for a value
+	 * @param encoded bytes that this node has written for a value
 	 * @return whether the former, decoded and encoded again, are the latter
 	 */
-	public boolean isAlike(byte[] stored, byte[] written) {
-		if (this.exact || Arrays.equals(stored, written)) {
-			return Arrays.equals(stored, written);
+	public boolean isAlike(byte[] stored, byte[] encoded) {
+		byte[] written = ValueFormat.content(encoded);
+		if (!this.conversion.isNeeded(stored)) {
+			boolean equal = Arrays.equals(ValueFormat.content(stored), written);
+			if (equal || this.exact) {
+				return equal;
+			}
 		}
 		// What cannot be read here is no value that anybody here can expect. What was
 		// written for one may have its former bytes.

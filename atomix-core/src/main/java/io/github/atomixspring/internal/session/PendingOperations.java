@@ -100,6 +100,8 @@ final class PendingOperations {
 	 */
 	private volatile long keyRenewalVersion;
 
+	private volatile int featureLevel;
+
 	/**
 	 * The session in which commands leave, or zero while none may leave.
 	 */
@@ -181,6 +183,14 @@ final class PendingOperations {
 	 */
 	long keyRenewalVersion() {
 		return this.keyRenewalVersion;
+	}
+
+	void setFeatureLevel(int level) {
+		this.featureLevel = level;
+	}
+
+	int featureLevel() {
+		return this.featureLevel;
 	}
 
 	/**

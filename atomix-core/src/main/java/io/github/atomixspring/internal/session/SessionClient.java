@@ -392,6 +392,11 @@ public final class SessionClient implements PrimitiveSession, SchedulerProvider,
 	}
 
 	@Override
+	public int featureLevel() {
+		return this.operations.featureLevel();
+	}
+
+	@Override
 	public long keyRenewalVersion() {
 		return this.operations.keyRenewalVersion();
 	}

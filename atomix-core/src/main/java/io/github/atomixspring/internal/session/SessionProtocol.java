@@ -111,6 +111,7 @@ final class SessionProtocol {
 		else if (frame instanceof ServerFrame.Alive alive) {
 			this.connection.members(alive.members());
 			this.operations.setKeyRenewalVersion(alive.renewal());
+			this.operations.setFeatureLevel(alive.level());
 			this.connection.markServing();
 			if (this.connection.isReady() && this.operations.hasEventsUpTo(alive.lastEvent())) {
 				this.liveness.alive(alive.number(), alive.lease(), alive.overtook());
@@ -170,6 +171,7 @@ final class SessionProtocol {
 
 	private void opened(ServerFrame.Opened opened) {
 		if (this.connection.isAt(SessionLink.Stage.OPENING) && !this.liveness.isOpen()) {
+			this.operations.setFeatureLevel(opened.level());
 			this.liveness.opened(opened.session(), this.handshake.opened(), opened.lease());
 			ready();
 		}

@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.statemachine;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -34,6 +33,7 @@ import io.github.atomixspring.internal.protocol.Kind;
 import io.github.atomixspring.internal.protocol.OmitIfNull;
 import io.github.atomixspring.internal.protocol.RenewalMessages.Renewal;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.ValueFormat;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +88,7 @@ final class Cells {
 		}
 		Cell old = this.cells.get(key);
 		long oldVersion = (old != null) ? old.version : 0;
-		boolean holds = holds(condition, old);
+		boolean holds = holds(condition, old, context);
 		byte[] oldValue = (old != null && (wantOld || !holds)) ? old.value : null;
 		if (!holds) {
 			return new Result.Updated(false, oldValue, oldVersion, oldVersion);
@@ -118,12 +118,14 @@ final class Cells {
 		return condition.kind() >= Condition.ALWAYS && condition.kind() <= Condition.VERSION;
 	}
 
-	static boolean holds(Condition condition, @Nullable Cell old) {
+	static boolean holds(Condition condition, @Nullable Cell old, Context context) {
+		byte[] expected = condition.value();
 		return switch (condition.kind()) {
 			case Condition.ABSENT -> old == null;
 			case Condition.PRESENT -> old != null;
 			case Condition.VALUE ->
-				(old != null) ? Arrays.equals(old.value, condition.value()) : condition.value() == null;
+				(old != null) ? expected != null && ValueFormat.anyFormOf(expected, context.level()).test(old.value)
+						: expected == null;
 			case Condition.VERSION -> ((old != null) ? old.version : 0) == condition.version();
 			default -> true;
 		};

@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.statemachine;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 
@@ -30,6 +29,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.internal.statemachine.Cells.Cell;
 import org.jspecify.annotations.Nullable;
 
@@ -96,8 +96,10 @@ class MapService extends CellService {
 			return new Result.Number(map.size());
 		}
 		if (query instanceof MapMessages.ContainsValue contains) {
-			return new Result.Flag(
-					map.values().stream().anyMatch((cell) -> Arrays.equals(cell.value(), contains.value())));
+			return new Result.Flag(map.values()
+				.stream()
+				.map(Cells.Cell::value)
+				.anyMatch(ValueFormat.anyFormOf(contains.value(), context.level())));
 		}
 		if (query instanceof MapMessages.Page page) {
 			byte[] after = page.after();

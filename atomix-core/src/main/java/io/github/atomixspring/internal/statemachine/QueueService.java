@@ -17,7 +17,6 @@
 package io.github.atomixspring.internal.statemachine;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
@@ -40,6 +40,7 @@ import io.github.atomixspring.internal.protocol.QueueMessages.Reply;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.protocol.ValueFormat;
 import io.github.atomixspring.internal.statemachine.Waiters.Request;
 import org.jspecify.annotations.Nullable;
 
@@ -125,8 +126,9 @@ final class QueueService extends Service {
 
 	private Result applyRemoval(Command command, Context context) {
 		if (command instanceof QueueMessages.RemoveFirst remove) {
+			Predicate<byte[]> sought = ValueFormat.anyFormOf(remove.element(), context.level());
 			for (Element element : this.elements.values()) {
-				if (Arrays.equals(element.content, remove.element())) {
+				if (sought.test(element.content)) {
 					return removeAt(List.of(element.position), context);
 				}
 			}
@@ -387,18 +389,29 @@ final class QueueService extends Service {
 			return new Result.Number(this.elements.size());
 		}
 		if (query instanceof QueueMessages.Contains contains) {
-			TreeSet<Bytes> missing = new TreeSet<>();
-			contains.elements().forEach((content) -> missing.add(new Bytes(content)));
-			Iterator<Element> all = this.elements.values().iterator();
-			while (!missing.isEmpty() && all.hasNext()) {
-				missing.remove(new Bytes(all.next().content));
-			}
-			return new Result.Flag(missing.isEmpty());
+			return new Result.Flag(containsAll(contains.elements(), context));
 		}
 		if (query instanceof QueueMessages.Page page) {
 			return page(page.after(), page.limit());
 		}
 		return misfit(query);
+	}
+
+	private boolean containsAll(List<byte[]> contents, Context context) {
+		TreeMap<Bytes, Bytes> soughtByForm = new TreeMap<>();
+		for (byte[] content : contents) {
+			ValueFormat.forms(content, context.level())
+				.forEach((form) -> soughtByForm.put(new Bytes(form), new Bytes(content)));
+		}
+		TreeSet<Bytes> missing = new TreeSet<>(soughtByForm.values());
+		Iterator<Element> all = this.elements.values().iterator();
+		while (!missing.isEmpty() && all.hasNext()) {
+			Bytes found = soughtByForm.get(new Bytes(all.next().content));
+			if (found != null) {
+				missing.remove(found);
+			}
+		}
+		return missing.isEmpty();
 	}
 
 	private Result page(long after, int limit) {

@@ -69,7 +69,7 @@ final class TreeService extends CellService {
 		}
 		String path = update.path();
 		Condition condition = update.condition();
-		if (Cells.isKnown(condition) && !exists(parent(path)) && Cells.holds(condition, null)) {
+		if (Cells.isKnown(condition) && !exists(parent(path)) && Cells.holds(condition, null, context)) {
 			if (!update.recursive()) {
 				return new Outcome(Outcome.NO_PARENT, null, 0, 0);
 			}

@@ -344,6 +344,17 @@ public class MemoryMember implements GatewayInfo, RaftLogAccess, AutoCloseable {
 	}
 
 	@Override
+	public int level() {
+		this.lock.lock();
+		try {
+			return this.state.level();
+		}
+		finally {
+			this.lock.unlock();
+		}
+	}
+
+	@Override
 	public String node() {
 		return "n1";
 	}

@@ -76,7 +76,7 @@ class SendQueueTests {
 	}
 
 	private static ServerFrame alive(long lastEvent) {
-		return new ServerFrame.Alive(1, null, 0, 0, lastEvent, false);
+		return new ServerFrame.Alive(1, null, 0, 0, lastEvent, false, 0);
 	}
 
 	private List<String> take(int count) throws InterruptedException {

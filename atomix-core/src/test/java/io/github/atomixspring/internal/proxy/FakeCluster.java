@@ -192,6 +192,10 @@ public final class FakeCluster {
 		this.state = ReplicatedState.restore(parts.iterator());
 	}
 
+	synchronized int level() {
+		return this.state.level();
+	}
+
 	synchronized long renewal() {
 		return this.state.renewal();
 	}

@@ -356,6 +356,11 @@ public final class FakeSession implements PrimitiveSession {
 	}
 
 	@Override
+	public int featureLevel() {
+		return this.renewalMissed ? 0 : this.cluster.level();
+	}
+
+	@Override
 	public long keyRenewalVersion() {
 		return this.renewalMissed ? 0 : this.cluster.renewal();
 	}

@@ -572,7 +572,7 @@ class SessionClientTests {
 	@Test
 	void lossOfTheLastEventIsNoticedWithTheNextKeepAlive() {
 		connect();
-		this.network.inject(new ServerFrame.Alive(1, null, 0, 0, 1, false));
+		this.network.inject(new ServerFrame.Alive(1, null, 0, 0, 1, false, 0));
 		pass(Duration.ofMillis(100));
 		assertThat(this.network.sent(ClientFrame.Resume.class)).extracting(ClientFrame.Resume::eventsSeen)
 			.containsExactly(0L);

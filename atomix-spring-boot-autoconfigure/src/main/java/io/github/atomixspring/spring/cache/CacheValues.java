@@ -30,6 +30,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.keyform.KeyFormCodec;
 import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.primitive.LimitExceededException;
 import org.apache.commons.logging.Log;
@@ -40,15 +41,31 @@ import org.springframework.cache.support.NullValue;
 
 /**
  * Turns the values of one cache into the bytes of its map and back. The first byte tells
- * a value from null and from the claim of a loader that is about to bring one.
+ * a value from null and from the claim of a loader that is about to bring one. It also
+ * names the format of a value, so that one of another type is a miss. Earlier releases
+ * take any first byte for a value that is not that of null or a claim.
  */
 final class CacheValues {
 
 	private static final byte NULL = 0;
 
-	private static final byte VALUE = 1;
+	/**
+	 * A value of an earlier release, or of the application's own codec.
+	 */
+	private static final byte UNKNOWN_FORMAT = 1;
 
 	private static final byte CLAIM = 2;
+
+	private static final byte TEXT = 3;
+
+	private static final byte NUMBER = 4;
+
+	private static final byte JSON = 5;
+
+	private static final byte WITH_TYPE = 6;
+
+	private static final Set<Codec<?>> NUMBERS = Set.of(Codecs.longs(), Codecs.ints(), Codecs.forType(Short.class),
+			Codecs.forType(Byte.class));
 
 	private static final Duration PROBLEM_LIFETIME = Duration.ofMinutes(10);
 
@@ -57,6 +74,8 @@ final class CacheValues {
 	private final String cache;
 
 	private final Codec<Object> codec;
+
+	private final byte format;
 
 	private final NodeProblem uncached;
 
@@ -72,6 +91,20 @@ final class CacheValues {
 		this.uncached = new NodeProblem(atomix, logger, PROBLEM_LIFETIME);
 		this.cache = cache;
 		this.codec = (codec != null) ? Codecs.forCaches((Codec<Object>) codec) : new SimpleTypeCodec();
+		this.format = formatOf(this.codec);
+	}
+
+	private static byte formatOf(Codec<?> codec) {
+		if (codec instanceof SimpleTypeCodec || codec instanceof ReturnTypesCodec) {
+			return WITH_TYPE;
+		}
+		if (codec instanceof KeyFormCodec) {
+			return JSON;
+		}
+		if (Codecs.strings().equals(codec)) {
+			return TEXT;
+		}
+		return NUMBERS.contains(codec) ? NUMBER : UNKNOWN_FORMAT;
 	}
 
 	/**
@@ -84,7 +117,7 @@ final class CacheValues {
 		}
 		try {
 			byte[] content = this.codec.encode(value);
-			return ByteBuffer.allocate(content.length + 1).put(VALUE).put(content).array();
+			return ByteBuffer.allocate(content.length + 1).put(this.format).put(content).array();
 		}
 		catch (RuntimeException ex) {
 			throw new CodecException("Cache '" + this.cache + "' cannot store a value of the type "
@@ -157,6 +190,9 @@ final class CacheValues {
 			return NullValue.INSTANCE;
 		}
 		try {
+			if (bytes[0] != this.format && bytes[0] != UNKNOWN_FORMAT && this.format != UNKNOWN_FORMAT) {
+				throw new CodecException("it was written as another type", null);
+			}
 			return this.codec.decode(Arrays.copyOfRange(bytes, 1, bytes.length));
 		}
 		catch (RuntimeException ex) {

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.cache;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -304,6 +305,19 @@ class AtomixCacheTests {
 			.lines()
 			.filter((line) -> line.contains("Cache '" + this.name + "' contains a value that cannot be read as "))
 			.filter((line) -> line.contains("WARN"))).hasSize(2);
+	}
+
+	@Test
+	void valueOfAnotherFormatCountsAsMissing() {
+		AtomixCacheOptions options = AtomixCacheOptions.defaults();
+		Map<Object, AtomixCacheOptions> writers = Map.of("17", options.withValueType(String.class), 12345L,
+				options.withValueType(Long.class), 1.5, options.withValueType(Double.class), "untyped", options);
+		writers.forEach((value, writer) -> {
+			cache(writer).put("key", value);
+			writers.values()
+				.forEach((reader) -> assertThat(cache(reader).get("key", Object.class))
+					.isEqualTo((reader == writer) ? value : null));
+		});
 	}
 
 	@Test
