@@ -44,7 +44,7 @@ final class ZonedCron {
 	private final ZoneRules rules;
 
 	ZonedCron(String expression, String zone) {
-		this.expression = CronExpression.parse(expression);
+		this.expression = CronSyntax.parse(expression);
 		this.rules = ZoneId.of(zone).getRules();
 	}
 
