@@ -125,7 +125,8 @@ class ClusterScheduledTests {
 	}
 
 	@Test
-	void applicationWithoutJobsStartsNothing() {
+	void applicationStartsNothingWhileItsClusterHasNoJobs() {
+		SingleMember.atomix().map(JobStore.PREFIX + "states", String.class, JobState.class).clear();
 		this.runner.run((context) -> assertThat(context.getBean(ClusterJobs.class).scheduler()).isEmpty());
 	}
 

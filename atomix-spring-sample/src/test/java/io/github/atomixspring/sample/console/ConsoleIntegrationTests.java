@@ -31,6 +31,7 @@ import io.github.atomixspring.sample.SampleProcesses;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.ClusterScheduled;
+import io.github.atomixspring.spring.schedule.JobRun;
 import io.github.atomixspring.spring.schedule.JobSchedule;
 import jakarta.servlet.Filter;
 import jakarta.servlet.FilterChain;
@@ -96,6 +97,9 @@ class ConsoleIntegrationTests {
 
 	@Test
 	void operatorClicksThrough(@LocalServerPort int port) {
+		this.jobs.register("retired", JobSchedule.cron("0 0 0 29 2 *"), JobRun::ensureHeld);
+		await().atMost(Limits.TIMEOUT).until(() -> this.jobs.find("retired", 0, 1).total() == 1);
+		this.jobs.unregister("retired");
 		long token = this.atomix.lock(MARKUP).async().lock().join().fencingToken();
 		IntStream.range(0, 60)
 			.mapToObj((number) -> this.atomix.lock("order-" + number).async().lock())
@@ -198,6 +202,9 @@ class ConsoleIntegrationTests {
 		confirm("Run now: archive", "was triggered");
 		this.browser.awaitText("#jobs", "Succeeded");
 		confirm("Delete: orphan", "Schedule 'orphan' was deleted");
+		this.browser.awaitText("#problems", "Job 'retired' cannot run: No instance has this job");
+		this.browser.awaitText("#jobs", "Not deployed");
+		confirm("Forget: retired", "Job 'retired' was forgotten");
 		this.browser.awaitExactText("#tasks > table > tbody > tr:first-child > *", "mails 0 0 1 0 1 Tasks");
 		this.browser.awaitExactText("#problems", "Instance 'n1' has the only copy of the data, on its disk. "
 				+ "That is fine for development. In production, use a registry or three members");

@@ -93,6 +93,7 @@ final class ConsoleOperations {
 			case "pause-job" -> job(arguments, ClusterJobs::pause, "was paused");
 			case "resume-job" -> job(arguments, ClusterJobs::resume, "was resumed");
 			case "run-job" -> job(arguments, ClusterJobs::runNow, "was triggered");
+			case "forget-job" -> job(arguments, ClusterJobs::forget, "was forgotten");
 			case "delete-schedule" -> deleteSchedule(required(arguments, "name"));
 			case "retry-task" -> task(arguments, this.atomix.taskQueueAdmin()::retry, "is delivered now");
 			case "delete-task" -> task(arguments, this.atomix.taskQueueAdmin()::delete, "was deleted");

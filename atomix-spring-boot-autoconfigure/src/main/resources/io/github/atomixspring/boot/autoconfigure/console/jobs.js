@@ -8,6 +8,9 @@ const OUTCOMES = { RUNNING: 'INFO', SUCCEEDED: 'GOOD', MISSED: 'WARNING', SKIPPE
 
 const outcome = (run) => badge(OUTCOMES[run.outcome] ?? 'CRITICAL', words(run.outcome));
 
+// The text is that of JobStatus.
+const isMissing = (job) => job.problem?.startsWith('No instance has this job');
+
 export function jobs(page) {
 	const { state } = page;
 	const found = page.jobs?.value;
@@ -24,7 +27,11 @@ export function jobs(page) {
 		found?.total > 0 && expandable(page, 'jobs', found.jobs, found.total, FIRST_ROWS, (shown) => table('Jobs', columns, shown, details)));
 }
 
-function nextRun({ paused, requested, next }, state) {
+function nextRun(job, state) {
+	const { paused, requested, next } = job;
+	if (isMissing(job)) {
+		return badge('WARNING', 'Not deployed');
+	}
 	if (paused || requested) {
 		return paused ? badge('WARNING', 'Paused') : badge('INFO', 'Requested');
 	}
@@ -43,6 +50,9 @@ function lastRun({ running, last, consecutiveFailures, problem }, state) {
 
 function actions(page, job) {
 	const action = (label, operation, question, consequence) => button(page, label, operation, { name: job.name }, question, consequence);
+	if (isMissing(job)) {
+		return action('Forget', 'forget-job', `Forget the job “${job.name}”?`, 'Its history is deleted. If it is deployed again, it starts over.');
+	}
 	const controls = job.paused ? action('Resume', 'resume-job', `Resume “${job.name}”?`, 'It runs on its schedule again.') : [
 		action('Pause', 'pause-job', `Pause “${job.name}”?`, 'No instance starts it until it is resumed. A run in progress continues.'),
 		action('Run now', 'run-job', `Run “${job.name}” now?`, 'One instance runs it once, in addition to its schedule.'),
