@@ -19,7 +19,8 @@ package io.github.atomixspring.spring.schedule;
 /**
  * A bean that does the work of {@linkplain ClusterJobs#schedule stored schedules}. A
  * schedule refers to its handler by the name of the bean, so give the bean an explicit
- * name. Runs of different schedules call the handler concurrently.
+ * name. An alias of the bean works too. Runs of different schedules call the handler
+ * concurrently.
  *
  * @param <T> the type of the argument, which is stored as JSON
  * @since 0.1.0

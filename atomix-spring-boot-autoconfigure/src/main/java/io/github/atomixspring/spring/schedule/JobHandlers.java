@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -28,14 +29,20 @@ import java.util.stream.Stream;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import io.github.atomixspring.spring.annotation.ElementTypes;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
@@ -46,6 +53,8 @@ import org.springframework.util.ClassUtils;
 final class JobHandlers {
 
 	static final JobHandlers NONE = new JobHandlers(Map.of());
+
+	private static final Log logger = LogFactory.getLog(JobHandlers.class);
 
 	private static final Method RUN = ClassUtils.getMethod(JobHandler.class, "run", Object.class, JobRun.class);
 
@@ -60,10 +69,12 @@ final class JobHandlers {
 		for (String name : beanFactory.getBeanNamesForType(JobHandler.class, true, false)) {
 			if (!ScopedProxyUtils.isScopedTarget(name)) {
 				ResolvableType type = argumentType(beanFactory, name);
-				handlers.put(name,
-						new Handler(name, type.toClass(),
-								new BeanCodecs(beanFactory).jsonCodecs().json(ElementTypes.resolve(type)), beanFactory,
-								context));
+				Handler handler = new Handler(name, type.toClass(),
+						new BeanCodecs(beanFactory).jsonCodecs().json(ElementTypes.resolve(type)), beanFactory, context,
+						new AdvisedMethod(RUN.getName()));
+				handler.warnIfAsync();
+				handlers.put(name, handler);
+				Stream.of(beanFactory.getAliases(name)).forEach((alias) -> handlers.put(alias, handler));
 			}
 		}
 		return new JobHandlers(Map.copyOf(handlers));
@@ -81,6 +92,9 @@ final class JobHandlers {
 					+ "type of its argument. Declare the bean with that type, as in JobHandler<Long>"));
 	}
 
+	/**
+	 * Returns the names and the aliases of the beans.
+	 */
 	Set<String> names() {
 		return this.handlers.keySet();
 	}
@@ -118,14 +132,31 @@ final class JobHandlers {
 				? new JobDefinition(name, stored.settings(), (run) -> handler.run(stored.argument(), run)) : null;
 	}
 
-	private record Handler(String name, Class<?> type, Codec<Object> codec, BeanFactory beanFactory,
-			Supplier<RunContext> context) {
+	private record Handler(String name, Class<?> type, Codec<Object> codec, ConfigurableListableBeanFactory beanFactory,
+			Supplier<RunContext> context, AdvisedMethod advised) {
+
+		void warnIfAsync() {
+			if (find(Async.class) != null) {
+				logger.warn("The JobHandler '" + this.name + "' has @Async. Each run waits for the method, but on its "
+						+ "other thread, a timeout cannot interrupt it, its transactions are not fenced, and "
+						+ "JobRun.current() is empty. Remove @Async: runs already happen in the background");
+			}
+		}
+
+		private <A extends Annotation> @Nullable A find(Class<A> annotation) {
+			Class<?> target = AutoProxyUtils.determineTargetClass(this.beanFactory, this.name);
+			A found = AnnotatedElementUtils.findMergedAnnotation(AopUtils.getMostSpecificMethod(RUN, target),
+					annotation);
+			return (found != null || target == null) ? found
+					: AnnotatedElementUtils.findMergedAnnotation(target, annotation);
+		}
 
 		@SuppressWarnings("unchecked")
 		void run(String argument, JobRun run) throws Throwable {
 			JobHandler<Object> bean = this.beanFactory.getBean(this.name, JobHandler.class);
 			this.context.get()
-				.run(run, () -> bean, RUN, (target, observation) -> bean.run(decode(argument, run.job()), run));
+				.run(run, () -> bean, RUN, this.advised,
+						(target, observation) -> bean.run(decode(argument, run.job()), run));
 		}
 
 		private Object decode(String argument, String job) {

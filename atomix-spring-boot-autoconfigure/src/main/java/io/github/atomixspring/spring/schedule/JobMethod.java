@@ -32,6 +32,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.PresentAnnotations;
+import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
@@ -69,6 +70,8 @@ final class JobMethod {
 
 	private final Method invocable;
 
+	private final AdvisedMethod advised;
+
 	/**
 	 * Checks a method.
 	 * @param instance the bean as it is now
@@ -80,6 +83,7 @@ final class JobMethod {
 		this.exposedType = instance.getClass();
 		this.type = type;
 		this.method = method;
+		this.advised = new AdvisedMethod(method.getName());
 		try {
 			this.invocable = AopUtils.selectInvocableMethod(method, this.exposedType);
 		}
@@ -128,9 +132,7 @@ final class JobMethod {
 		List<MergedAnnotation<A>> guards = (onMethod.isEmpty()) ? PresentAnnotations.nearest(this.type, guard)
 				: onMethod;
 		if (guards.stream().map(MergedAnnotation::synthesize).map(otherwise).anyMatch(Otherwise.SKIP::equals)) {
-			throw invalid(
-					"also has @" + guard.getSimpleName() + "(otherwise = SKIP), so a skipped run would count as "
-							+ "successful",
+			throw invalid("also has @" + guard.getSimpleName() + "(otherwise = SKIP), so runs would be lost",
 					"Remove that annotation, because runs of a job never overlap anyway, or use otherwise = THROW");
 		}
 	}
@@ -171,7 +173,7 @@ final class JobMethod {
 		Object[] arguments = Stream.of(this.method.getParameterTypes())
 			.map((parameter) -> (parameter == JobRun.class) ? run : null)
 			.toArray();
-		context.run(run, this.bean, this.invocable,
+		context.run(run, this.bean, this.invocable, this.advised,
 				(target, observation) -> await(asFuture(invoke(target, arguments), observation)));
 	}
 

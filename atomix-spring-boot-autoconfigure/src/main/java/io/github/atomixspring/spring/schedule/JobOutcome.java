@@ -55,8 +55,8 @@ public enum JobOutcome {
 	MISSED,
 
 	/**
-	 * The scheduled runs were skipped on purpose: because the job was paused, or because
-	 * of {@link Overrun#SKIP}.
+	 * The scheduled runs were skipped on purpose: because the job was paused, because of
+	 * {@link Overrun#SKIP}, or because an advice of the bean has skipped the method.
 	 */
 	SKIPPED
 

@@ -289,7 +289,8 @@ final class JobState {
 		}
 		if (current || claim.isOf(this.last)) {
 			this.last = result;
-			this.failures = (result.outcome() == JobOutcome.SUCCEEDED) ? 0 : this.failures + ((current) ? 1 : 0);
+			boolean isNewFailure = current && result.outcome() != JobOutcome.SKIPPED;
+			this.failures = (result.outcome() == JobOutcome.SUCCEEDED) ? 0 : this.failures + ((isNewFailure) ? 1 : 0);
 		}
 		Instant ended = Objects.requireNonNull(result.ended());
 		if (result.outcome() == JobOutcome.SUCCEEDED) {

@@ -111,6 +111,10 @@ final class LocalRun implements JobRun {
 			this.job.work().run(this);
 			this.end.complete(new End(JobOutcome.SUCCEEDED, null, null));
 		}
+		catch (RunSkippedException ex) {
+			logger.info(this + " was skipped. " + ex.getMessage());
+			this.end.complete(new End(JobOutcome.SKIPPED, ex.getMessage(), null));
+		}
 		catch (Throwable ex) {
 			JobOutcome outcome = (this.lock.isHeld()) ? JobOutcome.FAILED : JobOutcome.ABANDONED;
 			try {

@@ -21,6 +21,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
+import io.github.atomixspring.internal.spring.guard.CallOutcome;
 import io.github.atomixspring.primitive.Registration;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
@@ -79,6 +81,57 @@ record RunContext(RunExecutor executor, ObservationRegistry observations) {
 			throw thrown;
 		}
 		Assert.state(succeeded.get(), "The application's TaskScheduler or TaskDecorator has not called the method");
+	}
+
+	/**
+	 * Calls the code of a run through the proxy of a bean, whose advice can skip the
+	 * method or pass it to another thread. The call lasts until the method itself has
+	 * ended.
+	 * @throws RunSkippedException if an advice has skipped the method without failing
+	 * @throws Throwable what the method or an advice throws
+	 */
+	void run(JobRun run, Supplier<Object> bean, Method method, AdvisedMethod advised, Call call) throws Throwable {
+		// A skipped call is no matter for the error handler.
+		AtomicReference<@Nullable String> skipped = new AtomicReference<>();
+		run(run, bean, method, (target, observation) -> skipped.set(callAdvised(advised, call, target, observation)));
+		String reason = skipped.get();
+		if (reason != null) {
+			throw new RunSkippedException(reason);
+		}
+	}
+
+	/**
+	 * Returns why the method was skipped, or null if it has succeeded.
+	 */
+	private static @Nullable String callAdvised(AdvisedMethod advised, Call call, Object target,
+			Observation observation) throws Throwable {
+		AtomicReference<@Nullable Throwable> thrown = new AtomicReference<>();
+		// An interrupt does not end the wait, or the next run could overlap this one.
+		CallOutcome outcome = advised.call(target, () -> {
+			try {
+				call.call(target, observation);
+				return null;
+			}
+			catch (Throwable ex) {
+				thrown.set(ex);
+				throw ex;
+			}
+		}).join();
+		Throwable failure = (thrown.get() != null) ? thrown.get() : failureOf(outcome);
+		if (failure != null) {
+			throw failure;
+		}
+		if (outcome instanceof CallOutcome.Rejected rejected) {
+			return "The method was not called: " + rejected.reason().getMessage();
+		}
+		return (outcome instanceof CallOutcome.Skipped) ? "An advice has returned without calling the method" : null;
+	}
+
+	private static @Nullable Throwable failureOf(CallOutcome outcome) {
+		if (outcome instanceof CallOutcome.Skipped skipped) {
+			return skipped.reason();
+		}
+		return (outcome instanceof CallOutcome.Failed failed) ? failed.failure() : null;
 	}
 
 	private void observe(Object target, Method method, Call call) throws Throwable {
