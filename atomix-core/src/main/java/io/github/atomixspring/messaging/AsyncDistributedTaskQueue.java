@@ -43,7 +43,8 @@ public interface AsyncDistributedTaskQueue<T> {
 	 * @param options when and how to submit it
 	 * @return a future that completes when the cluster has stored the task. With
 	 * {@link TaskOptions#afterCommit()}, do not wait for it inside the transaction. After
-	 * a rollback, it fails with a {@link java.util.concurrent.CancellationException}
+	 * a rollback, it fails with a {@link java.util.concurrent.CancellationException}. In
+	 * a reactive transaction, it completes without waiting for the commit
 	 */
 	default CompletableFuture<Void> submit(T task, TaskOptions options) {
 		throw new UnsupportedOperationException(getClass().getName() + " does not support task options");

@@ -55,6 +55,9 @@ final class TaskSubmissions {
 		this.closed = closed;
 		this.node = operations.session().scheduler();
 		this.queue = operations.id().name();
+		if (TRANSACTION != null) {
+			TRANSACTION.expectCalls();
+		}
 	}
 
 	Outcome submit(byte[] task, TaskOptions options) {

@@ -29,6 +29,11 @@ import org.jspecify.annotations.Nullable;
 public interface CallerTransaction {
 
 	/**
+	 * Announces that calls may follow, because a task queue has been opened.
+	 */
+	void expectCalls();
+
+	/**
 	 * Puts off a call until the transaction has committed.
 	 * @param requested whether the caller has asked for that. Otherwise the configuration
 	 * decides

@@ -51,11 +51,16 @@ public final class AfterCommitCalls {
 	private static final boolean TRANSACTIONS_PRESENT = ClassUtils.isPresent(AfterCommit.REQUIRED_CLASS,
 			AfterCommitCalls.class.getClassLoader());
 
+	private static final boolean REACTIVE_PRESENT = TRANSACTIONS_PRESENT
+			&& ClassUtils.isPresent("reactor.core.publisher.Mono", AfterCommitCalls.class.getClassLoader());
+
 	private static final int MAX_WARNINGS = 20;
 
 	private static final Map<Scheduler, AfterCommitCalls> nodes = new ConcurrentHashMap<>();
 
 	private static final AfterCommitCalls unmanaged = new AfterCommitCalls(() -> null, null);
+
+	private static volatile boolean expected;
 
 	private final Map<String, OutboxDestination> destinations = new ConcurrentHashMap<>();
 
@@ -85,6 +90,18 @@ public final class AfterCommitCalls {
 		return nodes.getOrDefault(node, unmanaged);
 	}
 
+	/**
+	 * Notes that the application has a task queue, which makes it worth following
+	 * reactive operators.
+	 */
+	public static void expect() {
+		expected = true;
+	}
+
+	static boolean areExpected() {
+		return expected;
+	}
+
 	void register(Scheduler node) {
 		nodes.put(node, this);
 	}
@@ -108,8 +125,10 @@ public final class AfterCommitCalls {
 
 	@Nullable CompletableFuture<?> defer(Scheduler node, OutboxCall call, boolean requested,
 			Supplier<CompletableFuture<?>> send) {
-		if (!TRANSACTIONS_PRESENT || !ThreadTransaction.isActive()
-				|| !(requested || isConfiguredToWait(call, ThreadTransaction.isReadOnly()))) {
+		if (!TRANSACTIONS_PRESENT || !ThreadTransaction.isActive()) {
+			return REACTIVE_PRESENT ? deferReactive(node, call, requested, send) : null;
+		}
+		if (!(requested || isConfiguredToWait(call, ThreadTransaction.isReadOnly()))) {
 			return null;
 		}
 		ThreadTransaction transaction = ThreadTransaction.current();
@@ -117,6 +136,20 @@ public final class AfterCommitCalls {
 		return transaction.calls()
 			.add(new PendingCalls.Key(node, call.destination(), call.key()), call.cancels(),
 					(row != null) ? row : () -> sendFromMemory(call, send));
+	}
+
+	private @Nullable CompletableFuture<?> deferReactive(Scheduler node, OutboxCall call, boolean requested,
+			Supplier<CompletableFuture<?>> send) {
+		ReactiveTransaction transaction = ReactiveScope.transaction();
+		if (transaction == null || !(requested || isConfiguredToWait(call, false))) {
+			return null;
+		}
+		warnOfRisk(call, "the transaction is reactive");
+		transaction.add(new PendingCalls.Key(node, call.destination(), call.key()), call.cancels(),
+				() -> sendFromMemory(call, send));
+		// The caller may make this a step of the transaction, which could then never
+		// commit.
+		return CompletableFuture.completedFuture(null);
 	}
 
 	private boolean isConfiguredToWait(OutboxCall call, boolean readOnly) {
@@ -170,7 +203,9 @@ public final class AfterCommitCalls {
 	}
 
 	boolean drop(Scheduler node, String destination, String key) {
-		return TRANSACTIONS_PRESENT && ThreadTransaction.drop(new PendingCalls.Key(node, destination, key));
+		PendingCalls.Key dropped = new PendingCalls.Key(node, destination, key);
+		boolean reactive = REACTIVE_PRESENT && ReactiveScope.drop(dropped);
+		return (TRANSACTIONS_PRESENT && ThreadTransaction.drop(dropped)) || reactive;
 	}
 
 	CompletableFuture<Void> flush(String destination) {

@@ -30,6 +30,11 @@ import org.jspecify.annotations.Nullable;
 public final class SpringCallerTransaction implements CallerTransaction {
 
 	@Override
+	public void expectCalls() {
+		AfterCommitCalls.expect();
+	}
+
+	@Override
 	public @Nullable CompletableFuture<?> defer(Scheduler node, OutboxCall call, boolean requested,
 			Supplier<CompletableFuture<?>> send) {
 		return AfterCommitCalls.of(node).defer(node, call, requested, send);
