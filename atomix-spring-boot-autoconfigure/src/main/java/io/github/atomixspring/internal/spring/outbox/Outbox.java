@@ -146,7 +146,10 @@ final class Outbox {
 		Forwarder forwarder = new Forwarder(new Transfer(this.atomix, table, this.destinations), table, this.clock,
 				this.loop);
 		Sweeper sweeper = new Sweeper(this.atomix, table, forwarder);
-		this.open = new Open(database, table, forwarder, sweeper);
+		// Some drivers add the settings of a pool to the URL, so it must be the application's.
+		try (Connection connection = this.dataSource.getConnection()) {
+			this.open = new Open(String.valueOf(connection.getMetaData().getURL()), database.platform(), table, forwarder, sweeper);
+		}
 		this.loop.repeat(Sweeper.CHECK_INTERVAL, sweeper::check);
 	}
 
@@ -196,7 +199,7 @@ final class Outbox {
 			return null;
 		}
 		JdbcTemplate transaction = new JdbcTemplate(this.dataSource);
-		String problem = foreign ? OTHER_RESOURCE : problem(call, transaction, current.database().url());
+		String problem = foreign ? OTHER_RESOURCE : problem(call, transaction, current.url());
 		if (problem != null) {
 			refusal.accept(problem);
 			return null;
@@ -208,7 +211,7 @@ final class Outbox {
 		catch (BadSqlGrammarException ex) {
 			// A test may have dropped all tables. PostgreSQL has then ended the
 			// transaction.
-			if ("postgresql".equals(current.database().platform())) {
+			if ("postgresql".equals(current.platform())) {
 				throw ex;
 			}
 			refusal.accept(unusable(ex));
@@ -288,7 +291,7 @@ final class Outbox {
 		}
 	}
 
-	private record Open(OutboxDatabase database, OutboxTable table, Forwarder forwarder, Sweeper sweeper) {
+	private record Open(String url, String platform, OutboxTable table, Forwarder forwarder, Sweeper sweeper) {
 
 	}
 
