@@ -129,15 +129,11 @@ final class JdbcTable {
 
 	private String createAction(JdbcStatements statements) throws SQLException {
 		String script = this.definition.script(statements.dialect());
-		String action = "Set atomix.registry.jdbc.initialize-schema=always, or create the table with \""
-				+ createTable(script) + "\" (" + script
-				+ " in atomix-core). If another user owns the table, also run \"" + grant(statements) + "\"";
-		// A cluster that is formed without the second table does not become persistent by
-		// itself.
-		Definition archive = JdbcClusterArchive.DEFINITION;
-		return (this.definition == archive) ? action
-				: action + ". To keep the data when all instances stop, also create the table " + archive.defaultName()
-						+ " (" + archive.script(statements.dialect()) + ")";
+		// A cluster that is formed without the archive does not become persistent by itself,
+		// so the script for all tables comes first.
+		return "Create all tables of Atomix with io/github/atomixspring/schema-" + statements.dialect().platform()
+				+ ".sql in atomix-core, or set atomix.registry.jdbc.initialize-schema=always. This table alone is created with \""
+				+ createTable(script) + "\". If another user owns the table, also run \"" + grant(statements) + "\"";
 	}
 
 	private String createTable(String script) {
