@@ -21,19 +21,6 @@
 			<artifactId>atomix-spring-boot-starter-test</artifactId>
 			<scope>test</scope>
 		</dependency>
-		<!-- The outbox of the messaging guide. -->
-		<dependency>
-			<groupId>org.springframework.modulith</groupId>
-			<artifactId>spring-modulith-events-jdbc</artifactId>
-			<version>2.1.1</version>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.modulith</groupId>
-			<artifactId>spring-modulith-events-jackson</artifactId>
-			<version>2.1.1</version>
-			<scope>test</scope>
-		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-jdbc</artifactId>

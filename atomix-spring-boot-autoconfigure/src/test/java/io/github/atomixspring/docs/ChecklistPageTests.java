@@ -17,7 +17,6 @@
 package io.github.atomixspring.docs;
 
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -30,38 +29,23 @@ import org.springframework.util.ClassUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the SQL in the production checklist creates the tables that the library
+ * Tests that the scripts of the production checklist create the tables that the library
  * would create.
  */
 class ChecklistPageTests {
 
-	private static final Path PAGE = Pages.root().resolve("docs/production/checklist.md");
-
-	private static final Path SCRIPTS = Pages.root()
-		.resolve("atomix-core/src/main/resources/io/github/atomixspring/registry");
+	private static final Path SCRIPTS = Pages.root().resolve("atomix-core/src/main/resources/io/github/atomixspring");
 
 	@ParameterizedTest
-	@CsvSource({ "Flyway,postgresql,POSTGRESQL", "Liquibase,postgresql,POSTGRESQL", "MySQL and MariaDB,mysql,MYSQL",
-			"MySQL and MariaDB,mariadb,MYSQL", "H2,h2,H2", "Oracle,oracle,", "SQL Server,sqlserver," })
-	void sqlMatchesTheScripts(String heading, String platform, @Nullable String fenceDialect) {
-		String expected = Pages.read(SCRIPTS.resolve("schema-" + platform + ".sql"))
-				+ Pages.read(SCRIPTS.resolve("schema-archive-" + platform + ".sql"))
-				+ ((fenceDialect != null) ? fenceTable(fenceDialect) + ";" : "");
-		assertThat(sqlBelow(heading).replaceAll("(?m)^--.*$", "")).isEqualToIgnoringWhitespace(expected);
+	@CsvSource({ "postgresql,POSTGRESQL", "mysql,MYSQL", "mariadb,MYSQL", "h2,H2", "oracle,", "sqlserver," })
+	void scriptForAllTablesContainsThoseOfTheSingleTables(String platform, @Nullable String fenceDialect) {
+		assertThat(Pages.read(SCRIPTS.resolve("schema-" + platform + ".sql")))
+			.containsIgnoringWhitespaces(Pages.read(SCRIPTS.resolve("registry/schema-" + platform + ".sql")),
+					Pages.read(SCRIPTS.resolve("registry/schema-archive-" + platform + ".sql")), "ATOMIX_OUTBOX",
+					(fenceDialect != null) ? fenceTable(fenceDialect) : ";");
 	}
 
-	private static String sqlBelow(String heading) {
-		List<String> lines = Pages.read(PAGE).lines().toList();
-		long headingLine = lines.stream().takeWhile((line) -> !line.endsWith("# " + heading)).count();
-		return Block.of(PAGE, "sql")
-			.stream()
-			.filter((block) -> block.line() > headingLine)
-			.findFirst()
-			.orElseThrow(() -> new AssertionError("There is no SQL below the heading " + heading))
-			.text();
-	}
-
-	// The fencing table has no script, and its dialects are package-private.
+	// The dialects of the fencing table are package-private.
 	private static String fenceTable(String dialect) {
 		Class<?> dialects = ClassUtils.resolveClassName("io.github.atomixspring.spring.fencing.FenceDialect", null);
 		Object constant = Stream.of(dialects.getEnumConstants())

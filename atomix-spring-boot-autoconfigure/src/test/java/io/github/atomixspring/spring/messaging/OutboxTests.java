@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.internal.runtime.OutboxTransaction;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -41,6 +43,10 @@ import io.github.atomixspring.messaging.TaskInfo;
 import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.messaging.TaskState;
+import io.github.atomixspring.primitive.CommandRejectedException;
+import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.transaction.Transaction;
+import io.github.atomixspring.transaction.TransactionService;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
@@ -73,7 +79,17 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyInt;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willDoNothing;
+import static org.mockito.BDDMockito.willReturn;
+import static org.mockito.BDDMockito.willThrow;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.withSettings;
 
 /**
  * Tests for tasks that commit with a transaction, through the outbox.
@@ -481,6 +497,46 @@ class OutboxTests {
 				assertThat(forwarded()).containsExactly("committed");
 			});
 		assertThat(output.getAll()).containsOnlyOnce(AT_RISK).contains("primary DataSource");
+	}
+
+	@Test
+	void rowsWaitWhileTheClusterIsUnavailable() {
+		runner().withPropertyValues("atomix.session.operation-timeout=1s").run((context) -> {
+			Instance app = new Instance(context);
+			OutboxLifecycle outbox = context.getBean(OutboxLifecycle.class);
+			this.cluster.replica().stop();
+			try {
+				app.transaction((status) -> app.queue.submit("task", AFTER_COMMIT.withKey("a")));
+				await().until(() -> !outbox.status().problems().isEmpty());
+				assertThat(outbox.status().oldest()).isPositive();
+				assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> app.queue.cancel("a"));
+				assertThat(rows()).isOne();
+			}
+			finally {
+				this.cluster.replica().start();
+			}
+			assertThat(forwarded()).containsExactly("task");
+		});
+	}
+
+	@Test
+	void clusterThatIsBeingUpgradedGetsEachRowOnce() {
+		Atomix node = mock(Atomix.class, delegatesTo(this.cluster.replica()));
+		TransactionService transactions = mock(TransactionService.class);
+		willReturn(transactions).given(node).transactions();
+		willDoNothing().given(node).stop();
+		willDoNothing().given(node).close();
+		given(transactions.execute(anyInt(), any())).willAnswer((call) -> this.cluster.replica()
+			.transactions()
+			.execute(call.getArgument(0), (real) -> {
+				Transaction older = mock(Transaction.class,
+						withSettings().extraInterfaces(OutboxTransaction.class).defaultAnswer(delegatesTo(real)));
+				willThrow(new CommandRejectedException("Unknown kind", 3)).given((OutboxTransaction) older).add(any(), any());
+				return call.<Function<Transaction, Object>>getArgument(1).apply(older);
+			}));
+		leave((app) -> app.queue.submit("canceled", AFTER_COMMIT.withKey("a")), (app) -> app.queue.submit("first", AFTER_COMMIT),
+				(app) -> app.queue.cancelAfterCommit("a"), (app) -> app.queue.submit("second", AFTER_COMMIT.withKey("b")));
+		runner().withBean(Atomix.class, () -> node).run((context) -> assertThat(forwarded()).containsExactly("first", "second"));
 	}
 
 	@Test
