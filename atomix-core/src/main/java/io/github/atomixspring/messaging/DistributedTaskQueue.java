@@ -39,7 +39,8 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 
 	/**
 	 * Submits a task and waits until the cluster has stored it. It is processed as soon
-	 * as a consumer is available. With {@code atomix.outbox.submit-after-commit=true}, it behaves as with {@link TaskOptions#afterCommit()}.
+	 * as a consumer is available. With {@code atomix.outbox.submit-after-commit=true}, it
+	 * behaves as with {@link TaskOptions#afterCommit()}.
 	 * @param task the task
 	 * @throws io.github.atomixspring.primitive.LimitExceededException if the queue is at
 	 * its capacity; the task was not submitted
@@ -82,7 +83,8 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	/**
 	 * {@linkplain #cancel(String) Cancels} a task after the commit of the calling
 	 * thread's Spring transaction, and not at all after a rollback. Without a
-	 * transaction, it cancels at once. It uses the outbox, as {@link TaskOptions#afterCommit()} does.
+	 * transaction, it cancels at once. It uses the outbox, as
+	 * {@link TaskOptions#afterCommit()} does.
 	 * @param key the key of the task
 	 */
 	default void cancelAfterCommit(String key) {

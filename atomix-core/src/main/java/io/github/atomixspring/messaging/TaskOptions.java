@@ -93,9 +93,9 @@ public record TaskOptions(Duration delay, @Nullable Instant time, @Nullable Stri
 	 * thread's Spring transaction, and not at all after a rollback. Without a
 	 * transaction, it is submitted at once.
 	 * <p>
-	 * In a transaction, {@code submit} writes a row to the table {@code ATOMIX_OUTBOX}, and
-	 * nothing waits for the cluster. Where no row can be written, the task is sent from
-	 * memory after the commit, and a warning says that it can be lost.
+	 * In a transaction, {@code submit} writes a row to the table {@code ATOMIX_OUTBOX},
+	 * and nothing waits for the cluster. Where no row can be written, the task is sent
+	 * from memory after the commit, and a warning says that it can be lost.
 	 * @return the options
 	 */
 	public TaskOptions afterCommit() {

@@ -184,8 +184,8 @@ class JdbcClusterRegistryTests extends ClusterRegistryContract {
 	void missingTableNamesTheScript(String missing) {
 		ClusterRegistry registry = new JdbcClusterRegistry(this.dataSource, missing);
 		assertThatExceptionOfType(RegistrySetupException.class).isThrownBy(() -> registry.read("shop"))
-			.withMessageContainingAll("Cannot read", missing, JdbcClusterRegistry.DEFINITION.script(this.dialect),
-					JdbcClusterArchive.DEFINITION.script(this.dialect));
+			.withMessageContainingAll("Cannot read", missing,
+					"io/github/atomixspring/schema-" + this.dialect.platform() + ".sql");
 		assertThatExceptionOfType(RegistrySetupException.class)
 			.isThrownBy(() -> registry.compareAndSet("shop", null, "text"));
 	}

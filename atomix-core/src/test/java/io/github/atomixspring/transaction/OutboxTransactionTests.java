@@ -91,7 +91,8 @@ class OutboxTransactionTests {
 		this.cluster.raise(FeatureLevel.OUTBOX);
 		this.queue.submit("old", TaskOptions.now().withKey("a"));
 		assertThatExceptionOfType(AtomixException.class)
-			.isThrownBy(() -> commit(submission("a"), submission("b"), submission("c"))).withMessageContaining("'q' has 2");
+			.isThrownBy(() -> commit(submission("a"), submission("b"), submission("c")))
+			.withMessageContaining("'q' has 2");
 		assertThat(consumeAll()).containsExactly("old");
 	}
 

@@ -39,10 +39,10 @@ class ChecklistPageTests {
 	@ParameterizedTest
 	@CsvSource({ "postgresql,POSTGRESQL", "mysql,MYSQL", "mariadb,MYSQL", "h2,H2", "oracle,", "sqlserver," })
 	void scriptForAllTablesContainsThoseOfTheSingleTables(String platform, @Nullable String fenceDialect) {
-		assertThat(Pages.read(SCRIPTS.resolve("schema-" + platform + ".sql")))
-			.containsIgnoringWhitespaces(Pages.read(SCRIPTS.resolve("registry/schema-" + platform + ".sql")),
-					Pages.read(SCRIPTS.resolve("registry/schema-archive-" + platform + ".sql")), "ATOMIX_OUTBOX",
-					(fenceDialect != null) ? fenceTable(fenceDialect) : ";");
+		assertThat(Pages.read(SCRIPTS.resolve("schema-" + platform + ".sql"))).containsIgnoringWhitespaces(
+				Pages.read(SCRIPTS.resolve("registry/schema-" + platform + ".sql")),
+				Pages.read(SCRIPTS.resolve("registry/schema-archive-" + platform + ".sql")), "ATOMIX_OUTBOX",
+				(fenceDialect != null) ? fenceTable(fenceDialect) : ";");
 	}
 
 	// The dialects of the fencing table are package-private.

@@ -26,6 +26,7 @@ import javax.sql.DataSource;
 
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
 import io.github.atomixspring.boot.autoconfigure.fencing.AtomixFencingAutoConfiguration;
+import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
@@ -53,7 +54,6 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.event.TransactionalEventListener;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -117,7 +117,9 @@ class JobsSnippetsTests {
 
 	@Test
 	void jobsAreRegisteredAndSchedulesAreStored() {
-		this.runner.withBean(Imports.class)
+		this.runner.withConfiguration(AutoConfigurations.of(AtomixOutboxAutoConfiguration.class))
+			.withPropertyValues("atomix.outbox.submit-after-commit=true")
+			.withBean(Imports.class)
 			.withBean("tenant-report", TenantReport.class)
 			.withBean(Subscriptions.class)
 			.withBean(Mailer.class, () -> this.mailer)
@@ -126,10 +128,10 @@ class JobsSnippetsTests {
 				ClusterJobs jobs = context.getBean(ClusterJobs.class);
 				new TransactionTemplate(context.getBean(JdbcTransactionManager.class))
 					.executeWithoutResult((status) -> {
-						context.publishEvent(new Subscribed(17, ZoneId.of("Asia/Tokyo")));
+						context.getBean(Subscriptions.class).subscribe(17, ZoneId.of("Asia/Tokyo"));
 						assertThat(jobs.jobs()).noneMatch((job) -> job.name().equals("report-17"));
 					});
-				jobs.runNow("report-17");
+				await().ignoreException(NoSuchJobException.class).untilAsserted(() -> jobs.runNow("report-17"));
 				then(this.mailer).should(timeout(60_000)).sendReport(17, "pdf");
 				then(this.mailer).should(timeout(60_000)).importPrices("south");
 				context.getBean(Subscriptions.class).unsubscribe(17);
@@ -181,10 +183,6 @@ class JobsSnippetsTests {
 	}
 	// end::handler[]
 
-	record Subscribed(long tenantId, ZoneId zone) {
-
-	}
-
 	static class Subscriptions {
 
 		private final ClusterJobs jobs;
@@ -203,13 +201,6 @@ class JobsSnippetsTests {
 			this.jobs.unschedule("report-" + tenantId);
 		}
 		// end::stored[]
-
-		// tag::after-commit[]
-		@TransactionalEventListener
-		void on(Subscribed event) {
-			subscribe(event.tenantId(), event.zone());
-		}
-		// end::after-commit[]
 
 	}
 

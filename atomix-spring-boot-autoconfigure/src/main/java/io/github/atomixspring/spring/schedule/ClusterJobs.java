@@ -105,6 +105,8 @@ public class ClusterJobs
 
 	private final JobStore store;
 
+	private final ScheduleCalls schedules;
+
 	private final Clock clock;
 
 	private final ThreadFactory threads;
@@ -154,6 +156,7 @@ public class ClusterJobs
 		this.clock = clock;
 		this.threads = threads;
 		this.shutdownTimeout = shutdownTimeout;
+		this.schedules = new ScheduleCalls(this.store, Schedulers.of(atomix), this::now, this::saved);
 	}
 
 	/**
@@ -201,7 +204,9 @@ public class ClusterJobs
 	 * any instance that has the handler runs it. Saving it again with the same times does
 	 * not move its next run. A change keeps its history and its paused state.
 	 * <p>
-	 * The call takes effect at once, and is not part of a database transaction.
+	 * The call takes effect at once, even in a database transaction. With
+	 * {@code atomix.outbox.submit-after-commit=true}, it behaves as
+	 * {@link #scheduleAfterCommit} does.
 	 * @param name the name of the job, as in {@link ClusterScheduled#name()}
 	 * @param schedule when the job runs
 	 * @param handler the name of a {@link JobHandler} bean, which this instance need not
@@ -212,16 +217,40 @@ public class ClusterJobs
 	 * @throws LimitExceededException if the cluster has 10,000 stored schedules
 	 */
 	public void schedule(String name, JobSchedule schedule, String handler, Object argument) {
+		this.schedules.save(name, toStored(name, schedule, handler, argument), false);
+	}
+
+	/**
+	 * {@linkplain #schedule Creates or changes a stored schedule} if the calling thread's
+	 * database transaction commits, as
+	 * {@link io.github.atomixspring.messaging.TaskOptions#afterCommit()} does for a task.
+	 * Without a transaction, it takes effect at once.
+	 * @param name the name of the job, as in {@link ClusterScheduled#name()}
+	 * @param schedule when the job runs
+	 * @param handler the name of a {@link JobHandler} bean
+	 * @param argument what the handler gets for each run: at most 4 KiB as JSON
+	 * @throws IllegalArgumentException if the argument does not fit the handler
+	 * @throws IllegalStateException if an annotated or registered job of this instance
+	 * has the name
+	 */
+	public void scheduleAfterCommit(String name, JobSchedule schedule, String handler, Object argument) {
+		this.schedules.save(name, toStored(name, schedule, handler, argument), true);
+	}
+
+	private StoredSchedule toStored(String name, JobSchedule schedule, String handler, Object argument) {
 		check(name, schedule);
 		Assert.hasText(handler, "'handler' must not be empty");
 		Assert.notNull(argument, "'argument' must not be null");
 		Assert.isTrue(!schedule.settings().schedule().runsOnce(), () -> "The stored schedule '" + name
 				+ "' would run only once, and then stay in the cluster. Submit a task with a delay instead");
 		Assert.state(!this.definitions.containsKey(name), () -> JobStore.describeDeclared(name));
-		JobHandlers local = this.handlers.get();
-		this.store.save(name, new StoredSchedule(handler, local.encode(handler, argument), schedule.settings()),
-				this::now);
+		return new StoredSchedule(handler, this.handlers.get().encode(handler, argument), schedule.settings());
+	}
+
+	private void saved(String name, StoredSchedule schedule) {
 		watchJobs();
+		JobHandlers local = this.handlers.get();
+		String handler = schedule.handler();
 		if (!local.names().contains(handler) && this.checkedHandlers.add(handler)) {
 			warnIfMissing(handler, name, local);
 		}
@@ -250,7 +279,22 @@ public class ClusterJobs
 	 * @throws IllegalStateException if an annotated or registered job has the name
 	 */
 	public boolean unschedule(String name) {
-		return this.store.delete(name, true);
+		return this.schedules.delete(name);
+	}
+
+	/**
+	 * {@linkplain #unschedule Deletes a stored schedule} if the calling thread's database
+	 * transaction commits. Without a transaction, it takes effect at once.
+	 * @param name the name of the job
+	 * @throws IllegalStateException if an annotated or registered job of this instance
+	 * has the name
+	 */
+	public void unscheduleAfterCommit(String name) {
+		Assert.state(!this.definitions.containsKey(name), () -> JobStore.describeDeclared(name));
+		// No schedule can have another name.
+		if (JobDefinition.isValidName(name)) {
+			this.schedules.deleteAfterCommit(name);
+		}
 	}
 
 	private static void check(String name, JobSchedule schedule) {

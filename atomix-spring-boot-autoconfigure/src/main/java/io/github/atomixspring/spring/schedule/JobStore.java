@@ -16,11 +16,13 @@
 
 package io.github.atomixspring.spring.schedule;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -192,28 +194,42 @@ final class JobStore {
 
 	/**
 	 * Creates or changes a stored schedule, and writes nothing if it is unchanged.
+	 * @param age how long ago the application has asked for it
+	 * @return what to do once the transaction has committed
 	 */
-	void save(String job, StoredSchedule stored, Supplier<Instant> clock) {
+	Runnable save(String job, StoredSchedule stored, Instant now, Duration age, Transaction transaction) {
+		Assert.state(!isDeclared(job, transaction), () -> describeDeclared(job));
+		JobState state = transaction.map(states()).get(job);
+		StoredSchedule before = transaction.map(schedules()).get(job);
+		if (before == null && schedules().size() >= StoredSchedule.MAX_COUNT) {
+			throw new LimitExceededException("The schedule '" + job + "' cannot be stored, because the cluster has "
+					+ "reached its limit of " + StoredSchedule.MAX_COUNT + " stored schedules. Delete some with "
+					+ "ClusterJobs.unschedule, or let one schedule do the work of several");
+		}
 		List<JobExecution> written = new ArrayList<>();
-		transact((transaction) -> {
-			written.clear();
-			JobState state = transaction.map(states()).get(job);
-			StoredSchedule before = transaction.map(schedules()).get(job);
-			Assert.state(state == null || state.handler() != null, () -> describeDeclared(job));
-			if (before == null && schedules().size() >= StoredSchedule.MAX_COUNT) {
-				throw new LimitExceededException("The schedule '" + job + "' cannot be stored, because the cluster has "
-						+ "reached its limit of " + StoredSchedule.MAX_COUNT + " stored schedules. Delete some with "
-						+ "ClusterJobs.unschedule, or let one schedule do the work of several");
-			}
-			if (state == null || !stored.equals(before)) {
-				Instant now = clock.get();
-				transaction.map(schedules()).put(job, stored);
-				apply(job, (state != null) ? state : JobState.create(stored.settings(), now),
-						(current, step, same) -> current.store(stored, step), now, transaction, written);
-			}
-			return stored;
-		});
-		written.forEach((execution) -> this.recorded.recorded(job, stored.handler(), execution));
+		if (state == null || !stored.equals(before)) {
+			transaction.map(schedules()).put(job, stored);
+			// A schedule that exists may have had ticks since then.
+			Instant since = (state != null) ? now : now.minus(age);
+			apply(job, (state != null) ? state : JobState.create(stored.settings(), since),
+					(current, step, same) -> current.store(stored, step), since, transaction, written);
+		}
+		return () -> written.forEach((execution) -> this.recorded.recorded(job, stored.handler(), execution));
+	}
+
+	/**
+	 * Returns whether a name is that of an annotated or registered job.
+	 */
+	boolean isDeclared(String job, Transaction transaction) {
+		JobState state = transaction.map(states()).get(job);
+		return state != null && state.handler() == null;
+	}
+
+	/**
+	 * Deletes a stored schedule, whose history is short enough for one transaction.
+	 */
+	void deleteStored(String job, Transaction transaction) {
+		deletePart(job, true, transaction);
 	}
 
 	static String describeDeclared(String job) {
@@ -255,7 +271,14 @@ final class JobStore {
 		return Deletion.COMPLETE;
 	}
 
-	private <T> T transact(Function<Transaction, T> function) {
+	<T> CompletableFuture<T> transactAsync(Function<Transaction, T> function) {
+		return this.atomix.transactions()
+			.async()
+			.<T>execute(ATTEMPTS, function)
+			.thenApply((result) -> Objects.requireNonNull(result.orElseThrow()));
+	}
+
+	<T> T transact(Function<Transaction, T> function) {
 		return Objects.requireNonNull(this.atomix.transactions().<T>execute(ATTEMPTS, function).orElseThrow());
 	}
 

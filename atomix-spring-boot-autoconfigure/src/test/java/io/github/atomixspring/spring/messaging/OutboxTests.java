@@ -34,6 +34,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfiguration;
+import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.runtime.OutboxTransaction;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
@@ -45,6 +46,9 @@ import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.spring.schedule.ClusterJobs;
+import io.github.atomixspring.spring.schedule.JobInfo;
+import io.github.atomixspring.spring.schedule.JobSchedule;
 import io.github.atomixspring.transaction.Transaction;
 import io.github.atomixspring.transaction.TransactionService;
 import io.micrometer.core.instrument.binder.MeterBinder;
@@ -57,6 +61,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.AdditionalAnswers;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -81,7 +88,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
-import static org.mockito.AdditionalAnswers.delegatesTo;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyInt;
 import static org.mockito.BDDMockito.given;
@@ -99,6 +105,8 @@ import static org.mockito.Mockito.withSettings;
 class OutboxTests {
 
 	static final TaskOptions AFTER_COMMIT = TaskOptions.now().afterCommit();
+
+	private static final JobSchedule NIGHTLY = JobSchedule.cron("0 0 2 * * *");
 
 	private static final String AT_RISK = "is sent from memory";
 
@@ -521,22 +529,79 @@ class OutboxTests {
 
 	@Test
 	void clusterThatIsBeingUpgradedGetsEachRowOnce() {
-		Atomix node = mock(Atomix.class, delegatesTo(this.cluster.replica()));
+		Atomix node = mock(Atomix.class, AdditionalAnswers.delegatesTo(this.cluster.replica()));
 		TransactionService transactions = mock(TransactionService.class);
 		willReturn(transactions).given(node).transactions();
 		willDoNothing().given(node).stop();
 		willDoNothing().given(node).close();
-		given(transactions.execute(anyInt(), any())).willAnswer((call) -> this.cluster.replica()
-			.transactions()
-			.execute(call.getArgument(0), (real) -> {
+		given(transactions.execute(anyInt(), any()))
+			.willAnswer((call) -> this.cluster.replica().transactions().execute(call.getArgument(0), (real) -> {
 				Transaction older = mock(Transaction.class,
-						withSettings().extraInterfaces(OutboxTransaction.class).defaultAnswer(delegatesTo(real)));
-				willThrow(new CommandRejectedException("Unknown kind", 3)).given((OutboxTransaction) older).add(any(), any());
+						withSettings().extraInterfaces(OutboxTransaction.class).defaultAnswer(AdditionalAnswers.delegatesTo(real)));
+				willThrow(new CommandRejectedException("Unknown kind", 3)).given((OutboxTransaction) older)
+					.add(any(), any());
 				return call.<Function<Transaction, Object>>getArgument(1).apply(older);
 			}));
-		leave((app) -> app.queue.submit("canceled", AFTER_COMMIT.withKey("a")), (app) -> app.queue.submit("first", AFTER_COMMIT),
-				(app) -> app.queue.cancelAfterCommit("a"), (app) -> app.queue.submit("second", AFTER_COMMIT.withKey("b")));
-		runner().withBean(Atomix.class, () -> node).run((context) -> assertThat(forwarded()).containsExactly("first", "second"));
+		leave((app) -> app.queue.submit("canceled", AFTER_COMMIT.withKey("a")),
+				(app) -> app.queue.submit("first", AFTER_COMMIT), (app) -> app.queue.cancelAfterCommit("a"),
+				(app) -> app.queue.submit("second", AFTER_COMMIT.withKey("b")));
+		runner().withBean(Atomix.class, () -> node)
+			.run((context) -> assertThat(forwarded()).containsExactly("first", "second"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "always", "never" })
+	void storedSchedulesShareTheOutcomeOfTheirTransaction(String table) {
+		withJobs()
+			.withPropertyValues("atomix.outbox.initialize-schema=" + table, "atomix.outbox.submit-after-commit=true")
+			.run((context) -> {
+				Instance app = new Instance(context);
+				ClusterJobs jobs = context.getBean(ClusterJobs.class);
+				List.of("deleted", "kept").forEach((job) -> jobs.schedule(table + "-" + job, NIGHTLY, "handler", 1));
+				app.transaction((status) -> {
+					jobs.schedule(table + "-rolled-back", NIGHTLY, "handler", 1);
+					jobs.unscheduleAfterCommit(table + "-kept");
+					status.setRollbackOnly();
+				});
+				app.transaction((status) -> {
+					jobs.unscheduleAfterCommit(table + "-deleted");
+					jobs.scheduleAfterCommit(table + "-dropped", NIGHTLY, "handler", 1);
+					assertThat(jobs.unschedule(table + "-dropped")).isTrue();
+					jobs.scheduleAfterCommit(table + "-added", NIGHTLY, "handler", 1);
+					jobs.scheduleAfterCommit(table + "-deleted-later", NIGHTLY, "handler", 1);
+				});
+				jobs.unschedule(table + "-deleted-later");
+				await().untilAsserted(() -> assertThat(jobs.jobs()).extracting(JobInfo::name)
+					.filteredOn((job) -> job.startsWith(table))
+					.containsExactly(table + "-added", table + "-kept"));
+			});
+	}
+
+	@Test
+	void scheduleOfADeadInstanceCountsItsDelayFromTheTransaction(CapturedOutput output) {
+		withJobs().run((context) -> {
+			ClusterJobs jobs = context.getBean(ClusterJobs.class);
+			context.getBean(OutboxLifecycle.class).stop();
+			new Instance(context).transaction((status) -> {
+				jobs.scheduleAfterCommit("taken", NIGHTLY, "handler", 1);
+				jobs.scheduleAfterCommit("delayed",
+						JobSchedule.fixedRate(Duration.ofDays(1)).initialDelay(Duration.ofHours(3)), "handler", 1);
+			});
+			jobs.register("taken", NIGHTLY, (run) -> {
+			});
+			await().until(() -> jobs.jobs().stream().anyMatch((job) -> job.name().equals("taken")));
+		});
+		database().update("UPDATE ATOMIX_OUTBOX SET WRITTEN_AT = WRITTEN_AT - ?", Duration.ofHours(2).toMillis());
+		withJobs().run((context) -> {
+			forwarded();
+			assertThat(Duration.between(Instant.now(), context.getBean(ClusterJobs.class).job("delayed").next()))
+				.isBetween(Duration.ofMinutes(55), Duration.ofMinutes(61));
+		});
+		assertThat(output).contains("'taken' in 'atomix:{jobs}:schedules' is dropped");
+	}
+
+	private ApplicationContextRunner withJobs() {
+		return runner().withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class));
 	}
 
 	@Test

@@ -146,9 +146,11 @@ final class Outbox {
 		Forwarder forwarder = new Forwarder(new Transfer(this.atomix, table, this.destinations), table, this.clock,
 				this.loop);
 		Sweeper sweeper = new Sweeper(this.atomix, table, forwarder);
-		// Some drivers add the settings of a pool to the URL, so it must be the application's.
+		// Some drivers add the settings of a pool to the URL, so it must be the
+		// application's.
 		try (Connection connection = this.dataSource.getConnection()) {
-			this.open = new Open(String.valueOf(connection.getMetaData().getURL()), database.platform(), table, forwarder, sweeper);
+			this.open = new Open(String.valueOf(connection.getMetaData().getURL()), database.platform(), table,
+					forwarder, sweeper);
 		}
 		this.loop.repeat(Sweeper.CHECK_INTERVAL, sweeper::check);
 	}

@@ -111,7 +111,8 @@ final class OutboxTable {
 				});
 		// On MySQL, deleting by the key would lock out the rows of other transactions.
 		return () -> transaction
-			.queryForList("SELECT SEQ FROM %s WHERE KEY_DIGEST = '%s' AND TOKEN = %s".formatted(this.name, key, token), Long.class)
+			.queryForList("SELECT SEQ FROM %s WHERE KEY_DIGEST = '%s' AND TOKEN = %s".formatted(this.name, key, token),
+					Long.class)
 			.forEach((sequence) -> transaction.update(deleteFrom() + " WHERE SEQ = " + sequence));
 	}
 
@@ -176,14 +177,15 @@ final class OutboxTable {
 	void delete(List<Row.Id> rows) {
 		for (int i = 0; i < rows.size(); i += MAX_IDS) {
 			List<Row.Id> part = rows.subList(i, Math.min(rows.size(), i + MAX_IDS));
-			this.database.run((jdbc) -> jdbc.update(deleteFrom() + " WHERE SEQ IN "
-					+ list(part, Row.Id::sequence) + " AND TOKEN IN " + list(part, Row.Id::token)));
+			this.database.run((jdbc) -> jdbc.update(deleteFrom() + " WHERE SEQ IN " + list(part, Row.Id::sequence)
+					+ " AND TOKEN IN " + list(part, Row.Id::token)));
 		}
 	}
 
 	// MySQL would rather scan a small table, and wait for each uncommitted row in it.
 	private String deleteFrom() {
-		return (this.database.isMySql() ? "DELETE %1$s FROM %1$s FORCE INDEX (PRIMARY)" : "DELETE FROM %s").formatted(this.name);
+		return (this.database.isMySql() ? "DELETE %1$s FROM %1$s FORCE INDEX (PRIMARY)" : "DELETE FROM %s")
+			.formatted(this.name);
 	}
 
 	/**

@@ -83,13 +83,15 @@ class TransferModelTests {
 		}
 
 		Instance overtaken() {
-			return (this.step == Step.READ_LEDGER) ? this : new Instance(this.step, this.listed, true, this.batch, this.calls);
+			return (this.step == Step.READ_LEDGER) ? this
+					: new Instance(this.step, this.listed, true, this.batch, this.calls);
 		}
 
 	}
 
 	/**
-	 * The database, the cluster and the instances, of which the first takes the next step.
+	 * The database, the cluster and the instances, of which the first takes the next
+	 * step.
 	 */
 	private record State(int committed, int table, int ledger, int applied, Instance first, Instance second,
 			String violation) {
@@ -123,12 +125,14 @@ class TransferModelTests {
 				state = step(state);
 			}
 			int optional = ((state.committed() & CANCELLATION) != 0) ? SUBMISSION : 0;
-			return (state.table() == 0 && (state.applied() | optional) == state.committed()) ? null : "A row is lost or stuck";
+			return (state.table() == 0 && (state.applied() | optional) == state.committed()) ? null
+					: "A row is lost or stuck";
 		}
 
 		private List<State> successors(State state) {
-			List<State> next = new ArrayList<>(List.of(step(state), state.with(state.table(), NEW), new State(state.committed(),
-					state.table(), state.ledger(), state.applied(), state.second(), state.first(), null)));
+			List<State> next = new ArrayList<>(
+					List.of(step(state), state.with(state.table(), NEW), new State(state.committed(), state.table(),
+							state.ledger(), state.applied(), state.second(), state.first(), null)));
 			for (int row = 1; row < ALL_ROWS; row <<= 1) {
 				if ((state.committed() & row) == 0 && (row != CANCELLATION || (state.committed() & SUBMISSION) != 0)) {
 					next.add(new State(state.committed() | row, state.table() | row, state.ledger(), state.applied(),
@@ -141,7 +145,8 @@ class TransferModelTests {
 		private State step(State state) {
 			Instance own = state.first();
 			return switch (own.step()) {
-				case READ_LEDGER -> state.with(state.table(), new Instance(Step.DELETE_LISTED, state.ledger(), false, 0, 0));
+				case READ_LEDGER ->
+					state.with(state.table(), new Instance(Step.DELETE_LISTED, state.ledger(), false, 0, 0));
 				case DELETE_LISTED -> state.with(state.table() & ~listedRows(own), own.at(Step.READ_ROWS));
 				case READ_ROWS -> readRows(state, own);
 				case COMMIT -> commit(state, own);
@@ -173,8 +178,9 @@ class TransferModelTests {
 			}
 			boolean twice = (state.applied() & own.calls()) != 0;
 			boolean revived = (own.calls() & SUBMISSION) != 0 && (state.applied() & CANCELLATION) != 0;
-			return new State(state.committed(), state.table(), own.batch(), state.applied() | own.calls(), own.at(Step.DELETE),
-					state.second().overtaken(), (twice || revived) ? "A row takes effect twice or too late" : null);
+			return new State(state.committed(), state.table(), own.batch(), state.applied() | own.calls(),
+					own.at(Step.DELETE), state.second().overtaken(),
+					(twice || revived) ? "A row takes effect twice or too late" : null);
 		}
 
 	}
