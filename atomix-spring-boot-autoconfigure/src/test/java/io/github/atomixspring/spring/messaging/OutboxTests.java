@@ -405,7 +405,8 @@ class OutboxTests {
 			Instance app = new Instance(context);
 			app.transaction((status) -> {
 				app.queue.submit("rolled back");
-				app.queue.async().submit("rolled back too", TaskOptions.now().withKey("a"));
+				assertThat(app.queue.async().submit("rolled back too", TaskOptions.now().withKey("a")))
+					.succeedsWithin(Duration.ofMinutes(1));
 				status.setRollbackOnly();
 			});
 			app.queue.submit("at once");
@@ -536,8 +537,8 @@ class OutboxTests {
 		willDoNothing().given(node).close();
 		given(transactions.execute(anyInt(), any()))
 			.willAnswer((call) -> this.cluster.replica().transactions().execute(call.getArgument(0), (real) -> {
-				Transaction older = mock(Transaction.class,
-						withSettings().extraInterfaces(OutboxTransaction.class).defaultAnswer(AdditionalAnswers.delegatesTo(real)));
+				Transaction older = mock(Transaction.class, withSettings().extraInterfaces(OutboxTransaction.class)
+					.defaultAnswer(AdditionalAnswers.delegatesTo(real)));
 				willThrow(new CommandRejectedException("Unknown kind", 3)).given((OutboxTransaction) older)
 					.add(any(), any());
 				return call.<Function<Transaction, Object>>getArgument(1).apply(older);

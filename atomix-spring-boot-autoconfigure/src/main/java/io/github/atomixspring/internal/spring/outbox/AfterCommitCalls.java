@@ -133,9 +133,11 @@ public final class AfterCommitCalls {
 		}
 		ThreadTransaction transaction = ThreadTransaction.current();
 		PendingCalls.Delivery row = write(call, transaction);
-		return transaction.calls()
+		CompletableFuture<?> outcome = transaction.calls()
 			.add(new PendingCalls.Key(node, call.destination(), call.key()), call.cancels(),
 					(row != null) ? row : () -> sendFromMemory(call, send));
+		// A caller that has not asked for this may wait for the future before it commits.
+		return requested ? outcome : CompletableFuture.completedFuture(null);
 	}
 
 	private @Nullable CompletableFuture<?> deferReactive(Scheduler node, OutboxCall call, boolean requested,

@@ -53,9 +53,8 @@ final class ScopedOperators {
 				|| operator instanceof ScopedFlux || operator instanceof ConnectableFlux) {
 			return operator;
 		}
-		// Reactor lets publishOn move a Callable or an Iterable to its scheduler, but
-		// only
-		// if it can see them. Applications rely on that to keep the event loop free.
+		// Reactor lets publishOn move a Callable or an Iterable to its scheduler only if
+		// it can see them. Applications rely on that to keep the event loop free.
 		Scannable parts = Scannable.from(operator);
 		if (operator instanceof Mono<Object> mono) {
 			if (mono.getClass().getName().equals("reactor.core.publisher.MonoPublishOn")
