@@ -81,6 +81,11 @@ abstract class AbstractDeliveredTask<T> implements Task<T>, TaskDelivery {
 	}
 
 	@Override
+	public final boolean begin() {
+		return this.delivery.begin();
+	}
+
+	@Override
 	public final boolean isSuspect() {
 		return this.delivery.assignment().suspicion() != null;
 	}

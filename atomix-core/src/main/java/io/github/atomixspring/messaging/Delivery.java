@@ -43,7 +43,7 @@ final class Delivery {
 	private final AtomicBoolean settling = new AtomicBoolean();
 
 	/**
-	 * Whether the receiver has it. Null until that or the close of the consumer decides.
+	 * Whether work on it has begun. Null until that or the close of the consumer decides.
 	 */
 	private final AtomicReference<@Nullable Boolean> begun = new AtomicReference<>();
 
@@ -69,7 +69,7 @@ final class Delivery {
 	}
 
 	/**
-	 * Notes that the receiver gets it now.
+	 * Notes that work on it begins now.
 	 * @return false if the consumer was closed first
 	 */
 	boolean begin() {
@@ -77,8 +77,8 @@ final class Delivery {
 	}
 
 	/**
-	 * Keeps it from the receiver, unless that has it already.
-	 * @return whether the receiver has not worked on it, and never will
+	 * Keeps work on it from beginning.
+	 * @return whether none has begun
 	 */
 	boolean withhold() {
 		this.begun.compareAndSet(null, false);

@@ -219,11 +219,7 @@ final class LocalConsumer {
 		if (!this.deliveries.containsKey(assignment.token())) {
 			Delivery delivery = new Delivery(this, assignment, content, this.sessionId);
 			this.deliveries.put(assignment.token(), delivery);
-			this.executor.execute(() -> {
-				if (delivery.begin()) {
-					this.receiver.accept(delivery);
-				}
-			});
+			this.executor.execute(() -> this.receiver.accept(delivery));
 		}
 	}
 

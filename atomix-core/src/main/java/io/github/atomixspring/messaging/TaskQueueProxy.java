@@ -33,6 +33,7 @@ import io.github.atomixspring.internal.protocol.Setting;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.AbstractPrimitive;
 import io.github.atomixspring.internal.proxy.Encoding;
+import io.github.atomixspring.internal.runtime.TaskDelivery;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -204,6 +205,9 @@ final class TaskQueueProxy<T> extends AbstractPrimitive implements DistributedTa
 
 	private void handle(Delivery delivery, Acknowledgement acknowledgement, TaskHandler<T> handler) {
 		AbstractDeliveredTask<T> task = read(delivery);
+		if (!(handler instanceof TaskDelivery.Selective) && !task.begin()) {
+			return;
+		}
 		boolean failed = true;
 		try {
 			if (task instanceof DeliveredUnreadableTask<T> unreadable) {

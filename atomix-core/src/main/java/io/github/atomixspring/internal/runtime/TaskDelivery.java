@@ -26,6 +26,12 @@ import java.util.concurrent.CompletableFuture;
 public interface TaskDelivery {
 
 	/**
+	 * Makes this delivery count, also if its consumer is closed before it is settled.
+	 * @return false if the consumer is closed already, and the task must be left alone
+	 */
+	boolean begin();
+
+	/**
 	 * Gives the task back, so that this delivery does not count. A cluster whose feature
 	 * level is too low for that leaves it with this consumer, which gets it again later.
 	 * @param delay the least time before the next delivery, or zero to put the task back
@@ -50,5 +56,13 @@ public interface TaskDelivery {
 	 * explanation than this task.
 	 */
 	boolean isExcused();
+
+	/**
+	 * Marks a handler that calls {@link #begin()} itself, because it does not work on
+	 * every task that it gets.
+	 */
+	interface Selective {
+
+	}
 
 }

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.github.atomixspring.internal.spring.guard.AdvisorOrder;
+import io.github.atomixspring.internal.spring.guard.GuardAdvisor;
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.GuardedMethods;
 import io.github.atomixspring.internal.spring.guard.LockedTransaction;
@@ -45,7 +46,6 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.autoproxy.AbstractBeanFactoryAwareAdvisingPostProcessor;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -81,7 +81,8 @@ abstract class AbstractGuardBeanPostProcessor<A extends Annotation, P>
 
 	private final Warnings warnings = new Warnings(getClass());
 
-	private final Advisor guard = new DefaultPointcutAdvisor(new GuardPointcut(), (MethodInterceptor) this::intercept);
+	private final Advisor guard = new GuardAdvisor(new GuardPointcut(), this::intercept,
+			(method, type) -> find(method, type).chain);
 
 	private volatile boolean initialized;
 

@@ -96,7 +96,8 @@ public class LockedBeanPostProcessor extends AbstractGuardBeanPostProcessor<Lock
 	}
 
 	@Override
-	@Nullable Object invoke(MethodInvocation invocation, LockedMethod method) throws Throwable {
+	@Nullable Object invoke(MethodInvocation invocation, LockedMethod prepared) throws Throwable {
+		LockedMethod method = prepared.forCall(invocation);
 		GuardedMethod<Locked> guarded = method.guarded();
 		String name = method.name().evaluate(invocation.getArguments());
 		if (guarded.resultKind() == ResultKind.REACTIVE) {

@@ -19,6 +19,7 @@ package io.github.atomixspring.spring.messaging;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 import io.github.atomixspring.primitive.Registration;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 	 */
 	private boolean wanted;
 
-	private volatile @Nullable ActiveListener run;
+	private volatile @Nullable ListenerRun run;
 
 	/**
 	 * Creates a container that was not started.
@@ -64,6 +65,14 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 	 */
 	abstract CompletableFuture<Registration> register(ActiveListener run);
 
+	/**
+	 * Creates what a start opens.
+	 * @param listeners creates a listener that registers itself
+	 */
+	ListenerRun newRun(Supplier<ActiveListener> listeners) {
+		return listeners.get();
+	}
+
 	@Override
 	public String id() {
 		return this.id;
@@ -76,7 +85,7 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 
 	@Override
 	public boolean isRegistered() {
-		ActiveListener run = this.run;
+		ListenerRun run = this.run;
 		return run != null && run.isRegistered();
 	}
 
@@ -118,7 +127,7 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 		this.lock.lock();
 		try {
 			if (this.wanted && this.run == null) {
-				ActiveListener started = new ActiveListener(this.description, this::register);
+				ListenerRun started = newRun(() -> new ActiveListener(this.description, this::register));
 				this.run = started;
 				started.open();
 			}
@@ -133,7 +142,7 @@ abstract class AbstractListenerContainer implements ListenerContainer {
 	 * @return completes when it has stopped
 	 */
 	CompletableFuture<Void> suspend() {
-		ActiveListener stopped;
+		ListenerRun stopped;
 		this.lock.lock();
 		try {
 			stopped = this.run;

@@ -31,10 +31,10 @@ import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A container from a start to the next stop: registers the listener, as often as it
- * takes, and takes it back when the calls have ended.
+ * Registers a listener, as often as it takes, and takes it back when the calls have
+ * ended.
  */
-final class ActiveListener {
+final class ActiveListener implements ListenerRun {
 
 	private static final Log logger = LogFactory.getLog(ActiveListener.class);
 
@@ -60,11 +60,13 @@ final class ActiveListener {
 	 * Registers the listener without waiting. The request goes out before this returns,
 	 * in the order of what this node does on its session.
 	 */
-	void open() {
+	@Override
+	public void open() {
 		this.registration.open();
 	}
 
-	boolean isRegistered() {
+	@Override
+	public boolean isRegistered() {
 		return this.registration.isRegistered();
 	}
 
@@ -77,11 +79,14 @@ final class ActiveListener {
 	}
 
 	/**
-	 * Ends when the running calls have.
-	 * @param timeout the longest wait for them
-	 * @return completes when it has ended
+	 * Ends when the running calls have, however long that takes.
 	 */
-	CompletableFuture<Void> stop(Duration timeout) {
+	CompletableFuture<Void> retire() {
+		return this.calls.close().thenRun(this.registration::close);
+	}
+
+	@Override
+	public CompletableFuture<Void> stop(Duration timeout) {
 		CompletableFuture<Boolean> idle = this.calls.close().thenApply((ended) -> true);
 		return DelayedTasks.completeOnTimeout(this.scheduler, idle, false, timeout).thenAccept((inTime) -> {
 			if (!inTime) {

@@ -19,13 +19,26 @@ package io.github.atomixspring.spring.messaging;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.spring.SuspendingFunctions;
+import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
+import io.github.atomixspring.internal.spring.guard.AdvisedMethod.Invoker;
+import io.github.atomixspring.internal.spring.guard.CallOutcome;
+import io.github.atomixspring.internal.spring.guard.GuardAdvisor;
+import io.github.atomixspring.internal.spring.guard.LeaderGuard;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -46,6 +59,10 @@ final class ListenerMethod {
 
 	private final String place;
 
+	private final boolean suspending;
+
+	private final AdvisedMethod advised;
+
 	/**
 	 * Creates a listener method.
 	 * @param annotation the annotation, for messages
@@ -59,6 +76,11 @@ final class ListenerMethod {
 		this.method = method;
 		this.place = annotation + " on method " + ClassUtils.getQualifiedMethodName(method, type);
 		this.invocable = invocable(method);
+		this.suspending = KotlinDetector.isSuspendingFunction(method);
+		this.advised = new AdvisedMethod(method.getName());
+		if (this.suspending && !ClassUtils.isPresent("kotlinx.coroutines.BuildersKt", getClass().getClassLoader())) {
+			throw invalid("is a suspending function", "Add the dependency kotlinx-coroutines-core");
+		}
 	}
 
 	private Method invocable(Method declared) {
@@ -88,11 +110,21 @@ final class ListenerMethod {
 	}
 
 	Class<?> returnType() {
-		return this.method.getReturnType();
+		return new MethodParameter(this.method, -1).getParameterType();
+	}
+
+	boolean isAsync() {
+		return AopUtils.isAopProxy(this.bean) && (AnnotatedElementUtils.hasAnnotation(this.method, Async.class)
+				|| AnnotatedElementUtils.hasAnnotation(this.type, Async.class));
+	}
+
+	List<LeaderGuard> leaderGuards() {
+		return GuardAdvisor.leaderGuards(this.bean, this.type, this.method);
 	}
 
 	int parameterCount() {
-		return this.method.getParameterCount();
+		// The last parameter of a suspending function is its continuation.
+		return this.method.getParameterCount() - (this.suspending ? 1 : 0);
 	}
 
 	/**
@@ -122,11 +154,24 @@ final class ListenerMethod {
 	}
 
 	/**
+	 * Follows a call through the advice of the method.
+	 * @param patience as for {@link AdvisedMethod#call(Object, Duration, Invoker)}
+	 * @param invoker calls {@link #invoke}
+	 */
+	CompletableFuture<CallOutcome> follow(@Nullable Duration patience, Invoker invoker) {
+		return this.advised.call(this.bean, patience, invoker);
+	}
+
+	/**
 	 * Calls the method.
 	 * @return what it returns
 	 * @throws Throwable what it throws
 	 */
 	@Nullable Object invoke(Object... arguments) throws Throwable {
+		if (this.suspending) {
+			return SuspendingFunctions.runBlocking(this.bean, this.invocable,
+					Arrays.copyOf(arguments, arguments.length + 1));
+		}
 		try {
 			return this.invocable.invoke(this.bean, arguments);
 		}

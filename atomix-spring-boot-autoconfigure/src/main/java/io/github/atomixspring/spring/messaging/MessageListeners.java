@@ -29,6 +29,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.KeepAliveThread;
+import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.messaging.TaskHandler;
@@ -66,6 +67,8 @@ public class MessageListeners implements SmartLifecycle {
 	private final ReentrantLock lock = new ReentrantLock();
 
 	private final List<Consumer<String>> queueObservers = new CopyOnWriteArrayList<>();
+
+	private final SuspectTurn suspect = new SuspectTurn();
 
 	private volatile Map<String, AbstractListenerContainer> containers = Map.of();
 
@@ -147,10 +150,11 @@ public class MessageListeners implements SmartLifecycle {
 	public <T> ListenerContainer addTaskListener(String id, DistributedTaskQueue<T> queue,
 			TaskListenerOptions<T> options, @Nullable TaskRetries retries, TaskHandler<T> handler) {
 		Assert.notNull(handler, "'handler' must not be null");
-		return addTaskListener(id, queue, options, retries, (task) -> {
+		AdvisedMethod method = new AdvisedMethod("handle");
+		return addTaskListener(id, queue, options, retries, (task, patience) -> method.call(handler, patience, () -> {
 			handler.handle(task);
 			return null;
-		}, true);
+		}), true);
 	}
 
 	<T> ListenerContainer addTaskListener(String id, DistributedTaskQueue<T> queue, TaskListenerOptions<T> options,
@@ -160,7 +164,8 @@ public class MessageListeners implements SmartLifecycle {
 		Assert.isTrue(retries == null || (options.maxDeliveries() == 0 && options.deadLetters() == null),
 				"'retries' cannot be combined with 'maxDeliveries' or 'deadLetters' in the options");
 		ListenerContainer added = add(
-				new TaskListenerContainer<>(id, queue, options, retries, method, this.shutdownTimeout), starts, true);
+				new TaskListenerContainer<>(id, queue, options, retries, method, this.suspect, this.shutdownTimeout),
+				starts, true);
 		this.queueObservers.forEach((observer) -> observer.accept(queue.name()));
 		return added;
 	}

@@ -19,9 +19,11 @@ package io.github.atomixspring.spring.messaging;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.runtime.TaskDelivery;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.UnreadableTask;
+import io.github.atomixspring.spring.messaging.Postponements.Pauses;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,7 +45,7 @@ final class SettledTask<T> implements Task<T> {
 	 * Creates a task.
 	 * @param task the task as it was handed over
 	 * @param onSettled called each time that it is settled
-	 * @param retries what follows a failure, or null to deliver the task again at once
+	 * @param retries what follows a failure, or null for the default pauses
 	 */
 	SettledTask(Task<T> task, Runnable onSettled, @Nullable TaskRetries retries) {
 		this.retries = retries;
@@ -53,6 +55,28 @@ final class SettledTask<T> implements Task<T> {
 
 	boolean isSettled() {
 		return this.settled;
+	}
+
+	boolean isSuspect() {
+		return this.task instanceof TaskDelivery delivery && delivery.isSuspect();
+	}
+
+	boolean isExcused() {
+		return this.task instanceof TaskDelivery delivery && delivery.isExcused();
+	}
+
+	/**
+	 * Gives the task back, so that this delivery is no attempt.
+	 */
+	void postpone(Pauses pauses) {
+		if (this.task instanceof TaskDelivery delivery) {
+			delivery.postpone(pauses.task(), pauses.listener());
+			settle();
+		}
+		else {
+			// The task of a queue that the application has wrapped.
+			settled(this.task.fail());
+		}
 	}
 
 	boolean isReadable() {
@@ -108,15 +132,16 @@ final class SettledTask<T> implements Task<T> {
 	 */
 	CompletableFuture<Boolean> fail(Throwable failure) {
 		if (this.retries == null) {
-			return settled(this.task.fail());
+			return settled((this.task instanceof TaskDelivery delivery) ? delivery.fail(failure) : this.task.fail());
 		}
-		boolean last = this.retries.maxAttempts() > 0 && deliveryCount() >= this.retries.maxAttempts();
-		return last ? deadLetter(failure) : retryAfter(this.retries.pauseAfter(deliveryCount()), failure);
+		return retryAfter(this.retries.pauseAfter(deliveryCount()), failure);
 	}
 
 	@Override
 	public CompletableFuture<Boolean> retryAfter(Duration pause, Throwable failure) {
-		return settled(this.task.retryAfter(pause, failure));
+		boolean last = this.retries != null && this.retries.maxAttempts() > 0
+				&& deliveryCount() >= this.retries.maxAttempts();
+		return last ? deadLetter(failure) : settled(this.task.retryAfter(pause, failure));
 	}
 
 	@Override
@@ -125,9 +150,13 @@ final class SettledTask<T> implements Task<T> {
 	}
 
 	private CompletableFuture<Boolean> settled(CompletableFuture<Boolean> taken) {
+		settle();
+		return taken;
+	}
+
+	private void settle() {
 		this.settled = true;
 		this.onSettled.run();
-		return taken;
 	}
 
 	@Override

@@ -17,18 +17,33 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.runtime.LogThrottle;
+import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.StackTraceText;
+import io.github.atomixspring.internal.runtime.TaskDelivery;
+import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.guard.CallOutcome;
+import io.github.atomixspring.internal.spring.guard.CallOutcome.Failed;
+import io.github.atomixspring.internal.spring.guard.CallOutcome.Rejected;
+import io.github.atomixspring.internal.spring.guard.CallOutcome.Skipped;
+import io.github.atomixspring.internal.spring.guard.LeaderGuard;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskHandler;
 import io.github.atomixspring.messaging.UnreadableTask;
-import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.limit.PermitNotAcquiredException;
 import io.github.atomixspring.spring.messaging.RunningCalls.Call;
 import io.github.atomixspring.spring.messaging.TaskErrorHandler.Decision;
 import org.apache.commons.logging.Log;
@@ -38,15 +53,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a listener a consumer of a task queue.
  * <p>
- * To the queue all tasks are acknowledged explicitly: what comes while the container
- * stops is neither done nor acknowledged, and goes to another consumer when this one is
- * taken back.
+ * To the queue all tasks are acknowledged explicitly. Only a call that has reached the
+ * method is an attempt: a task that an advice keeps from it, or that comes while the
+ * container stops, is postponed.
  *
  * @param <T> the type of the tasks
  */
 final class TaskListenerContainer<T> extends AbstractListenerContainer {
 
 	private static final Log logger = LogFactory.getLog(TaskListenerContainer.class);
+
+	/** Longer than most stops. The next task that comes during a stop renews it. */
+	private static final Duration STOPPING = Duration.ofMinutes(1);
+
+	/** What advice throws for arguments that will be no better next time. */
+	private static final Set<String> INVALID_ARGUMENTS = Set.of(IllegalArgumentException.class.getName(),
+			"jakarta.validation.ConstraintViolationException", "org.springframework.expression.EvaluationException",
+			"org.springframework.validation.method.MethodValidationException");
+
+	private final Scheduler scheduler = Schedulers.fallback();
+
+	private final Postponements postponements = new Postponements(this.scheduler);
+
+	private final LogThrottle skipWarnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), this.scheduler::nanoTime);
 
 	private final DistributedTaskQueue<T> queue;
 
@@ -61,14 +90,20 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 
 	private final TaskMethod<T> method;
 
+	private final List<LeaderGuard> leaderGuards;
+
+	private final SuspectTurn suspectTurn;
+
 	TaskListenerContainer(String id, DistributedTaskQueue<T> queue, TaskListenerOptions<T> options,
-			@Nullable TaskRetries retries, TaskMethod<T> method, Duration shutdownTimeout) {
+			@Nullable TaskRetries retries, TaskMethod<T> method, SuspectTurn suspectTurn, Duration shutdownTimeout) {
 		super(id, "task queue '" + queue.name() + "'", shutdownTimeout);
 		this.queue = queue;
 		this.options = options;
 		this.retries = retries;
 		this.maxAttempts = (retries != null) ? retries.maxAttempts() : options.maxDeliveries();
 		this.method = method;
+		this.leaderGuards = method.leaderGuards();
+		this.suspectTurn = suspectTurn;
 	}
 
 	String queueName() {
@@ -78,24 +113,25 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 	@Override
 	CompletableFuture<Registration> register(ActiveListener run) {
 		ConsumerOptions consumer = this.options.consumer().withAcknowledgement(Acknowledgement.EXPLICIT);
-		return this.queue.async().consume(consumer, new TaskHandler<>() {
+		return this.queue.async().consume(consumer, new Receiver(run));
+	}
 
-			@Override
-			public void handle(Task<T> task) {
-				receive(run, task, TaskListenerContainer.this::handle);
-			}
-
-			@Override
-			public void handle(UnreadableTask<T> task) {
-				receive(run, task, (handed) -> failed(handed, task.reason()));
-			}
-
-		});
+	@Override
+	ListenerRun newRun(Supplier<ActiveListener> listeners) {
+		return this.leaderGuards.isEmpty() ? listeners.get() : new LeaderOnlyRun(this.leaderGuards, listeners);
 	}
 
 	private void receive(ActiveListener run, Task<T> task, Consumer<SettledTask<T>> receiver) {
 		Call call = run.beginCall();
-		if (call != null) {
+		if (call == null) {
+			if (task instanceof TaskDelivery delivery) {
+				delivery.postpone(Duration.ZERO, STOPPING);
+			}
+		}
+		else if (task instanceof TaskDelivery delivery && !delivery.begin()) {
+			call.end();
+		}
+		else {
 			// With explicit acknowledgement a task runs until somebody settles it.
 			SettledTask<T> handed = new SettledTask<>(task, call::end, this.retries);
 			call.run(() -> receiver.accept(handed));
@@ -103,36 +139,70 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 	}
 
 	private void handle(SettledTask<T> task) {
-		if (this.maxAttempts > 0 && task.deliveryCount() > this.maxAttempts) {
+		if (this.maxAttempts > 0 && task.deliveryCount() > this.maxAttempts && !task.isExcused()) {
 			String reason = "was already delivered " + (task.deliveryCount() - 1) + " times";
 			giveUp(task, reason, new IllegalStateException("The task " + reason
 					+ ", and its last consumer has stopped without an answer. The task may have crashed it"));
-			return;
 		}
-		try {
-			CompletionStage<?> result = this.method.handle(task);
-			if (result == null) {
-				succeeded(task);
-				return;
-			}
-			result.whenComplete((value, failure) -> {
-				if (failure == null) {
-					succeeded(task);
-				}
-				else {
-					failed(task, AtomixException.unwrap(failure));
-				}
-			});
+		else if (task.isSuspect() && !this.suspectTurn.take(task)) {
+			task.postpone(this.postponements.next(task.id(), false, null));
 		}
-		catch (Throwable ex) {
-			// Whatever it is, the task has failed and the call has ended.
-			failed(task, ex);
+		else {
+			this.method.handle(task, this.postponements.patience(task.id()))
+				.thenAccept((outcome) -> settle(task, outcome));
 		}
 	}
 
-	private void succeeded(Task<T> task) {
-		if (this.options.isAutomatic()) {
-			task.complete();
+	private void settle(SettledTask<T> task, CallOutcome outcome) {
+		try {
+			if (outcome instanceof Rejected rejected) {
+				rejected(task, rejected);
+			}
+			else if (outcome instanceof Skipped skipped) {
+				skipped(task, skipped.reason());
+			}
+			else {
+				this.postponements.forget(task.id());
+				if (outcome instanceof Failed failed) {
+					failed(task, failed.failure());
+				}
+				else if (this.options.isAutomatic()) {
+					task.complete();
+				}
+			}
+		}
+		catch (Throwable ex) {
+			// Even logging fails if the message of an exception does. The task would
+			// occupy this consumer forever.
+			Throwable failure = (outcome instanceof Failed failed) ? failed.failure() : ex;
+			task.fail(failure);
+			logger.error(this + " failed on task " + task.id() + " with " + StackTraceText.title(failure, 300)
+					+ ", and could not report that: " + StackTraceText.title(ex, 300));
+		}
+	}
+
+	private void rejected(SettledTask<T> task, Rejected rejected) {
+		if (logger.isDebugEnabled()) {
+			logger.debug(this + " postpones task " + task.id() + ": " + rejected.reason().getMessage());
+		}
+		Duration retryAfter = (rejected.reason() instanceof PermitNotAcquiredException limit) ? limit.getRetryAfter()
+				: null;
+		task.postpone(this.postponements.next(task.id(), rejected.anyArguments(), retryAfter));
+	}
+
+	private void skipped(SettledTask<T> task, @Nullable Throwable reason) {
+		if (reason != null && Stream.<Class<?>>iterate(reason.getClass(), Objects::nonNull, Class::getSuperclass)
+			.anyMatch((type) -> INVALID_ARGUMENTS.contains(type.getName()))) {
+			failed(task, reason);
+			return;
+		}
+		// An advice that has the Task can settle it, as for a duplicate.
+		if (!task.isSettled()) {
+			task.postpone(this.postponements.next(task.id(), false, null));
+			if (this.skipWarnings.isDue((reason != null) ? reason.getClass().getName() : "")) {
+				logger.warn(this + " postpones task " + task.id() + ", because an advice has not let the call "
+						+ "reach its method. That is no attempt, and is logged at most once a minute", reason);
+			}
 		}
 	}
 
@@ -169,7 +239,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 			try {
 				return errorHandler.handle(task, failure);
 			}
-			catch (RuntimeException ex) {
+			catch (Throwable ex) {
 				if (ex != failure) {
 					ex.addSuppressed(failure);
 					logger.error("The error handler of " + this + " failed on task " + task.id(), ex);
@@ -237,6 +307,29 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		catch (RuntimeException ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
+	}
+
+	/**
+	 * Takes the tasks of one registration.
+	 */
+	private final class Receiver implements TaskHandler<T>, TaskDelivery.Selective {
+
+		private final ActiveListener run;
+
+		Receiver(ActiveListener run) {
+			this.run = run;
+		}
+
+		@Override
+		public void handle(Task<T> task) {
+			receive(this.run, task, TaskListenerContainer.this::handle);
+		}
+
+		@Override
+		public void handle(UnreadableTask<T> task) {
+			receive(this.run, task, (handed) -> settle(handed, new Failed(task.reason())));
+		}
+
 	}
 
 }

@@ -17,14 +17,19 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.time.Duration;
-import java.util.concurrent.CompletionStage;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.spring.guard.CallOutcome;
+import io.github.atomixspring.internal.spring.guard.LeaderGuard;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.TaskListener;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -33,7 +38,9 @@ import org.springframework.core.ResolvableType;
  * A method with {@link TaskListener @TaskListener}.
  */
 @SuppressWarnings("deprecation")
-final class TaskListenerMethod implements AnnotatedListener {
+final class TaskListenerMethod implements AnnotatedListener, TaskMethod<Object> {
+
+	private static final Log logger = LogFactory.getLog(TaskListenerMethod.class);
 
 	private static final int MAX_CONCURRENCY = 1_000;
 
@@ -134,10 +141,14 @@ final class TaskListenerMethod implements AnnotatedListener {
 						this.annotation.acknowledgement()),
 				maxDeliveries(factory), deadLetters(factory, name),
 				factory.errorHandler(this.method, this.annotation.errorHandler(), TaskErrorHandler.class));
+		if (options.consumer().parallelism() == 1 && this.method.isAsync()) {
+			logger.warn(this.method.place() + " also has @Async, but works on one task at a time, because a task "
+					+ "is done only when its method is. Remove @Async, and set 'concurrency' to run tasks in parallel");
+		}
 		TaskRetries retries = hasRetries() ? retries(factory) : null;
 		boolean starts = factory.isTrue(this.method, "autoStartup", this.annotation.autoStartup());
 		factory.add(this.method, this.annotation.id(),
-				(id) -> factory.listeners().addTaskListener(id, queue, options, retries, this::invoke, starts));
+				(id) -> factory.listeners().addTaskListener(id, queue, options, retries, this, starts));
 	}
 
 	private boolean hasRetries() {
@@ -176,20 +187,18 @@ final class TaskListenerMethod implements AnnotatedListener {
 		return factory.deadLetters(this.method, name, this.type);
 	}
 
-	private @Nullable CompletionStage<?> invoke(Task<Object> task) throws Exception {
+	@Override
+	public CompletableFuture<CallOutcome> handle(Task<Object> task, Duration patience) {
 		Object[] arguments = new Object[this.takesTask.length];
 		for (int i = 0; i < arguments.length; i++) {
 			arguments[i] = (this.takesTask[i]) ? task : task.value();
 		}
-		try {
-			return (this.method.invoke(arguments) instanceof CompletionStage<?> stage) ? stage : null;
-		}
-		catch (Exception | Error ex) {
-			throw ex;
-		}
-		catch (Throwable ex) {
-			throw new IllegalStateException(ex);
-		}
+		return this.method.follow(patience, () -> this.method.invoke(arguments));
+	}
+
+	@Override
+	public List<LeaderGuard> leaderGuards() {
+		return this.method.leaderGuards();
 	}
 
 }

@@ -16,10 +16,13 @@
 
 package io.github.atomixspring.spring.messaging;
 
-import java.util.concurrent.CompletionStage;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.spring.guard.CallOutcome;
+import io.github.atomixspring.internal.spring.guard.LeaderGuard;
 import io.github.atomixspring.messaging.Task;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Does a task, perhaps on threads of its own.
@@ -31,9 +34,16 @@ interface TaskMethod<T> {
 
 	/**
 	 * Does a task.
-	 * @return completes when it is done, or null if it is
-	 * @throws Exception if it has failed
+	 * @param patience how long to wait by default for a lock that only this task needs
+	 * @return completes when the work has ended, and never fails
 	 */
-	@Nullable CompletionStage<?> handle(Task<T> task) throws Exception;
+	CompletableFuture<CallOutcome> handle(Task<T> task, Duration patience);
+
+	/**
+	 * Returns the guards that let the method run only on a leader.
+	 */
+	default List<LeaderGuard> leaderGuards() {
+		return List.of();
+	}
 
 }

@@ -16,6 +16,11 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+
+import io.github.atomixspring.internal.spring.guard.CallOutcome;
+import io.github.atomixspring.internal.spring.guard.CallOutcome.Failed;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import org.apache.commons.logging.Log;
@@ -84,16 +89,40 @@ final class TopicListenerMethod implements AnnotatedListener {
 
 		@Override
 		public void onMessage(Object message) {
-			try {
-				TopicListenerMethod.this.method.invoke(message);
+			ListenerMethod method = TopicListenerMethod.this.method;
+			AtomicReference<@Nullable Throwable> thrown = new AtomicReference<>();
+			CompletableFuture<CallOutcome> outcome = method.follow(null, () -> {
+				try {
+					return method.invoke(message);
+				}
+				catch (Throwable ex) {
+					thrown.set(ex);
+					throw ex;
+				}
+			});
+			Throwable failure = thrown.get();
+			if (failure != null) {
+				report(message, failure);
+				return;
 			}
-			catch (Throwable ex) {
-				if (this.errorHandler != null) {
-					this.errorHandler.handle(message, ex);
+			// With @Async, the method fails later. An advice that skips it does so on
+			// purpose, since each instance gets the message.
+			outcome.thenAccept((ended) -> {
+				if (ended instanceof Failed failed) {
+					report(message, failed.failure());
 				}
-				else {
-					logger.error(this.description + " failed to process a message", ex);
-				}
+			}).exceptionally((ex) -> {
+				logger.error("The error handler of " + this.description + " failed", ex);
+				return null;
+			});
+		}
+
+		private void report(Object message, Throwable failure) {
+			if (this.errorHandler != null) {
+				this.errorHandler.handle(message, failure);
+			}
+			else {
+				logger.error(this.description + " failed to process a message", failure);
 			}
 		}
 

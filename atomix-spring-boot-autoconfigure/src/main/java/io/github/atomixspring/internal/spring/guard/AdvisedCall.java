@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.spring.guard;
 
+import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -46,6 +47,8 @@ final class AdvisedCall {
 	/** The parts of the call that {@code @Async} has passed to an executor. */
 	private final Queue<CompletableFuture<?>> background = new ConcurrentLinkedQueue<>();
 
+	private final @Nullable Duration patience;
+
 	/** Whether the call is in a proxy that will tell when it reaches the method. */
 	private volatile boolean watched;
 
@@ -56,6 +59,10 @@ final class AdvisedCall {
 
 	/** Whether the call has ended without a failure, and without the method. */
 	private volatile boolean skipped;
+
+	AdvisedCall(@Nullable Duration patience) {
+		this.patience = patience;
+	}
 
 	static @Nullable AdvisedCall of(MethodInvocation invocation) {
 		return (invocation instanceof ProxyMethodInvocation proxied) ? (AdvisedCall) proxied.getUserAttribute(ATTRIBUTE)
@@ -112,6 +119,10 @@ final class AdvisedCall {
 		this.lastRun = run;
 		this.rejection = null;
 		return run;
+	}
+
+	@Nullable Duration patience() {
+		return this.patience;
 	}
 
 	boolean isSkipped() {

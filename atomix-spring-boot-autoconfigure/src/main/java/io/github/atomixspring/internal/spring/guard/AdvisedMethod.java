@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.internal.spring.guard;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.ReentrantLock;
@@ -72,7 +73,16 @@ public final class AdvisedMethod {
 	 * @return completes when the work of the call has ended, and never fails
 	 */
 	public CompletableFuture<CallOutcome> call(Object bean, Invoker invoker) {
-		AdvisedCall call = new AdvisedCall();
+		return call(bean, null, invoker);
+	}
+
+	/**
+	 * Calls the method for a caller that can come back later, and has other work.
+	 * @param patience the longest default wait for a lock that depends on the arguments,
+	 * or null to leave it as it is
+	 */
+	public CompletableFuture<CallOutcome> call(Object bean, @Nullable Duration patience, Invoker invoker) {
+		AdvisedCall call = new AdvisedCall(patience);
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
 		CompletableFuture<CallOutcome> outcome = new CompletableFuture<>();
 		result.whenComplete((value, failure) -> {

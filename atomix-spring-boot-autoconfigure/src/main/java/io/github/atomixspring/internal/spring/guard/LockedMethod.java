@@ -65,6 +65,21 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	private static final Duration SHORT_WAIT = Duration.ofSeconds(1);
 
 	/**
+	 * Returns this method with the wait that applies to a call. By default, a task
+	 * listener hardly waits for the lock of one task, since its other tasks could run.
+	 */
+	public LockedMethod forCall(MethodInvocation invocation) {
+		AdvisedCall call = AdvisedCall.of(invocation);
+		Duration patience = (call != null) ? call.patience() : null;
+		if (patience == null || patience.compareTo(this.maxWait) >= 0 || this.name.isConstant()
+				|| !this.guarded.annotation().maxWait().isEmpty()) {
+			return this;
+		}
+		return new LockedMethod(this.guarded, this.name, patience, this.lease, this.joinTransactions, this.entities,
+				this.instances, this.queue);
+	}
+
+	/**
 	 * Calls the method with the lock held by the calling thread.
 	 * @param invocation the call
 	 * @return what the caller gets

@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.spring.schedule;
+package io.github.atomixspring.internal.spring;
 
 import java.lang.reflect.Method;
 import java.util.Objects;
@@ -28,19 +28,19 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Calls Kotlin's suspending functions. A class of its own keeps Kotlin optional.
  */
-final class SuspendingFunctions {
+public final class SuspendingFunctions {
 
 	private SuspendingFunctions() {
 	}
 
 	/**
 	 * Runs a function to its end. The function resumes on the calling thread, so that it
-	 * keeps the current {@link JobRun} and its fence, and an interrupt cancels it.
+	 * keeps what is bound to that thread, such as a fence, and an interrupt cancels it.
 	 * @param arguments the arguments, with a free last place for the continuation
 	 * @return the result of the function
 	 * @throws InterruptedException if the thread is interrupted
 	 */
-	static @Nullable Object runBlocking(Object target, Method function, Object[] arguments)
+	public static @Nullable Object runBlocking(Object target, Method function, Object[] arguments)
 			throws InterruptedException {
 		ReflectionUtils.makeAccessible(function);
 		return BuildersKt.runBlocking(EmptyCoroutineContext.INSTANCE, (scope, continuation) -> {
