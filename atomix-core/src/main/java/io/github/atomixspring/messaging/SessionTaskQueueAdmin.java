@@ -141,6 +141,18 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin {
 		return submit(new TaskMessages.Delete(idOf(queue), TaskMessages.ALL_DEAD), Function.identity());
 	}
 
+	@Override
+	public CompletableFuture<Long> forget(String queue) {
+		PrimitiveId id = idOf(queue);
+		PrimitiveSession session = this.sessions.of(queue);
+		return session.expose(count(id).thenCompose((tasks) -> {
+			if (tasks.consumers() > 0) {
+				throw new IllegalStateException("The task queue '" + queue + "' has a listener, so it was not forgotten. Stop its listeners first");
+			}
+			return session.submit(new Command.Destroy(id)).thenApply((destroyed) -> tasks.pending() + tasks.delayed() + tasks.dead());
+		}));
+	}
+
 	private <T> CompletableFuture<T> submit(Command command, Function<Long, T> outcome) {
 		String queue = command.target().name();
 		PrimitiveSession session = this.sessions.of(queue);

@@ -84,4 +84,15 @@ public interface TaskQueueAdmin {
 	 */
 	CompletableFuture<Long> deleteDead(String queue);
 
+	/**
+	 * Removes a queue that has no consumer, with all its tasks. That cleans up after a
+	 * listener that was removed or renamed.
+	 * @param queue the name of the queue
+	 * @return how many tasks it had. Fails with an {@link IllegalStateException} if the
+	 * queue has a consumer
+	 */
+	default CompletableFuture<Long> forget(String queue) {
+		return CompletableFuture.failedFuture(new UnsupportedOperationException(getClass().getName() + " cannot forget queues"));
+	}
+
 }

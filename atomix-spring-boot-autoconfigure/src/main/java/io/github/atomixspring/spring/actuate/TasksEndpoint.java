@@ -91,12 +91,15 @@ public class TasksEndpoint {
 		boolean single = operation == Operation.RETRY || operation == Operation.DELETE;
 		if (single != (id != null)) {
 			String reason = single ? "The 'id' of a task is required"
-					: "This operation is for all dead tasks, and takes no 'id'";
+					: "This operation is for many tasks, and takes no 'id'";
 			throw new InvalidEndpointRequestException(reason, reason);
 		}
 		if (id == null) {
-			return new ChangeDescriptor(await(() -> (operation == Operation.RETRY_DEAD) ? this.admin.retryDead(queue)
-					: this.admin.deleteDead(queue)));
+			return new ChangeDescriptor(await(() -> switch (operation) {
+				case RETRY_DEAD -> this.admin.retryDead(queue);
+				case FORGET -> this.admin.forget(queue);
+				default -> this.admin.deleteDead(queue);
+			}));
 		}
 		boolean found = await(
 				() -> (operation == Operation.RETRY) ? this.admin.retry(queue, id) : this.admin.delete(queue, id));
@@ -139,7 +142,12 @@ public class TasksEndpoint {
 		/**
 		 * Deletes all dead tasks.
 		 */
-		DELETE_DEAD
+		DELETE_DEAD,
+
+		/**
+		 * Removes a queue that has no listener, with all its tasks.
+		 */
+		FORGET
 
 	}
 

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.messaging;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,14 +34,18 @@ import io.github.atomixspring.messaging.TaskQueueSummary;
 import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.SmartLifecycle;
 
 /**
  * Counts the tasks of the queues that have a listener in this application, for meters and
  * health. It asks the cluster only on demand, at most once a second for each queue.
+ * While it is running, it also looks for queues without a listener every ten seconds.
  *
  * @since 0.1.0
  */
-public final class TaskQueueMonitor {
+public final class TaskQueueMonitor implements SmartLifecycle {
 
 	private static final Log logger = LogFactory.getLog(TaskQueueMonitor.class);
 
@@ -51,6 +56,10 @@ public final class TaskQueueMonitor {
 	 */
 	private static final long TIMEOUT = TimeUnit.MILLISECONDS.toNanos(500);
 
+	private static final Duration FIRST_SEARCH = Duration.ofSeconds(2);
+
+	private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(10);
+
 	private final Map<String, Request> requests = new ConcurrentHashMap<>();
 
 	private final Atomix atomix;
@@ -58,6 +67,13 @@ public final class TaskQueueMonitor {
 	private final MessageListeners listeners;
 
 	private final Scheduler scheduler;
+
+	private final QueuesWithoutListener withoutListener;
+
+	/**
+	 * Identifies the searches since the last start, or is null while this is stopped.
+	 */
+	private volatile @Nullable Object run;
 
 	/**
 	 * Creates a monitor.
@@ -68,6 +84,7 @@ public final class TaskQueueMonitor {
 		this.atomix = atomix;
 		this.listeners = listeners;
 		this.scheduler = Schedulers.of(atomix);
+this.withoutListener = new QueuesWithoutListener(listeners::taskQueues);
 	}
 
 	/**
@@ -79,11 +96,22 @@ public final class TaskQueueMonitor {
 	}
 
 	/**
-	 * Tells an observer, at least once, of each queue that has or gets a listener.
+	 * Returns the queues in which tasks wait although no instance listens to them. Makes
+	 * no call to the cluster.
+	 * @return the number of pending and delayed tasks for each of them, sorted by name
+	 */
+	public Map<String, Long> queuesWithoutListener() {
+		return this.withoutListener.current();
+	}
+
+	/**
+	 * Tells an observer, at least once, of each queue that has or gets a listener in this
+	 * application, or is found without any.
 	 * @param observer takes the name of the queue
 	 */
 	public void observe(Consumer<String> observer) {
 		this.listeners.observeTaskQueues(observer);
+this.withoutListener.observe(observer);
 	}
 
 	/**
@@ -97,6 +125,7 @@ public final class TaskQueueMonitor {
 		}
 		// All queues are asked at once, so that their timeouts do not add up.
 		queues().forEach(this::request);
+queuesWithoutListener().keySet().forEach(this::request);
 		Request request = request(queue);
 		try {
 			long remaining = request.sentAt() + TIMEOUT - this.scheduler.nanoTime();
@@ -116,6 +145,45 @@ public final class TaskQueueMonitor {
 		return this.requests.compute(queue,
 				(name, last) -> (last != null && (!last.answer().isDone() || now - last.sentAt() < MAX_AGE)) ? last
 						: new Request(this.atomix.taskQueueAdmin().queue(name), now));
+	}
+
+	@Override
+	public void start() {
+		Object started = new Object();
+		this.run = started;
+		searchAfter(FIRST_SEARCH, started);
+	}
+
+	@Override
+	public void stop() {
+		this.run = null;
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.run != null;
+	}
+
+	private void searchAfter(Duration delay, Object started) {
+		this.scheduler.schedule(delay.toNanos(), () -> {
+			if (this.run == started) {
+				search().whenComplete((done, failure) -> {
+					if (failure != null) {
+						logger.debug("The task queues could not be listed", failure);
+					}
+					searchAfter(SEARCH_INTERVAL, started);
+				});
+			}
+		});
+	}
+
+	/**
+	 * Looks for queues without a listener.
+	 */
+	CompletableFuture<Void> search() {
+		return CompletableFuture.completedFuture(this.atomix)
+			.thenCompose((node) -> node.taskQueueAdmin().queues())
+			.thenAccept(this.withoutListener::update);
 	}
 
 	private record Request(CompletableFuture<TaskQueueSummary> answer, long sentAt) {

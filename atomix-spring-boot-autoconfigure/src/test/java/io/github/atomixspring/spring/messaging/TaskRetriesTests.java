@@ -29,9 +29,11 @@ import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskInfo;
+import io.github.atomixspring.messaging.TaskOptions;
 import io.github.atomixspring.messaging.TaskQueueAdmin;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.spring.actuate.TasksEndpoint;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.messaging.TaskErrorHandler.Decision;
@@ -40,6 +42,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -49,8 +52,11 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -170,6 +176,37 @@ class TaskRetriesTests {
 					assertThat(health.getDetails()).containsEntry("dead", Map.of("watched", 1L));
 				});
 			});
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void queueWithoutAListenerShowsUntilItIsForgotten(CapturedOutput output) {
+		queue("misspelled").submit("later", TaskOptions.after(Duration.ofDays(1)));
+		cluster.contextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixTasksAutoConfiguration.class, AtomixHealthContributorAutoConfiguration.class))
+			.run((context) -> {
+				TaskQueueMonitor monitor = context.getBean(TaskQueueMonitor.class);
+				SimpleMeterRegistry registry = new SimpleMeterRegistry();
+				context.getBean("atomixTaskMetrics", MeterBinder.class).bindTo(registry);
+				monitor.search().join();
+				// The monitor makes the second search by itself.
+				await().until(() -> monitor.queuesWithoutListener().containsKey("misspelled"));
+				monitor.search().join();
+				assertThat(output.getAll()).containsOnlyOnce("'misspelled'");
+				HealthIndicator indicator = (HealthIndicator) context.getBean(CompositeHealthContributor.class).getContributor("tasks");
+				assertThat(indicator.health().getDetails().get("withoutListener")).asString().contains("misspelled=1");
+				await().until(() -> registry.get("atomix.tasks.listeners").tag("queue", "misspelled").gauge().value() == 0);
+				assertThat(new TasksEndpoint(this.admin).perform("misspelled", TasksEndpoint.Operation.FORGET, null).changed()).isOne();
+				monitor.search().join();
+				assertThat(monitor.queuesWithoutListener()).doesNotContainKey("misspelled");
+			});
+	}
+
+	@Test
+	void queueWithAListenerIsNotForgotten() {
+		try (Registration consumer = queue("attended").consume(Task::value)) {
+			assertThatIllegalStateException().isThrownBy(() -> new TasksEndpoint(this.admin).perform("attended", TasksEndpoint.Operation.FORGET, null)).withMessageContaining("'attended'");
+		}
 	}
 
 	@ParameterizedTest

@@ -93,11 +93,11 @@ final class ApplicationWarnings {
 		inventory.primitives()
 			.stream()
 			.filter((primitive) -> primitive.type() == PrimitiveType.TASK_QUEUE)
-			.filter((queue) -> queue.figures().getOrDefault("pending", 0L) > 0
+			.filter((queue) -> queue.figures().getOrDefault("pending", 0L) + queue.figures().getOrDefault("delayed", 0L) > 0
 					&& queue.figures().getOrDefault("consumers", 0L) == 0)
 			.limit(MAX_NAMED)
 			.forEach((queue) -> warnings
-				.add("Task queue '" + queue.name() + "' has tasks that are due, but no instance listens to it"));
+				.add("Task queue '" + queue.name() + "' has waiting tasks, but no instance listens to it"));
 	}
 
 	private static long deadTasks(PrimitiveSummary queue) {

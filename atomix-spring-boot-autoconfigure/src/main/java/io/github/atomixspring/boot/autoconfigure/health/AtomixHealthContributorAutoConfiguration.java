@@ -107,7 +107,7 @@ public final class AtomixHealthContributorAutoConfiguration {
 		TaskQueueMonitor tasks = taskQueues.getIfAvailable();
 		if (tasks != null) {
 			node = new HealthWithOptionalPart(node, "tasks", new TasksHealthIndicator(tasks),
-					() -> !tasks.queues().isEmpty());
+					() -> !tasks.queues().isEmpty() || !tasks.queuesWithoutListener().isEmpty());
 		}
 		OutboxLifecycle outbox = outboxes.getIfAvailable();
 		if (outbox != null) {

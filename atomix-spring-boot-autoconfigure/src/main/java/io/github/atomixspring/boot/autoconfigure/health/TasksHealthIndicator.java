@@ -27,8 +27,8 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * Shows the task queues that have dead tasks. It is always UP, because taking an instance
- * out of service helps no task.
+ * Shows the task queues that have dead tasks, or no listener. It is always UP, because
+ * taking an instance out of service helps no task.
  */
 record TasksHealthIndicator(TaskQueueMonitor monitor) implements HealthIndicator {
 
@@ -41,7 +41,7 @@ record TasksHealthIndicator(TaskQueueMonitor monitor) implements HealthIndicator
 				.ifPresentOrElse((summary) -> dead.put(queue, summary.dead()), () -> unknown.add(queue));
 		}
 		dead.values().removeIf((count) -> count == 0);
-		return Health.up().withDetail("dead", dead).withDetail("unknown", unknown).build();
+		return Health.up().withDetail("dead", dead).withDetail("withoutListener", this.monitor.queuesWithoutListener()).withDetail("unknown", unknown).build();
 	}
 
 }

@@ -71,7 +71,7 @@ class TasksEndpointWebExtension {
 		catch (InvalidEndpointRequestException ex) {
 			return failure(ex, WebEndpointResponse.STATUS_BAD_REQUEST);
 		}
-		catch (CommandRejectedException ex) {
+		catch (CommandRejectedException | IllegalStateException ex) {
 			return failure(ex, 409);
 		}
 		catch (UnavailableException ex) {

@@ -52,7 +52,7 @@ function taskQueues(page) {
 		Running: counted('running'),
 		Completed: counted('completed'),
 		Dead: ({ figures }) => (figures.dead > 0 ? badge('CRITICAL', number(figures.dead)) : '0'),
-		Listeners: ({ figures }) => (figures.pending > 0 && figures.consumers === 0 ? badge('WARNING', 'None') : number(figures.consumers)),
+		Listeners: ({ figures }) => (figures.pending + (figures.delayed ?? 0) > 0 && figures.consumers === 0 ? badge('WARNING', 'None') : number(figures.consumers)),
 		Actions: (queue) => toggle(page, `tasks ${queue.name}`, 'Tasks', queue.name),
 	};
 	return primitives(page, { id: 'tasks', title: 'Task queues', isOfType: is('TASK_QUEUE') }, columns,
@@ -89,6 +89,8 @@ function tasks(page, { name: queue, figures }) {
 			Attempts: attempts,
 			Actions: (task) => actions(task, action(task, 'Run', 'retry-task', 'A listener gets the task now, instead of when it is due.')),
 		}),
+		figures.consumers === 0 && h('div.actions.all', button(page, 'Forget queue', 'forget-queue', { name: queue }, `Forget “${queue}”?`,
+			'No instance listens to this queue. All its tasks are deleted, which cannot be undone.')),
 	]);
 }
 
