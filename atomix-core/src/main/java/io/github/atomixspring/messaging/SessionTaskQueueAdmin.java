@@ -147,9 +147,11 @@ final class SessionTaskQueueAdmin implements TaskQueueAdmin {
 		PrimitiveSession session = this.sessions.of(queue);
 		return session.expose(count(id).thenCompose((tasks) -> {
 			if (tasks.consumers() > 0) {
-				throw new IllegalStateException("The task queue '" + queue + "' has a listener, so it was not forgotten. Stop its listeners first");
+				throw new IllegalStateException("The task queue '" + queue
+						+ "' has a listener, so it was not forgotten. Stop its listeners first");
 			}
-			return session.submit(new Command.Destroy(id)).thenApply((destroyed) -> tasks.pending() + tasks.delayed() + tasks.dead());
+			return session.submit(new Command.Destroy(id))
+				.thenApply((destroyed) -> tasks.pending() + tasks.delayed() + tasks.dead());
 		}));
 	}
 

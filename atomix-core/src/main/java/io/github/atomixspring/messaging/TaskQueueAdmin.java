@@ -92,7 +92,8 @@ public interface TaskQueueAdmin {
 	 * queue has a consumer
 	 */
 	default CompletableFuture<Long> forget(String queue) {
-		return CompletableFuture.failedFuture(new UnsupportedOperationException(getClass().getName() + " cannot forget queues"));
+		return CompletableFuture
+			.failedFuture(new UnsupportedOperationException(getClass().getName() + " cannot forget queues"));
 	}
 
 }

@@ -42,8 +42,11 @@ import org.springframework.core.annotation.AliasFor;
  * cluster. At shutdown it starts no more tasks, waits for those in progress, and returns
  * the others to the queue.
  * <p>
- * The method is called through the proxy of its bean, so other annotations apply. The
- * bean must be a singleton. With {@code atomix.enabled=false} the method is never called.
+ * The method is called through the proxy of its bean, so other annotations apply. A call
+ * that one of them skips or rejects is no attempt, and its task is postponed. With
+ * {@link LeaderOnly @LeaderOnly}, only the leader consumes. The method may be a
+ * suspending function of Kotlin. The bean must be a singleton. With
+ * {@code atomix.enabled=false} the method is never called.
  *
  * @since 0.1.0
  */
@@ -104,7 +107,8 @@ public @interface TaskListener {
 	 * Pause after the first failed attempt, such as {@code 10s}. It doubles with each
 	 * further attempt, up to {@link #maxBackoff()}. Supports placeholders. Defaults to
 	 * one second if {@link #maxAttempts()} or {@link #maxBackoff()} is set. If none of
-	 * the three is set, a failed task is delivered again within a second.
+	 * the three is set, a failed task is delivered again at once, and then after pauses
+	 * that double from 10 milliseconds to one minute.
 	 * @return the duration
 	 */
 	String backoff() default "";

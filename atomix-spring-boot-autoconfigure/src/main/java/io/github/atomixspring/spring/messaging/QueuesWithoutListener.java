@@ -80,7 +80,8 @@ final class QueuesWithoutListener {
 		List<String> own = this.ownQueues.get();
 		Map<String, Long> seen = new TreeMap<>();
 		queues.stream()
-			.filter((queue) -> queue.consumers() == 0 && queue.pending() + queue.delayed() > 0 && !own.contains(queue.name()))
+			.filter((queue) -> queue.consumers() == 0 && queue.pending() + queue.delayed() > 0
+					&& !own.contains(queue.name()))
 			.limit(MAX_QUEUES)
 			.forEach((queue) -> seen.put(queue.name(), queue.pending() + queue.delayed()));
 		Set<String> before = this.lastSeen;

@@ -40,8 +40,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Counts the tasks of the queues that have a listener in this application, for meters and
- * health. It asks the cluster only on demand, at most once a second for each queue.
- * While it is running, it also looks for queues without a listener every ten seconds.
+ * health. It asks the cluster only on demand, at most once a second for each queue. While
+ * it is running, it also looks for queues without a listener every ten seconds.
  *
  * @since 0.1.0
  */
@@ -84,7 +84,7 @@ public final class TaskQueueMonitor implements SmartLifecycle {
 		this.atomix = atomix;
 		this.listeners = listeners;
 		this.scheduler = Schedulers.of(atomix);
-this.withoutListener = new QueuesWithoutListener(listeners::taskQueues);
+		this.withoutListener = new QueuesWithoutListener(listeners::taskQueues);
 	}
 
 	/**
@@ -111,7 +111,7 @@ this.withoutListener = new QueuesWithoutListener(listeners::taskQueues);
 	 */
 	public void observe(Consumer<String> observer) {
 		this.listeners.observeTaskQueues(observer);
-this.withoutListener.observe(observer);
+		this.withoutListener.observe(observer);
 	}
 
 	/**
@@ -125,7 +125,7 @@ this.withoutListener.observe(observer);
 		}
 		// All queues are asked at once, so that their timeouts do not add up.
 		queues().forEach(this::request);
-queuesWithoutListener().keySet().forEach(this::request);
+		queuesWithoutListener().keySet().forEach(this::request);
 		Request request = request(queue);
 		try {
 			long remaining = request.sentAt() + TIMEOUT - this.scheduler.nanoTime();

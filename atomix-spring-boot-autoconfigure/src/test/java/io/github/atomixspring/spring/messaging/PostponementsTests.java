@@ -47,7 +47,8 @@ class PostponementsTests {
 
 	@Test
 	void rejectionOfAnyTaskPausesTheListenerAndNotTheTask() {
-		assertThat(this.postponements.next(1, true, Duration.ofSeconds(3))).isEqualTo(new Pauses(Duration.ZERO, Duration.ofSeconds(3)));
+		assertThat(this.postponements.next(1, true, Duration.ofSeconds(3)))
+			.isEqualTo(new Pauses(Duration.ZERO, Duration.ofSeconds(3)));
 		assertThat(this.postponements.next(1, true, Duration.ZERO).listener()).isPositive();
 		assertThat(this.postponements.next(1, true, Duration.ofHours(1)).listener()).hasSeconds(10);
 	}

@@ -45,8 +45,7 @@ import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.annotation.TopicListener;
 import io.github.atomixspring.spring.election.LeaderElections;
 import org.aopalliance.intercept.MethodInterceptor;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -70,19 +69,10 @@ import static org.awaitility.Awaitility.await;
  */
 class TaskOutcomeTests {
 
-	private static ListenerCluster cluster;
+	@AutoClose
+	private static final ListenerCluster cluster = new ListenerCluster();
 
 	private final List<String> calls = new CopyOnWriteArrayList<>();
-
-	@BeforeAll
-	static void start() {
-		cluster = new ListenerCluster();
-	}
-
-	@AfterAll
-	static void stop() {
-		cluster.close();
-	}
 
 	private ApplicationContextRunner application(String queue, Class<?>... beans) {
 		return cluster.contextRunner()

@@ -183,7 +183,8 @@ class TaskRetriesTests {
 	void queueWithoutAListenerShowsUntilItIsForgotten(CapturedOutput output) {
 		queue("misspelled").submit("later", TaskOptions.after(Duration.ofDays(1)));
 		cluster.contextRunner()
-			.withConfiguration(AutoConfigurations.of(AtomixTasksAutoConfiguration.class, AtomixHealthContributorAutoConfiguration.class))
+			.withConfiguration(AutoConfigurations.of(AtomixTasksAutoConfiguration.class,
+					AtomixHealthContributorAutoConfiguration.class))
 			.run((context) -> {
 				TaskQueueMonitor monitor = context.getBean(TaskQueueMonitor.class);
 				SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -193,10 +194,13 @@ class TaskRetriesTests {
 				await().until(() -> monitor.queuesWithoutListener().containsKey("misspelled"));
 				monitor.search().join();
 				assertThat(output.getAll()).containsOnlyOnce("'misspelled'");
-				HealthIndicator indicator = (HealthIndicator) context.getBean(CompositeHealthContributor.class).getContributor("tasks");
+				HealthIndicator indicator = (HealthIndicator) context.getBean(CompositeHealthContributor.class)
+					.getContributor("tasks");
 				assertThat(indicator.health().getDetails().get("withoutListener")).asString().contains("misspelled=1");
-				await().until(() -> registry.get("atomix.tasks.listeners").tag("queue", "misspelled").gauge().value() == 0);
-				assertThat(new TasksEndpoint(this.admin).perform("misspelled", TasksEndpoint.Operation.FORGET, null).changed()).isOne();
+				await().until(
+						() -> registry.get("atomix.tasks.listeners").tag("queue", "misspelled").gauge().value() == 0);
+				assertThat(new TasksEndpoint(this.admin).perform("misspelled", TasksEndpoint.Operation.FORGET, null)
+					.changed()).isOne();
 				monitor.search().join();
 				assertThat(monitor.queuesWithoutListener()).doesNotContainKey("misspelled");
 			});
@@ -205,7 +209,10 @@ class TaskRetriesTests {
 	@Test
 	void queueWithAListenerIsNotForgotten() {
 		try (Registration consumer = queue("attended").consume(Task::value)) {
-			assertThatIllegalStateException().isThrownBy(() -> new TasksEndpoint(this.admin).perform("attended", TasksEndpoint.Operation.FORGET, null)).withMessageContaining("'attended'");
+			assertThatIllegalStateException()
+				.isThrownBy(
+						() -> new TasksEndpoint(this.admin).perform("attended", TasksEndpoint.Operation.FORGET, null))
+				.withMessageContaining("'attended'");
 		}
 	}
 

@@ -93,7 +93,8 @@ final class ApplicationWarnings {
 		inventory.primitives()
 			.stream()
 			.filter((primitive) -> primitive.type() == PrimitiveType.TASK_QUEUE)
-			.filter((queue) -> queue.figures().getOrDefault("pending", 0L) + queue.figures().getOrDefault("delayed", 0L) > 0
+			.filter((queue) -> queue.figures().getOrDefault("pending", 0L)
+					+ queue.figures().getOrDefault("delayed", 0L) > 0
 					&& queue.figures().getOrDefault("consumers", 0L) == 0)
 			.limit(MAX_NAMED)
 			.forEach((queue) -> warnings

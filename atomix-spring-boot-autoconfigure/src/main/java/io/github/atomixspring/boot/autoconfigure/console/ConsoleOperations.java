@@ -99,7 +99,7 @@ final class ConsoleOperations {
 			case "delete-task" -> task(arguments, this.atomix.taskQueueAdmin()::delete, "was deleted");
 			case "retry-dead-tasks" -> deadTasks(arguments, this.atomix.taskQueueAdmin()::retryDead, "retried");
 			case "delete-dead-tasks" -> deadTasks(arguments, this.atomix.taskQueueAdmin()::deleteDead, "deleted");
-case "forget-queue" -> forgetQueue(required(arguments, "name"));
+			case "forget-queue" -> forgetQueue(required(arguments, "name"));
 			default -> throw new IllegalArgumentException("The console has no such operation");
 		};
 	}
@@ -153,7 +153,8 @@ case "forget-queue" -> forgetQueue(required(arguments, "name"));
 	}
 
 	private String forgetQueue(String queue) {
-		return "Task queue '" + queue + "' was removed with its tasks: " + await(this.atomix.taskQueueAdmin().forget(queue));
+		return "Task queue '" + queue + "' was removed with its tasks: "
+				+ await(this.atomix.taskQueueAdmin().forget(queue));
 	}
 
 	private AtomixReplica replica() {

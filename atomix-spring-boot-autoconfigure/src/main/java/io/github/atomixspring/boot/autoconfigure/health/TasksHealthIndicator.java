@@ -41,7 +41,11 @@ record TasksHealthIndicator(TaskQueueMonitor monitor) implements HealthIndicator
 				.ifPresentOrElse((summary) -> dead.put(queue, summary.dead()), () -> unknown.add(queue));
 		}
 		dead.values().removeIf((count) -> count == 0);
-		return Health.up().withDetail("dead", dead).withDetail("withoutListener", this.monitor.queuesWithoutListener()).withDetail("unknown", unknown).build();
+		return Health.up()
+			.withDetail("dead", dead)
+			.withDetail("withoutListener", this.monitor.queuesWithoutListener())
+			.withDetail("unknown", unknown)
+			.build();
 	}
 
 }

@@ -25,8 +25,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
- * The gauges of the task queues that have a listener in this application, or none at
- * all.
+ * The gauges of the task queues that have a listener in this application, or none at all.
  */
 record TaskMetrics(TaskQueueMonitor monitor) implements MeterBinder {
 
@@ -37,16 +36,25 @@ record TaskMetrics(TaskQueueMonitor monitor) implements MeterBinder {
 			register(registry, queue, "delayed", TaskQueueSummary::delayed);
 			register(registry, queue, "running", TaskQueueSummary::running);
 			register(registry, queue, "dead", TaskQueueSummary::dead);
-			gauge("atomix.tasks.listeners", queue, TaskQueueSummary::consumers).description("The listeners that take tasks from a queue, in the whole cluster").register(registry);
+			gauge("atomix.tasks.listeners", queue, TaskQueueSummary::consumers)
+				.description("The listeners that take tasks from a queue, in the whole cluster")
+				.register(registry);
 		});
 	}
 
 	private void register(MeterRegistry registry, String queue, String state, ToLongFunction<TaskQueueSummary> count) {
-		gauge("atomix.tasks", queue, count).description("The tasks of a queue, in the whole cluster").tag("state", state).register(registry);
+		gauge("atomix.tasks", queue, count).description("The tasks of a queue, in the whole cluster")
+			.tag("state", state)
+			.register(registry);
 	}
 
 	private Gauge.Builder<?> gauge(String name, String queue, ToLongFunction<TaskQueueSummary> count) {
-		return Gauge.builder(name, () -> this.monitor.summary(queue).map((summary) -> (double) count.applyAsLong(summary)).orElse(Double.NaN)).tag("queue", queue);
+		return Gauge
+			.builder(name,
+					() -> this.monitor.summary(queue)
+						.map((summary) -> (double) count.applyAsLong(summary))
+						.orElse(Double.NaN))
+			.tag("queue", queue);
 	}
 
 }

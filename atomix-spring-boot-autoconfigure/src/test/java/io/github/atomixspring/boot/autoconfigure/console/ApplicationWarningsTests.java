@@ -56,10 +56,11 @@ class ApplicationWarningsTests {
 
 	@Test
 	void queueWithoutAListenerIsAWarningOnceATaskWaits() {
-		assertThat(warnings(new JobPage(List.of(), 0, 0),
-				queue("empty", Map.of("pending", 0L, "consumers", 0L)), queue("later", Map.of("pending", 0L, "delayed", 1L, "consumers", 0L)),
+		assertThat(warnings(new JobPage(List.of(), 0, 0), queue("empty", Map.of("pending", 0L, "consumers", 0L)),
+				queue("later", Map.of("pending", 0L, "delayed", 1L, "consumers", 0L)),
 				queue("due", Map.of("pending", 1L, "consumers", 0L))))
-			.containsExactly("Task queue 'later' has waiting tasks, but no instance listens to it", "Task queue 'due' has waiting tasks, but no instance listens to it");
+			.containsExactly("Task queue 'later' has waiting tasks, but no instance listens to it",
+					"Task queue 'due' has waiting tasks, but no instance listens to it");
 	}
 
 	@Test
