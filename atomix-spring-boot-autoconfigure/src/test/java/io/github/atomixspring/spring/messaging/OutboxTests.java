@@ -37,6 +37,7 @@ import io.github.atomixspring.boot.autoconfigure.jdbc.AtomixOutboxAutoConfigurat
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.runtime.OutboxTransaction;
+import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
@@ -337,8 +338,10 @@ class OutboxTests {
 			app.transaction(
 					(status) -> List.of("1", "2", "3", "4", "5").forEach((task) -> small.submit(task, AFTER_COMMIT)));
 			OutboxLifecycle outbox = context.getBean(OutboxLifecycle.class);
-			await().untilAsserted(
-					() -> assertThat(outbox.status().problems()).singleElement().asString().contains("'small'"));
+			await()
+				.untilAsserted(() -> assertThat(NodeProblem.describeAll(context.getBean(Atomix.class))).singleElement()
+					.asString()
+					.contains("'small'"));
 			app.transaction((status) -> {
 				app.queue.submit("other", AFTER_COMMIT);
 				small.cancelAfterCommit("a");
@@ -352,7 +355,8 @@ class OutboxTests {
 			List<String> received = new CopyOnWriteArrayList<>();
 			small.consume((task) -> received.add(task.value()));
 			await().untilAsserted(() -> assertThat(received).containsExactly("1", "2", "3", "4", "5"));
-			await().until(() -> outbox.status().oldest().isZero() && outbox.status().problems().isEmpty());
+			await().until(
+					() -> outbox.oldest().isZero() && NodeProblem.describeAll(context.getBean(Atomix.class)).isEmpty());
 		});
 	}
 
@@ -435,7 +439,7 @@ class OutboxTests {
 	void withoutATableCallsAreSentFromMemoryBeforeTheStop(CapturedOutput output) {
 		runner().withPropertyValues("atomix.outbox.initialize-schema=never").run((context) -> {
 			Instance app = new Instance(context);
-			assertThat(context.getBean(OutboxLifecycle.class).status()).isNull();
+			assertThat(context.getBean(OutboxLifecycle.class).oldest()).isNull();
 			app.transaction(
 					(status) -> IntStream.range(0, 8_000).forEach((i) -> app.queue.submit("task", AFTER_COMMIT)));
 		});
@@ -516,8 +520,7 @@ class OutboxTests {
 			this.cluster.replica().stop();
 			try {
 				app.transaction((status) -> app.queue.submit("task", AFTER_COMMIT.withKey("a")));
-				await().until(() -> !outbox.status().problems().isEmpty());
-				assertThat(outbox.status().oldest()).isPositive();
+				assertThat(outbox.oldest()).isPositive();
 				assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> app.queue.cancel("a"));
 				assertThat(rows()).isOne();
 			}

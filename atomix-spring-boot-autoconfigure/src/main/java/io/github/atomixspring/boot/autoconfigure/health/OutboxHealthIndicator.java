@@ -16,31 +16,29 @@
 
 package io.github.atomixspring.boot.autoconfigure.health;
 
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
-import io.github.atomixspring.internal.spring.outbox.OutboxStatus;
 
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
- * Shows how long committed calls have waited in the outbox, and why. It is always UP,
- * because taking an instance out of service forwards no row.
+ * Shows how long committed calls have waited in the outbox. It is always UP, because
+ * taking an instance out of service forwards no row.
  */
 record OutboxHealthIndicator(OutboxLifecycle outbox) implements HealthIndicator {
 
 	boolean hasTable() {
-		return this.outbox.status() != null;
+		return this.outbox.oldest() != null;
 	}
 
 	@Override
 	public Health health() {
-		OutboxStatus status = this.outbox.status();
-		return (status != null) ? Health.up()
-			.withDetail("oldest", status.oldest().truncatedTo(ChronoUnit.MILLIS).toString())
-			.withDetail("problems", status.problems())
-			.build() : Health.up().build();
+		Duration oldest = Objects.requireNonNullElse(this.outbox.oldest(), Duration.ZERO);
+		return Health.up().withDetail("oldest", oldest.truncatedTo(ChronoUnit.MILLIS).toString()).build();
 	}
 
 }

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.boot.autoconfigure.jdbc;
 
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
@@ -27,7 +28,6 @@ import io.github.atomixspring.boot.autoconfigure.AtomixConnectionDetails;
 import io.github.atomixspring.boot.autoconfigure.AtomixProperties;
 import io.github.atomixspring.internal.spring.AfterCommit;
 import io.github.atomixspring.internal.spring.outbox.OutboxLifecycle;
-import io.github.atomixspring.internal.spring.outbox.OutboxStatus;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.binder.MeterBinder;
 
@@ -112,10 +112,9 @@ public final class AtomixOutboxAutoConfiguration {
 
 		@Bean
 		MeterBinder atomixOutboxMetrics(OutboxLifecycle outbox) {
-			return (registry) -> TimeGauge.builder("atomix.outbox.oldest", outbox, TimeUnit.MILLISECONDS, (own) -> {
-				OutboxStatus status = own.status();
-				return (status != null) ? status.oldest().toMillis() : 0;
-			})
+			return (registry) -> TimeGauge
+				.builder("atomix.outbox.oldest", outbox, TimeUnit.MILLISECONDS,
+						(own) -> Objects.requireNonNullElse(own.oldest(), Duration.ZERO).toMillis())
 				.description("The age of the oldest committed call that this instance has yet to forward")
 				.register(registry);
 		}

@@ -21,13 +21,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
@@ -49,9 +51,14 @@ final class Forwarder {
 
 	private static final long MAX_PAUSE = TimeUnit.SECONDS.toNanos(2);
 
-	private static final long WARNING_AGE = TimeUnit.SECONDS.toNanos(10);
+	private static final long WARNING_AGE = TimeUnit.SECONDS.toNanos(5);
+
+	/** Longer than an attempt can take. */
+	static final Duration PROBLEM_LIFETIME = Duration.ofMinutes(1);
 
 	private final Map<String, Backlog> backlogs = new HashMap<>();
+
+	private final Atomix atomix;
 
 	private final Transfer transfer;
 
@@ -63,10 +70,11 @@ final class Forwarder {
 
 	private boolean stopped;
 
-	Forwarder(Transfer transfer, OutboxTable table, Scheduler clock, EventLoop loop) {
+	Forwarder(Atomix atomix, Transfer transfer, OutboxTable table, EventLoop loop) {
+		this.atomix = atomix;
 		this.transfer = transfer;
 		this.table = table;
-		this.clock = clock;
+		this.clock = Schedulers.of(atomix);
 		this.loop = loop;
 	}
 
@@ -101,6 +109,7 @@ final class Forwarder {
 		});
 	}
 
+	// Nobody waits for a full queue or for a database that has just failed.
 	private CompletableFuture<Void> request(Backlog backlog) {
 		if (this.stopped || (backlog.failure != null && !needsCluster(backlog.failure))) {
 			return CompletableFuture.completedFuture(null);
@@ -173,14 +182,15 @@ final class Forwarder {
 			@Nullable RuntimeException failure) {
 		backlog.failure = failure;
 		backlog.pause = (failure != null) ? Math.min(MAX_PAUSE, Math.max(FIRST_PAUSE, 2 * backlog.pause)) : 0;
-		log(backlog, done);
+		report(backlog, done);
 		if (failure != null) {
 			backlog.admitRequests();
 		}
 		else if (done && !backlog.added) {
 			backlog.since = null;
 		}
-		if ((done && backlog.next == null && !backlog.added) || (failure != null && backlog.since == null)) {
+		if ((done && backlog.next == null && !backlog.added)
+				|| (failure != null && needsCluster(failure) && backlog.since == null)) {
 			this.backlogs.remove(backlog.name);
 		}
 		else {
@@ -190,16 +200,21 @@ final class Forwarder {
 		return (done || failure != null) ? backlog.takeRequests() : List.of();
 	}
 
-	private void log(Backlog backlog, boolean done) {
-		if (backlog.failure != null && !backlog.warned && age(backlog) >= WARNING_AGE) {
-			backlog.warned = true;
-			logger.warn(describe(backlog));
+	private void report(Backlog backlog, boolean done) {
+		if (backlog.failure != null && age(backlog) >= WARNING_AGE) {
+			if (backlog.problem == null) {
+				backlog.problem = new NodeProblem(this.atomix, logger, PROBLEM_LIFETIME);
+			}
+			backlog.problem.report("Committed calls for '" + backlog.name
+					+ "' wait in the outbox, and are forwarded as soon as possible: "
+					+ Failures.reason(backlog.failure));
 		}
 		else if (backlog.failure != null) {
 			logger.debug("The outbox cannot forward to '" + backlog.name + "' now", backlog.failure);
 		}
-		else if (backlog.warned && done) {
-			backlog.warned = false;
+		else if (backlog.problem != null && done) {
+			backlog.problem.resolve();
+			backlog.problem = null;
 			logger.info("The outbox has forwarded all calls for '" + backlog.name + "'");
 		}
 	}
@@ -208,19 +223,11 @@ final class Forwarder {
 		return (backlog.since != null) ? this.clock.nanoTime() - backlog.since : 0;
 	}
 
-	private static String describe(Backlog backlog) {
-		return "Committed calls for '" + backlog.name + "' wait in the outbox, and are forwarded as soon as possible: "
-				+ OutboxStatus.reason(Objects.requireNonNull(backlog.failure));
-	}
-
-	synchronized OutboxStatus status() {
-		return new OutboxStatus(Duration.ofNanos(this.backlogs.values().stream().mapToLong(this::age).max().orElse(0)),
-				this.backlogs.values()
-					.stream()
-					.filter((backlog) -> backlog.failure != null)
-					.map(Forwarder::describe)
-					.sorted()
-					.toList());
+	/**
+	 * Returns how long the oldest row has waited, or zero.
+	 */
+	synchronized Duration oldest() {
+		return Duration.ofNanos(this.backlogs.values().stream().mapToLong(this::age).max().orElse(0));
 	}
 
 	/**
@@ -273,7 +280,7 @@ final class Forwarder {
 
 		private long pause;
 
-		private boolean warned;
+		private @Nullable NodeProblem problem;
 
 		Backlog(String name) {
 			this.name = name;

@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -125,7 +124,7 @@ final class Outbox {
 	}
 
 	private String unusable(Exception failure) {
-		return "the table " + this.source.table() + " cannot be used (" + OutboxStatus.reason(failure) + ")";
+		return "the table " + this.source.table() + " cannot be used (" + Failures.reason(failure) + ")";
 	}
 
 	// A missing table is only looked for again while calls would use it.
@@ -143,7 +142,7 @@ final class Outbox {
 		OutboxDatabase database = new OutboxDatabase(connections);
 		this.source.initializeSchema(connections);
 		OutboxTable table = find(database, database.namesOf(this.source.table()));
-		Forwarder forwarder = new Forwarder(new Transfer(this.atomix, table, this.destinations), table, this.clock,
+		Forwarder forwarder = new Forwarder(this.atomix, new Transfer(this.atomix, table, this.destinations), table,
 				this.loop);
 		Sweeper sweeper = new Sweeper(this.atomix, table, forwarder);
 		// Some drivers add the settings of a pool to the URL, so it must be the
@@ -238,7 +237,7 @@ final class Outbox {
 	CompletableFuture<Void> flush(String destination) {
 		Open current = this.open;
 		CompletableFuture<Void> flushed = new CompletableFuture<>();
-		if (current == null || this.stopped || current.sweeper().problem() != null) {
+		if (current == null || this.stopped) {
 			flushed.complete(null);
 			return flushed;
 		}
@@ -262,14 +261,9 @@ final class Outbox {
 		return this.atomix.session().state() == SessionState.CONNECTED;
 	}
 
-	@Nullable OutboxStatus status() {
+	@Nullable Duration oldest() {
 		Open current = this.open;
-		if (current == null) {
-			return null;
-		}
-		OutboxStatus status = current.forwarder().status();
-		return new OutboxStatus(status.oldest(),
-				Stream.concat(status.problems().stream(), Stream.ofNullable(current.sweeper().problem())).toList());
+		return (current != null) ? current.forwarder().oldest() : null;
 	}
 
 	/**

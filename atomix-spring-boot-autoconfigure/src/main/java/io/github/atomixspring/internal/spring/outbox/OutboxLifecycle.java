@@ -193,11 +193,12 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 	}
 
 	/**
-	 * Returns what waits in the outbox, or null if there is no table.
+	 * Returns the age of the oldest row that this instance is trying to forward: zero if
+	 * there is none, and null without a table.
 	 */
-	public @Nullable OutboxStatus status() {
+	public @Nullable Duration oldest() {
 		Outbox current = this.outbox;
-		return (current != null) ? current.status() : null;
+		return (current != null) ? current.oldest() : null;
 	}
 
 	@Nullable Outbox current() {

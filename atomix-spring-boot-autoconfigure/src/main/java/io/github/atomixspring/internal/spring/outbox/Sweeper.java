@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
@@ -57,7 +58,9 @@ final class Sweeper {
 
 	private volatile @Nullable CompletableFuture<?> campaign;
 
-	private volatile @Nullable String problem;
+	private final NodeProblem problem;
+
+	private boolean failed;
 
 	private volatile boolean closed;
 
@@ -69,6 +72,7 @@ final class Sweeper {
 		this.forwarder = forwarder;
 		this.clock = Schedulers.of(atomix);
 		this.election = atomix.election("atomix:outbox:" + table.source());
+		this.problem = new NodeProblem(atomix, logger, Forwarder.PROBLEM_LIFETIME);
 		this.candidate = this.clock.randomUuid().toString();
 	}
 
@@ -81,7 +85,7 @@ final class Sweeper {
 			this.campaign = this.election.async().campaign(this.candidate);
 		}
 		// Without a cluster there is no leader, and health should still show the rows.
-		boolean responsible = this.election.isLeader(this.candidate) || this.problem != null
+		boolean responsible = this.election.isLeader(this.candidate) || this.failed
 				|| this.atomix.session().state() != SessionState.CONNECTED;
 		if (this.lastSweep == null || (responsible && this.clock.nanoTime() - this.lastSweep >= SWEEP_INTERVAL)) {
 			sweep((this.lastSweep != null) ? MIN_AGE_MILLIS : 0);
@@ -92,22 +96,18 @@ final class Sweeper {
 		this.lastSweep = this.clock.nanoTime();
 		try {
 			this.table.forEachWaiting(minAge, this.forwarder::forward);
-			this.problem = null;
+			this.failed = false;
+			this.problem.resolve();
 		}
 		catch (RuntimeException ex) {
-			String text = "The outbox cannot be searched for the calls of stopped instances: "
-					+ OutboxStatus.reason(ex);
-			if (this.problem == null && !this.closed) {
-				logger.warn(text);
+			this.failed = true;
+			if (!this.closed) {
+				this.problem
+					.report("The outbox cannot be searched for the calls of stopped instances: " + Failures.reason(ex));
 			}
-			this.problem = text;
 			// Another instance may reach the database.
 			resign();
 		}
-	}
-
-	@Nullable String problem() {
-		return this.problem;
 	}
 
 	void close() {

@@ -33,7 +33,7 @@ final class ThreadTransaction implements TransactionSynchronization {
 	/** The innermost transaction with such calls, which may be suspended. */
 	private static final ThreadLocal<@Nullable ThreadTransaction> innermost = new ThreadLocal<>();
 
-	private final @Nullable ThreadTransaction outer = innermost.get();
+	private final @Nullable ThreadTransaction outer;
 
 	private final PendingCalls calls = new PendingCalls();
 
@@ -44,6 +44,13 @@ final class ThreadTransaction implements TransactionSynchronization {
 	private int committedCalls;
 
 	private boolean foreign;
+
+	/** A JTA transaction can be completed by another thread. */
+	private volatile boolean completed;
+
+	private ThreadTransaction(@Nullable ThreadTransaction outer) {
+		this.outer = outer;
+	}
 
 	/**
 	 * Returns whether the calling thread is in a transaction.
@@ -62,8 +69,8 @@ final class ThreadTransaction implements TransactionSynchronization {
 	 */
 	static ThreadTransaction current() {
 		ThreadTransaction current = innermost.get();
-		if (current == null || current.suspended) {
-			current = new ThreadTransaction();
+		if (current == null || current.suspended || current.completed) {
+			current = new ThreadTransaction((current != null && current.completed) ? current.outer : current);
 			TransactionSynchronizationManager.registerSynchronization(current);
 			innermost.set(current);
 		}
@@ -142,7 +149,8 @@ final class ThreadTransaction implements TransactionSynchronization {
 
 	@Override
 	public void afterCompletion(int status) {
-		if (this.outer != null) {
+		this.completed = true;
+		if (this.outer != null && innermost.get() == this) {
 			innermost.set(this.outer);
 		}
 		else {

@@ -17,21 +17,17 @@
 package io.github.atomixspring.internal.spring.outbox;
 
 import java.sql.SQLException;
-import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
- * What an instance knows of the rows that wait in the outbox.
- *
- * @param oldest how long the oldest one has waited, or zero
- * @param problems why rows wait
+ * Describes why the outbox cannot work.
  */
-public record OutboxStatus(Duration oldest, List<String> problems) {
+final class Failures {
 
-	static final OutboxStatus EMPTY = new OutboxStatus(Duration.ZERO, List.of());
+	private Failures() {
+	}
 
 	/**
 	 * Describes a failure in one line, without the statement or a URL, which may have a
