@@ -27,6 +27,15 @@
 			<version>${project.version}</version>
 			<type>${fixtures.type}</type>
 		</dependency>
+		<!-- The application of the row 'outbox'. -->
+		<dependency>
+			<groupId>io.github.atomixspring</groupId>
+			<artifactId>atomix-spring-boot-starter</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-data-jpa</artifactId>
+		</dependency>
 		<dependency>
 			<groupId>info.picocli</groupId>
 			<artifactId>picocli</artifactId>

@@ -30,7 +30,7 @@ import io.github.atomixspring.faults.workload.Workload;
  * @param liveness how long it stood still
  * @param failures why the cell has not passed; none if it has
  */
-record Cell(Workload workload, Judgment judgment, Liveness liveness, List<String> failures) {
+record Cell(String workload, Judgment judgment, Liveness liveness, List<String> failures) {
 
 	private static final long MAX_GAP = 15_000;
 
@@ -66,7 +66,7 @@ record Cell(Workload workload, Judgment judgment, Liveness liveness, List<String
 			failures.add((recovery == Liveness.NEVER) ? "nothing succeeded after the loss of a leader"
 					: "the first success came %d ms after the loss of a leader".formatted(recovery));
 		}
-		return new Cell(workload, judgment, liveness, failures);
+		return new Cell(workload.id(), judgment, liveness, failures);
 	}
 
 	boolean passed() {
@@ -76,7 +76,7 @@ record Cell(Workload workload, Judgment judgment, Liveness liveness, List<String
 	@Override
 	public String toString() {
 		Long recovery = this.liveness.slowestRecoveryMillis();
-		return "%-10s %s %6d ok %5d failed %5d unknown, longest gap %5d ms%s".formatted(this.workload.id(),
+		return "%-10s %s %6d ok %5d failed %5d unknown, longest gap %5d ms%s".formatted(this.workload,
 				(passed()) ? "passed" : "FAILED", this.judgment.count(Outcome.OK), this.judgment.count(Outcome.FAILED),
 				this.judgment.count(Outcome.UNKNOWN), this.liveness.longestGapMillis(),
 				(recovery != null) ? ", first success %d ms after the loss of a leader".formatted(recovery) : "");

@@ -33,6 +33,7 @@ import io.github.atomixspring.faults.host.Postgres;
 import io.github.atomixspring.faults.node.ArchiveUse;
 import io.github.atomixspring.faults.node.LogSize;
 import io.github.atomixspring.faults.node.NodeConfig;
+import io.github.atomixspring.faults.node.NodeProcess;
 import io.github.atomixspring.faults.node.RegistryConfig;
 import io.github.atomixspring.faults.node.RunOrder;
 import io.github.atomixspring.faults.workload.Workload;
@@ -83,7 +84,8 @@ final class ClassArchive {
 		String name = Cluster.memberNames(1).get(0);
 		try (Network network = new LoopbackNetwork(List.of(name, Postgres.NODE));
 				Postgres database = new Postgres(network, directory);
-				Cluster cluster = new Cluster(network, directory, with(others, "-XX:ArchiveClassesAtExit=" + archive),
+				Cluster cluster = new Cluster(network, directory, NodeProcess.class,
+						with(others, "-XX:ArchiveClassesAtExit=" + archive),
 						(node) -> config(network.member(node), database, directory))) {
 			database.create();
 			Host host = cluster.host(name, new DirectoryDisk(directory));

@@ -72,6 +72,8 @@ final class Cluster implements AutoCloseable {
 
 	private final Path directory;
 
+	private final Class<?> main;
+
 	private final List<String> javaOptions = new ArrayList<>(JAVA_OPTIONS);
 
 	private final Function<String, NodeConfig> configs;
@@ -86,23 +88,26 @@ final class Cluster implements AutoCloseable {
 	 * Creates a cluster without members, of which nothing runs yet.
 	 * @param network the network, made for the {@linkplain #names names} of its nodes
 	 * @param directory where the processes write
+	 * @param main the class that the processes run
 	 * @param moreOptions for the Java of the processes
 	 * @param configs says what the node of a name is to be
 	 */
-	Cluster(Network network, Path directory, List<String> moreOptions, Function<String, NodeConfig> configs) {
+	Cluster(Network network, Path directory, Class<?> main, List<String> moreOptions,
+			Function<String, NodeConfig> configs) {
 		this.network = network;
 		this.directory = directory;
+		this.main = main;
 		this.javaOptions.addAll(moreOptions);
 		this.configs = configs;
 		this.client = host(CLIENT, null);
 	}
 
 	Host host(String name, @Nullable Disk disk) {
-		return new Host(name, this.network, disk, this.directory, this.javaOptions);
+		return new Host(name, this.network, disk, this.directory, this.main, this.javaOptions);
 	}
 
 	Host guest(String javaOption) {
-		return new Host(GUEST, this.network, null, this.directory,
+		return new Host(GUEST, this.network, null, this.directory, this.main,
 				Stream.concat(this.javaOptions.stream(), Stream.of(javaOption)).toList());
 	}
 

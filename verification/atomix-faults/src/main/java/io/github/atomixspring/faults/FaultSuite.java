@@ -93,7 +93,7 @@ public final class FaultSuite implements Callable<Integer> {
 	@Option(names = "--faults", split = ",", paramLabel = "NAME",
 			description = "What happens to them, one after the other, each to a new cluster; several joined by '+' "
 					+ "happen to the same; 'fixed', 'registry' and 'persistent' stand for all rows of their kind; default: all.")
-	private List<String> faults = List.of("fixed", "registry", "persistent");
+	private List<String> faults = List.of("fixed", "registry", "persistent", OutboxRound.NAME);
 
 	@Option(names = "--repeats", defaultValue = "100", paramLabel = "N",
 			description = "How often a row with a registry repeats its fault at most; default: ${DEFAULT-VALUE}.")
@@ -327,6 +327,13 @@ public final class FaultSuite implements Callable<Integer> {
 	private Row row(String name) {
 		List<Workload> chosen = this.workloads.stream().map(Workload::of).toList();
 		int slack = (this.shortCut) ? SHORT_SLACK : 1;
+		if (name.equals(OutboxRound.NAME)) {
+			if (this.bug != null) {
+				throw new CommandLine.ParameterException(this.spec.commandLine(),
+						"--seed-bug has no bug for the row outbox: use --faults fixed or --faults persistent");
+			}
+			return new OutboxRound(Math.min(OutboxRound.KILLS, this.repeats), this.seed);
+		}
 		if (Scenario.isNamedLikeOne(name)) {
 			Scenario scenario = Scenario.of(name);
 			return new RegistryRound(scenario, archiveUse(scenario), chosen, this.repeats, this.seed, slack);
@@ -351,7 +358,7 @@ public final class FaultSuite implements Callable<Integer> {
 
 	private Network network(Row round) throws IOException {
 		List<String> names = round.nodes();
-		String obstacle = (this.loopback) ? "not wanted" : NamespaceNetwork.obstacle();
+		String obstacle = (this.loopback || round.needsLoopback()) ? "not wanted" : NamespaceNetwork.obstacle();
 		Network network = (obstacle.isEmpty()) ? NamespaceNetwork.create(names) : new LoopbackNetwork(names);
 		this.networkDescription = network.description()
 				+ ((obstacle.isEmpty()) ? "" : " (no network namespaces: " + obstacle + ")");

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Locale;
 
 import io.github.atomixspring.faults.workload.Outcome;
-import io.github.atomixspring.faults.workload.Workload;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,13 +85,13 @@ final class HtmlReport {
 	}
 
 	private void matrix() {
-		List<Workload> workloads = this.results.stream()
+		List<String> workloads = this.results.stream()
 			.flatMap((result) -> result.cells().stream())
 			.map(Cell::workload)
 			.distinct()
 			.toList();
 		add("<h2>Matrix</h2>\n<table>\n<tr><th>Faults</th>");
-		workloads.forEach((workload) -> add("<th>%s</th>", workload.id()));
+		workloads.forEach((workload) -> add("<th>%s</th>", workload));
 		add("</tr>\n");
 		for (RoundResult result : this.results) {
 			add("<tr><td>%s</td>", escape(result.name()));
@@ -100,7 +99,7 @@ final class HtmlReport {
 				add("<td colspan=\"%d\">not played</td></tr>\n", Math.max(1, workloads.size()));
 				continue;
 			}
-			for (Workload workload : workloads) {
+			for (String workload : workloads) {
 				Cell cell = cell(result, workload);
 				if (cell != null) {
 					add("<td class=\"%1$s\">%1$s</td>", (cell.passed()) ? "passed" : "failed");
@@ -114,13 +113,13 @@ final class HtmlReport {
 		add("</table>\n");
 	}
 
-	private static @Nullable Cell cell(RoundResult result, Workload workload) {
-		return result.cells().stream().filter((cell) -> cell.workload() == workload).findFirst().orElse(null);
+	private static @Nullable Cell cell(RoundResult result, String workload) {
+		return result.cells().stream().filter((cell) -> cell.workload().equals(workload)).findFirst().orElse(null);
 	}
 
 	private void round(RoundResult result) {
-		add("<h2>%s</h2>\n<p>%d members and a client; faults that hit: %s.<br>", escape(result.name()),
-				result.members(), escape(hits(result)));
+		add("<h2>%s</h2>\n<p>%d members; faults that hit: %s.<br>", escape(result.name()), result.members(),
+				escape(hits(result)));
 		add("Leaders: %d changes. Digests: <span class=\"%s\">%s</span> %d ms after the last fault, <code>%s</code>.</p>\n",
 				Math.max(0, result.leaders().size() - 1), (result.digests().equal()) ? "passed" : "failed",
 				(result.digests().equal()) ? "equal" : "NOT EQUAL", result.digests().millis(),
@@ -136,7 +135,7 @@ final class HtmlReport {
 		for (Cell cell : result.cells()) {
 			Long recovery = cell.liveness().slowestRecoveryMillis();
 			add("<tr><td>%s</td><td class=\"%s\">%s</td><td>%d</td><td>%d</td><td>%d</td><td>%s</td><td>%s</td></tr>\n",
-					cell.workload().id(), (cell.passed()) ? "passed" : "failed", cell.judgment().verdict().status(),
+					cell.workload(), (cell.passed()) ? "passed" : "failed", cell.judgment().verdict().status(),
 					cell.judgment().count(Outcome.OK), cell.judgment().count(Outcome.FAILED),
 					cell.judgment().count(Outcome.UNKNOWN), millis(cell.liveness().longestGapMillis()),
 					millis(recovery));
@@ -145,7 +144,7 @@ final class HtmlReport {
 		result.cells()
 			.stream()
 			.filter((cell) -> !cell.passed())
-			.forEach((cell) -> add("<p class=\"failed\">%s</p>\n<pre>%s</pre>\n", cell.workload().id(),
+			.forEach((cell) -> add("<p class=\"failed\">%s</p>\n<pre>%s</pre>\n", cell.workload(),
 					escape(String.join("\n", cell.failures()))));
 	}
 

@@ -78,6 +78,13 @@ final class Play implements AutoCloseable {
 		this.cluster.run(new RunOrder(this.row.workloads().stream().map(Workload::id).toList(), System.nanoTime(), seed,
 				paceMillis));
 		awaitFirstSuccesses();
+		begin();
+	}
+
+	/**
+	 * Begins a row whose processes need no order to work.
+	 */
+	void begin() {
 		this.begin = System.nanoTime();
 	}
 
@@ -127,22 +134,46 @@ final class Play implements AutoCloseable {
 		settle();
 		this.cluster.close();
 		Journals journals = new Journals(this.cluster.directory(), this.watch.histories().losses());
-		common.addAll(failures(journals, digests));
+		common.addAll(failures(journals));
+		common.addAll(failures(digests));
 		List<Cell> cells = new ArrayList<>();
 		for (Workload workload : this.row.workloads()) {
 			Judgment judgment = workload.judge(journals);
 			cells.add(Cell.of(workload, judgment, Liveness.measure(judgment.completions(), this.bands, this.begin, end),
 					common, this.slack));
 		}
+		return result(end, digests, cells);
+	}
+
+	/**
+	 * Ends a row that has judged its work itself, and whose load has pauses.
+	 * @throws IOException if the thread is interrupted
+	 */
+	RoundResult end(String workload, Judgment judgment) throws IOException {
+		long end = System.nanoTime();
+		Digests digests = Digests.compare(this.cluster, end, this.slack);
+		List<String> failures = failures(digests);
+		if (!judgment.verdict().isValid()) {
+			failures.add(judgment.verdict().toString());
+		}
+		Liveness liveness = Liveness.measure(judgment.completions(), this.bands, this.begin, end);
+		return result(end, digests, List.of(new Cell(workload, judgment, liveness, failures)));
+	}
+
+	private RoundResult result(long end, Digests digests, List<Cell> cells) {
 		return new RoundResult(this.row.name(), this.row.members(), this.begin, end, this.bands, this.watch.changes(),
 				digests, cells, "", List.of());
 	}
 
-	private List<String> failures(Journals journals, Digests digests) {
+	private static List<String> failures(Journals journals) {
 		List<String> failures = new ArrayList<>(journals.problems());
 		failures.addAll(new Writes(journals).mistakes());
 		failures.addAll(Tenure.mistakes(journals));
-		failures.addAll(this.watch.histories().mistakes());
+		return failures;
+	}
+
+	private List<String> failures(Digests digests) {
+		List<String> failures = new ArrayList<>(this.watch.histories().mistakes());
 		for (Band band : this.bands) {
 			if (!band.hit()) {
 				failures.add("%s did not hit: %s".formatted(band.fault(), band.evidence()));

@@ -31,6 +31,7 @@ import io.github.atomixspring.faults.host.Postgres;
 import io.github.atomixspring.faults.node.ArchiveUse;
 import io.github.atomixspring.faults.node.LogSize;
 import io.github.atomixspring.faults.node.NodeConfig;
+import io.github.atomixspring.faults.node.NodeProcess;
 import io.github.atomixspring.faults.node.NodeView;
 import io.github.atomixspring.faults.node.RegistryConfig;
 import io.github.atomixspring.faults.workload.Outcome;
@@ -97,7 +98,7 @@ record RegistryRound(Scenario scenario, ArchiveUse archive, List<Workload> workl
 	public RoundResult play(Network network, Path directory, List<String> options) {
 		Figures figures = new Figures(this.slack);
 		try (Postgres database = new Postgres(network, directory);
-				Cluster cluster = new Cluster(network, directory, javaOptions(directory, options),
+				Cluster cluster = new Cluster(network, directory, NodeProcess.class, javaOptions(directory, options),
 						(node) -> config(network, network.member(node), database, directory));
 				Play play = new Play(this, cluster, this.slack)) {
 			database.create();

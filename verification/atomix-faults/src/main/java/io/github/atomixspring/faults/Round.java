@@ -34,6 +34,7 @@ import io.github.atomixspring.faults.host.NamespaceNetwork;
 import io.github.atomixspring.faults.host.Network;
 import io.github.atomixspring.faults.node.LogSize;
 import io.github.atomixspring.faults.node.NodeConfig;
+import io.github.atomixspring.faults.node.NodeProcess;
 import io.github.atomixspring.faults.workload.Workload;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,7 @@ record Round(String name, List<Workload> workloads, List<Fault> faults, int memb
 
 	@Override
 	public RoundResult play(Network network, Path directory, List<String> options) throws IOException {
-		try (Cluster cluster = new Cluster(network, directory, javaOptions(directory, options),
+		try (Cluster cluster = new Cluster(network, directory, NodeProcess.class, javaOptions(directory, options),
 				(node) -> config(node, network, directory))) {
 			for (String node : Cluster.memberNames(this.members)) {
 				cluster.add(cluster.host(node, disk(directory.resolve(node))));

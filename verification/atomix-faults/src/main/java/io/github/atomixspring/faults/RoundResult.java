@@ -16,7 +16,6 @@
 
 package io.github.atomixspring.faults;
 
-import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -52,10 +51,10 @@ record RoundResult(String name, int members, long begin, long end, List<Band> ba
 	 * @param cause why
 	 * @return the result: all cells have failed
 	 */
-	static RoundResult brokenOff(Row round, IOException cause) {
+	static RoundResult brokenOff(Row round, Exception cause) {
 		String reason = "The round was broken off: " + cause.getMessage();
 		Judgment none = new Judgment(new Verdict(Verdict.Status.UNDECIDED, 0, 0, ""), List.of());
-		List<Cell> cells = round.workloads()
+		List<Cell> cells = round.cells()
 			.stream()
 			.map((workload) -> new Cell(workload, none, new Liveness(Liveness.NEVER, null), List.of(reason)))
 			.toList();

@@ -30,7 +30,19 @@ interface Row {
 
 	String name();
 
-	List<Workload> workloads();
+	/**
+	 * Returns the workloads of its nodes, of which an application has none.
+	 */
+	default List<Workload> workloads() {
+		return List.of();
+	}
+
+	/**
+	 * Returns the names of what is judged.
+	 */
+	default List<String> cells() {
+		return workloads().stream().map(Workload::id).toList();
+	}
 
 	/**
 	 * Returns with how many members it begins.
@@ -43,6 +55,14 @@ interface Row {
 	 * @return the names
 	 */
 	List<String> nodes();
+
+	/**
+	 * Returns whether the suite itself connects to a node, which it cannot do in a
+	 * network namespace.
+	 */
+	default boolean needsLoopback() {
+		return false;
+	}
 
 	/**
 	 * Returns why it cannot be played here.

@@ -85,7 +85,7 @@ final class Timeline {
 		for (int count : successes) {
 			most = Math.max(most, count);
 		}
-		add("<text x=\"4\" y=\"%d\">%s</text>", top + 20, cell.workload().id());
+		add("<text x=\"4\" y=\"%d\">%s</text>", top + 20, cell.workload());
 		add("<text x=\"%d\" y=\"%d\" class=\"scale\">%d/s</text>", LEFT - 4, top + 12, 2 * most);
 		int bottom = top + ROW - 4;
 		StringBuilder bars = new StringBuilder();

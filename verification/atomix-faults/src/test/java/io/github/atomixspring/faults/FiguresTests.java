@@ -47,7 +47,7 @@ class FiguresTests {
 	void aFigureBeyondItsLimitFailsTheRowAndIsReported() {
 		Judgment valid = new Judgment(new Verdict(Verdict.Status.VALID, 0, 0, ""), List.of());
 		RoundResult result = new RoundResult("row", 3, 0, 1, List.of(), List.of(), new Digests(true, 0, ""),
-				List.of(new Cell(Workload.SET, valid, new Liveness(0, null), List.of())), "", List.of());
+				List.of(new Cell(Workload.SET.id(), valid, new Liveness(0, null), List.of())), "", List.of());
 		this.figures.none("failed", 0);
 		assertThat(result.with(this.figures).passed()).isTrue();
 		this.figures.none("unknown", 1);

@@ -38,7 +38,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.faults.node.Lines;
 import io.github.atomixspring.faults.node.NodeConfig;
-import io.github.atomixspring.faults.node.NodeProcess;
 import io.github.atomixspring.faults.node.NodeView;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -63,6 +62,8 @@ public final class Host implements AutoCloseable {
 
 	private final Path directory;
 
+	private final Class<?> main;
+
 	private final List<String> javaOptions;
 
 	private final Lines lines = new Lines();
@@ -81,13 +82,16 @@ public final class Host implements AutoCloseable {
 	 * @param network the network it is on
 	 * @param disk its disk, or null for a client
 	 * @param directory where its processes write their logs
+	 * @param main the class that its processes run
 	 * @param javaOptions the options of their Java
 	 */
-	public Host(String id, Network network, @Nullable Disk disk, Path directory, List<String> javaOptions) {
+	public Host(String id, Network network, @Nullable Disk disk, Path directory, Class<?> main,
+			List<String> javaOptions) {
 		this.id = id;
 		this.network = network;
 		this.disk = disk;
 		this.directory = directory;
+		this.main = main;
 		this.javaOptions = List.copyOf(javaOptions);
 	}
 
@@ -141,7 +145,7 @@ public final class Host implements AutoCloseable {
 		command.addAll(this.javaOptions);
 		command.add("-cp");
 		command.add(System.getProperty("java.class.path"));
-		command.add(NodeProcess.class.getName());
+		command.add(this.main.getName());
 		// Tells the process of a killed suite from others.
 		command.add(this.directory.toString());
 		Path log = this.directory.resolve("%s-%d.log".formatted(this.id, this.incarnation));

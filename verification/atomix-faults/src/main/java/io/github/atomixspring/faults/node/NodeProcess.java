@@ -16,19 +16,11 @@
 
 package io.github.atomixspring.faults.node;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.SessionInfo;
 import io.github.atomixspring.cluster.Member;
@@ -38,19 +30,11 @@ import io.github.atomixspring.map.DistributedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process of a node: reads requests from its input and answers them on its output,
- * where it also tells how it is. Ends when its input ends, so that it does not outlive
- * the suite.
+ * The process of a node that runs the workloads.
  */
-public final class NodeProcess {
-
-	private static final long VIEW_MILLIS = 200;
+public final class NodeProcess implements Conversation.Program {
 
 	private final Lines lines = new Lines();
-
-	private final PrintStream out;
-
-	private final ExecutorService executor = Executors.newCachedThreadPool();
 
 	private final Node node;
 
@@ -60,8 +44,7 @@ public final class NodeProcess {
 
 	private final DelayedTaskLoad tasks;
 
-	private NodeProcess(PrintStream out, NodeConfig config) {
-		this.out = out;
+	private NodeProcess(NodeConfig config) {
 		this.node = Node.start(config);
 		this.loads = new Loads(this.node.atomix(), this.node.reader(), config);
 		this.tasks = new DelayedTaskLoad(this.node.atomix(), config);
@@ -74,73 +57,11 @@ public final class NodeProcess {
 	 * @throws IOException if the suite cannot be heard
 	 */
 	public static void main(String[] args) throws IOException {
-		PrintStream out = System.out;
-		System.setOut(System.err);
-		BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-		String config = in.readLine();
-		if (config != null) {
-			start(out, new Lines().readConfig(config)).serve(in);
-		}
-		// There may be callers and threads of the node that would keep the process.
-		Runtime.getRuntime().halt(0);
+		Conversation.hold(NodeProcess::new);
 	}
 
-	private static NodeProcess start(PrintStream out, NodeConfig config) {
-		try {
-			return new NodeProcess(out, config);
-		}
-		catch (RuntimeException | Error ex) {
-			ex.printStackTrace();
-			// Threads of what has started would keep the process.
-			Runtime.getRuntime().halt(1);
-			throw ex;
-		}
-	}
-
-	private void serve(BufferedReader in) throws IOException {
-		ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-		timer.scheduleWithFixedDelay(this::tellView, 0, VIEW_MILLIS, TimeUnit.MILLISECONDS);
-		for (String line = in.readLine(); line != null; line = in.readLine()) {
-			Lines.Request request = this.lines.readRequest(line);
-			if (request.command().equals("exit")) {
-				this.node.close();
-				return;
-			}
-			this.executor.execute(() -> answer(request));
-		}
-	}
-
-	private void tellView() {
-		try {
-			say(new Lines.Message(0, null, null, this.node.view(this.loads)));
-		}
-		catch (RuntimeException ex) {
-			// The timer would say nothing any more, and nobody would know why.
-			ex.printStackTrace();
-			Runtime.getRuntime().halt(3);
-		}
-	}
-
-	private void answer(Lines.Request request) {
-		try {
-			perform(request).whenComplete((answer, failure) -> answer(request, answer, failure));
-		}
-		catch (Exception ex) {
-			answer(request, null, ex);
-		}
-	}
-
-	private void answer(Lines.Request request, @Nullable Object answer, @Nullable Throwable failure) {
-		if (failure != null) {
-			failure.printStackTrace();
-			say(new Lines.Message(request.id(), null, failure.toString(), null));
-		}
-		else {
-			say(new Lines.Message(request.id(), this.lines.tree(answer), null, null));
-		}
-	}
-
-	private CompletableFuture<?> perform(Lines.Request request) throws Exception {
+	@Override
+	public CompletableFuture<?> perform(Lines.Request request) throws Exception {
 		return switch (request.command()) {
 			case "run" -> done(this.loads.start(this.lines.value(request.argument(), RunOrder.class)));
 			case "halt" -> done(this.loads.stop());
@@ -211,9 +132,14 @@ public final class NodeProcess {
 		return CompletableFuture.completedFuture(answer);
 	}
 
-	private synchronized void say(Lines.Message message) {
-		this.out.println(this.lines.write(message));
-		this.out.flush();
+	@Override
+	public NodeView view() {
+		return this.node.view(this.loads);
+	}
+
+	@Override
+	public void stop() {
+		this.node.close();
 	}
 
 }

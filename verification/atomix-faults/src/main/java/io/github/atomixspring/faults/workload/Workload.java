@@ -231,7 +231,13 @@ public enum Workload {
 		return new Judgment(verdict, ClaimLoad.completions(journals.read(kind, ClaimLoad.FORMAT)));
 	}
 
-	private static Verdict verdict(int operations, List<String> mistakes) {
+	/**
+	 * Returns the verdict on operations in which some mistakes were found, or none.
+	 * @param operations how many were judged
+	 * @param mistakes what was wrong
+	 * @return the verdict
+	 */
+	public static Verdict verdict(int operations, List<String> mistakes) {
 		String evidence = mistakes.stream().limit(SHOWN).collect(Collectors.joining("\n"));
 		return (mistakes.isEmpty()) ? new Verdict(Verdict.Status.VALID, operations, 0, "") : new Verdict(
 				Verdict.Status.INVALID, operations, 0, mistakes.size() + " mistakes, such as\n" + evidence);
