@@ -36,6 +36,10 @@ final class Ledger {
 
 	private final Set<String> claimed = new HashSet<>();
 
+	private final Set<String> submitted = new HashSet<>();
+
+	private final Set<String> ran = new HashSet<>();
+
 	private final Map<String, Integer> steps = new HashMap<>();
 
 	private final Set<String> failures = new TreeSet<>();
@@ -56,6 +60,8 @@ final class Ledger {
 			case "kept" -> this.kept.add(Long.parseLong(text));
 			case "claimed" -> claim(node, text);
 			case "taken" -> take(node, text);
+			case "submitted" -> this.submitted.add(text);
+			case "ran" -> this.ran.add(text);
 			case "unknown" -> this.unknown++;
 			case "failed" -> {
 				this.failed++;
@@ -92,6 +98,10 @@ final class Ledger {
 	 */
 	synchronized int size() {
 		return this.counted.size();
+	}
+
+	synchronized boolean haveAllTasksRun() {
+		return this.ran.containsAll(this.submitted);
 	}
 
 	synchronized int steps(String node) {
@@ -144,8 +154,8 @@ final class Ledger {
 	@Override
 	public synchronized String toString() {
 		return this.counted.size() + " increments, " + this.kept.size() + " entries of the map, " + this.claimed.size()
-				+ " claims, " + this.taken.size() + " elements of the queue, " + this.unknown + " unknown, "
-				+ this.failed + " failed " + this.failures;
+				+ " claims, " + this.taken.size() + " elements of the queue, " + this.submitted.size() + " tasks, "
+				+ this.unknown + " unknown, " + this.failed + " failed " + this.failures;
 	}
 
 }

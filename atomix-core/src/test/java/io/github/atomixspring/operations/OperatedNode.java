@@ -161,6 +161,9 @@ public final class OperatedNode {
 			case "history" -> RegistryNodes.history(asReplica());
 			case "voters" -> RegistryNodes.voters(asReplica());
 			case "persistence" -> ArchiveNodes.state(asReplica());
+			case "submit-tasks" -> new TaskNodes(this.node).submit();
+			case "list-tasks" -> new TaskNodes(this.node).list();
+			case "run-tasks" -> new TaskNodes(this.node).run();
 			case "verify" -> verify();
 			case "threads" -> Long.toString(Thread.getAllStackTraces()
 				.keySet()

@@ -169,6 +169,7 @@ final class ProcessCluster implements AutoCloseable {
 		for (MemberProcess process : this.processes.values()) {
 			process.ask("load off");
 		}
+		await("each submitted task has run", this.ledger::haveAllTasksRun);
 		checkSameStates();
 		for (MemberProcess process : this.processes.values()) {
 			String[] totals = process.ask("count").split(" ");

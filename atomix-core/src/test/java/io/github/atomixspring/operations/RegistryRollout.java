@@ -67,19 +67,21 @@ final class RegistryRollout {
 			database.runScript("schema-");
 			database.runScript("schema-archive-");
 			RegistryRollout rollout = new RegistryRollout(cluster, oldClasspath, newClasspath);
-			rollout.upgrade(replicas);
+			WaitingTasks tasks = rollout.upgrade(replicas);
 			rollout.turnPersistenceOn();
 			rollout.killAll();
+			tasks.checkAndRun();
 		}
 	}
 
-	private void upgrade(int replicas) throws IOException {
+	private WaitingTasks upgrade(int replicas) throws IOException {
 		for (int i = 1; i <= replicas; i++) {
 			this.instances.add("old" + i);
 			this.cluster.join("old" + i, this.oldClasspath);
 		}
 		OldClient client = new OldClient(this.cluster, this.oldClasspath);
 		this.cluster.awaitProgress();
+		WaitingTasks tasks = new WaitingTasks(this.cluster, this.oldClasspath);
 		String history = this.cluster.leader().ask("history");
 		ProcessCluster.say("The old release runs with a registry: " + this.instances);
 		replace("old1", "new1", this.newClasspath, WITH_ARCHIVE);
@@ -97,10 +99,20 @@ final class RegistryRollout {
 		}
 		this.cluster.underLoad("A client of the old release that starts afterward works",
 				() -> this.cluster.startClient("late-client", this.oldClasspath).ask("load on"));
+		awaitNewLevel();
 		this.cluster.checkResult();
 		client.checkStillHoldsItsLock();
 		assertThat(this.cluster.leader().ask("history")).as("the history, which a loss would end").isEqualTo(history);
 		ProcessCluster.say("The old client has held its lock all along");
+		return tasks;
+	}
+
+	private void awaitNewLevel() throws IOException {
+		int level = KnownLevel.ofRelease(this.newClasspath);
+		if (level > KnownLevel.ofRelease(this.oldClasspath)) {
+			ProcessCluster.say(this.cluster.awaitLog("raises the feature level of cluster 'upgrade' to " + level));
+			this.cluster.awaitProgress();
+		}
 	}
 
 	private void turnPersistenceOn() throws IOException {

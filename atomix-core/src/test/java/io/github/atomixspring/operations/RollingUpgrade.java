@@ -105,6 +105,7 @@ final class RollingUpgrade {
 		}
 		OldClient client = new OldClient(this.cluster, this.oldClasspath);
 		this.cluster.awaitProgress();
+		WaitingTasks tasks = new WaitingTasks(this.cluster, this.oldClasspath);
 		say("Three members and a client of the old release, which knows the feature level " + this.oldLevel
 				+ ", are under load; the new one knows " + this.newLevel);
 		for (String node : List.of("a", "b")) {
@@ -133,6 +134,7 @@ final class RollingUpgrade {
 			checkOldReleaseRefusesDirectory();
 			checkOldNewcomer();
 		}
+		tasks.checkAndRun();
 		say("All as documented");
 	}
 

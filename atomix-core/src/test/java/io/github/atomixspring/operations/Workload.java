@@ -26,6 +26,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.map.DistributedMap;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 
 /**
@@ -48,6 +49,8 @@ public final class Workload implements Runnable {
 	private final Lock stepLock = new ReentrantLock(true);
 
 	private volatile boolean enabled;
+
+	private boolean consuming;
 
 	Workload(Atomix node, Consumer<String> out) {
 		this.node = node;
@@ -112,6 +115,7 @@ public final class Workload implements Runnable {
 			this.out.accept("kept " + value);
 			useKeysWhoseBytesHaveChanged("i" + value / RIVALS);
 			useOthers("e" + value);
+			useTasks("t" + value);
 		}
 		catch (UnknownOutcomeException ex) {
 			this.out.accept("unknown " + OperatedNode.line(ex));
@@ -149,6 +153,16 @@ public final class Workload implements Runnable {
 		if (lock.tryLock()) {
 			lock.unlock();
 		}
+	}
+
+	private void useTasks(String content) {
+		DistributedTaskQueue<String> tasks = this.node.taskQueue("t", String.class);
+		if (!this.consuming) {
+			tasks.consume((task) -> this.out.accept("ran " + task.value()));
+			this.consuming = true;
+		}
+		tasks.submit(content);
+		this.out.accept("submitted " + content);
 	}
 
 	private DistributedMap<String, String> map() {
