@@ -108,13 +108,11 @@ final class MissingJobs extends AbstractLoop {
 		// Handlers are known from the start of an instance, so there is none to wait for.
 		return (this.confirmed.contains(idOf(job, state))
 				|| (state.handler() != null && roles != null && !anyMayHave(roles, job, state)))
-				&& isAbsent(job, state);
+				&& isAbsent(job, state) && this.node.clock().isKnown();
 	}
 
 	private boolean isAbsent(String job, JobState state) {
-		ClusterClock clock = this.node.clock();
-		return !state.isFinished() && !this.node.has(job, state.handler()) && !clock.othersMayHave(job, state.handler())
-				&& clock.isKnown();
+		return !state.isFinished() && !this.node.has(job, state.handler()) && !this.node.clock().othersMayHave(job, state.handler());
 	}
 
 	private static String idOf(String job, JobState state) {
@@ -124,7 +122,7 @@ final class MissingJobs extends AbstractLoop {
 
 	@Override
 	Duration step() {
-		if (!this.node.isLoaded() || !this.node.clock().isKnown()) {
+		if (!this.node.isLoaded()) {
 			return RETRY_DELAY;
 		}
 		try {
@@ -169,7 +167,8 @@ final class MissingJobs extends AbstractLoop {
 			Absence known = before.get(id);
 			Absence absence = (known != null && known.patience().equals(patience)) ? known : new Absence(now, patience);
 			this.absences.put(id, absence);
-			if (absence.isTooLong(now) && this.confirmed.add(id)) {
+			// The time counts while this node waits for others, which may be long dead.
+			if (absence.isTooLong(now) && this.node.clock().isKnown() && this.confirmed.add(id)) {
 				if (state.handler() != null) {
 					logger.warn("No instance that runs jobs has a JobHandler bean named '" + state.handler()
 							+ "', so its stored schedules do not run, such as '" + job + "'. Deploy that bean, or "
