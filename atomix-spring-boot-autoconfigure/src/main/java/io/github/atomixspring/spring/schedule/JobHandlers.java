@@ -30,12 +30,15 @@ import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
+import io.github.atomixspring.internal.spring.guard.GuardAdvisor;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import io.github.atomixspring.spring.annotation.ElementTypes;
+import io.github.atomixspring.spring.annotation.LeaderOnly;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -100,6 +103,14 @@ final class JobHandlers {
 	}
 
 	/**
+	 * Returns whether a handler runs only on a leader, and this node is not that leader.
+	 */
+	boolean awaitsLeadership(String name) {
+		Handler handler = this.handlers.get(name);
+		return handler != null && handler.awaitsLeadership();
+	}
+
+	/**
 	 * Encodes an argument. If this node has the handler, it also checks that the handler
 	 * can read it.
 	 */
@@ -141,6 +152,17 @@ final class JobHandlers {
 						+ "other thread, a timeout cannot interrupt it, its transactions are not fenced, and "
 						+ "JobRun.current() is empty. Remove @Async: runs already happen in the background");
 			}
+		}
+
+		boolean awaitsLeadership() {
+			if (find(LeaderOnly.class) == null) {
+				return false;
+			}
+			Object bean = this.beanFactory.getBean(this.name);
+			Class<?> target = AopProxyUtils.ultimateTargetClass(bean);
+			return GuardAdvisor.leaderGuards(bean, target, AopUtils.getMostSpecificMethod(RUN, target))
+				.stream()
+				.anyMatch((guard) -> !guard.elections().isLeader(guard.election()));
 		}
 
 		private <A extends Annotation> @Nullable A find(Class<A> annotation) {

@@ -51,7 +51,8 @@ final class JobRunner {
 	private static final Log logger = LogFactory.getLog(JobRunner.class);
 
 	/**
-	 * How often a run of another node is checked for having lost its lock.
+	 * How often a run of another node is checked for having lost its lock, and this node
+	 * for having become the leader that a handler needs.
 	 */
 	private static final Duration RUN_POLL = Duration.ofSeconds(1);
 
@@ -196,6 +197,12 @@ final class JobRunner {
 	private void act(JobQueue.Step step) {
 		if (this.declaration.needsReview()) {
 			this.declaration.review();
+		}
+		JobState known = this.seen;
+		String handler = (known != null) ? known.handler() : null;
+		if (handler != null && this.node.handlers().awaitsLeadership(handler)) {
+			step.end(this.clock.now().plus(RUN_POLL));
+			return;
 		}
 		JobState state = this.store.states().get(this.name);
 		if (state == null || !canRun(state)) {

@@ -107,12 +107,13 @@ final class MissingJobs extends AbstractLoop {
 		List<JobOffer> roles = this.remembered;
 		// Handlers are known from the start of an instance, so there is none to wait for.
 		return (this.confirmed.contains(idOf(job, state))
-				|| (state.handler() != null && roles != null && !anyMayHave(roles, job, state)))
-				&& isAbsent(job, state) && this.node.clock().isKnown();
+				|| (state.handler() != null && roles != null && !anyMayHave(roles, job, state))) && isAbsent(job, state)
+				&& this.node.clock().isKnown();
 	}
 
 	private boolean isAbsent(String job, JobState state) {
-		return !state.isFinished() && !this.node.has(job, state.handler()) && !this.node.clock().othersMayHave(job, state.handler());
+		return !state.isFinished() && !this.node.has(job, state.handler())
+				&& !this.node.clock().othersMayHave(job, state.handler());
 	}
 
 	private static String idOf(String job, JobState state) {

@@ -25,8 +25,10 @@ import java.util.Objects;
 import io.github.atomixspring.boot.autoconfigure.AtomixAutoConfiguration;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
 import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.spring.annotation.LeaderOnly;
 import io.github.atomixspring.spring.annotation.Locked;
 import io.github.atomixspring.spring.annotation.Otherwise;
+import io.github.atomixspring.spring.election.LeaderElections;
 import io.github.atomixspring.spring.testing.OneMember;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
@@ -114,6 +116,21 @@ class AdvisedHandlersTests {
 	}
 
 	@Test
+	void leaderOnlyHandlerGetsEachTickOnTheLeader() {
+		ClusterJobs jobs = start("a", Leading.class);
+		await().until(() -> this.contexts.get(0).getBean(LeaderElections.class).isLeader("reports"));
+		ClusterJobs next = start("b", Leading.class);
+		jobs.schedule("report", JobSchedule.fixedDelay(Duration.ofMillis(20)), "leading", "pdf");
+		await().until(() -> jobs.history("report").size() > 6);
+		assertThat(jobs.history("report")).extracting(JobExecution::node).containsOnly("a");
+		assertThat(jobs.history("report")).extracting(JobExecution::outcome)
+			.isSubsetOf(JobOutcome.SUCCEEDED, JobOutcome.RUNNING);
+		this.contexts.get(0).close();
+		await().until(() -> next.job("report").last(),
+				(last) -> last.node().equals("b") && last.outcome() == JobOutcome.SUCCEEDED);
+	}
+
+	@Test
 	void handlerIsFoundByItsAlias() {
 		ClusterJobs jobs = start("a", Renamed.class);
 		jobs.schedule("old", DAILY, "report", "pdf");
@@ -170,6 +187,17 @@ class AdvisedHandlersTests {
 	static class Rejecting implements JobHandler<String> {
 
 		@Locked(value = "printer", maxWait = "0s")
+		@Override
+		public void run(String format, JobRun run) {
+			run.ensureHeld();
+		}
+
+	}
+
+	@Component("leading")
+	static class Leading implements JobHandler<String> {
+
+		@LeaderOnly(election = "reports")
 		@Override
 		public void run(String format, JobRun run) {
 			run.ensureHeld();
