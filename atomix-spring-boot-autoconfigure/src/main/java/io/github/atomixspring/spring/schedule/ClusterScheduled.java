@@ -95,9 +95,9 @@ public @interface ClusterScheduled {
 	String fixedDelay() default "";
 
 	/**
-	 * The time from when the job is first registered in the cluster to its first run, for
-	 * a fixed rate or delay. If no other schedule is set, the job runs only once in the
-	 * cluster.
+	 * The time from when the cluster first sees the job with this delay to its first run,
+	 * for a fixed rate or delay. If no other schedule is set, the job runs only once in
+	 * the cluster.
 	 * @return the duration
 	 */
 	String initialDelay() default "";
