@@ -206,6 +206,10 @@ class ConsoleIntegrationTests {
 		this.browser.awaitText("#jobs", "Not deployed");
 		confirm("Forget: retired", "Job 'retired' was forgotten");
 		this.browser.awaitExactText("#tasks > table > tbody > tr:first-child > *", "mails 0 0 1 0 1 Tasks");
+		this.atomix.taskQueue("mials", String.class).submit("welcome");
+		this.browser.awaitText("#problems", "Task queue 'mials' has waiting tasks");
+		this.browser.press("[aria-label='Tasks: mials']");
+		confirm("Forget queue: mials", "Task queue 'mials' was removed");
 		this.browser.awaitExactText("#problems", "Instance 'n1' has the only copy of the data, on its disk. "
 				+ "That is fine for development. In production, use a registry or three members");
 	}
