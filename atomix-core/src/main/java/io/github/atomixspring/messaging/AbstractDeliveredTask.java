@@ -21,9 +21,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Suspicion;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
+import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.runtime.TaskDelivery;
+import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -94,6 +97,27 @@ abstract class AbstractDeliveredTask<T> implements Task<T>, TaskDelivery {
 	public final boolean isExcused() {
 		Suspicion suspicion = this.delivery.assignment().suspicion();
 		return suspicion != null && suspicion.excused();
+	}
+
+	@Override
+	public final boolean announce() {
+		if (this.session.featureLevel() < FeatureLevel.SUSPECT_TASKS) {
+			return true;
+		}
+		try {
+			return ((Result.Flag) this.session
+				.await(this.session.submit(new TaskMessages.Begin(this.queue, fencingToken())))).value();
+		}
+		catch (AtomixException ex) {
+			logger.debug("Task {} of the queue '{}' cannot begin now", id(), this.queue.name(), ex);
+			return false;
+		}
+	}
+
+	@Override
+	public final boolean crashedUnannounced() {
+		Suspicion suspicion = this.delivery.assignment().suspicion();
+		return suspicion != null && !suspicion.announced();
 	}
 
 	@Override

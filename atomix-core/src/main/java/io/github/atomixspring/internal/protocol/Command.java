@@ -40,7 +40,8 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 		GroupMessages.Send, GroupMessages.Settle, GroupMessages.Forget, GroupMessages.Inquire, MultimapMessages.Put,
 		MultimapMessages.Remove, MultimapMessages.Replace, MultimapMessages.Clear, RenewalMessages.Renew,
 		OutboxMessages.Forward, TaskMessages.Schedule, TaskMessages.Withdraw, TaskMessages.Fail, TaskMessages.Retry,
-		TaskMessages.Delete, TaskMessages.CatchUp, TaskMessages.Postpone, TaskMessages.Resize, TaskMessages.Leave {
+		TaskMessages.Delete, TaskMessages.CatchUp, TaskMessages.Begin, TaskMessages.Postpone, TaskMessages.Resize,
+		TaskMessages.Leave {
 
 	/**
 	 * Returns the primitive the command is for.

@@ -127,8 +127,9 @@ public final class DeliveryMessages {
 	 *
 	 * @param excused whether that has happened only once, and there is another
 	 * explanation: the session had further tasks, or was silent before it got this one
+	 * @param announced whether the consumer had sent a {@link TaskMessages.Begin}
 	 */
-	public record Suspicion(boolean excused) {
+	public record Suspicion(boolean excused, boolean announced) {
 	}
 
 }

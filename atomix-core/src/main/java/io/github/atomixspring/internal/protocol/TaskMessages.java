@@ -154,6 +154,24 @@ public final class TaskMessages {
 	}
 
 	/**
+	 * Says that work on a task is about to begin, so that a crash before this point can
+	 * be told from one after it. Answers {@link Result.Flag}: whether the assignment is
+	 * in force.
+	 */
+	@Kind(211)
+	public record Begin(PrimitiveId target, long token) implements Command, Releasing {
+		public Begin {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.SUSPECT_TASKS;
+		}
+
+	}
+
+	/**
 	 * Ends an assignment that does not count as a delivery. Answers {@link Result.Flag}:
 	 * whether it was in force.
 	 *

@@ -58,6 +58,18 @@ public interface TaskDelivery {
 	boolean isExcused();
 
 	/**
+	 * Tells the cluster that the method is about to be called, and waits for its answer.
+	 * @return whether the method may be called
+	 */
+	boolean announce();
+
+	/**
+	 * Returns whether the consumer of the last attempt has crashed without having
+	 * {@linkplain #announce() announced} it.
+	 */
+	boolean crashedUnannounced();
+
+	/**
 	 * Marks a handler that calls {@link #begin()} itself, because it does not work on
 	 * every task that it gets.
 	 */

@@ -131,6 +131,9 @@ final class TaskService extends Service {
 		if (command instanceof TaskMessages.Fail fail) {
 			return fail(fail, session, context);
 		}
+		if (command instanceof TaskMessages.Begin begin) {
+			return new Result.Flag(begin(begin.token(), session));
+		}
 		if (command instanceof TaskMessages.Postpone postpone) {
 			return new Result.Flag(postpone(postpone, session, context));
 		}
@@ -389,6 +392,15 @@ final class TaskService extends Service {
 		return new Result.Flag(true);
 	}
 
+	private boolean begin(long token, long session) {
+		if (!isAssigned(token, session)) {
+			return false;
+		}
+		Running assigned = running(token);
+		this.running.put(token, new Running(assigned.task(), assigned.consumer(), false, true));
+		return true;
+	}
+
 	private boolean postpone(TaskMessages.Postpone postpone, long session, Context context) {
 		if (!isAssigned(postpone.token(), session)) {
 			return false;
@@ -461,8 +473,8 @@ final class TaskService extends Service {
 		if (assigned.doubtful() && task.deliveries() > 1) {
 			return task.undelivered();
 		}
-		return (context.level() >= FeatureLevel.SUSPECT_TASKS)
-				? task.withSuspicion(new Suspicion(task.suspicion() == null && (several || assigned.doubtful())))
+		return (context.level() >= FeatureLevel.SUSPECT_TASKS) ? task.withSuspicion(
+				new Suspicion(task.suspicion() == null && (several || assigned.doubtful()), assigned.announced()))
 				: task;
 	}
 
@@ -507,7 +519,7 @@ final class TaskService extends Service {
 		long token = context.nextNumber();
 		int level = (task.deliveries() > 1) ? FeatureLevel.FAIR_DELIVERY_COUNTS : FeatureLevel.SUSPECT_TASKS;
 		boolean doubtful = context.level() >= level && context.isSilent(request.session());
-		start(token, new Running(task, request, doubtful), consumer, false);
+		start(token, new Running(task, request, doubtful, false), consumer, false);
 		updateTurn(request, consumer);
 		context.send(request.session(),
 				new DeliveryMessages.Assigned(id(), request.number(), assignment(token, task), task.content()));
@@ -650,7 +662,7 @@ final class TaskService extends Service {
 		boolean awaited = this.receipts.isAwaited(request, task.id());
 		Details details = new Details(task.key(), task.delay(), task.failure(), task.dead(),
 				assigned != null && isWithdrawn(token, task), assigned != null && assigned.doubtful(),
-				task.suspicion());
+				Attempt.of(task.suspicion(), assigned != null && assigned.announced()));
 		return new TaskEntry(task.id(), task.position(), task.deliveries(), awaited ? request : null, task.content(),
 				token, (assigned != null) ? assigned.consumer() : null, details.equals(Details.NONE) ? null : details);
 	}
@@ -667,16 +679,18 @@ final class TaskService extends Service {
 		}
 		for (TaskEntry entry : ((Tasks) part).tasks()) {
 			Details details = Objects.requireNonNullElse(entry.details(), Details.NONE);
+			Attempt attempt = Objects.requireNonNullElse(details.attempt(), Attempt.NONE);
 			QueuedTask task = new QueuedTask(entry.id(), entry.position(), entry.deliveries(), entry.request(),
 					entry.content(), details.key(), details.delay(), details.failure(), details.dead(),
-					details.suspicion());
+					attempt.suspicion());
 			if (entry.request() != null) {
 				this.receipts.await(entry.request(), entry.id());
 			}
 			Request owner = entry.consumer();
 			Consumer consumer = (owner != null) ? this.consumers.get(owner) : null;
 			if (owner != null && consumer != null) {
-				start(entry.token(), new Running(task, owner, details.doubtful()), consumer, details.withdrawn());
+				start(entry.token(), new Running(task, owner, details.doubtful(), attempt.announced()), consumer,
+						details.withdrawn());
 			}
 			else {
 				this.backlog.add(task, context);
@@ -689,8 +703,9 @@ final class TaskService extends Service {
 	 *
 	 * @param doubtful whether the consumer's session was already silent, so that the task
 	 * is not to blame if the session ends
+	 * @param announced whether the consumer has said that it begins the task
 	 */
-	private record Running(QueuedTask task, Request consumer, boolean doubtful) {
+	private record Running(QueuedTask task, Request consumer, boolean doubtful, boolean announced) {
 
 	}
 
@@ -770,9 +785,22 @@ final class TaskService extends Service {
 	 * What a task can have from {@link FeatureLevel#DELAYED_TASKS} on.
 	 */
 	record Details(@Nullable String key, @Nullable Delay delay, @Nullable Failure failure, boolean dead,
-			boolean withdrawn, boolean doubtful, @OmitIfNull @Nullable Suspicion suspicion) {
+			boolean withdrawn, boolean doubtful, @OmitIfNull @Nullable Attempt attempt) {
 
 		static final Details NONE = new Details(null, null, null, false, false, false, null);
+
+	}
+
+	/**
+	 * What a task can have from {@link FeatureLevel#SUSPECT_TASKS} on.
+	 */
+	record Attempt(@Nullable Suspicion suspicion, boolean announced) {
+
+		static final Attempt NONE = new Attempt(null, false);
+
+		static @Nullable Attempt of(@Nullable Suspicion suspicion, boolean announced) {
+			return (suspicion != null || announced) ? new Attempt(suspicion, announced) : null;
+		}
 
 	}
 

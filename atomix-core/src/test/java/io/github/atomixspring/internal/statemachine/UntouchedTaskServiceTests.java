@@ -127,15 +127,29 @@ class UntouchedTaskServiceTests {
 		this.log.restart();
 		this.log.tick(1);
 		assertThat(assigned(session)).extracting(Assignment::id, Assignment::suspicion)
-			.containsExactly(tuple(poison, new Suspicion(true)), tuple(later, null));
+			.containsExactly(tuple(poison, new Suspicion(true, false)), tuple(later, null));
 		this.log.tick(TIMEOUT);
 		session = consumer(3);
 		List<Assignment> again = assigned(session);
 		assertThat(again).extracting(Assignment::id, Assignment::suspicion)
-			.containsExactly(tuple(poison, new Suspicion(false)));
+			.containsExactly(tuple(poison, new Suspicion(false, false)));
 		this.log.submit(session, new TaskMessages.Settle(QUEUE, again.get(0).token(), true));
 		assertThat(assigned(session)).extracting(Assignment::id, Assignment::suspicion)
-			.containsExactly(tuple(neighbor, new Suspicion(true)));
+			.containsExactly(tuple(neighbor, new Suspicion(true, false)));
+	}
+
+	@Test
+	void announcementOfTheOwnConsumerSurvivesARestart() {
+		start(FeatureLevel.SUSPECT_TASKS);
+		submit(0, 0);
+		long session = consumer(1);
+		TaskMessages.Begin begin = new TaskMessages.Begin(QUEUE, assigned(session).get(0).token());
+		this.log.submit(session, begin);
+		this.log.restart();
+		this.log.tick(TIMEOUT);
+		session = consumer(1);
+		assertThat(assigned(session)).extracting(Assignment::suspicion).containsExactly(new Suspicion(false, true));
+		assertThat(this.log.submit(session, begin)).isEqualTo(new Result.Flag(false));
 	}
 
 	@ParameterizedTest
@@ -146,7 +160,8 @@ class UntouchedTaskServiceTests {
 		this.log.tick(silence);
 		submit(0, 0);
 		this.log.tick(TIMEOUT);
-		assertThat(assigned(consumer(1))).extracting(Assignment::suspicion).containsExactly(new Suspicion(excused));
+		assertThat(assigned(consumer(1))).extracting(Assignment::suspicion)
+			.containsExactly(new Suspicion(excused, false));
 	}
 
 	@Test

@@ -61,6 +61,14 @@ final class SettledTask<T> implements Task<T> {
 		return this.task instanceof TaskDelivery delivery && delivery.isSuspect();
 	}
 
+	boolean announce() {
+		return !(this.task instanceof TaskDelivery delivery) || delivery.announce();
+	}
+
+	boolean crashedUnannounced() {
+		return this.task instanceof TaskDelivery delivery && delivery.crashedUnannounced();
+	}
+
 	boolean isExcused() {
 		return this.task instanceof TaskDelivery delivery && delivery.isExcused();
 	}

@@ -71,6 +71,11 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 			"jakarta.validation.ConstraintViolationException", "org.springframework.expression.EvaluationException",
 			"org.springframework.validation.method.MethodValidationException");
 
+	/**
+	 * Even reading a task can crash an instance, so these crashes have a limit too.
+	 */
+	private static final int MAX_UNANNOUNCED_CRASHES = 5;
+
 	private final Scheduler scheduler = Schedulers.fallback();
 
 	private final Postponements postponements = new Postponements(this.scheduler);
@@ -139,18 +144,30 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 	}
 
 	private void handle(SettledTask<T> task) {
-		if (this.maxAttempts > 0 && task.deliveryCount() > this.maxAttempts && !task.isExcused()) {
+		if (hasNoAttemptLeft(task)) {
 			String reason = "was already delivered " + (task.deliveryCount() - 1) + " times";
 			giveUp(task, reason, new IllegalStateException("The task " + reason
 					+ ", and its last consumer has stopped without an answer. The task may have crashed it"));
 		}
-		else if (task.isSuspect() && !this.suspectTurn.take(task)) {
+		else if ((task.isSuspect() && !this.suspectTurn.take(task)) || (isLastAttempt(task) && !task.announce())) {
 			task.postpone(this.postponements.next(task.id(), false, null));
 		}
 		else {
 			this.method.handle(task, this.postponements.patience(task.id()))
 				.thenAccept((outcome) -> settle(task, outcome));
 		}
+	}
+
+	private boolean isLastAttempt(SettledTask<T> task) {
+		return this.maxAttempts > 0 && task.deliveryCount() >= this.maxAttempts;
+	}
+
+	// A last attempt is announced first, so one that was not has never reached the
+	// method.
+	private boolean hasNoAttemptLeft(SettledTask<T> task) {
+		int excess = task.deliveryCount() - this.maxAttempts;
+		return this.maxAttempts > 0 && excess > 0 && !task.isExcused()
+				&& !(task.crashedUnannounced() && excess <= MAX_UNANNOUNCED_CRASHES);
 	}
 
 	private void settle(SettledTask<T> task, CallOutcome outcome) {
@@ -215,7 +232,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		if (decision == Decision.DROP) {
 			task.complete();
 		}
-		else if (this.maxAttempts > 0 && task.deliveryCount() >= this.maxAttempts) {
+		else if (isLastAttempt(task)) {
 			giveUp(task, reason(task, failure) + " on delivery attempt " + task.deliveryCount(), failure);
 		}
 		else if (decision != Decision.DEAD_LETTER) {

@@ -229,6 +229,34 @@ class TaskOutcomeTests {
 		application("crashed", Plain.class).run((context) -> awaitCalls("a2", "b2"));
 	}
 
+	@Test
+	void onlyAttemptIsNotLostToAnInstanceThatDiedBeforeItBegan() {
+		submit("unseen", "a");
+		cluster.contextRunner()
+			.run((victim) -> ((PrimitiveSession) victim.getBean(Atomix.class).session())
+				.submit(new DeliveryMessages.Consume(PrimitiveId.of(PrimitiveType.TASK_QUEUE, "unseen"), 1, "", 1))
+				.join());
+		application("unseen", Plain.class).run((context) -> {
+			await().until(() -> counts("unseen").completed() + counts("unseen").dead() == 1);
+			assertThat(counts("unseen").dead()).isZero();
+			awaitCalls("a2");
+		});
+	}
+
+	@Test
+	void onlyAttemptThatHasBegunIsNotRepeatedAfterACrash() {
+		submit("begun", "a");
+		application("begun", Unfinished.class).withPropertyValues("atomix.listeners.shutdown-timeout=100ms")
+			.run((victim) -> {
+				awaitCalls("a1");
+				// The session ends before the listener can leave the queue.
+				victim.getBean(Atomix.class).stop();
+			});
+		application("begun", Plain.class)
+			.run((context) -> assertThat(awaitDead("begun").failure().exception()).contains("crashed"));
+		awaitCalls("a1");
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "handler", "message" })
 	void brokenErrorHandlerOrExceptionDoesNotStopTheQueue(String broken) {
@@ -273,6 +301,15 @@ class TaskOutcomeTests {
 		}
 
 		@TaskListener(queue = "${queue}", maxAttempts = "1")
+		void send(Task<String> task) {
+			this.calls.add(task);
+		}
+
+	}
+
+	static class Unfinished extends Recording {
+
+		@TaskListener(queue = "${queue}", maxAttempts = "1", acknowledgement = Acknowledgement.EXPLICIT)
 		void send(Task<String> task) {
 			this.calls.add(task);
 		}
