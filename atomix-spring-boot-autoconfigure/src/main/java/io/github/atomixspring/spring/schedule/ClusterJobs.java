@@ -273,9 +273,10 @@ public class ClusterJobs
 
 	/**
 	 * Deletes a stored schedule with its history. A run that is already claimed
-	 * continues.
+	 * continues. With {@code atomix.outbox.submit-after-commit=true}, it waits for the
+	 * commit as {@link #unscheduleAfterCommit} does.
 	 * @param name the name of the job
-	 * @return whether there was such a schedule
+	 * @return whether the cluster had such a schedule
 	 * @throws IllegalStateException if an annotated or registered job has the name
 	 */
 	public boolean unschedule(String name) {

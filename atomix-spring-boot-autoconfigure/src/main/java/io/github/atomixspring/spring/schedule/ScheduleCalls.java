@@ -35,6 +35,7 @@ import io.github.atomixspring.transaction.Transaction;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
+import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -90,6 +91,11 @@ final class ScheduleCalls {
 	}
 
 	boolean delete(String job) {
+		if (JobDefinition.isValidName(job) && defer(OutboxCall.cancellation(DESTINATION, job), false)) {
+			JobState state = this.store.states().get(job);
+			Assert.state(state == null || state.handler() != null, () -> JobStore.describeDeclared(job));
+			return state != null;
+		}
 		boolean dropped = overtake(job);
 		return this.store.delete(job, true) || dropped;
 	}

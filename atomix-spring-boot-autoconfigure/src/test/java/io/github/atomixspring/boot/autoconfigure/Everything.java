@@ -112,6 +112,8 @@ class Everything {
 		autoConfigurations().filter((type) -> !type.getSimpleName().contains("JdbcRegistry"))
 			// Fencing needs a database.
 			.filter((type) -> !type.getSimpleName().contains("Fencing"))
+			// There is no reactive transaction manager.
+			.filter((type) -> !type.getSimpleName().contains("ReactiveTransaction"))
 			// That endpoint needs local caches.
 			.filter((type) -> !type.getSimpleName().contains("CachesEndpoint"))
 			.forEach((type) -> assertThat(context.getBeanNamesForType(type)).as(type.getName()).hasSize(1));

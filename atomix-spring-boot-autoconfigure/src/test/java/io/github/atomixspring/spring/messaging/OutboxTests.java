@@ -448,6 +448,24 @@ class OutboxTests {
 	}
 
 	@Test
+	void missingTableIsAProblemFromTheStartIfThePropertyIsSet(CapturedOutput output) {
+		runner().withPropertyValues("atomix.outbox.initialize-schema=never", "atomix.outbox.submit-after-commit=true")
+			.run((context) -> {
+				await().untilAsserted(
+						() -> assertThat(NodeProblem.describeAll(context.getBean(Atomix.class))).singleElement()
+							.asString()
+							.contains("ATOMIX_OUTBOX"));
+				Instance app = new Instance(context);
+				app.transaction((status) -> {
+					app.queue.submit("task");
+					app.queue.cancel("a");
+					app.queue.cancel("b");
+				});
+			});
+		assertThat(output.getAll()).containsOnlyOnce(AT_RISK).containsOnlyOnce("cancelAfterCommit");
+	}
+
+	@Test
 	void readOnlyTransactionSendsFromMemory(CapturedOutput output) {
 		runner().run((context) -> {
 			Instance app = new Instance(context);
@@ -564,13 +582,13 @@ class OutboxTests {
 				List.of("deleted", "kept").forEach((job) -> jobs.schedule(table + "-" + job, NIGHTLY, "handler", 1));
 				app.transaction((status) -> {
 					jobs.schedule(table + "-rolled-back", NIGHTLY, "handler", 1);
-					jobs.unscheduleAfterCommit(table + "-kept");
+					assertThat(jobs.unschedule(table + "-kept")).isTrue();
 					status.setRollbackOnly();
 				});
 				app.transaction((status) -> {
 					jobs.unscheduleAfterCommit(table + "-deleted");
 					jobs.scheduleAfterCommit(table + "-dropped", NIGHTLY, "handler", 1);
-					assertThat(jobs.unschedule(table + "-dropped")).isTrue();
+					jobs.unschedule(table + "-dropped");
 					jobs.scheduleAfterCommit(table + "-added", NIGHTLY, "handler", 1);
 					jobs.scheduleAfterCommit(table + "-deleted-later", NIGHTLY, "handler", 1);
 				});

@@ -32,8 +32,8 @@ public class AtomixOutboxProperties {
 
 	/**
 	 * Whether each task that is submitted in a database transaction, and each schedule
-	 * that is stored in one, takes effect only with the commit. If not set, only the
-	 * calls that ask for that do, and the first other one logs a hint.
+	 * that is stored or deleted in one, takes effect only with the commit. If not set,
+	 * only the calls that ask for that do, and the first other one logs a hint.
 	 */
 	private @Nullable Boolean submitAfterCommit;
 

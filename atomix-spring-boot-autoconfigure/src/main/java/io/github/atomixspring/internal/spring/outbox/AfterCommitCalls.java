@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.internal.runtime.OutboxCall;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.AfterCommit;
+import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.apache.commons.logging.Log;
@@ -177,10 +178,23 @@ public final class AfterCommitCalls {
 
 	private void warnOfRisk(OutboxCall call, String reason) {
 		if (isFirst(reason)) {
-			logger.warn("The " + call + " is sent from memory after the commit. Such a call is lost if the instance is "
-					+ "killed, the cluster is unavailable or the queue is full at that moment. It is not written to the "
-					+ "outbox, because " + reason);
+			logger.warn(describeRisk("The " + call, reason));
 		}
+	}
+
+	/**
+	 * Reports a missing table before the first call, if the application relies on it.
+	 */
+	void reportMissingTable(NodeProblem problem, String reason) {
+		if (Boolean.TRUE.equals(this.always.get()) && isFirst(reason)) {
+			problem.report(describeRisk("Each task or schedule of a transaction", reason));
+		}
+	}
+
+	private static String describeRisk(String subject, String reason) {
+		return subject + " is sent from memory after the commit. Such a call is lost if the instance is killed, the "
+				+ "cluster is unavailable or the queue is full at that moment. It is not written to the outbox, because "
+				+ reason;
 	}
 
 	private boolean isFirst(String warning) {
@@ -205,6 +219,11 @@ public final class AfterCommitCalls {
 	}
 
 	boolean drop(Scheduler node, String destination, String key) {
+		if (TRANSACTIONS_PRESENT && ThreadTransaction.isActive() && Boolean.TRUE.equals(this.always.get())
+				&& isFirst("cancel")) {
+			logger.warn("The " + OutboxCall.cancellation(destination, key) + " was made in a database transaction, but "
+					+ "takes effect at once, even if that is rolled back. Use cancelAfterCommit to make it part of the transaction");
+		}
 		PendingCalls.Key dropped = new PendingCalls.Key(node, destination, key);
 		boolean reactive = REACTIVE_PRESENT && ReactiveScope.drop(dropped);
 		return (TRANSACTIONS_PRESENT && ThreadTransaction.drop(dropped)) || reactive;

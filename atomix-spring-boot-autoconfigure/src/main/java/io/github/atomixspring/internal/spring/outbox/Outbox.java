@@ -19,8 +19,8 @@ package io.github.atomixspring.internal.spring.outbox;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,6 +31,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.OutboxCall;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.NodeProblem;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.session.SessionState;
@@ -68,7 +69,9 @@ final class Outbox {
 
 	private final DataSource dataSource;
 
-	private final Map<String, OutboxDestination> destinations;
+	private final AfterCommitCalls calls;
+
+	private final NodeProblem missingTable;
 
 	private final Scheduler clock;
 
@@ -86,11 +89,12 @@ final class Outbox {
 
 	private volatile boolean stopped;
 
-	Outbox(Atomix atomix, OutboxSource source, DataSource dataSource, Map<String, OutboxDestination> destinations) {
+	Outbox(Atomix atomix, OutboxSource source, DataSource dataSource, AfterCommitCalls calls) {
 		this.atomix = atomix;
 		this.source = source;
 		this.dataSource = dataSource;
-		this.destinations = destinations;
+		this.calls = calls;
+		this.missingTable = new NodeProblem(atomix, logger, ChronoUnit.FOREVER.getDuration());
 		this.clock = Schedulers.of(atomix);
 		this.loop = this.clock.newEventLoop("atomix-outbox");
 		this.clock.completeOnTimeout(this.firstAttempt, false, OPEN_TIMEOUT);
@@ -106,7 +110,11 @@ final class Outbox {
 		catch (SQLException | RuntimeException ex) {
 			logger.debug("The outbox cannot be used", ex);
 			boolean retry = ex instanceof SQLException || ex instanceof DataAccessResourceFailureException;
-			this.obstacle = unusable(ex);
+			this.obstacle = unusable(ex) + (retry ? "" : ". Create it with the script for your database, such as "
+					+ "io/github/atomixspring/schema-postgresql.sql in atomix-core, or set atomix.outbox.initialize-schema=always");
+			if (!retry && !this.stopped) {
+				this.calls.reportMissingTable(this.missingTable, this.obstacle);
+			}
 			disconnect();
 			this.loop.schedule(REOPEN_PAUSE, retry ? this::tryToOpen : this::reopenIfNeeded);
 		}
@@ -142,8 +150,8 @@ final class Outbox {
 		OutboxDatabase database = new OutboxDatabase(connections);
 		this.source.initializeSchema(connections);
 		OutboxTable table = find(database, database.namesOf(this.source.table()));
-		Forwarder forwarder = new Forwarder(this.atomix, new Transfer(this.atomix, table, this.destinations), table,
-				this.loop);
+		Forwarder forwarder = new Forwarder(this.atomix, new Transfer(this.atomix, table, this.calls.destinations()),
+				table, this.loop);
 		Sweeper sweeper = new Sweeper(this.atomix, table, forwarder);
 		// Some drivers add the settings of a pool to the URL, so it must be the
 		// application's.
@@ -151,6 +159,7 @@ final class Outbox {
 			this.open = new Open(String.valueOf(connection.getMetaData().getURL()), database.platform(), table,
 					forwarder, sweeper);
 		}
+		this.missingTable.resolve();
 		this.loop.repeat(Sweeper.CHECK_INTERVAL, sweeper::check);
 	}
 
@@ -194,9 +203,7 @@ final class Outbox {
 		Open current = this.open;
 		if (current == null) {
 			this.needed = true;
-			refusal.accept(this.obstacle
-					+ ". Create it with the script for your database, such as io/github/atomixspring/schema-postgresql.sql in atomix-core, "
-					+ "or set atomix.outbox.initialize-schema=always");
+			refusal.accept(this.obstacle);
 			return null;
 		}
 		JdbcTemplate transaction = new JdbcTemplate(this.dataSource);
@@ -282,6 +289,7 @@ final class Outbox {
 		}
 		finally {
 			this.stopped = true;
+			this.missingTable.resolve();
 			this.loop.stop();
 			disconnect();
 		}

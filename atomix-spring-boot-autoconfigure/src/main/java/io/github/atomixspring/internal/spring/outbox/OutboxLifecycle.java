@@ -113,7 +113,7 @@ public final class OutboxLifecycle implements SmartLifecycle, DestructionAwareBe
 			}
 			this.obstacle = problem;
 			if (node != null && source != null && dataSource != null && (again || before == null)) {
-				this.outbox = new Outbox(node, source, dataSource, this.calls.destinations());
+				this.outbox = new Outbox(node, source, dataSource, this.calls);
 			}
 		}
 		finally {
