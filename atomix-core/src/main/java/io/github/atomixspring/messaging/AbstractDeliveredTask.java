@@ -19,7 +19,9 @@ package io.github.atomixspring.messaging;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
+import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.DeliveryMessages.Suspicion;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -100,15 +102,18 @@ abstract class AbstractDeliveredTask<T> implements Task<T>, TaskDelivery {
 	}
 
 	@Override
-	public final boolean announce() {
-		if (this.session.featureLevel() < FeatureLevel.SUSPECT_TASKS) {
-			return true;
-		}
+	public final boolean announce(boolean lastAttempt) {
+		DeliveryMessages.Remarks remarks = this.delivery.assignment().remarks();
 		try {
+			boolean cancelable = remarks != null && remarks.cancelable()
+					&& TaskSubmissions.awaitOutbox(this.session.scheduler(), this.queue.name());
+			if (!cancelable && (!lastAttempt || this.session.featureLevel() < FeatureLevel.SUSPECT_TASKS)) {
+				return true;
+			}
 			return ((Result.Flag) this.session
 				.await(this.session.submit(new TaskMessages.Begin(this.queue, fencingToken())))).value();
 		}
-		catch (AtomixException ex) {
+		catch (AtomixException | CompletionException ex) {
 			logger.debug("Task {} of the queue '{}' cannot begin now", id(), this.queue.name(), ex);
 			return false;
 		}

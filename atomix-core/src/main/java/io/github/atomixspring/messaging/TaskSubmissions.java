@@ -60,6 +60,10 @@ final class TaskSubmissions {
 		}
 	}
 
+	static boolean awaitOutbox(Scheduler node, String queue) {
+		return TRANSACTION != null && TRANSACTION.awaitRows(node, queue);
+	}
+
 	Outcome submit(byte[] task, TaskOptions options) {
 		Objects.requireNonNull(options, "'options' must not be null");
 		return make(() -> {

@@ -112,13 +112,29 @@ public final class DeliveryMessages {
 	 * @param token the number of this assignment; it only increases
 	 * @param id the number of what is assigned, the same each time
 	 * @param delivery how often it was assigned, this time included
-	 * @param suspicion not null if it is a task that may have crashed a consumer
+	 * @param remarks what earlier releases do not know of a task, or null if there is
+	 * nothing
 	 */
-	public record Assignment(long token, long id, int delivery, @OmitIfNull @Nullable Suspicion suspicion) {
+	public record Assignment(long token, long id, int delivery, @OmitIfNull @Nullable Remarks remarks) {
 
 		public Assignment(long token, long id, int delivery) {
 			this(token, id, delivery, null);
 		}
+
+		public @Nullable Suspicion suspicion() {
+			return (this.remarks != null) ? this.remarks.suspicion() : null;
+		}
+
+	}
+
+	/**
+	 * What a consumer should know before it begins a task.
+	 *
+	 * @param suspicion not null if it may have crashed a consumer
+	 * @param cancelable whether it has a key and has waited, so that its cancellation may
+	 * be on the way
+	 */
+	public record Remarks(@Nullable Suspicion suspicion, boolean cancelable) {
 
 	}
 

@@ -156,7 +156,7 @@ public final class TaskMessages {
 	/**
 	 * Says that work on a task is about to begin, so that a crash before this point can
 	 * be told from one after it. Answers {@link Result.Flag}: whether the assignment is
-	 * in force.
+	 * in force, and the task is not withdrawn.
 	 */
 	@Kind(211)
 	public record Begin(PrimitiveId target, long token) implements Command, Releasing {

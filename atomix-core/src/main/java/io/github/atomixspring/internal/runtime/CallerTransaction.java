@@ -56,4 +56,12 @@ public interface CallerTransaction {
 	 */
 	CompletableFuture<Void> flush(Scheduler node, String destination);
 
+	/**
+	 * Like {@link #flush}, but blocks, and also waits a while for a database that is just
+	 * coming back.
+	 * @return whether the node has an outbox
+	 * @throws java.util.concurrent.CompletionException if the cluster is unavailable
+	 */
+	boolean awaitRows(Scheduler node, String destination);
+
 }

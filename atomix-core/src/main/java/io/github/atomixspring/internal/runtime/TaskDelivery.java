@@ -58,14 +58,15 @@ public interface TaskDelivery {
 	boolean isExcused();
 
 	/**
-	 * Tells the cluster that the method is about to be called, and waits for its answer.
+	 * Asks the cluster before the method is called, if this is the last attempt or if a
+	 * cancellation may be in the outbox.
 	 * @return whether the method may be called
 	 */
-	boolean announce();
+	boolean announce(boolean lastAttempt);
 
 	/**
 	 * Returns whether the consumer of the last attempt has crashed without having
-	 * {@linkplain #announce() announced} it.
+	 * {@linkplain #announce announced} it.
 	 */
 	boolean crashedUnannounced();
 

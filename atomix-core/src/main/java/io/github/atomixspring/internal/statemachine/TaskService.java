@@ -108,7 +108,8 @@ final class TaskService extends Service {
 	@Override
 	Result apply(Command command, long session, Context context) {
 		Result result = perform(command, session, context);
-		assign(context);
+		// A consumer that takes a task now was idle, so the task is the new one.
+		assign(command instanceof TaskMessages.Schedule || command instanceof OutboxMessages.Forward, context);
 		return result;
 	}
 
@@ -332,13 +333,16 @@ final class TaskService extends Service {
 		List<Assignment> assignments = new ArrayList<>();
 		Consumer consumer = this.consumers.get(request);
 		if (consumer != null) {
-			consumer.tokens.forEach((token) -> assignments.add(assignment(token, running(token).task())));
+			consumer.tokens
+				.forEach((token) -> assignments.add(assignment(token, running(token).task(), false, context)));
 		}
 		return new DeliveryMessages.Assignments(assignments);
 	}
 
-	private static Assignment assignment(long token, QueuedTask task) {
-		return new Assignment(token, task.id(), task.deliveries(), task.suspicion());
+	private static Assignment assignment(long token, QueuedTask task, boolean fresh, Context context) {
+		boolean cancelable = task.key() != null && !fresh && context.level() >= FeatureLevel.OUTBOX;
+		return new Assignment(token, task.id(), task.deliveries(), (cancelable || task.suspicion() != null)
+				? new DeliveryMessages.Remarks(task.suspicion(), cancelable) : null);
 	}
 
 	private Running running(long token) {
@@ -393,7 +397,7 @@ final class TaskService extends Service {
 	}
 
 	private boolean begin(long token, long session) {
-		if (!isAssigned(token, session)) {
+		if (!isAssigned(token, session) || isWithdrawn(token, running(token).task())) {
 			return false;
 		}
 		Running assigned = running(token);
@@ -498,6 +502,10 @@ final class TaskService extends Service {
 	}
 
 	private void assign(Context context) {
+		assign(false, context);
+	}
+
+	private void assign(boolean fresh, Context context) {
 		Iterator<Request> turns = this.ready.iterator();
 		while (!this.backlog.pending().isEmpty() && turns.hasNext()) {
 			Request request = turns.next();
@@ -508,21 +516,21 @@ final class TaskService extends Service {
 				turns.remove();
 				if (consumer != null) {
 					this.backlog.remove(task, context);
-					deliver(task.delivered(), request, consumer, context);
+					deliver(task.delivered(), fresh, request, consumer, context);
 				}
 				turns = this.ready.iterator();
 			}
 		}
 	}
 
-	private void deliver(QueuedTask task, Request request, Consumer consumer, Context context) {
+	private void deliver(QueuedTask task, boolean fresh, Request request, Consumer consumer, Context context) {
 		long token = context.nextNumber();
 		int level = (task.deliveries() > 1) ? FeatureLevel.FAIR_DELIVERY_COUNTS : FeatureLevel.SUSPECT_TASKS;
 		boolean doubtful = context.level() >= level && context.isSilent(request.session());
 		start(token, new Running(task, request, doubtful, false), consumer, false);
 		updateTurn(request, consumer);
-		context.send(request.session(),
-				new DeliveryMessages.Assigned(id(), request.number(), assignment(token, task), task.content()));
+		context.send(request.session(), new DeliveryMessages.Assigned(id(), request.number(),
+				assignment(token, task, fresh, context), task.content()));
 	}
 
 	private void start(long token, Running assigned, Consumer consumer, boolean withdrawn) {

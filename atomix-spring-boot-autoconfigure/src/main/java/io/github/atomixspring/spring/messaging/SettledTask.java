@@ -61,8 +61,8 @@ final class SettledTask<T> implements Task<T> {
 		return this.task instanceof TaskDelivery delivery && delivery.isSuspect();
 	}
 
-	boolean announce() {
-		return !(this.task instanceof TaskDelivery delivery) || delivery.announce();
+	boolean announce(boolean lastAttempt) {
+		return !(this.task instanceof TaskDelivery delivery) || delivery.announce(lastAttempt);
 	}
 
 	boolean crashedUnannounced() {

@@ -149,7 +149,7 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 			giveUp(task, reason, new IllegalStateException("The task " + reason
 					+ ", and its last consumer has stopped without an answer. The task may have crashed it"));
 		}
-		else if ((task.isSuspect() && !this.suspectTurn.take(task)) || (isLastAttempt(task) && !task.announce())) {
+		else if ((task.isSuspect() && !this.suspectTurn.take(task)) || !task.announce(isLastAttempt(task))) {
 			task.postpone(this.postponements.next(task.id(), false, null));
 		}
 		else {

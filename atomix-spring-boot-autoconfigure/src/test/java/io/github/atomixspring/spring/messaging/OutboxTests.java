@@ -47,6 +47,7 @@ import io.github.atomixspring.messaging.TaskQueueOptions;
 import io.github.atomixspring.messaging.TaskState;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.schedule.ClusterJobs;
 import io.github.atomixspring.spring.schedule.JobInfo;
 import io.github.atomixspring.spring.schedule.JobSchedule;
@@ -325,6 +326,21 @@ class OutboxTests {
 			leave((dead) -> dead.queue.submit("reminder", AFTER_COMMIT.withKey("a")));
 			assertThat(app.queue.cancel("a")).isTrue();
 			assertThat(forwarded()).isEmpty();
+		});
+	}
+
+	@Test
+	void listenerSkipsADueTaskWhoseCancellationIsStillInTheOutbox() {
+		DistributedTaskQueue<String> queue = this.cluster.replica().taskQueue(this.name, String.class);
+		List.of("canceled", "kept").forEach((task) -> queue.submit(task, TaskOptions.now().withKey(task)));
+		runner().withPropertyValues("queue=" + this.name).withBean(Reminders.class).run((context) -> {
+			// The first sweep is over then, and the next one is seconds away.
+			new Instance(context).queue.cancel("none");
+			leave((dead) -> dead.queue.cancelAfterCommit("canceled"));
+			context.getBean(MessageListeners.class).containers().forEach(ListenerContainer::start);
+			await().until(() -> context.getBean(Reminders.class).received.contains("kept"));
+			assertThat(context.getBean(Reminders.class).received).containsExactly("kept");
+			await().until(() -> queue.statistics().pending() + queue.statistics().running() == 0);
 		});
 	}
 
@@ -674,6 +690,17 @@ class OutboxTests {
 					this.context.getBean(PlatformTransactionManager.class));
 			template.setPropagationBehavior(propagation);
 			template.executeWithoutResult(work);
+		}
+
+	}
+
+	static class Reminders {
+
+		final List<String> received = new CopyOnWriteArrayList<>();
+
+		@TaskListener(queue = "${queue}", autoStartup = "false")
+		void send(String task) {
+			this.received.add(task);
 		}
 
 	}

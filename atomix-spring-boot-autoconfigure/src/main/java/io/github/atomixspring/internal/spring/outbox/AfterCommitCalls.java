@@ -229,6 +229,11 @@ public final class AfterCommitCalls {
 		return (TRANSACTIONS_PRESENT && ThreadTransaction.drop(dropped)) || reactive;
 	}
 
+	boolean awaitRows(String destination) {
+		Outbox current = (this.outbox != null) ? this.outbox.current() : null;
+		return current != null && current.awaitRows(destination);
+	}
+
 	CompletableFuture<Void> flush(String destination) {
 		Outbox current = (this.outbox != null) ? this.outbox.current() : null;
 		return (current != null) ? current.flush(destination) : CompletableFuture.completedFuture(null);

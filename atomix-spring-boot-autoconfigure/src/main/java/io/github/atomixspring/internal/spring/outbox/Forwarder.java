@@ -101,6 +101,20 @@ final class Forwarder {
 		return request(backlog(destination));
 	}
 
+	/**
+	 * Waits for the next attempt, even if the last one has failed.
+	 * @return whether no committed cancellation is left to wait for. It fails if the
+	 * cluster is unavailable
+	 */
+	synchronized CompletableFuture<Boolean> attempt(String destination) {
+		if (this.stopped) {
+			return CompletableFuture.completedFuture(true);
+		}
+		Backlog backlog = backlog(destination);
+		return backlog.request()
+			.thenApply((done) -> backlog.failure == null || backlog.failure instanceof LimitExceededException);
+	}
+
 	private Backlog backlog(String destination) {
 		return this.backlogs.computeIfAbsent(destination, (name) -> {
 			Backlog backlog = new Backlog(name);
@@ -114,10 +128,7 @@ final class Forwarder {
 		if (this.stopped || (backlog.failure != null && !needsCluster(backlog.failure))) {
 			return CompletableFuture.completedFuture(null);
 		}
-		if (backlog.next == null) {
-			backlog.next = new CompletableFuture<>();
-		}
-		return backlog.next;
+		return backlog.request();
 	}
 
 	private static boolean needsCluster(RuntimeException failure) {
@@ -284,6 +295,13 @@ final class Forwarder {
 
 		Backlog(String name) {
 			this.name = name;
+		}
+
+		CompletableFuture<Void> request() {
+			if (this.next == null) {
+				this.next = new CompletableFuture<>();
+			}
+			return this.next;
 		}
 
 		void admitRequests() {

@@ -61,6 +61,9 @@ final class Outbox {
 	/** How long a call waits for earlier rows although the cluster is available. */
 	private static final long FLUSH_TIMEOUT = TimeUnit.SECONDS.toNanos(3);
 
+	/** How long a due task waits for a cancellation that cannot be read. */
+	private static final long RECOVERY_TIMEOUT = TimeUnit.SECONDS.toNanos(10);
+
 	private static final String OTHER_RESOURCE = "the transaction is not one of the application's primary DataSource";
 
 	private final Atomix atomix;
@@ -262,6 +265,21 @@ final class Outbox {
 			flushed.complete(null);
 		});
 		return flushed;
+	}
+
+	boolean awaitRows(String destination) {
+		Open current = this.open;
+		if (current == null) {
+			return false;
+		}
+		long deadline = this.clock.nanoTime() + RECOVERY_TIMEOUT;
+		boolean forwarded = false;
+		while (!forwarded && deadline - this.clock.nanoTime() > 0) {
+			forwarded = this.clock
+				.completeOnTimeout(current.forwarder().attempt(destination), false, deadline - this.clock.nanoTime())
+				.join();
+		}
+		return true;
 	}
 
 	private boolean isConnected() {

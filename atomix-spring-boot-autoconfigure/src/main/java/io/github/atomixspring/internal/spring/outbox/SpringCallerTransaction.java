@@ -50,4 +50,9 @@ public final class SpringCallerTransaction implements CallerTransaction {
 		return AfterCommitCalls.of(node).flush(destination);
 	}
 
+	@Override
+	public boolean awaitRows(Scheduler node, String destination) {
+		return AfterCommitCalls.of(node).awaitRows(destination);
+	}
+
 }
