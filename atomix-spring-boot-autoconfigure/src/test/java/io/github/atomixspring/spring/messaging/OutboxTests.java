@@ -59,6 +59,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
@@ -208,6 +209,7 @@ class OutboxTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void runningInstanceForwardsWhatADeadOneHasLeft() {
 		runner().run((survivor) -> {
 			Instance other = new Instance(survivor);

@@ -248,6 +248,7 @@ final class RegistryDatabase implements SingleNode.Database, AutoCloseable {
 			HikariDataSource pool = (HikariDataSource) copy.dataSource;
 			pool.setPoolName("atomix-outbox");
 			pool.setMaximumPoolSize(1);
+			pool.setKeepaliveTime(0);
 			return copy;
 		}
 

@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.runtime.DatabaseClock;
 import io.github.atomixspring.internal.runtime.OutboxCall;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.runtime.Sha256;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.RowCallbackHandler;
@@ -124,16 +125,22 @@ final class OutboxTable {
 	Page read(String destination, int limit, boolean onlyCancellations) {
 		String superseded = SUPERSEDED.formatted(this.name);
 		String sql = "SELECT SEQ, TOKEN, " + now() + " - WRITTEN_AT, BYTES, CASE WHEN " + superseded
-				+ " THEN 1 ELSE 0 END FROM " + this.name + " O WHERE DESTINATION = '" + column(destination) + "'"
-				+ (onlyCancellations ? " AND (CANCELS = 1 OR " + superseded + ")" : "") + " ORDER BY SEQ"
+				+ " THEN 1 ELSE 0 END, " + smallContent() + " FROM " + this.name + " O WHERE DESTINATION = '"
+				+ column(destination) + "'" + (onlyCancellations ? " AND (CANCELS = 1 OR " + superseded + ")" : "")
+				+ " ORDER BY SEQ"
 				+ (this.database.isMySql() ? " LIMIT " + limit : " OFFSET 0 ROWS FETCH FIRST " + limit + " ROWS ONLY");
 		return this.database.run((jdbc) -> {
 			// Both times are rounded down, which can add almost a millisecond to an age.
 			List<Head> heads = jdbc.query(sql, (row, index) -> new Head(new Row.Id(row.getLong(1), row.getLong(2)),
-					Math.max(0, row.getLong(3) - 1), row.getInt(4), row.getInt(5) == 1));
+					Math.max(0, row.getLong(3) - 1), row.getInt(4), row.getInt(5) == 1, row.getBytes(6)));
 			List<Row> rows = withContents(jdbc, fitting(heads));
 			return new Page(rows, rows.size() == heads.size() && heads.size() < limit);
 		});
+	}
+
+	// Large contents are only read once it is known how many fit into a batch.
+	private String smallContent() {
+		return "oracle".equals(this.database.platform()) ? "NULL" : "CASE WHEN BYTES <= 8192 THEN CONTENT END";
 	}
 
 	private static List<Head> fitting(List<Head> heads) {
@@ -148,11 +155,15 @@ final class OutboxTable {
 	}
 
 	private List<Row> withContents(JdbcTemplate jdbc, List<Head> heads) {
-		Map<Long, byte[]> contents = contents(jdbc, heads.stream().map((head) -> head.id().sequence()).toList());
+		Map<Long, byte[]> contents = contents(jdbc,
+				heads.stream()
+					.filter((head) -> head.content() == null && !head.superseded())
+					.map((head) -> head.id().sequence())
+					.toList());
 		long now = this.clock.wallMillis();
 		List<Row> rows = new ArrayList<>();
 		for (Head head : heads) {
-			byte[] content = contents.get(head.id().sequence());
+			byte[] content = (head.content() != null) ? head.content() : contents.get(head.id().sequence());
 			// Without content, another instance has forwarded and deleted it meanwhile.
 			try {
 				rows.add(new Row(head.id(), head.age(),
@@ -254,7 +265,7 @@ final class OutboxTable {
 
 	}
 
-	private record Head(Row.Id id, long age, int bytes, boolean superseded) {
+	private record Head(Row.Id id, long age, int bytes, boolean superseded, byte @Nullable [] content) {
 
 	}
 

@@ -37,7 +37,7 @@ final class Sweeper {
 
 	static final long CHECK_INTERVAL = TimeUnit.SECONDS.toNanos(2);
 
-	private static final long SWEEP_INTERVAL = TimeUnit.SECONDS.toNanos(7);
+	private static final long SWEEP_INTERVAL = TimeUnit.SECONDS.toNanos(13);
 
 	/** A younger row is most likely being forwarded by its writer. */
 	private static final long MIN_AGE_MILLIS = 2_000;

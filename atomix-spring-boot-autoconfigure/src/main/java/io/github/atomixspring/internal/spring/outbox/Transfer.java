@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
@@ -58,6 +59,8 @@ final class Transfer {
 
 	private final Map<String, OutboxDestination> destinations;
 
+	private Set<Row.Id> lastDeleted = Set.of();
+
 	Transfer(Atomix atomix, OutboxTable table, Map<String, OutboxDestination> destinations) {
 		this.atomix = atomix;
 		this.table = table;
@@ -95,7 +98,7 @@ final class Transfer {
 			TransactionalMap<String, String> ledgers = transaction
 				.map(this.atomix.map(RESERVED + tag + ":outbox", String.class, String.class));
 			Ledger ledger = Ledger.parse(ledgers.get(destination));
-			this.table.delete(ledger.rows());
+			this.table.delete(ledger.rows().stream().filter((row) -> !this.lastDeleted.contains(row)).toList());
 			OutboxTable.Page page = reader.get();
 			if (page.rows().isEmpty()) {
 				return page;
@@ -111,7 +114,10 @@ final class Transfer {
 		}
 		OutboxTable.Page applied = Objects.requireNonNull(result.orElseThrow());
 		followUps.forEach(Runnable::run);
-		this.table.delete(ids(applied));
+		if (!applied.rows().isEmpty()) {
+			this.table.delete(ids(applied));
+			this.lastDeleted = Set.copyOf(ids(applied));
+		}
 		return applied.last();
 	}
 
