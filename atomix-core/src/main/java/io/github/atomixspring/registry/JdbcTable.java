@@ -130,8 +130,7 @@ final class JdbcTable {
 	private String createAction(JdbcStatements statements) throws SQLException {
 		String script = this.definition.script(statements.dialect());
 		// A cluster that is formed without the archive does not become persistent by
-		// itself,
-		// so the script for all tables comes first.
+		// itself, so the script for all tables comes first.
 		return "Create all tables of Atomix with io/github/atomixspring/schema-" + statements.dialect().platform()
 				+ ".sql in atomix-core, or set atomix.registry.jdbc.initialize-schema=always. This table alone is created with \""
 				+ createTable(script) + "\". If another user owns the table, also run \"" + grant(statements) + "\"";

@@ -123,8 +123,7 @@ final class Conversion<T> {
 	}
 
 	// Jackson alone would read 1 as true, as the second constant of an enum, or as a time
-	// in
-	// 1970.
+	// in 1970.
 	private @Nullable T readUnchanged(byte[] json) {
 		try {
 			T value = this.codec.decode(json);

@@ -63,8 +63,7 @@ final class DatabaseReader implements AutoCloseable {
 		this.connection = logical.getPhysicalConnection();
 		boolean autoCommit = session.doReturningWork(Connection::getAutoCommit);
 		// PostgreSQL reads large objects only in a transaction. Its end must neither
-		// close
-		// a cursor, nor commit the work of another transaction manager.
+		// close a cursor, nor commit the work of another transaction manager.
 		this.ownTransaction = !session.isTransactionInProgress()
 				&& !session.getTransactionCoordinator().getTransactionCoordinatorBuilder().isJta()
 				&& !logical.getResourceRegistry().hasRegisteredResources()

@@ -160,8 +160,7 @@ final class ThreadTransaction implements TransactionSynchronization {
 		try {
 			if (committed) {
 				// A callback after the commit still has the connection, and a pool
-				// without
-				// auto-commit would roll back what it has written.
+				// without auto-commit would roll back what it has written.
 				this.calls.deliveries().stream().skip(this.committedCalls).forEach(PendingCalls.Delivery::commitLate);
 			}
 		}
