@@ -32,8 +32,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.spring.PresentAnnotations;
-import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
 import io.github.atomixspring.internal.spring.SuspendingFunctions;
+import io.github.atomixspring.internal.spring.guard.AdvisedMethod;
 import io.github.atomixspring.spring.annotation.ClusterConcurrencyLimit;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.LeaderOnly;
