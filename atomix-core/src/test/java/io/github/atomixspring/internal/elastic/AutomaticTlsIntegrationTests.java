@@ -114,7 +114,9 @@ class AutomaticTlsIntegrationTests {
 			byte[] large = new byte[200_000];
 			this.clients.get(0).map("files", String.class, byte[].class).put("large", large);
 			assertThat(this.clients.get(1).map("files", String.class, byte[].class).get("large")).isEqualTo(large);
-			assertThat(this.log.lines())
+			// The first handshake with a new key fails if the registry has not been read
+			// yet.
+			assertThat(this.log.lines()).filteredOn((line) -> !line.contains("certificate_unknown"))
 				.noneMatch((line) -> line.startsWith("org.bouncycastle") && line.contains(" !"));
 		}
 	}
