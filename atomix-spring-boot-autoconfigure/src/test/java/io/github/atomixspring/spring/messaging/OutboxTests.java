@@ -290,6 +290,17 @@ class OutboxTests {
 		assertThat(runAll()).hasSize(451).contains("upper case").doesNotContain("canceled");
 	}
 
+	@Test
+	@Tag("slow")
+	void largeBacklogIsForwarded() {
+		leave((app) -> IntStream.range(0, 20_000)
+			.forEach((i) -> app.queue.submit("task", (i % 2 == 0) ? AFTER_COMMIT : AFTER_COMMIT.withKey("key" + i))));
+		runner().run((context) -> {
+			forwarded();
+			assertThat(new Instance(context).queue.statistics().pending()).isEqualTo(20_000);
+		});
+	}
+
 	private List<String> runAll() {
 		List<String> received = new CopyOnWriteArrayList<>();
 		DistributedTaskQueue<String> queue = this.cluster.replica().taskQueue(this.name, String.class);

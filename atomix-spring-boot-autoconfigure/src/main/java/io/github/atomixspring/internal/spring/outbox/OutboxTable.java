@@ -54,7 +54,7 @@ final class OutboxTable {
 
 	private static final String COLUMNS = "TOKEN, CLUSTER_NAME, DESTINATION, KEY_DIGEST, CANCELS, BYTES, CONTENT, WRITTEN_AT";
 
-	private static final String SUPERSEDED = "EXISTS (SELECT 1 FROM %s L WHERE L.KEY_DIGEST = O.KEY_DIGEST AND L.SEQ > O.SEQ)";
+	private static final String SUPERSEDED = "(O.KEY_DIGEST IS NOT NULL AND EXISTS (SELECT 1 FROM %s L WHERE L.KEY_DIGEST = O.KEY_DIGEST AND L.SEQ > O.SEQ))";
 
 	private final OutboxDatabase database;
 
@@ -123,11 +123,12 @@ final class OutboxTable {
 	 * @param onlyCancellations whether to leave out the rows that would add something
 	 */
 	Page read(String destination, int limit, boolean onlyCancellations) {
+		// H2 reads all rows unless the order names both columns of the index.
 		String superseded = SUPERSEDED.formatted(this.name);
 		String sql = "SELECT SEQ, TOKEN, " + now() + " - WRITTEN_AT, BYTES, CASE WHEN " + superseded
 				+ " THEN 1 ELSE 0 END, " + smallContent() + " FROM " + this.name + " O WHERE DESTINATION = '"
 				+ column(destination) + "'" + (onlyCancellations ? " AND (CANCELS = 1 OR " + superseded + ")" : "")
-				+ " ORDER BY SEQ"
+				+ " ORDER BY DESTINATION, SEQ"
 				+ (this.database.isMySql() ? " LIMIT " + limit : " OFFSET 0 ROWS FETCH FIRST " + limit + " ROWS ONLY");
 		return this.database.run((jdbc) -> {
 			// Both times are rounded down, which can add almost a millisecond to an age.
