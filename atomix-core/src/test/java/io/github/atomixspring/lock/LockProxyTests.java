@@ -17,6 +17,7 @@
 package io.github.atomixspring.lock;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -299,6 +300,18 @@ class LockProxyTests {
 		assertThat(this.losses).containsExactly(token);
 		assertThat(this.lock.isHeldByCurrentThread()).isFalse();
 		assertThatExceptionOfType(LockLostException.class).isThrownBy(this.lock::unlock);
+	}
+
+	@Test
+	void grantEndsWithItsSessionBeforeTheLockIsToldOfThat() {
+		LockHandle handle = this.lock.async().lock().join();
+		List<Runnable> undelivered = new ArrayList<>();
+		this.session.withTransport(undelivered::add);
+		this.session.expire();
+		this.session.connect();
+		assertThat(this.other.tryLock()).isTrue();
+		assertThat(undelivered).isNotEmpty();
+		assertThat(handle.isHeld()).isFalse();
 	}
 
 	@Test

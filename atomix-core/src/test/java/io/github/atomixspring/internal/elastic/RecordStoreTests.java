@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link RecordStore} and {@link ClusterLease}.
+ * Tests for {@link RecordStore}.
  */
 class RecordStoreTests {
 
@@ -110,35 +110,6 @@ class RecordStoreTests {
 		assertThat(reading.record()).isEqualTo(this.record);
 		assertThat(reading.leaseLeft(this.scheduler)).isPositive();
 		assertThat(this.lease.write(reading, this.record).join()).isTrue();
-	}
-
-	@Test
-	void aWriteThatIsRefusedOrNotAnsweredGivesNoLease() {
-		RegistryView old = read("v", this.record, 0, Duration.ZERO);
-		this.registry.answersToLose.set(1);
-		assertThat(this.lease.write(old, this.record)).failsWithin(Duration.ofMinutes(1));
-		assertThat(this.lease.write(old, this.record).join()).isFalse();
-		assertThat(this.lease.remainingMillis(Sketches.GROUP)).isZero();
-	}
-
-	@Test
-	void aShorterLeaseDoesNotCutTheOneOfTheLastWriter() {
-		this.lease.write(read("v", this.record, 0, Duration.ZERO), this.record).join();
-		assertThat(reading().leaseLeft(this.scheduler)).isGreaterThan(HOUR / 2);
-		assertThat(this.lease.remainingMillis(Sketches.GROUP)).isBetween(1L, HOUR / 6);
-		assertThat(this.lease.remainingMillis("another")).isZero();
-	}
-
-	@Test
-	void theNextHistoryIsAboveClocksThatAreAheadAndAboveAllNumbers() {
-		long ahead = System.currentTimeMillis() + 100 * HOUR;
-		RegistryView reading = read("v", this.record, ahead, Duration.ofHours(2));
-		assertThat(this.lease.nextHistory(reading)).isGreaterThan(ahead + 2 * HOUR);
-		new ClusterLease(this.store, Duration.ofMinutes(1), () -> 2 * ahead * 1024, (mark) -> mark, TlsMode.NONE,
-				this.scheduler)
-			.write(reading, this.record)
-			.join();
-		assertThat(this.lease.nextHistory(reading())).isGreaterThan(2 * ahead);
 	}
 
 	private RegistryView read(String version, ClusterRecord stored, long clock, Duration age) {

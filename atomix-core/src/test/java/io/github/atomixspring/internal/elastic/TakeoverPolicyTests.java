@@ -112,6 +112,15 @@ class TakeoverPolicyTests {
 			.isEqualTo(TakeoverPolicy.Decision.AWAIT_LEASE);
 	}
 
+	// The voters before the change may have gone on without this log.
+	@ParameterizedTest
+	@CsvSource({ "a b c, AWAIT_LEASE", "a, TAKE_OVER" })
+	void aLogInJointConsensusAlsoNeedsHalfOfItsFormerVoters(String former, TakeoverPolicy.Decision expected) {
+		Gossip self = Sketches.node("a", new Gossip.Log(Sketches.GROUP, Gossip.Log.SEALED, 1, 7, List.of("a", "b"),
+				Sketches.words(former), true));
+		assertThat(TakeoverPolicy.decide(Sketches.record("a b"), self, List.of(), false, false)).isEqualTo(expected);
+	}
+
 	@Test
 	void anEmptyNodeWaitsForAFormerVoterThatDoesNotKnowYetThatItIsOut() {
 		ClusterRecord record = Sketches.record("a b").removingSilent("b");

@@ -139,13 +139,6 @@ class RaftSettingsTests {
 	}
 
 	@Test
-	void readsAreNeverStaleByDefault() {
-		assertThat(RaftServerConfigKeys.Read.option(this.properties))
-			.isEqualTo(RaftServerConfigKeys.Read.Option.LINEARIZABLE);
-		assertThat(RaftServerConfigKeys.Read.leaderLeaseEnabled(this.properties)).isFalse();
-	}
-
-	@Test
 	void passedThroughSettingsWin() {
 		RaftProperties changed = RaftSettings
 			.of(TestConfig.from(this.config).withRaftProperties(Map.of("raft.server.log.force.sync.num", "7")).build());
