@@ -41,7 +41,7 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 		MultimapMessages.Remove, MultimapMessages.Replace, MultimapMessages.Clear, RenewalMessages.Renew,
 		OutboxMessages.Forward, TaskMessages.Schedule, TaskMessages.Withdraw, TaskMessages.Fail, TaskMessages.Retry,
 		TaskMessages.Delete, TaskMessages.CatchUp, TaskMessages.Begin, TaskMessages.Postpone, TaskMessages.Resize,
-		TaskMessages.Leave {
+		TaskMessages.Leave, MapMessages.MarkAsCache {
 
 	/**
 	 * Returns the primitive the command is for.

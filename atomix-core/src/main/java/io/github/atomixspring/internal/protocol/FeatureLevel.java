@@ -130,6 +130,11 @@ public final class FeatureLevel {
 	public static final int VALUE_FORMATS = 5;
 
 	/**
+	 * Maps can be marked as caches, which do not wait for the archive.
+	 */
+	public static final int CACHES = 5;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
 	public static final int LATEST = OUTBOX;

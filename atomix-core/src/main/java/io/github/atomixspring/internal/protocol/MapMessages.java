@@ -93,6 +93,27 @@ public final class MapMessages {
 	}
 
 	/**
+	 * Marks a map as a cache until it is destroyed. Its changes then do not wait for the
+	 * archive, and it is emptied wherever the archive may lack one of them. Answers
+	 * {@link Result.Done}.
+	 *
+	 * @param target the map
+	 */
+	@Kind(240)
+	public record MarkAsCache(PrimitiveId target) implements Command, Releasing {
+
+		public MarkAsCache {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.CACHES;
+		}
+
+	}
+
+	/**
 	 * Reads entries of a map. Answers {@link Result.Entries} with those that exist, in
 	 * the order asked for. Where the entries have {@link #MAX_ANSWER_BYTES} or more the
 	 * keys after the last entry were not looked at.

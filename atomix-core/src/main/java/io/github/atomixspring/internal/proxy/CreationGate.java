@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
+import io.github.atomixspring.internal.runtime.CacheMaps;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -45,6 +46,8 @@ public final class CreationGate {
 	private final Command.Create create;
 
 	private final OwnLimits limits;
+
+	private final @Nullable CacheMark cacheMark;
 
 	private final String what;
 
@@ -66,6 +69,7 @@ public final class CreationGate {
 		this.session = primitive.session();
 		this.create = new Command.Create(primitive.id(), configuration);
 		this.limits = new OwnLimits(primitive, this.create);
+		this.cacheMark = (CacheMaps.isObtaining()) ? new CacheMark(primitive) : null;
 		this.what = "'" + primitive.name() + "'";
 	}
 
@@ -78,7 +82,8 @@ public final class CreationGate {
 	 * @param id the id of the present session
 	 */
 	void connected(long id) {
-		if (id != this.creator && !this.limits.isEmpty()) {
+		// A new history may lack the mark of a cache that was empty.
+		if (id != this.creator && (!this.limits.isEmpty() || this.cacheMark != null)) {
 			reset();
 		}
 	}
@@ -101,9 +106,15 @@ public final class CreationGate {
 			this.creating = true;
 		}
 		if (first) {
-			this.session.submit(this.create).whenComplete(this::created);
+			create().whenComplete(this::created);
 		}
 		return queued.result;
+	}
+
+	// The mark comes first, so that the creation of a cache does not need the archive.
+	private CompletableFuture<Result> create() {
+		return (this.cacheMark != null) ? this.cacheMark.set().thenCompose((marked) -> this.session.submit(this.create))
+				: this.session.submit(this.create);
 	}
 
 	static <T> void complete(CompletableFuture<T> future, @Nullable T value, @Nullable Throwable ex) {

@@ -34,6 +34,7 @@ import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.Limits;
 import io.github.atomixspring.internal.protocol.LogEntry;
+import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.MessageCodec;
 import io.github.atomixspring.internal.protocol.Mismatch;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -53,6 +54,8 @@ import org.jspecify.annotations.Nullable;
 final class PrimitiveTable {
 
 	private final TreeMap<PrimitiveId, Service> services = new TreeMap<>();
+
+	private final CacheMarks caches = new CacheMarks();
 
 	private final SessionTable sessions;
 
@@ -141,11 +144,15 @@ final class PrimitiveTable {
 
 	private Result perform(Command command, @Nullable KeyForms spellings, SessionRecord session) {
 		PrimitiveId target = command.target();
+		if (command instanceof MapMessages.MarkAsCache) {
+			return markAsCache(target, session);
+		}
 		if (!(command instanceof Command.Listen || command instanceof Command.Unlisten)) {
 			this.accesses.accept(target, session.id());
 		}
 		Service service = this.services.get(target);
 		if (command instanceof Command.Destroy) {
+			this.caches.remove(target);
 			return destroy(service);
 		}
 		if (command instanceof Command.Create create && service != null && service.isExplicit()
@@ -160,6 +167,31 @@ final class PrimitiveTable {
 		revise(target, session.id());
 		dispose(service);
 		return result;
+	}
+
+	private Result markAsCache(PrimitiveId map, SessionRecord session) {
+		if (map.type() != PrimitiveType.MAP.code()) {
+			return ErrorCode.ILLEGAL.failure("Only a map can be a cache, and '" + map.name() + "' is none");
+		}
+		// An archive without the mark would bring back the entries that are here now. An
+		// empty map has none, so a cache can also be first used while the archive fails.
+		if (this.caches.add(map) && !find(map).isEmpty()) {
+			this.accesses.accept(map, session.id());
+		}
+		return new Result.Done();
+	}
+
+	CacheMarks caches() {
+		return this.caches;
+	}
+
+	void clearCaches() {
+		for (PrimitiveId map : this.caches.all()) {
+			if (this.services.get(map) instanceof MapService service) {
+				service.cells().clear(this.context);
+				dispose(service);
+			}
+		}
 	}
 
 	private boolean isAcceptable(List<Setting> existing, List<Setting> asked) {
@@ -366,6 +398,7 @@ final class PrimitiveTable {
 	void replaceBy(PrimitiveTable other) {
 		this.services.clear();
 		this.services.putAll(other.services);
+		this.caches.replaceBy(other.caches);
 	}
 
 	/**
@@ -375,6 +408,7 @@ final class PrimitiveTable {
 	 */
 	Iterator<SnapshotPart> capture(List<Iterator<? extends SnapshotPart>> before) {
 		List<Iterator<? extends SnapshotPart>> parts = new ArrayList<>(before);
+		parts.add(this.caches.capture());
 		for (Service service : this.services.values()) {
 			parts.add(List.of(new SnapshotPart.Primitive(service.id(), service.isExplicit(), service.settings(),
 					List.copyOf(service.listeners())))

@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.statemachine;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
@@ -284,6 +285,22 @@ public final class ReplicatedState {
 		// counts from their end must not count from that entry.
 		advance(stamp() + downtime);
 		endSessions();
+	}
+
+	/**
+	 * Empties the caches of a state from an archive that may lack some of their
+	 * evictions.
+	 */
+	public void clearCaches() {
+		this.primitives.clearCaches();
+	}
+
+	/**
+	 * Returns the maps that are marked as caches.
+	 * @return a set that never changes, and may be read by any thread
+	 */
+	public Set<PrimitiveId> caches() {
+		return this.primitives.caches().all();
 	}
 
 	private void applyBatch(LogEntry.Batch batch) {
@@ -628,6 +645,9 @@ public final class ReplicatedState {
 			}
 			else if (part instanceof SnapshotPart.Restoring restoring) {
 				state.continueRestoration(restoring);
+			}
+			else if (part instanceof CacheMarks.Part mark) {
+				state.primitives.caches().add(mark.map());
 			}
 			else if (part instanceof SnapshotPart.Primitive primitive) {
 				service = state.primitives.restore(primitive);

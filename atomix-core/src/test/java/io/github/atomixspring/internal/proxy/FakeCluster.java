@@ -192,6 +192,10 @@ public final class FakeCluster {
 		this.state = ReplicatedState.restore(parts.iterator());
 	}
 
+	synchronized ReplicatedState state() {
+		return this.state;
+	}
+
 	synchronized int level() {
 		return this.state.level();
 	}
