@@ -39,7 +39,7 @@ import org.slf4j.LoggerFactory;
  * <p>
  * The next division treats the state as its latest snapshot, and writes that snapshot in
  * the background. Until it is written, another process could not start from the
- * directory, so this is only for members whose data does not outlive their process. If no
+ * directory, so this is only for a {@link LogDurability#TEMPORARY temporary} log. If no
  * state could be retained, as after a failure to apply an entry, the files are used.
  * <p>
  * The retained state belongs to the directory of its log, also when that is moved. Used
@@ -48,8 +48,6 @@ import org.slf4j.LoggerFactory;
 public final class Carryover {
 
 	private static final Logger logger = LoggerFactory.getLogger(Carryover.class);
-
-	private volatile boolean enabled;
 
 	private volatile boolean requested;
 
@@ -69,14 +67,6 @@ public final class Carryover {
 	private volatile long required = RaftLog.INVALID_LOG_INDEX;
 
 	/**
-	 * From now on, retains the state whenever a division with incomplete files is closed.
-	 * Directories must then be prepared by {@link #prepare}.
-	 */
-	public void enable() {
-		this.enabled = true;
-	}
-
-	/**
 	 * Sets who learns of each index before it can be answered, whichever division applies
 	 * it.
 	 */
@@ -89,10 +79,6 @@ public final class Carryover {
 		if (listener != null) {
 			listener.accept(index);
 		}
-	}
-
-	public boolean isEnabled() {
-		return this.enabled;
 	}
 
 	/**

@@ -75,7 +75,6 @@ public final class DirectoryLogStorage implements LogStorage, AutoCloseable {
 		this.carryover = carryover;
 		// The engine outlives a stop of the member, and the directory does not.
 		this.carryover.drop();
-		this.carryover.enable();
 		this.carryover.onApply(this.inheritance::raise);
 	}
 

@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
  */
 public class Engine extends AbstractEngine implements ReplicaEngine {
 
+	private final LogDurability durability;
+
 	private final PartitionLevels levels;
 
 	private final PartitionBackups backups;
@@ -63,8 +65,9 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	 * @param known the greatest supported feature level, which tests lower to act as an
 	 * older release
 	 */
-	Engine(String cluster, String node, int partitions, int known, Scheduler scheduler) {
+	Engine(String cluster, String node, int partitions, int known, LogDurability durability, Scheduler scheduler) {
 		super(cluster, node, partitions, known, scheduler);
+		this.durability = durability;
 		this.levels = new PartitionLevels(this, gateway());
 		this.backups = new PartitionBackups(this, gateway());
 	}
@@ -72,10 +75,10 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	/**
 	 * Creates the engines of a member, by partition.
 	 */
-	public static List<ReplicaEngine> of(MemberConfig config) {
+	public static List<ReplicaEngine> of(MemberConfig config, LogDurability durability) {
 		return IntStream.range(0, config.partitions())
 			.<ReplicaEngine>mapToObj((partition) -> new Engine(config.cluster(), config.self().id(),
-					config.partitions(), FeatureLevel.LATEST, config.scheduler()))
+					config.partitions(), FeatureLevel.LATEST, durability, config.scheduler()))
 			.toList();
 	}
 
@@ -94,7 +97,7 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	 * Creates the state machine. Tests override this to delay its steps.
 	 */
 	RatisStateMachine create(SnapshotStore snapshots, DivisionListener listener, FailureListener failures, int level) {
-		return new RatisStateMachine(snapshots, listener, failures, level);
+		return new RatisStateMachine(snapshots, listener, failures, level, this.durability);
 	}
 
 	@Override

@@ -38,8 +38,8 @@ import org.slf4j.LoggerFactory;
  * thread-safe.
  * <p>
  * Metadata files are rewritten, and a deleted snapshot is taken again. A log segment
- * cannot be replaced while the log is open: a member with a {@link Carryover} restarts
- * its server to do that, and any other member reports a problem.
+ * cannot be replaced while the log is open: a member with a temporary log restarts its
+ * server to do that, and any other member reports a problem.
  */
 public final class FileMonitor {
 
@@ -56,6 +56,8 @@ public final class FileMonitor {
 
 	private final StorageDirectory storage;
 
+	private final boolean temporary;
+
 	private final Carryover carryover;
 
 	private final Scheduler scheduler;
@@ -65,12 +67,13 @@ public final class FileMonitor {
 	 * @param storage the directory of the member
 	 * @param carryover that of its first partition
 	 */
-	public FileMonitor(StorageDirectory storage, Carryover carryover, Scheduler scheduler) {
+	public FileMonitor(StorageDirectory storage, LogDurability durability, Carryover carryover, Scheduler scheduler) {
 		this.scheduler = scheduler;
 		this.checkTimer = new Interval(TimeUnit.SECONDS.toNanos(1), scheduler::nanoTime);
 		this.touchTimer = new Interval(TimeUnit.MINUTES.toNanos(10), scheduler::nanoTime);
 		this.failureLog = new Interval(TimeUnit.MINUTES.toNanos(1), scheduler::nanoTime);
 		this.storage = storage;
+		this.temporary = durability == LogDurability.TEMPORARY;
 		this.carryover = carryover;
 	}
 
@@ -78,10 +81,9 @@ public final class FileMonitor {
 	 * Repairs the files of the directory itself, which a server needs to start.
 	 */
 	public void repairDirectory() {
-		// Without a carryover, a missing directory may be a volume that is not mounted,
+		// The missing directory of a durable log may be a volume that is not mounted,
 		// and must not be recreated.
-		if (this.carryover.isEnabled()
-				|| Files.isDirectory(this.storage.path().resolve(StorageDirectory.RAFT_DIRECTORY))) {
+		if (this.temporary || Files.isDirectory(this.storage.path().resolve(StorageDirectory.RAFT_DIRECTORY))) {
 			try {
 				report(this.storage.repair());
 			}
@@ -100,7 +102,7 @@ public final class FileMonitor {
 			return null;
 		}
 		repairDirectory();
-		if (this.carryover.isEnabled() && this.touchTimer.isDue()) {
+		if (this.temporary && this.touchTimer.isDue()) {
 			touch(this.storage.path().toFile());
 		}
 		for (RaftServer.Division division : node.divisions()) {
@@ -120,7 +122,7 @@ public final class FileMonitor {
 			long lost = files.lostEntry();
 			String problem = (lost < 0) ? null : "Part or all of the Raft log of node '" + node() + "' in "
 					+ files.directory() + " was deleted, starting at entry " + lost + ". " + ADVICE;
-			if (problem != null && this.carryover.isEnabled()) {
+			if (problem != null && this.temporary) {
 				logger.warn(problem);
 				return true;
 			}

@@ -85,6 +85,8 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 
 	private final int known;
 
+	private final LogDurability durability;
+
 	private volatile @Nullable TermWatermark leaderTerms;
 
 	private volatile @Nullable LogCompaction compaction;
@@ -121,7 +123,9 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	 */
 	private boolean closed;
 
-	RatisStateMachine(SnapshotStore snapshots, DivisionListener listener, FailureListener failures, int known) {
+	RatisStateMachine(SnapshotStore snapshots, DivisionListener listener, FailureListener failures, int known,
+			LogDurability durability) {
+		this.durability = durability;
 		this.known = known;
 		this.state = new ReplicatedState(known);
 		this.level = this.state.level();
@@ -522,8 +526,7 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 	 */
 	@Override
 	public CompletableFuture<Void> flush(long logIndex) {
-		if (this.carryover.isEnabled()) {
-			// With a registry, a log is only read until the machine restarts.
+		if (this.durability == LogDurability.TEMPORARY) {
 			files().skipFsync();
 		}
 		return (files().isKept(logIndex)) ? CompletableFuture.completedFuture(null)
@@ -618,7 +621,7 @@ class RatisStateMachine extends BaseStateMachine implements AppliedState, LocalR
 			this.lock.unlock();
 		}
 		left.forEach((waiter) -> waiter.task.abandoned());
-		if (first && this.carryover.isEnabled()) {
+		if (first && this.durability == LogDurability.TEMPORARY) {
 			retain(intact);
 		}
 		this.snapshots.close();

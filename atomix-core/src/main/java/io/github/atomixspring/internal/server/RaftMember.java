@@ -87,7 +87,7 @@ public final class RaftMember implements AutoCloseable {
 	 * @param filter decides which messages reach it, or null if all do
 	 */
 	public RaftMember(ServerConfig config, @Nullable NetworkFilter filter) {
-		this(config, Engine.of(config), filter);
+		this(config, Engine.of(config, config.logDurability()), filter);
 	}
 
 	RaftMember(ServerConfig config, List<ReplicaEngine> engines, @Nullable NetworkFilter filter) {

@@ -36,6 +36,7 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.elastic.ElasticConfig;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.StartFailures;
+import io.github.atomixspring.internal.raft.LogDurability;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
@@ -213,6 +214,10 @@ public record ServerConfig(String cluster, Member self, List<Member> members, Pa
 	 */
 	List<Member> listed() {
 		return (this.elastic != null) ? List.of() : this.members;
+	}
+
+	LogDurability logDurability() {
+		return (this.elastic != null) ? LogDurability.TEMPORARY : LogDurability.DURABLE;
 	}
 
 	List<Member> others() {

@@ -62,7 +62,8 @@ final class SupervisedMember implements Supervised<RaftNode> {
 		this.headroom = headroom;
 		this.peers = peers;
 		this.space = new SpaceMonitor(context, headroom, peers, levels);
-		this.files = new FileMonitor(context.storage(), context.engines().get(0).carryover(), context.scheduler());
+		this.files = new FileMonitor(context.storage(), context.config().logDurability(),
+				context.engines().get(0).carryover(), context.scheduler());
 	}
 
 	@Override

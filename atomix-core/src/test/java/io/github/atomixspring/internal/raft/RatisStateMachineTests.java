@@ -80,7 +80,7 @@ class RatisStateMachineTests {
 					return termIndex.getIndex();
 				}
 
-			}, this.listener, (reason, cause) -> this.failures.add(reason), FeatureLevel.LATEST);
+			}, this.listener, (reason, cause) -> this.failures.add(reason), FeatureLevel.LATEST, LogDurability.DURABLE);
 
 	@BeforeEach
 	void applyOne() {

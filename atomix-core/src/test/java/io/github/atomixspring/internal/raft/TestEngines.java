@@ -37,7 +37,7 @@ public final class TestEngines {
 	}
 
 	/**
-	 * Creates the engine of a cluster with one partition.
+	 * Creates the engine of a fixed member with one partition.
 	 * @param cluster the name of the cluster
 	 * @param node the id of the node
 	 */
@@ -52,7 +52,7 @@ public final class TestEngines {
 	 * @param known the greatest feature level that the software knows
 	 */
 	public static ReplicaEngine create(String cluster, String node, int known) {
-		return new Engine(cluster, node, 1, known, Scheduler.system(node));
+		return new Engine(cluster, node, 1, known, LogDurability.DURABLE, Scheduler.system(node));
 	}
 
 	/**
@@ -62,7 +62,7 @@ public final class TestEngines {
 	 * @param beforeStart called before the state machine of a server is made
 	 */
 	public static ReplicaEngine withStart(String cluster, String node, Runnable beforeStart) {
-		return new Engine(cluster, node, 1, FeatureLevel.LATEST, Scheduler.system(node)) {
+		return new Engine(cluster, node, 1, FeatureLevel.LATEST, LogDurability.DURABLE, Scheduler.system(node)) {
 
 			@Override
 			public StateMachine newStateMachine(FailureListener failures, Headroom headroom) {
@@ -81,12 +81,12 @@ public final class TestEngines {
 	 * file
 	 */
 	public static ReplicaEngine withForce(String cluster, String node, Runnable beforeForce) {
-		return new Engine(cluster, node, 1, FeatureLevel.LATEST, Scheduler.system(node)) {
+		return new Engine(cluster, node, 1, FeatureLevel.LATEST, LogDurability.DURABLE, Scheduler.system(node)) {
 
 			@Override
 			RatisStateMachine create(SnapshotStore snapshots, DivisionListener listener, FailureListener failures,
 					int level) {
-				return new RatisStateMachine(snapshots, listener, failures, level) {
+				return new RatisStateMachine(snapshots, listener, failures, level, LogDurability.DURABLE) {
 
 					@Override
 					public DataApi data() {
@@ -114,12 +114,12 @@ public final class TestEngines {
 	 * @param afterReading called in the thread that loads, before Ratis goes on
 	 */
 	public static ReplicaEngine withReload(String cluster, String node, Runnable afterReading) {
-		return new Engine(cluster, node, 1, FeatureLevel.LATEST, Scheduler.system(node)) {
+		return new Engine(cluster, node, 1, FeatureLevel.LATEST, LogDurability.DURABLE, Scheduler.system(node)) {
 
 			@Override
 			RatisStateMachine create(SnapshotStore snapshots, DivisionListener listener, FailureListener failures,
 					int level) {
-				return new RatisStateMachine(snapshots, listener, failures, level) {
+				return new RatisStateMachine(snapshots, listener, failures, level, LogDurability.DURABLE) {
 
 					@Override
 					public void reinitialize() throws IOException {

@@ -51,7 +51,7 @@ class LevelOfOneMemberIntegrationTests {
 	@Test
 	void allPartitionsOfANewClusterBeginAtTheLatestLevel() {
 		ServerConfig config = TestConfig.from(config()).withPartitions(4).build();
-		List<ReplicaEngine> engines = Engine.of(config);
+		List<ReplicaEngine> engines = Engine.of(config, config.logDurability());
 		try (RaftMember member = new RaftMember(config, engines, null)) {
 			TestMembers.start(member);
 			Awaitility.await().until(() -> engines.stream().allMatch((engine) -> engine.lastNumber() > 0));

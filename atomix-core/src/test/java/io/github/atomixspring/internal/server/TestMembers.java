@@ -67,7 +67,7 @@ public final class TestMembers {
 	 * @param filter decides which messages reach it
 	 */
 	public static RaftMember withEngine(ServerConfig config, NetworkFilter filter) {
-		return new RaftMember(config, Engine.of(config), filter);
+		return new RaftMember(config, Engine.of(config, config.logDurability()), filter);
 	}
 
 	/**
