@@ -109,6 +109,22 @@ final class Cluster {
 		this.persistence = this.persistence.withEnabled(true);
 	}
 
+	/**
+	 * Stops the replication to a standby of the database.
+	 * @return what promotes that standby, and so loses all writes from now on
+	 */
+	Runnable lagStandby() {
+		Runnable entry = this.registry.checkpoint();
+		Map<String, ArchiveModel.Row> rows = Map.copyOf(this.archive.rows);
+		return () -> {
+			this.world.trace.note("PROMOTE a standby that lacks writes");
+			this.world.disturbed = true;
+			entry.run();
+			this.archive.rows.clear();
+			this.archive.rows.putAll(rows);
+		};
+	}
+
 	void onRecordChange(Runnable listener) {
 		this.recordListeners.add(listener);
 	}

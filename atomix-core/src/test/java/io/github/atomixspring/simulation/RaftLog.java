@@ -101,6 +101,13 @@ final class RaftLog {
 		return List.copyOf(this.entries.subList((int) index, this.entries.size()));
 	}
 
+	/**
+	 * Drops the entries after an index, as a file system does that is rolled back.
+	 */
+	void setBackTo(long index) {
+		this.entries.subList((int) index + 1, this.entries.size()).clear();
+	}
+
 	boolean contains(Entry entry) {
 		return entry.index <= lastIndex() && get(entry.index) == entry;
 	}

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.elastic.AsyncRegistry;
@@ -69,6 +70,27 @@ final class RegistryModel {
 		this.version = original.version;
 		this.writes = original.writes;
 		this.writtenAt = original.writtenAt;
+	}
+
+	/**
+	 * Returns what sets the entry back to its present state. No version is given twice.
+	 */
+	Runnable checkpoint() {
+		String keptContent = this.content;
+		String keptVersion = this.version;
+		long keptAt = this.writtenAt;
+		return () -> {
+			this.content = keptContent;
+			this.version = keptVersion;
+			this.writtenAt = keptAt;
+		};
+	}
+
+	/**
+	 * Rewrites the entry in place.
+	 */
+	void edit(UnaryOperator<String> change) {
+		this.content = change.apply(this.content);
 	}
 
 	void onWrite(Consumer<Write> listener) {

@@ -62,6 +62,13 @@ public final class ArchiveCalls implements AsyncArchive {
 		return track(this.archive.list());
 	}
 
+	/**
+	 * Finds the last entry of a history that the archive has, or -1.
+	 */
+	public CompletableFuture<Long> lastIndex(long history) {
+		return list().thenApply((pieces) -> new ArchiveListing(pieces).lastIndex(history));
+	}
+
 	@Override
 	public CompletableFuture<Map<String, byte[]>> get(List<String> keys) {
 		return track(this.archive.get(keys));

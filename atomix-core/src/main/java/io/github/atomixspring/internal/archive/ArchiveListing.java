@@ -97,6 +97,17 @@ final class ArchiveListing {
 			.orElse(0);
 	}
 
+	/**
+	 * Returns the last entry of a history that is in a complete snapshot or run, or -1.
+	 */
+	long lastIndex(long history) {
+		return this.complete.stream()
+			.filter((stored) -> stored.item().history() == history)
+			.mapToLong((stored) -> stored.item().last())
+			.max()
+			.orElse(-1);
+	}
+
 	long lastHistoryOfNewerFormat() {
 		return this.pieces.stream()
 			.map(Piece::key)

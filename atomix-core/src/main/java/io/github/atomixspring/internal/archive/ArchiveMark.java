@@ -16,6 +16,10 @@
 
 package io.github.atomixspring.internal.archive;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What the record in the registry says that the archive has at least. It makes the
  * cluster persistent, and lets a founder notice an archive that has lost its end.
@@ -23,8 +27,15 @@ package io.github.atomixspring.internal.archive;
  * @param history the history that the archive has; it is stale where it has earlier ones
  * @param index up to which entry it has that history, or -1 if perhaps not at all
  * @param since the first history from which on no answered write was lost
+ * @param origin what the present history was restored from, or null if it was not.
+ * Earlier releases drop it when they write, and former voters then assume a loss
  */
-public record ArchiveMark(long history, long index, long since) {
+public record ArchiveMark(long history, long index, long since,
+		@JsonInclude(Include.NON_NULL) @Nullable Origin origin) {
+
+	public ArchiveMark(long history, long index, long since) {
+		this(history, index, since, null);
+	}
 
 	/**
 	 * Returns the mark of a history that begins without data from the archive.
@@ -45,7 +56,32 @@ public record ArchiveMark(long history, long index, long since) {
 	 */
 	public ArchiveMark advancedTo(long otherHistory, long otherIndex) {
 		return (otherIndex >= 0 && isBefore(otherHistory, otherIndex))
-				? new ArchiveMark(otherHistory, otherIndex, this.since) : this;
+				? new ArchiveMark(otherHistory, otherIndex, this.since, this.origin) : this;
+	}
+
+	/**
+	 * Returns this mark, knowing that answered writes were lost before a history began.
+	 */
+	public ArchiveMark withLossBefore(long laterHistory) {
+		return new ArchiveMark(this.history, this.index, Math.max(this.since, laterHistory), this.origin);
+	}
+
+	/**
+	 * Returns whether the present history was restored from an archive that had lost
+	 * writes.
+	 */
+	public boolean followsLoss() {
+		return this.origin != null && this.since >= this.origin.successor();
+	}
+
+	/**
+	 * Where the archive ended when a history was restored from it.
+	 *
+	 * @param history the history that the archive had
+	 * @param index its last entry
+	 * @param successor the history that began with it
+	 */
+	public record Origin(long history, long index, long successor) {
 	}
 
 }

@@ -35,7 +35,7 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.registry.ClusterArchive;
-import io.github.atomixspring.registry.ClusterArchive.Piece;
+import io.github.atomixspring.registry.RegistryException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -73,6 +73,8 @@ final class ArchiveWriter {
 
 	private final ArchiveGate gate;
 
+	private final ArchiveCheck check;
+
 	private final ArchiveProgress progress;
 
 	private final Scheduler scheduler;
@@ -93,6 +95,21 @@ final class ArchiveWriter {
 	 * therefore wait until a later write has succeeded.
 	 */
 	private long listed = -1;
+
+	/**
+	 * The furthest that the archive has ever been reported to reach.
+	 */
+	private long reached = -1;
+
+	/**
+	 * No entry after this one was archived by this leader, or by an earlier one.
+	 */
+	private long ownLimit;
+
+	/**
+	 * Why the log does not continue the archive, or null if it does.
+	 */
+	private @Nullable String conflict;
 
 	private long lastSnapshot = -1;
 
@@ -128,11 +145,13 @@ final class ArchiveWriter {
 
 	private volatile long size;
 
-	ArchiveWriter(AsyncArchive archive, ArchiveGate gate, ArchiveProgress progress, Scheduler scheduler,
-			Executor loop) {
+	ArchiveWriter(AsyncArchive archive, ArchiveGate gate, ArchiveCheck check, ArchiveProgress progress,
+			Scheduler scheduler, Executor loop) {
 		this.archive = archive;
 		this.gate = gate;
+		this.check = check;
 		this.progress = progress;
+		this.ownLimit = progress.applied();
 		this.scheduler = scheduler;
 		this.loop = loop;
 	}
@@ -154,11 +173,17 @@ final class ArchiveWriter {
 	 */
 	@Nullable CompletableFuture<?> next() {
 		this.writing = null;
+		if (this.conflict != null) {
+			throw new RegistryException(this.conflict, null);
+		}
 		if (this.run != null) {
 			return putRun(this.run);
 		}
-		if (this.surveyedAt == null || this.scheduler.nanoTime() - this.surveyedAt >= SURVEY_INTERVAL) {
-			return this.archive.list().thenAcceptAsync(this::survey, this.loop);
+		if (this.surveyedAt == null || this.check.isDue()
+				|| this.scheduler.nanoTime() - this.surveyedAt >= SURVEY_INTERVAL) {
+			long request = this.check.lastRequest();
+			return this.archive.list()
+				.thenComposeAsync((pieces) -> survey(new ArchiveListing(pieces), request), this.loop);
 		}
 		boolean snapshotDue = this.snapshot != null || this.needsSnapshot || !this.logHasRun
 				|| this.runsCost > Math.max(MIN_COST_OF_RUNS, this.snapshotCost);
@@ -198,19 +223,23 @@ final class ArchiveWriter {
 		this.surveyedAt = null;
 	}
 
-	private void survey(List<Piece> pieces) {
-		ArchiveListing listing = new ArchiveListing(pieces);
+	private CompletableFuture<Void> survey(ArchiveListing listing, long request) {
+		long end = listing.lastIndex(this.progress.history());
+		if (end > this.ownLimit) {
+			return refuseUnlessDeposed(end);
+		}
 		ArchiveListing.Chain chain = listing.chain(this.progress.history());
 		if (chain.end() < this.progress.stored()) {
 			logger.warn(
 					"The archive ({}) had the log up to entry {}, and now {}. The leader writes the missing data"
-							+ " again. Never delete from the archive or restore it while the cluster runs",
+							+ " again. Either the database has lost writes in a failover, or rows were deleted",
 					this.archive, this.progress.stored(),
 					(chain.end() < 0) ? "has no snapshot" : "ends at entry " + chain.end());
 		}
 		this.snapshotCost = chain.pieces(true).mapToLong((piece) -> piece.size() + PIECE_COST).sum();
 		this.runsCost = chain.pieces(false).mapToLong((piece) -> piece.size() + PIECE_COST).sum();
-		this.needsSnapshot = chain.links().isEmpty() || chain.hasGap() || (this.runsCost > 0
+		boolean damaged = chain.hasGap() || chain.end() < this.reached;
+		this.needsSnapshot = damaged || chain.links().isEmpty() || (this.runsCost > 0
 				&& chain.pieces(true).allMatch((piece) -> piece.age().compareTo(MAX_SNAPSHOT_AGE) > 0));
 		if (!chain.links().isEmpty()) {
 			Set<String> keys = new LinkedHashSet<>(this.garbage);
@@ -223,6 +252,23 @@ final class ArchiveWriter {
 		this.surveyedAt = this.scheduler.nanoTime();
 		this.listed = chain.end();
 		stored(Math.min(this.listed, Math.max(this.progress.stored(), this.lastSnapshot)));
+		this.check.answer(request, damaged);
+		return CompletableFuture.completedFuture(null);
+	}
+
+	// Unless a later leader has written these entries, the log has gone back in time. Its
+	// new entries then have the indexes of other ones, which prove nothing about them.
+	private CompletableFuture<Void> refuseUnlessDeposed(long end) {
+		this.surveyedAt = null;
+		return this.progress.log().confirmLeadership().handleAsync((index, deposed) -> {
+			if (deposed == null && this.gate.progress() == this.progress) {
+				this.conflict = "The archive has the entries up to " + end + ", but the log of this instance had only "
+						+ "reached entry " + this.ownLimit + ", so its files or its machine were set back. Stop all "
+						+ "instances and start them again, which restores the data from the archive";
+				logger.error("The leader no longer writes to its archive ({}). {}", this.archive, this.conflict);
+			}
+			return null;
+		}, this.loop);
 	}
 
 	private CompletableFuture<?> beginRun() {
@@ -235,6 +281,7 @@ final class ArchiveWriter {
 			return CompletableFuture.completedFuture(null);
 		}
 		this.run = upload;
+		this.ownLimit = Math.max(this.ownLimit, upload.item().last());
 		this.runCompleteAt = (upload.item().last() == applied) ? now : null;
 		return putRun(upload);
 	}
@@ -257,6 +304,8 @@ final class ArchiveWriter {
 	}
 
 	private void stored(long index) {
+		this.reached = Math.max(this.reached, index);
+		this.check.confirmed(this.progress.history(), index);
 		// This thread sends the answers, which saves waking another one.
 		try (DeferredTasks answers = DeferredTasks.open()) {
 			this.gate.stored(this.progress, index);
@@ -278,8 +327,10 @@ final class ArchiveWriter {
 			}
 
 		});
-		return captured.thenAcceptAsync(
-				(state) -> this.snapshot = Upload.ofSnapshot(this.progress.history(), state, attempt()), this.loop);
+		return captured.thenAcceptAsync((state) -> {
+			this.snapshot = Upload.ofSnapshot(this.progress.history(), state, attempt());
+			this.ownLimit = Math.max(this.ownLimit, state.index());
+		}, this.loop);
 	}
 
 	private CompletableFuture<?> putSnapshot(Upload upload) {

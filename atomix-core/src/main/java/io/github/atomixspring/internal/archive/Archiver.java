@@ -61,6 +61,8 @@ public final class Archiver implements AutoCloseable {
 
 	private final ArchiveGate gate;
 
+	private final ArchiveCheck check;
+
 	private final BooleanSupplier wanted;
 
 	private final String node;
@@ -95,9 +97,11 @@ public final class Archiver implements AutoCloseable {
 	 * Creates an archiver, which does nothing until it is woken.
 	 * @param wanted whether this member is to write while it leads
 	 */
-	public Archiver(AsyncArchive archive, ArchiveGate gate, BooleanSupplier wanted, String node, Scheduler scheduler) {
+	public Archiver(AsyncArchive archive, ArchiveGate gate, ArchiveCheck check, BooleanSupplier wanted, String node,
+			Scheduler scheduler) {
 		this.archive = archive;
 		this.gate = gate;
+		this.check = check;
 		this.wanted = wanted;
 		this.node = node;
 		this.scheduler = scheduler;
@@ -146,7 +150,7 @@ public final class Archiver implements AutoCloseable {
 		}
 		ArchiveWriter current = this.writer;
 		if (current == null || current.progress() != progress) {
-			current = new ArchiveWriter(this.archive, this.gate, progress, this.scheduler, this::execute);
+			current = new ArchiveWriter(this.archive, this.gate, this.check, progress, this.scheduler, this::execute);
 			this.writer = current;
 		}
 		noticeRecovery(progress);

@@ -42,7 +42,7 @@ record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine e
 		Scheduler scheduler = member.scheduler();
 		RegistryCalls calls = new RegistryCalls(registry, member.self().id(), scheduler);
 		RecordStore store = new RecordStore(calls, member.cluster().strip(), scheduler);
-		Persistence persistence = new Persistence(member, config, engine, store, archive);
+		Persistence persistence = new Persistence(member, config, engine, store, calls, archive);
 		ClusterLease lease = new ClusterLease(store, config.options().lease(), engine::lastNumber, persistence::advance,
 				TlsMode.of(member.tls()), scheduler);
 		SupersededLog superseded = new SupersededLog(member, storage, persistence::covers);

@@ -170,7 +170,9 @@ public final class ElasticNode implements AutoCloseable {
 	 * if the registry or the archive cannot work
 	 */
 	public CompletableFuture<Void> start() {
-		return this.store.start().thenCompose((read) -> this.context.persistence().start()).thenRun(this.rounds::start);
+		return this.store.start()
+			.thenCompose((read) -> this.context.persistence().start(this.context.servingLease()::remainingMillis))
+			.thenRun(this.rounds::start);
 	}
 
 	// A renewal or a read that changes nothing is no news.
@@ -258,6 +260,7 @@ public final class ElasticNode implements AutoCloseable {
 	private void renew(RegistryView view, ClusterRecord record, Gossip self) {
 		if (self.log().isOpenIn(record.group()) && this.store.isReady() && !this.context.servingLease().isSurrendered()
 				&& (this.context.lease().nanosUntilRenewal(record.group(), self.lead() != null) <= 0
+						|| this.context.persistence().losses().isUnreported()
 						|| (self.lead() != null && this.context.admission().isWriteDue()))) {
 			this.context.lease().renew(view, record.withAbandoned(false), !self.lacksProof());
 		}
@@ -519,7 +522,8 @@ public final class ElasticNode implements AutoCloseable {
 				: List.of();
 		boolean voter = ElasticStatusReporter.isVoter(record, self);
 		return this.context.calls()
-			.status(record, spares, voter, Duration.ofMillis((voter) ? self.lease() : 0),
+			.status(record, this.context.persistence().losses().mark(), spares, voter,
+					Duration.ofMillis((voter) ? self.lease() : 0),
 					leader != null && ElasticStatusReporter.isPaused(leader), this.leaderOutage.problem());
 	}
 

@@ -19,8 +19,11 @@ package io.github.atomixspring.internal.elastic;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.github.atomixspring.internal.archive.ArchiveCalls;
 import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.protocol.LogEntry;
@@ -73,11 +76,15 @@ final class FastReturn {
 
 	private final LogThrottle warnings;
 
+	private final AtomicBoolean justListed = new AtomicBoolean();
+
 	private boolean cleaned;
 
 	private @Nullable RecordText lastSeen;
 
 	private @Nullable Adoption adoption;
+
+	private @Nullable ArchiveEnd archiveEnd;
 
 	FastReturn(ElasticContext context, Leftovers leftovers) {
 		this.context = context;
@@ -123,7 +130,8 @@ final class FastReturn {
 		}
 		ClusterRecord record = text.cluster();
 		boolean silent = !led && isOnlyVoterSilent(view, text);
-		if (silent && this.adoption == null && mayInherit(view, record, self) && this.searches.isDue()) {
+		if (silent && this.adoption == null && mayInherit(view, record, self)
+				&& (this.justListed.getAndSet(false) || this.searches.isDue())) {
 			this.leftovers.visit((leftover) -> examine(leftover, text, this.adoption == null));
 		}
 		Adoption current = this.adoption;
@@ -180,11 +188,12 @@ final class FastReturn {
 			return;
 		}
 		String doubt = doubt(leftover, text);
-		if (doubt == null && !adopt) {
-			return;
-		}
 		if (doubt == null) {
-			adopt(leftover, text);
+			Long archived = lastArchived(text);
+			if (archived == null || !adopt) {
+				return;
+			}
+			adopt(leftover, text, archived);
 		}
 		else {
 			refuse(leftover, doubt);
@@ -222,11 +231,44 @@ final class FastReturn {
 		return null;
 	}
 
-	private void adopt(Leftover leftover, RecordText text) {
+	/**
+	 * Returns the last entry of the dead voter that has reached the archive. The mark
+	 * lags behind that, so it would not reveal files that were set back by a moment.
+	 * @return the index, -1 for none, or null until the archive has answered
+	 */
+	private @Nullable Long lastArchived(RecordText text) {
+		ClusterRecord.Epoch epoch = text.cluster().epoch();
+		ArchiveMark mark = text.archive();
+		ArchiveCalls archive = this.context.persistence().archive();
+		long marked = (mark != null && mark.history() == epoch.history()) ? mark.index() : -1;
+		if (mark == null || archive == null) {
+			return marked;
+		}
+		ArchiveEnd end = this.archiveEnd;
+		if (end == null || !end.epoch().equals(epoch) || end.index().isCompletedExceptionally()) {
+			end = new ArchiveEnd(epoch, archive.lastIndex(epoch.history()));
+			this.archiveEnd = end;
+			end.index().whenComplete((index, failure) -> listed(archive, failure));
+		}
+		CompletableFuture<Long> index = end.index();
+		return (index.isDone() && !index.isCompletedExceptionally()) ? Math.max(marked, index.join()) : null;
+	}
+
+	private void listed(ArchiveCalls archive, @Nullable Throwable failure) {
+		if (failure == null) {
+			this.justListed.set(true);
+			this.context.changes().fire();
+		}
+		else if (this.warnings.isDue("archive")) {
+			logger.warn(
+					"Node '{}' cannot compare the log of the killed voter with the archive ({}), and tries again: {}",
+					this.context.node(), archive, ArchiveCalls.describe(failure));
+		}
+	}
+
+	private void adopt(Leftover leftover, RecordText text, long archived) {
 		ClusterRecord record = text.cluster();
 		Voter voter = record.voters().get(0);
-		ArchiveMark mark = text.archive();
-		long archived = (mark != null && mark.history() == record.epoch().history()) ? mark.index() : -1;
 		try {
 			this.adoption = new Adoption(leftover.adopt(voter.peer(), record.group(), archived),
 					leftover.note().peers(), text);
@@ -277,6 +319,12 @@ final class FastReturn {
 		logger.info("Instance '{}' starts cluster '{}' with all data of the killed instance", this.context.node(),
 				this.context.member().cluster());
 		return true;
+	}
+
+	/**
+	 * Where the archive ends, as read after the only voter of an epoch was found dead.
+	 */
+	private record ArchiveEnd(ClusterRecord.Epoch epoch, CompletableFuture<Long> index) {
 	}
 
 	/**

@@ -190,8 +190,8 @@ final class Founding implements AutoCloseable {
 			throw new UncheckedIOException(ex);
 		}
 		if (damage == null) {
-			return new Plan(content.nextHistory(), Source.ARCHIVE,
-					(next) -> new ArchiveMark(history, index, (mark != null) ? mark.since() : history));
+			return new Plan(content.nextHistory(), Source.ARCHIVE, (next) -> new ArchiveMark(history, index,
+					(mark != null) ? mark.since() : history, new ArchiveMark.Origin(history, index, next)));
 		}
 		// If this node dies before its first snapshot, the next founder finds the same
 		// damage.

@@ -54,6 +54,13 @@ final class GracefulShutdown {
 
 	private volatile boolean begun;
 
+	private volatile boolean checkRequested;
+
+	/**
+	 * Whether this node has left with data that the archive may lack.
+	 */
+	private volatile boolean leftWithoutArchive;
+
 	/**
 	 * The staying nodes, if this node has left with what may be the last copy of the
 	 * data.
@@ -89,11 +96,17 @@ final class GracefulShutdown {
 	}
 
 	/**
-	 * Writes that the cluster has no voters anymore, once the archive has all changes.
+	 * Writes that the cluster has no voters anymore, once the archive has all changes. A
+	 * listing must show that, since the database may have lost what it has confirmed.
 	 * @param view what the registry says
 	 */
 	void dissolve(RegistryView view) {
-		if (this.context.store().isReady() && this.context.persistence().isComplete()) {
+		Persistence persistence = this.context.persistence();
+		if (!this.checkRequested && persistence.isComplete()) {
+			this.checkRequested = true;
+			persistence.requestCheck();
+		}
+		if (this.context.store().isReady() && persistence.isChecked() && persistence.isComplete()) {
 			ClusterRecord empty = Objects.requireNonNull(view.record()).settled(List.of());
 			// The sessions of clients believe in their locks until the lease has ended.
 			if (this.context.engine().statistics().sessions() > 0) {
@@ -118,9 +131,18 @@ final class GracefulShutdown {
 			ClusterRecord record = this.context.store().record();
 			if (record != null && !isHeldByOthers(record)) {
 				this.leftWithoutData = this.context.peers().staying().all();
+				this.leftWithoutArchive = mayArchiveLackData(record, released);
 			}
 			this.outcome.complete(released);
 		}
+	}
+
+	// The warning of a ShutdownOutage says what an unreachable database may lack.
+	private boolean mayArchiveLackData(ClusterRecord record, boolean released) {
+		Persistence persistence = this.context.persistence();
+		boolean unfinished = !released && this.context.servingLease().isSurrendered()
+				&& !(persistence.isChecked() && persistence.isComplete());
+		return record.names(this.context.log().peer().id()) && (unfinished || persistence.isDamaged());
 	}
 
 	/**
@@ -214,11 +236,15 @@ final class GracefulShutdown {
 		}
 		long history = record.epoch().history();
 		boolean refused = this.context.persistence().refusal() != null;
-		if (refused || !this.leftWithoutData.isEmpty() || this.context.servingLease().history() != history) {
+		if (refused || this.leftWithoutArchive || !this.leftWithoutData.isEmpty()
+				|| this.context.servingLease().history() != history) {
 			this.context.log().supersede();
 		}
 		if (refused) {
-			this.context.superseded().exitWithoutArchive();
+			this.context.superseded().exitWithoutArchive("the archive cannot be used");
+		}
+		else if (this.leftWithoutArchive) {
+			this.context.superseded().exitWithoutArchive("it could not make sure that the archive has all of its data");
 		}
 		this.context.superseded().exit(history, this.leftWithoutData);
 	}

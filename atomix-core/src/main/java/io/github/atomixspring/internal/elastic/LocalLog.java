@@ -148,6 +148,12 @@ final class LocalLog {
 	 */
 	void beginFromSeed(Consensus node, ClusterRecord.Epoch epoch) throws IOException {
 		close(node);
+		ClusterRecord.Epoch former = epoch();
+		if (former != null && !this.superseded.isArchived(former.history())) {
+			supersede();
+		}
+		// A backup comes first, since the heap may have no room for two states.
+		this.superseded.advance(epoch.history(), false, false);
 		this.storage.delete();
 		this.storage.inheritSeed(epoch.group(), peer());
 		openAsFounder(node, epoch);

@@ -18,8 +18,10 @@ package io.github.atomixspring.internal.elastic;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.archive.ArchiveCalls;
+import io.github.atomixspring.internal.archive.ArchiveCheck;
 import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.archive.Archiver;
 import io.github.atomixspring.internal.archive.AsyncArchive;
@@ -63,15 +65,21 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 
 	private final DurabilityRules rules;
 
+	private final ArchiveLosses losses;
+
+	private final ArchiveCheck check = new ArchiveCheck(this::confirmed);
+
 	private final @Nullable ArchiveCalls archive;
 
 	private final @Nullable Archiver archiver;
+
+	private volatile LongSupplier remainingLease = () -> 0;
 
 	private volatile @Nullable RegistrySetupException refusal;
 
 	private volatile @Nullable String restoreProblem;
 
-	Persistence(MemberConfig member, ElasticConfig config, ServingEngine engine, RecordStore store,
+	Persistence(MemberConfig member, ElasticConfig config, ServingEngine engine, RecordStore store, RegistryCalls calls,
 			@Nullable AsyncArchive archive) {
 		this.member = member;
 		this.options = config.persistence();
@@ -80,16 +88,20 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 		this.store = store;
 		this.rules = new DurabilityRules(this.options.async());
 		this.archive = (archive != null && !isOff()) ? new ArchiveCalls(archive, member.scheduler()) : null;
-		this.archiver = (this.archive != null) ? new Archiver(this.archive, engine.archiveGate(), this::isWriter,
-				member.self().id(), member.scheduler()) : null;
+		this.archiver = (this.archive != null) ? new Archiver(this.archive, engine.archiveGate(), this.check,
+				this::isWriter, member.self().id(), member.scheduler()) : null;
+		this.losses = new ArchiveLosses(member, store, calls);
+		store.callEnds().subscribe(this::registryCallEnded);
 	}
 
 	/**
 	 * Checks the archive, after the first read of the registry.
+	 * @param lease returns for how many more milliseconds this node may answer
 	 * @return fails with a {@link RegistrySetupException} if this node needs an archive
 	 * that it cannot use
 	 */
-	CompletableFuture<Void> start() {
+	CompletableFuture<Void> start(LongSupplier lease) {
+		this.remainingLease = lease;
 		boolean required = isOn() || (!isOff() && this.store.mark() != null);
 		if (this.archive == null) {
 			return (required) ? CompletableFuture.failedFuture(noArchive()) : CompletableFuture.completedFuture(null);
@@ -176,12 +188,56 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 		}
 	}
 
+	// A write that ends after the lease is never answered, and the next founder may miss
+	// it.
+	private void confirmed(long history, long index) {
+		if (this.remainingLease.getAsLong() > 0) {
+			this.losses.stored(history, index);
+		}
+	}
+
+	private void registryCallEnded() {
+		this.losses.observe();
+		if (this.losses.suspectsFailover()) {
+			requestCheck();
+		}
+	}
+
 	/**
-	 * Returns a mark with what this node has stored since.
+	 * Has the leader find out whether the archive has lost something, and repair it.
+	 */
+	void requestCheck() {
+		this.check.request();
+		workArrived();
+	}
+
+	/**
+	 * Returns whether the archive was found intact after the last request, or need not
+	 * be.
+	 */
+	boolean isChecked() {
+		return this.store.mark() == null || this.check.hasPassed();
+	}
+
+	/**
+	 * Returns whether this leader has found a loss in the archive, and not repaired it
+	 * yet.
+	 */
+	boolean isDamaged() {
+		return progress() != null && this.check.isDamaged();
+	}
+
+	ArchiveLosses losses() {
+		return this.losses;
+	}
+
+	/**
+	 * Returns a mark with what this node has stored since, and any loss that it knows of.
 	 */
 	ArchiveMark advance(ArchiveMark mark) {
 		ArchiveProgress progress = progress();
-		return (progress != null) ? mark.advancedTo(progress.history(), progress.stored()) : mark;
+		return this.losses
+			.withKnownLoss((progress != null) ? mark.advancedTo(progress.history(), progress.stored()) : mark);
 	}
 
 	/**
@@ -197,8 +253,14 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 	 * its logs need no backup.
 	 */
 	boolean covers(long history) {
-		ArchiveMark mark = this.store.mark();
-		return mark != null && history >= mark.since() && this.refusal == null;
+		ClusterRecord record = this.store.record();
+		ArchiveMark mark = this.losses.mark();
+		if (record == null || mark == null || history < mark.since() || this.refusal != null) {
+			return false;
+		}
+		// If the record no longer says how that history ended, a loss cannot be ruled
+		// out.
+		return history == record.epoch().history() || (mark.origin() != null && mark.origin().history() <= history);
 	}
 
 	/**

@@ -27,6 +27,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.archive.StoreFailures;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.primitive.AtomixException;
@@ -195,14 +196,14 @@ final class RegistryCalls implements AutoCloseable {
 		return this.problem;
 	}
 
-	RegistryStatus status(@Nullable ClusterRecord record, List<String> spares, boolean voter, Duration lease,
-			boolean paused, @Nullable String problemOfLeader) {
+	RegistryStatus status(@Nullable ClusterRecord record, @Nullable ArchiveMark mark, List<String> spares,
+			boolean voter, Duration lease, boolean paused, @Nullable String problemOfLeader) {
 		String own = this.problem;
 		ClusterRecord.Epoch epoch = (record != null) ? record.epoch() : new ClusterRecord.Epoch(0, "", 0, false);
 		List<Member> voters = (record != null) ? record.members() : List.of();
 		return new RegistryStatus(this.registry.toString(), (own != null) ? own : problemOfLeader, epoch.number(),
-				epoch.history(), epoch.lossy(), voters, spares, voter, lease, paused, this.calls.get(),
-				this.failures.get());
+				epoch.history(), epoch.lossy() || (mark != null && mark.followsLoss()), voters, spares, voter, lease,
+				paused, this.calls.get(), this.failures.get());
 	}
 
 	@Override

@@ -195,7 +195,8 @@ public final class RegistryConnector implements Connector {
 		}
 		// Nothing else would end an old problem while the link lasts.
 		current.store().refresh(TimeUnit.SECONDS.toNanos(10));
-		return current.calls().status(current.store().record(), List.of(), false, Duration.ZERO, false, null);
+		return current.calls()
+			.status(current.store().record(), current.store().mark(), List.of(), false, Duration.ZERO, false, null);
 	}
 
 	@Override

@@ -122,7 +122,7 @@ final class SupersededLog {
 		if (current == null) {
 			return;
 		}
-		boolean continued = current.history() == history || this.archived.test(current.history());
+		boolean continued = current.history() == history || isArchived(current.history());
 		if (!continued && !this.saved && this.attempts.isDue()) {
 			save(current, NEW_HISTORY);
 		}
@@ -152,17 +152,31 @@ final class SupersededLog {
 	}
 
 	/**
-	 * Writes the backup before the node exits while the archive is refused.
+	 * Writes the backup before the node exits, whatever the record says of the archive.
+	 * @param problem why the archive is no substitute for the log
 	 */
-	void exitWithoutArchive() {
+	void exitWithoutArchive(String problem) {
 		Kept current = this.kept;
 		if (current != null) {
-			save(current, "it has to exit, and the archive cannot be used");
+			write(current, "it has to exit, and " + problem);
 		}
 	}
 
+	/**
+	 * Returns whether the archive has all that was answered in a history.
+	 */
+	boolean isArchived(long history) {
+		return this.archived.test(history);
+	}
+
 	private void save(Kept current, String reason) {
-		if (this.saved || this.archived.test(current.history())) {
+		if (!isArchived(current.history())) {
+			write(current, reason);
+		}
+	}
+
+	private void write(Kept current, String reason) {
+		if (this.saved) {
 			return;
 		}
 		String node = this.member.self().id();
