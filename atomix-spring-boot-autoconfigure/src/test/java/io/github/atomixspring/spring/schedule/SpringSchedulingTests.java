@@ -283,7 +283,10 @@ class SpringSchedulingTests {
 	void noOpSchedulerSwitchesJobsOffWithAWarning(CapturedOutput output) {
 		this.runner.withBean(NoOpTaskScheduler.class)
 			.withUserConfiguration(Daily.class)
-			.run((context) -> assertThat(context.getBean(ClusterJobs.class).scheduler()).isEmpty());
+			// A scheduler may still start, to watch the jobs that other tests have left.
+			.run((context) -> assertThat(
+					context.getBean(ClusterJobs.class).scheduler().flatMap((started) -> started.runner(this.name)))
+				.isEmpty());
 		assertThat(output).containsPattern("WARN.*NoOpTaskScheduler.*atomix.jobs.auto-startup");
 	}
 
