@@ -27,7 +27,7 @@ final class ClientInstance extends Instance {
 		super(cluster, name);
 		RegistryConnector connector = new RegistryConnector(cluster.name, () -> cluster.registry.connect(this),
 				Settings.CLUSTER, name, dialer(), this.process);
-		then(connector.start(), () -> startSession(connector));
+		then(connector.start(), () -> startSession(connector, null));
 	}
 
 	@Override

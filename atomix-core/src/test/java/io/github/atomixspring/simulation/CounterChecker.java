@@ -45,6 +45,8 @@ final class CounterChecker {
 
 	private static final Query READ = new LongMessages.Get(new PrimitiveId(PrimitiveType.LONG.code(), NAME));
 
+	final HandoverChecker handovers;
+
 	private final World world;
 
 	/**
@@ -66,6 +68,7 @@ final class CounterChecker {
 
 	CounterChecker(World world, BooleanSupplier persistent) {
 		this.persistent = persistent;
+		this.handovers = new HandoverChecker(world, persistent);
 		this.world = world;
 	}
 
@@ -125,6 +128,7 @@ final class CounterChecker {
 	void acceptLoss() {
 		this.persistentFloor = 0;
 		this.persistentResults.clear();
+		this.handovers.acceptLoss();
 	}
 
 	long answers() {

@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.raft.AbstractEngine;
 import io.github.atomixspring.internal.storage.SnapshotCounts;
 import io.github.atomixspring.metrics.ReplicaStatistics;
+import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -135,7 +136,13 @@ final class EngineModel extends AbstractEngine {
 
 	@Override
 	public LocalReader localReader() {
-		throw new UnsupportedOperationException("The workload only makes linearizable reads");
+		return (minIndex, session, query) -> {
+			StateMachineModel local = (this.serving && servingLease().isValid()) ? this.peer.stateMachine : null;
+			return (local != null && local.appliedIndex >= minIndex)
+					? CompletableFuture.completedFuture(new LocalReader.Answer(local.appliedIndex,
+							local.state.eventNumber(session), local.state.read(query)))
+					: CompletableFuture.failedFuture(new UnavailableException("This member is behind", null));
+		};
 	}
 
 }

@@ -25,6 +25,7 @@ import io.github.atomixspring.internal.link.Connector;
 import io.github.atomixspring.internal.link.Dialer;
 import io.github.atomixspring.internal.link.Link;
 import io.github.atomixspring.internal.link.LinkHandler;
+import io.github.atomixspring.internal.link.LocalReader;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.testing.VirtualProcess;
@@ -96,11 +97,11 @@ abstract class Instance {
 		};
 	}
 
-	final void startSession(Connector connector) {
+	final void startSession(Connector connector, @Nullable LocalReader reader) {
 		SessionConfig config = SessionConfig.of(Settings.CLUSTER, this.name, this.process)
 			.withTimeout(this.cluster.settings.sessionTimeout())
 			.withCallbackExecutor(this.process.newEventLoop("callbacks"));
-		this.session = new SessionClient(config, connector, null);
+		this.session = new SessionClient(config, connector, reader);
 		this.session.start();
 		this.workload = new Workload(this, this.session);
 		if (this.stoppedAt != NEVER) {

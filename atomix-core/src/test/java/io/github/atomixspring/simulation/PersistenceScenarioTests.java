@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Scripted scenarios of persistent clusters. The {@link CounterChecker} fails each of
@@ -84,13 +85,12 @@ class PersistenceScenarioTests extends AbstractScenarioTests {
 		CompletableFuture<Long> write = old.workload.counter.incrementAndGet();
 		this.world.time.runFor(Duration.ofSeconds(1));
 		this.cluster.startServer();
-		await(write::isDone);
-		assertThat(this.cluster.losses.restores()).isOne();
+		await(() -> this.cluster.losses.restores() == 1);
 		assertThat(write).isCompletedExceptionally();
 	}
 
 	@Test
-	void whileTheArchiveFailsWritesWaitAndTheLocksOfOtherInstancesGoOn() {
+	void allInstancesReportAFailingArchiveWhileItLasts() {
 		List<ServerInstance> nodes = formIdle(2, SHORT_LEASE);
 		ServerInstance writer = nodes.get(0);
 		writer.workload.locks = false;
@@ -101,14 +101,12 @@ class PersistenceScenarioTests extends AbstractScenarioTests {
 		this.world.time.runFor(Duration.ofSeconds(2));
 		long since = this.world.now();
 		this.world.time.runFor(Duration.ofSeconds(8));
-		assertThat(write).isNotDone();
+		assertThat(write).isCompletedExceptionally();
 		assertThat(nodes.get(1).workload.lockedAt).isGreaterThan(since);
 		assertThat(nodes).allSatisfy((node) -> {
 			assertThat(status(node).problem()).contains("The archive has failed");
 			assertThat(status(node).lag()).isGreaterThan(Duration.ofSeconds(5));
 		});
-		await(write::isDone);
-		assertThat(write).isCompleted();
 		await(() -> nodes.stream().allMatch((node) -> status(node).problem() == null));
 		assertThat(this.world.trace.lines()).noneMatch((line) -> line.matches(".*(suspended|gets no answers).*"));
 	}
@@ -117,9 +115,9 @@ class PersistenceScenarioTests extends AbstractScenarioTests {
 	@Test
 	void aPieceThatIsListedButWasNeverConfirmedReleasesNoAnswer() {
 		ServerInstance node = formIdle(1, SHORT_LEASE).get(0);
-		this.cluster.registry.fail(RegistryModel.Mode.LOSING_ANSWERS, node::equals, Duration.ofSeconds(4));
+		this.cluster.registry.fail(RegistryModel.Mode.LOSING_ANSWERS, node::equals, Duration.ofMillis(1400));
 		CompletableFuture<Long> write = node.workload.counter.addAndGet(0);
-		this.world.time.runFor(Duration.ofSeconds(3));
+		this.world.time.runFor(Duration.ofMillis(1300));
 		assertThat(write).isNotDone();
 		assertThat(this.world.time.join(write, TIMEOUT)).isPositive();
 	}
@@ -141,15 +139,14 @@ class PersistenceScenarioTests extends AbstractScenarioTests {
 	}
 
 	@Test
-	void asynchronousWritesOnlyWaitOnceTheArchiveIsALeaseBehind() {
+	void asynchronousWritesOnlyFailOnceTheArchiveIsALeaseBehind() {
 		ServerInstance node = formAsync();
 		this.cluster.archive.fail(node::equals, Duration.ofSeconds(14));
 		assertThat(this.world.time.join(node.workload.counter.addAndGet(0), Duration.ofMillis(50))).isPositive();
 		this.world.time.runFor(Duration.ofSeconds(9));
 		CompletableFuture<Long> late = node.workload.counter.addAndGet(0);
-		this.world.time.runFor(Duration.ofSeconds(4));
-		assertThat(late).isNotDone();
 		await(late::isDone);
+		assertThat(late).isCompletedExceptionally();
 	}
 
 	@Test

@@ -114,7 +114,8 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 		this.supervisor = new Supervisor<>(config, this);
 		then(this.node.start(), () -> {
 			this.supervisor.start();
-			startSession(new ReplicaConnector(this.engine, () -> Optional.of(this.node.finder()), dialer()));
+			startSession(new ReplicaConnector(this.engine, () -> Optional.of(this.node.finder()), dialer()),
+					this.engine.localReader());
 		});
 	}
 

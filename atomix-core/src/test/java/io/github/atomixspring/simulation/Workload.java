@@ -32,6 +32,7 @@ import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.lock.Locks;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.value.AsyncDistributedLong;
@@ -41,8 +42,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the application does in each instance, with the production proxies: it takes turns
- * at a lock, with and without a lease, increments and reads a counter, and stands for
- * election.
+ * at a lock, with and without a lease, passes a value on under it, increments and reads a
+ * counter, and stands for election.
  */
 final class Workload {
 
@@ -78,6 +79,8 @@ final class Workload {
 
 	private final AsyncDistributedLock lock;
 
+	private final AsyncDistributedLong lastHolder;
+
 	private final DistributedLeaderElection election;
 
 	private int openCalls;
@@ -98,6 +101,7 @@ final class Workload {
 		};
 		this.lock = Locks.create(session, "lock", onClose).async();
 		this.counter = Values.createLong(session, CounterChecker.NAME, LongOptions.defaults(), onClose).async();
+		this.lastHolder = Values.createLong(session, HandoverChecker.NAME, LongOptions.defaults(), onClose).async();
 		this.election = Elections.create(session, "election", onClose);
 		later(0, this::acquire);
 		later(0, this::count);
@@ -118,8 +122,9 @@ final class Workload {
 		}
 		Dice dice = this.world.dice;
 		Duration wait = dice.millis(1, 12_000);
-		CompletableFuture<Optional<LockHandle>> attempt = (dice.chance(0.4))
-				? this.lock.tryLock(wait, dice.millis(200, 1500)) : this.lock.tryLock(wait);
+		boolean leased = dice.chance(0.4);
+		CompletableFuture<Optional<LockHandle>> attempt = (leased) ? this.lock.tryLock(wait, dice.millis(200, 1500))
+				: this.lock.tryLock(wait);
 		attempt.whenComplete((handle, failure) -> {
 			expectOutage(failure);
 			if (failure != null || handle.isEmpty()) {
@@ -128,11 +133,27 @@ final class Workload {
 			}
 			this.grant = handle.get();
 			this.lockedAt = this.world.now();
-			later((dice.chance(0.2)) ? 6000 : 600, this::release);
+			readLastHolder(this.grant);
+			later((dice.chance(0.2)) ? 6000 : 600, () -> release(leased));
 		});
 	}
 
-	private void release() {
+	private void readLastHolder(LockHandle handle) {
+		if (this.counts) {
+			this.lastHolder.get(ReadConsistency.SEQUENTIAL).whenComplete((token, failure) -> {
+				expectOutage(failure);
+				if (failure == null && handle.isHeld()) {
+					this.instance.cluster.counter.handovers.read(this.instance, token);
+				}
+			});
+		}
+	}
+
+	private void release(boolean leased) {
+		// After the end of a lease or a session, the write could follow the next grant.
+		if (this.counts && !leased && this.grant.isHeld()) {
+			this.lastHolder.set(this.grant.fencingToken()).whenComplete((done, failure) -> expectOutage(failure));
+		}
 		this.grant.unlock().whenComplete((released, failure) -> {
 			expectOutage(failure);
 			this.grant = null;

@@ -38,6 +38,8 @@ public final class ArchiveCalls implements AsyncArchive {
 
 	private final AtomicLong calls = new AtomicLong();
 
+	private final AtomicLong writes = new AtomicLong();
+
 	private final AtomicLong failures = new AtomicLong();
 
 	public ArchiveCalls(AsyncArchive archive, Scheduler scheduler) {
@@ -54,7 +56,7 @@ public final class ArchiveCalls implements AsyncArchive {
 
 	@Override
 	public CompletableFuture<?> put(String key, byte[] content) {
-		return track(this.archive.put(key, content));
+		return track(this.archive.put(key, content)).thenRun(this.writes::incrementAndGet);
 	}
 
 	@Override
@@ -91,6 +93,13 @@ public final class ArchiveCalls implements AsyncArchive {
 
 	public long calls() {
 		return this.calls.get();
+	}
+
+	/**
+	 * Returns how many writes have succeeded.
+	 */
+	long writes() {
+		return this.writes.get();
 	}
 
 	public long failures() {

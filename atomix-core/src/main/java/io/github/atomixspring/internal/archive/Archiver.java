@@ -57,7 +57,7 @@ public final class Archiver implements AutoCloseable {
 	 */
 	private static final long PROBLEM_RETENTION = TimeUnit.MINUTES.toNanos(1);
 
-	private final AsyncArchive archive;
+	private final ArchiveCalls archive;
 
 	private final ArchiveGate gate;
 
@@ -75,6 +75,8 @@ public final class Archiver implements AutoCloseable {
 
 	private final Runnable drain = this.tasks::drain;
 
+	private final OutageDetector outages = new OutageDetector();
+
 	private final AtomicBoolean woken = new AtomicBoolean();
 
 	private volatile @Nullable ArchiveWriter writer;
@@ -89,6 +91,8 @@ public final class Archiver implements AutoCloseable {
 
 	private boolean busy;
 
+	private boolean checking;
+
 	private volatile boolean quiet;
 
 	private volatile boolean closed;
@@ -97,7 +101,7 @@ public final class Archiver implements AutoCloseable {
 	 * Creates an archiver, which does nothing until it is woken.
 	 * @param wanted whether this member is to write while it leads
 	 */
-	public Archiver(AsyncArchive archive, ArchiveGate gate, ArchiveCheck check, BooleanSupplier wanted, String node,
+	public Archiver(ArchiveCalls archive, ArchiveGate gate, ArchiveCheck check, BooleanSupplier wanted, String node,
 			Scheduler scheduler) {
 		this.archive = archive;
 		this.gate = gate;
@@ -160,6 +164,7 @@ public final class Archiver implements AutoCloseable {
 	private void pause(@Nullable ArchiveProgress progress) {
 		if (this.writer != null) {
 			this.writer = null;
+			this.outages.succeeded(true);
 			this.gate.deactivated();
 		}
 		if (progress != null) {
@@ -168,6 +173,7 @@ public final class Archiver implements AutoCloseable {
 	}
 
 	private void call(ArchiveWriter current) {
+		long writes = this.archive.writes();
 		CompletableFuture<?> call;
 		try {
 			call = current.next();
@@ -176,20 +182,55 @@ public final class Archiver implements AutoCloseable {
 			call = CompletableFuture.failedFuture(ex);
 		}
 		if (call == null) {
+			succeeded(true);
 			stepAfter(Math.min(IDLE_INTERVAL, current.timeUntilRun()));
 			return;
 		}
 		this.busy = true;
+		checkSoon();
 		call.whenCompleteAsync((done, failure) -> {
 			if (failure == null) {
+				succeeded(this.archive.writes() > writes);
 				resume();
 			}
 			else {
 				this.loop.schedule(RETRY_DELAY, () -> execute(this::resume));
 				current.failed();
-				report(failure);
+				String reason = ArchiveCalls.describe(failure);
+				logger.debug("The call of the archive has failed", failure);
+				this.outages.failed(reason);
+				report(reason);
 			}
 		}, this::execute);
+	}
+
+	private void succeeded(boolean written) {
+		this.outages.succeeded(written);
+		if (written) {
+			this.gate.setOutage(null);
+		}
+	}
+
+	private void checkSoon() {
+		if (!this.checking) {
+			this.checking = true;
+			this.loop.schedule(OutageDetector.CHECK_INTERVAL, () -> execute(this::check));
+		}
+	}
+
+	private void check() {
+		this.checking = false;
+		ArchiveProgress progress = this.gate.progress();
+		if (!this.busy) {
+			return;
+		}
+		// A call of an earlier leadership may still hang when the next one begins.
+		checkSoon();
+		String reason = (progress != null) ? this.outages.check(!progress.isComplete()) : null;
+		if (reason != null) {
+			report(reason);
+			this.gate.setOutage(StoreFailures.outage(this.archive.toString(), "archive", reason));
+		}
 	}
 
 	private void resume() {
@@ -210,13 +251,11 @@ public final class Archiver implements AutoCloseable {
 		this.timer = this.loop.schedule(delay, this::wake);
 	}
 
-	private void report(Throwable failure) {
-		String text = ArchiveCalls.describe(failure);
+	private void report(String text) {
 		if (problem() == null) {
 			logger.atLevel((this.quiet) ? Level.DEBUG : Level.WARN)
-				.log("Node '{}' cannot write to its archive ({}), and writes wait until it can: {}", this.node,
+				.log("Node '{}' cannot write to its archive ({}), and writes fail if that lasts: {}", this.node,
 						this.archive, text);
-			logger.debug("The call of the archive has failed", failure);
 		}
 		this.failedAt = this.scheduler.nanoTime();
 		this.problem = text;

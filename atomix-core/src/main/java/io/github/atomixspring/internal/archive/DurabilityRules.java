@@ -78,7 +78,7 @@ public final class DurabilityRules {
 			return Durability.TRANSIENT;
 		}
 		if (reserved && RATE_LIMITS.matcher(name).matches()) {
-			return Durability.ASYNC;
+			return Durability.BEST_EFFORT;
 		}
 		return (!name.startsWith(JOBS) && this.async.matcher(name).matches()) ? Durability.ASYNC : Durability.SYNC;
 	}

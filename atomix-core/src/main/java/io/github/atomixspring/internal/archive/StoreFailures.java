@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.archive;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 
+import io.github.atomixspring.internal.runtime.Texts;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.RegistryException;
 
@@ -27,7 +28,22 @@ import io.github.atomixspring.registry.RegistryException;
  */
 public final class StoreFailures {
 
+	/**
+	 * The log has the reason once for each refused command.
+	 */
+	private static final int MAX_REASON_LENGTH = 300;
+
 	private StoreFailures() {
+	}
+
+	/**
+	 * Returns the sentence with which the failure of an operation begins.
+	 * @param store the name of the registry or the archive
+	 * @param role what it is to the cluster, unless it is a database
+	 */
+	public static String outage(String store, String role, String reason) {
+		return "The " + ((store.startsWith("JDBC ")) ? "database" : role) + " cannot be used (" + store + "): "
+				+ Texts.truncate(reason, MAX_REASON_LENGTH).replaceFirst("\\.$", "");
 	}
 
 	/**

@@ -54,8 +54,8 @@ record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine e
 		long electionTimeout = member.effectiveElectionTimeout().toNanos();
 		return new ElasticContext(member, config, engine, calls, store, lease,
 				new GossipPeers(client, lease, proof, electionTimeout, scheduler, changes), log, superseded,
-				new RegistryServingLease(store, lease, log, admission, config.pauses()), proof, admission, persistence,
-				changes, electionTimeout);
+				new RegistryServingLease(store, calls, lease, log, admission, config.pauses()), proof, admission,
+				persistence, changes, electionTimeout);
 	}
 
 	Scheduler scheduler() {

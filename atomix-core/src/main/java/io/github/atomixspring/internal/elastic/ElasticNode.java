@@ -211,6 +211,7 @@ public final class ElasticNode implements AutoCloseable {
 		Gossip self = describe(record);
 		Gossip leader = leader(record, self);
 		this.leaderOutage.observe(leader, view.version());
+		this.peers.answers().forEach((other) -> this.context.persistence().heard(record, other));
 		boolean steady = leader != null && isSteady(record, self, leader);
 		boolean wasSteady = this.steadyRecord != null;
 		this.steadyRecord = (steady) ? record : null;

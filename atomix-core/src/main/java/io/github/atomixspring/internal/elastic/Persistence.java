@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.archive.Archiver;
 import io.github.atomixspring.internal.archive.AsyncArchive;
 import io.github.atomixspring.internal.archive.DurabilityRules;
+import io.github.atomixspring.internal.gateway.ArchiveGate;
 import io.github.atomixspring.internal.gateway.ArchivePolicy;
 import io.github.atomixspring.internal.gateway.ArchiveProgress;
 import io.github.atomixspring.internal.gateway.Durability;
@@ -293,15 +294,34 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 
 	Gossip.@Nullable Archive describe() {
 		if (this.archiver == null) {
-			return (isOff()) ? new Gossip.Archive(Gossip.Archive.OFF, false, false, 0, 0, null) : null;
+			return (isOff()) ? new Gossip.Archive(Gossip.Archive.OFF, false, false, 0, 0, null, 0, 0, null) : null;
 		}
 		ArchiveProgress progress = progress();
 		String problem = (isActive()) ? this.archiver.problem() : null;
+		ArchiveGate gate = this.engine.archiveGate();
+		ArchiveGate.Position confirmed = gate.confirmed();
 		return new Gossip.Archive((isOn()) ? Gossip.Archive.ON : Gossip.Archive.FOLLOW,
 				isActive() && this.engine.isLeading() && (progress == null || !progress.hasBaseline()),
 				this.refusal != null || this.restoreProblem != null,
 				(progress != null) ? TimeUnit.NANOSECONDS.toMillis(progress.lag()) : 0, this.archiver.size(),
-				(problem != null) ? Texts.truncate(problem, MAX_PROBLEM_LENGTH) : null);
+				(problem != null) ? Texts.truncate(problem, MAX_PROBLEM_LENGTH) : null, confirmed.history(),
+				confirmed.index(), (progress != null) ? gate.outage() : null);
+	}
+
+	/**
+	 * Prepares this node for leading while the archive is down, with what another node
+	 * knows about it.
+	 */
+	void heard(ClusterRecord record, Gossip other) {
+		Gossip.Archive known = other.archive();
+		if (known == null || known.history() != record.epoch().history()) {
+			return;
+		}
+		ArchiveGate gate = this.engine.archiveGate();
+		gate.heard(new ArchiveGate.Position(known.history(), known.stored()));
+		if (other.lead() != null && gate.progress() == null) {
+			gate.setOutage(known.outage());
+		}
 	}
 
 	@Override

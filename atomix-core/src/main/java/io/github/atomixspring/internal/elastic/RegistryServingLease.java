@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.elastic;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.archive.StoreFailures;
 import io.github.atomixspring.internal.gateway.ServingLease;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
@@ -30,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 final class RegistryServingLease implements ServingLease {
 
 	private final RecordStore store;
+
+	private final RegistryCalls calls;
 
 	private final ClusterLease lease;
 
@@ -45,9 +48,10 @@ final class RegistryServingLease implements ServingLease {
 
 	private volatile boolean surrendered;
 
-	RegistryServingLease(RecordStore store, ClusterLease lease, LocalLog log, RegistryAdmission admission,
-			boolean pauses) {
+	RegistryServingLease(RecordStore store, RegistryCalls calls, ClusterLease lease, LocalLog log,
+			RegistryAdmission admission, boolean pauses) {
 		this.store = store;
+		this.calls = calls;
 		this.lease = lease;
 		this.log = log;
 		this.admission = admission;
@@ -95,6 +99,12 @@ final class RegistryServingLease implements ServingLease {
 	@Override
 	public @Nullable String objection(String node, RegistryClaim claim) {
 		return this.admission.objection(node, claim);
+	}
+
+	@Override
+	public @Nullable String outage() {
+		String problem = this.calls.problem();
+		return (problem != null) ? StoreFailures.outage(this.calls.registryName(), "registry", problem) : null;
 	}
 
 	@Override

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.gateway;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.protocol.Command;
@@ -30,9 +31,10 @@ import io.github.atomixspring.internal.protocol.Sequenced;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses the commands of a batch for which disk space or memory is too low, or for which
- * the client is too old. Refusals also go through the log: sequence numbers must have no
- * gaps, and only the state knows whether a command was already applied over another link.
+ * Refuses the commands of a batch for which disk space or memory is too low, for which
+ * the archive is down, or for which the client is too old. Refusals also go through the
+ * log: sequence numbers must have no gaps, and only the state knows whether a command was
+ * already applied over another link.
  */
 final class AdmissionFilter {
 
@@ -46,6 +48,8 @@ final class AdmissionFilter {
 
 	private final boolean legacy;
 
+	private final Function<Command, Result.@Nullable Failure> archive;
+
 	private Result.@Nullable Failure failure;
 
 	private long first;
@@ -54,8 +58,10 @@ final class AdmissionFilter {
 
 	private int refused;
 
-	private AdmissionFilter(LogEntry.Batch batch, Admission admission, boolean legacy) {
+	private AdmissionFilter(LogEntry.Batch batch, Admission admission, boolean legacy,
+			Function<Command, Result.@Nullable Failure> archive) {
 		this.legacy = legacy;
+		this.archive = archive;
 		this.batch = batch;
 		this.admission = admission;
 	}
@@ -64,10 +70,12 @@ final class AdmissionFilter {
 	 * Filters a batch.
 	 * @param admission which commands are admitted
 	 * @param legacy whether its client is restricted, see {@link LegacyClients}
+	 * @param archive returns the failure of a command that needs the archive, or null
 	 * @return the items to append instead of the batch
 	 */
-	static Filtered filter(LogEntry.Batch batch, Admission admission, boolean legacy) {
-		AdmissionFilter filter = new AdmissionFilter(batch, admission, legacy);
+	static Filtered filter(LogEntry.Batch batch, Admission admission, boolean legacy,
+			Function<Command, Result.@Nullable Failure> archive) {
+		AdmissionFilter filter = new AdmissionFilter(batch, admission, legacy, archive);
 		batch.commands().forEach(filter::add);
 		filter.endRefusal();
 		filter.endBatch();
@@ -100,7 +108,7 @@ final class AdmissionFilter {
 			if (this.legacy && !LegacyClients.isSafe(command)) {
 				return ErrorCode.UNSUPPORTED.failure(LegacyClients.REFUSAL);
 			}
-			return (this.admission.takes(command)) ? null : admissionFailure;
+			return (this.admission.takes(command)) ? this.archive.apply(command) : admissionFailure;
 		}
 		catch (ProtocolException ex) {
 			// If a malformed command is admitted, the state machine reports the error.

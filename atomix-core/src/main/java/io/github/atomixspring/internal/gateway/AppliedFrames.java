@@ -24,6 +24,7 @@ import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.ServerFrame;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the results and events that an entry has for one session into frames that a link
@@ -49,6 +50,8 @@ final class AppliedFrames {
 
 	private final long index;
 
+	private final ServerFrame.@Nullable Barriers barriers;
+
 	private final List<ServerFrame.Applied> frames = new ArrayList<>();
 
 	private List<NumberedEvent> events = new ArrayList<>();
@@ -57,18 +60,25 @@ final class AppliedFrames {
 
 	private long bytes;
 
-	private AppliedFrames(long index) {
+	private int eventsBefore;
+
+	private int resultsBefore;
+
+	private AppliedFrames(long index, ServerFrame.@Nullable Barriers barriers) {
 		this.index = index;
+		this.barriers = barriers;
 	}
 
 	/**
 	 * Returns the frames: the events before the answers, each in their order.
 	 * @param index the log index
 	 * @param results the answers
+	 * @param barriers the barriers of all events and results, or null
 	 * @return the frames, at least one
 	 */
-	static List<ServerFrame.Applied> of(long index, List<NumberedEvent> events, List<NumberedResult> results) {
-		AppliedFrames frames = new AppliedFrames(index);
+	static List<ServerFrame.Applied> of(long index, List<NumberedEvent> events, List<NumberedResult> results,
+			ServerFrame.@Nullable Barriers barriers) {
+		AppliedFrames frames = new AppliedFrames(index, barriers);
 		for (NumberedEvent event : events) {
 			frames.makeRoom(weight(event.event()));
 			frames.events.add(event);
@@ -94,7 +104,17 @@ final class AppliedFrames {
 	}
 
 	private void finish() {
-		this.frames.add(new ServerFrame.Applied(this.index, this.events, this.results));
+		int eventsEnd = this.eventsBefore + this.events.size();
+		int resultsEnd = this.resultsBefore + this.results.size();
+		ServerFrame.Barriers all = this.barriers;
+		this.frames.add(
+				new ServerFrame.Applied(this.index, this.events, this.results,
+						(all != null)
+								? new ServerFrame.Barriers(all.events().subList(this.eventsBefore, eventsEnd),
+										all.results().subList(this.resultsBefore, resultsEnd), all.overtaken())
+								: null));
+		this.eventsBefore = eventsEnd;
+		this.resultsBefore = resultsEnd;
 		this.events = new ArrayList<>();
 		this.results = new ArrayList<>();
 		this.bytes = 0;

@@ -16,22 +16,36 @@
 
 package io.github.atomixspring.internal.gateway;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 
+import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.GroupMessages;
 import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
+import io.github.atomixspring.internal.protocol.Releasing;
+import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
+import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which answers and events have to wait until the archive has the data that they
- * show. Without an {@link ArchivePolicy}, none does. May be used by any thread.
+ * Decides what has to wait until the archive has the data that it shows. The
+ * <em>barrier</em> of an answer or event is the log index that the archive must reach
+ * first: that of the last change of its primitive, or 0 if it need not wait. Without an
+ * {@link ArchivePolicy}, nothing waits. May be used by any thread.
  */
 public final class ArchiveGate {
+
+	private final LastChanges changes = new LastChanges();
 
 	private final LongSupplier nanoClock;
 
@@ -40,6 +54,10 @@ public final class ArchiveGate {
 	private volatile @Nullable ArchivePolicy policy;
 
 	private volatile @Nullable ArchiveProgress progress;
+
+	private volatile Position confirmed = new Position(0, -1);
+
+	private volatile @Nullable String outage;
 
 	/**
 	 * Creates an open gate.
@@ -70,8 +88,33 @@ public final class ArchiveGate {
 	 * Records how far the archive reaches, and sends what has waited for that.
 	 */
 	public void stored(ArchiveProgress of, long index) {
+		// A new leader reports -1 until its first write. Later it means a lost archive.
+		if (index >= 0 || of.hasStored()) {
+			this.confirmed = new Position(of.history(), index);
+		}
 		of.stored(index);
 		this.release.run();
+	}
+
+	/**
+	 * Records how far another member has seen the archive reach. A new leader relies on
+	 * that until it has written to the archive itself.
+	 */
+	public void heard(Position position) {
+		Position known = this.confirmed;
+		ArchiveProgress own = this.progress;
+		if ((own == null || !own.hasStored())
+				&& (position.history() != known.history() || position.index() > known.index())) {
+			this.confirmed = position;
+			this.release.run();
+		}
+	}
+
+	/**
+	 * Returns how far this member knows the archive to reach.
+	 */
+	public Position confirmed() {
+		return this.confirmed;
 	}
 
 	/**
@@ -79,6 +122,23 @@ public final class ArchiveGate {
 	 */
 	public void deactivated() {
 		this.release.run();
+	}
+
+	/**
+	 * Sets why calls that need the archive are to fail instead of waiting, or null.
+	 */
+	public void setOutage(@Nullable String reason) {
+		if (!Objects.equals(reason, this.outage)) {
+			this.outage = reason;
+			this.release.run();
+		}
+	}
+
+	/**
+	 * Returns why calls that need the archive fail, or null if they do not.
+	 */
+	public @Nullable String outage() {
+		return (isActive()) ? this.outage : null;
 	}
 
 	/**
@@ -96,6 +156,7 @@ public final class ArchiveGate {
 
 			@Override
 			public void run(ReplicatedState state, long index) {
+				ArchiveGate.this.changes.follow(state, index);
 				next.begin(index);
 			}
 
@@ -116,92 +177,149 @@ public final class ArchiveGate {
 	/**
 	 * Called under the lock of the state, before the frames of the entry are sent.
 	 */
-	void applied(long index, ApplyResult applied) {
+	void applied(long index, ApplyResult applied, ReplicatedState state) {
 		ArchivePolicy current = this.policy;
-		ArchiveProgress known = this.progress;
-		if (current == null || known == null) {
+		if (current == null) {
 			return;
 		}
-		Durability durability = Durability.TRANSIENT;
+		this.changes.follow(state, index - 1);
+		Durability strongest = Durability.TRANSIENT;
 		for (ApplyResult.Access access : applied.accesses()) {
-			durability = durability.max(durability(current, access.primitive()));
+			Durability durability = (access.changes()) ? durability(current, access.primitive()) : Durability.TRANSIENT;
+			if (durability.mayWait()) {
+				this.changes.changed(access.primitive(), index);
+			}
+			strongest = strongest.max(durability);
 		}
-		if (known.applied(index, durability, applied.size()) && current.isActive()) {
+		ArchiveProgress known = this.progress;
+		if (known != null && known.applied(index, strongest, applied.size()) && current.isActive()) {
 			current.workArrived();
 		}
 	}
 
 	/**
-	 * Returns what the results and events for a session have to wait for.
-	 * @param accesses the accesses of the entry
+	 * Returns the greatest barrier that is passed.
 	 */
-	Barrier forDelivery(long index, long session, List<ApplyResult.Access> accesses, List<NumberedEvent> events) {
-		ArchivePolicy current = this.policy;
-		if (current == null || !current.isActive()) {
-			return Barrier.NONE;
+	long passed() {
+		if (!isActive()) {
+			return Long.MAX_VALUE;
 		}
-		Durability durability = Durability.TRANSIENT;
+		ArchiveProgress known = this.progress;
+		if (known == null) {
+			// The leadership has ended, and the links are about to be redirected.
+			return 0;
+		}
+		Position heard = this.confirmed;
+		return Math.max(0, (known.hasStored() || heard.history() != known.history()) ? known.stored() : heard.index());
+	}
+
+	/**
+	 * Returns the barriers of the events and results for a session.
+	 * @param accesses the accesses of the entry
+	 * @return the barriers, or null if there is none
+	 */
+	ServerFrame.@Nullable Barriers forDelivery(long index, long session, List<ApplyResult.Access> accesses,
+			ApplyResult.Delivery delivery) {
+		ArchivePolicy current = activePolicy();
+		if (current == null || forPrimitive(index, null) == 0) {
+			return null;
+		}
+		boolean claims = false;
+		List<Long> events = new ArrayList<>(delivery.events().size());
+		for (NumberedEvent event : delivery.events()) {
+			PrimitiveId source = event.event().source();
+			// A resync has no source, and shows no data.
+			events.add((source != null) ? forPrimitive(index, source) : 0);
+			claims |= isClaim(source);
+		}
+		List<Long> results = new ArrayList<>(Collections.nCopies(delivery.results().size(), 0L));
 		for (ApplyResult.Access access : accesses) {
 			if (access.session() == session) {
-				durability = durability.max(durability(current, access.primitive()));
+				results.set(access.result(),
+						Math.max(results.get(access.result()), forPrimitive(index, access.primitive())));
+				claims |= isClaim(access.primitive());
 			}
 		}
-		for (NumberedEvent event : events) {
-			durability = durability.max(durability(current, event.event().source()));
-		}
-		return barrier(current, index, durability);
+		return new ServerFrame.Barriers(events, results, (claims) ? forPrimitive(index, null) : 0);
+	}
+
+	private static boolean isClaim(@Nullable PrimitiveId primitive) {
+		return primitive != null
+				&& (primitive.type() == PrimitiveType.LOCK.code() || primitive.type() == PrimitiveType.ELECTION.code()
+						|| primitive.type() == PrimitiveType.SEMAPHORE.code());
 	}
 
 	/**
-	 * Returns what the answer to a query has to wait for. The queries of monitoring never
-	 * wait, since they are needed most while the archive fails.
+	 * Returns the barrier of the answer to a query.
 	 */
-	Barrier forQuery(long index, Query query) {
-		boolean monitoring = query instanceof Query.ListSessions || query instanceof Query.Inspect
-				|| query instanceof TaskMessages.Page
-				|| (query instanceof TaskMessages.Count count && count.monitoring());
-		return monitoring ? Barrier.NONE : forPrimitive(index, query.target());
+	long forQuery(long index, Query query) {
+		return (query.isMonitoring()) ? 0 : forPrimitive(index, query.target());
 	}
 
 	/**
-	 * Returns what an answer has to wait for that shows a primitive.
+	 * Returns the barrier of something that shows a primitive.
+	 * @param index the index of the state that it shows
 	 * @param primitive the primitive, or null if it may be any
 	 */
-	Barrier forPrimitive(long index, @Nullable PrimitiveId primitive) {
+	long forPrimitive(long index, @Nullable PrimitiveId primitive) {
+		ArchivePolicy current = activePolicy();
+		Durability durability = (current != null) ? durability(current, primitive) : Durability.TRANSIENT;
+		if (current == null || !durability.mayWait()) {
+			return 0;
+		}
+		long barrier = Math.min(index, this.changes.of(primitive));
+		ArchiveProgress known = this.progress;
+		if (durability == Durability.ASYNC && known != null && known.lag() <= current.maxLag()) {
+			barrier = Math.min(barrier, known.baseline());
+		}
+		return (barrier > passed()) ? barrier : 0;
+	}
+
+	/**
+	 * Returns the failure of a command whose answer would wait for an archive that is
+	 * down, or null if the command is admitted.
+	 */
+	Result.@Nullable Failure refusal(Command command) {
+		String reason = outage();
+		return (reason != null && !isBookkeeping(command) && command.primitives().anyMatch(this::holdsWrites))
+				? ErrorCode.ARCHIVE.failure(reason) : null;
+	}
+
+	private boolean holdsWrites(PrimitiveId primitive) {
+		ArchivePolicy current = Objects.requireNonNull(this.policy);
+		ArchiveProgress known = this.progress;
+		Durability durability = current.durability(primitive);
+		return (durability == Durability.ASYNC && known != null)
+				? known.lag() > current.maxLag() || known.baseline() > passed() : durability.mayWait();
+	}
+
+	// A refused release would leave a permit or a task with a session that is done with
+	// it, and a refused creation would keep a new proxy from reading.
+	private static boolean isBookkeeping(Command command) {
+		boolean deletes = command instanceof Command.Destroy || command instanceof TaskMessages.Withdraw
+				|| command instanceof TaskMessages.Delete || command instanceof GroupMessages.Remove;
+		return (command instanceof Releasing && !deletes) || command instanceof Command.Create;
+	}
+
+	boolean isActive() {
+		return activePolicy() != null;
+	}
+
+	private @Nullable ArchivePolicy activePolicy() {
 		ArchivePolicy current = this.policy;
-		return (current != null && current.isActive()) ? barrier(current, index, durability(current, primitive))
-				: Barrier.NONE;
+		return (current != null && current.isActive()) ? current : null;
 	}
 
 	private static Durability durability(ArchivePolicy policy, @Nullable PrimitiveId primitive) {
 		return (primitive != null) ? policy.durability(primitive) : Durability.SYNC;
 	}
 
-	private Barrier barrier(ArchivePolicy current, long index, Durability durability) {
-		if (durability == Durability.TRANSIENT) {
-			return Barrier.NONE;
-		}
-		ArchiveProgress known = this.progress;
-		if (known == null) {
-			// The leadership has ended, and the link is about to be redirected.
-			return () -> false;
-		}
-		long needed = known.barrier(index, durability, current.maxLag());
-		return () -> known.stored() >= needed || !current.isActive();
-	}
-
 	/**
-	 * The condition under which a frame may leave.
+	 * How far the archive reaches in a history.
+	 *
+	 * @param index the last entry that it has, or -1
 	 */
-	interface Barrier {
-
-		/**
-		 * The barrier of a frame that need not wait.
-		 */
-		Barrier NONE = () -> true;
-
-		boolean isPassed();
-
+	public record Position(long history, long index) {
 	}
 
 }

@@ -46,11 +46,13 @@ public final class ArchiveProgress {
 
 	private volatile long stored = -1;
 
+	private volatile boolean hasStored;
+
 	private long applied = -1;
 
 	/**
-	 * No data is shown before this entry is stored. The leader does not know what the
-	 * entries before its tenure have changed.
+	 * The last entry before the tenure. The leader does not know for how long the archive
+	 * has lacked such entries, so even asynchronous writes wait for them.
 	 */
 	private long baseline;
 
@@ -109,16 +111,16 @@ public final class ArchiveProgress {
 		return wasComplete != isComplete() || wasUrgent != isUrgent();
 	}
 
+	synchronized long baseline() {
+		return this.baseline;
+	}
+
 	/**
-	 * Returns the index that must be stored before a frame may leave.
-	 * @param index the index of the state that the frame shows
-	 * @param durability the strongest of the primitives that the frame shows
+	 * Returns whether this leader has seen the archive have a part of the history, now or
+	 * earlier.
 	 */
-	synchronized long barrier(long index, Durability durability, long maxLag) {
-		if (lag() > maxLag) {
-			return Math.min(index, this.lastChange);
-		}
-		return Math.min(index, (durability == Durability.SYNC) ? this.lastSync : this.baseline);
+	boolean hasStored() {
+		return this.hasStored;
 	}
 
 	/**
@@ -144,6 +146,7 @@ public final class ArchiveProgress {
 			this.behindSince = this.nanoClock.getAsLong();
 		}
 		this.stored = index;
+		this.hasStored |= index >= 0;
 	}
 
 	/**

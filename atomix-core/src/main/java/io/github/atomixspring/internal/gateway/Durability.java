@@ -29,6 +29,11 @@ public enum Durability {
 	TRANSIENT,
 
 	/**
+	 * The data is archived soon, but losing it does no harm, so nothing ever waits.
+	 */
+	BEST_EFFORT,
+
+	/**
 	 * The data is archived soon. Answers only wait if the archive is far behind.
 	 */
 	ASYNC,
@@ -37,6 +42,10 @@ public enum Durability {
 	 * The data is archived before any answer or event shows it.
 	 */
 	SYNC;
+
+	boolean mayWait() {
+		return this == ASYNC || this == SYNC;
+	}
 
 	Durability max(Durability other) {
 		return (compareTo(other) >= 0) ? this : other;

@@ -217,6 +217,8 @@ class FrameDispatcher {
 			}
 			bind(session, link);
 			link.deliver(new ServerFrame.Resumed(session));
+			// The session may hold answers that another link has brought.
+			link.reportArchive(index);
 			if (!events.isEmpty()) {
 				link.applied(index, new ApplyResult.Delivery(events, List.of()), new ElectionDeltas.Shared(),
 						List.of());
@@ -253,7 +255,7 @@ class FrameDispatcher {
 			for (long session : applied.ended()) {
 				GatewayLink link = this.sessions.remove(session);
 				if (link != null) {
-					link.deliver(new ServerFrame.Expired(session));
+					link.ended(index);
 				}
 			}
 		});
@@ -278,6 +280,7 @@ class FrameDispatcher {
 		if (link != null) {
 			bind(session, link);
 			link.deliver(new ServerFrame.Opened(session, link.lease(), link.featureLevel()));
+			link.reportArchive(0);
 		}
 	}
 
@@ -317,13 +320,13 @@ class FrameDispatcher {
 	 * @param inTenure whether the tenure lasts, whose end may have been handled already
 	 * @param abandonment runs instead if the tenure ends first
 	 */
-	void afterBarrier(ArchiveGate.Barrier barrier, BooleanSupplier inTenure, Runnable answer, Runnable abandonment) {
+	void afterBarrier(BooleanSupplier archived, BooleanSupplier inTenure, Runnable answer, Runnable abandonment) {
 		add(() -> {
 			if (!inTenure.getAsBoolean()) {
 				abandonment.run();
 				return;
 			}
-			this.operations.add(new HeldOperation(barrier, answer, abandonment));
+			this.operations.add(new HeldOperation(archived, answer, abandonment));
 			releaseOperations();
 		});
 	}
@@ -339,7 +342,7 @@ class FrameDispatcher {
 	}
 
 	private void releaseOperations() {
-		while (!this.operations.isEmpty() && this.operations.get(0).barrier().isPassed()) {
+		while (!this.operations.isEmpty() && this.operations.get(0).archived().getAsBoolean()) {
 			this.operations.remove(0).answer().run();
 		}
 	}
@@ -391,7 +394,7 @@ class FrameDispatcher {
 		});
 	}
 
-	private record HeldOperation(ArchiveGate.Barrier barrier, Runnable answer, Runnable abandonment) {
+	private record HeldOperation(BooleanSupplier archived, Runnable answer, Runnable abandonment) {
 	}
 
 }

@@ -176,13 +176,14 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	}
 
 	private void whenArchived(long index, Runnable answer, Runnable abandonment) {
-		ArchiveGate.Barrier barrier = this.archiveGate.forPrimitive(index, null);
-		if (barrier == ArchiveGate.Barrier.NONE) {
+		if (!this.archiveGate.isActive()) {
 			answer.run();
 		}
 		else {
+			long barrier = this.archiveGate.forPrimitive(index, null);
 			LeaderTenure tenure = this.batcher.tenure();
-			this.dispatcher.afterBarrier(barrier, () -> tenure != null && this.batcher.tenure() == tenure,
+			this.dispatcher.afterBarrier(() -> barrier <= this.archiveGate.passed(),
+					() -> tenure != null && this.batcher.tenure() == tenure,
 					() -> ((this.info.servingLease().isValid()) ? answer : abandonment).run(), abandonment);
 		}
 	}
@@ -240,7 +241,7 @@ public class Gateway implements LinkAcceptor, DivisionListener {
 	public void applied(long index, long callId, ApplyResult applied, ReplicatedState state) {
 		this.counts.sessions(state.sessionCount());
 		this.legacyClients.ended(applied.ended());
-		this.archiveGate.applied(index, applied);
+		this.archiveGate.applied(index, applied, state);
 		LeaderTenure current = this.batcher.tenure();
 		if (current == null) {
 			return;

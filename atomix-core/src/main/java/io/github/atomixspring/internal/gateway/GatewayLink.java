@@ -76,8 +76,7 @@ class GatewayLink implements Link {
 
 	private static final String TOO_MUCH_QUEUED = "Too much is queued at the leader";
 
-	private static final ServerFrame PAUSED = new ServerFrame.Busy(
-			"The cluster is paused until it has renewed its lease in the registry");
+	private static final String PAUSED = "The cluster is paused until it has renewed its lease in the registry";
 
 	private static final ServerFrame ARCHIVE_BEHIND = new ServerFrame.Busy(
 			"Too many answers wait until the archive has their data");
@@ -93,6 +92,8 @@ class GatewayLink implements Link {
 	private final ElectionDeltas deltas = new ElectionDeltas();
 
 	private final HeldFrames held = new HeldFrames();
+
+	private final ArchiveReports reports;
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -136,9 +137,16 @@ class GatewayLink implements Link {
 	 */
 	private long resendRequestedFrom;
 
+	/**
+	 * The barrier for which the end of the session waits, or -1 if it has not ended. Used
+	 * only by the dispatcher.
+	 */
+	private long endBarrier = -1;
+
 	GatewayLink(Gateway gateway, LinkHandler handler) {
 		this.gateway = gateway;
 		this.handler = handler;
+		this.reports = new ArchiveReports(gateway.archiveGate());
 		this.answers = new QueryFlowControl(gateway, this, handler);
 		this.commands = new CommandFlowControl(gateway, this);
 	}
@@ -220,7 +228,7 @@ class GatewayLink implements Link {
 			return;
 		}
 		if (info.isPaused()) {
-			refuse(PAUSED);
+			refuse(paused());
 			return;
 		}
 		if (!this.gateway.isServing()) {
@@ -243,6 +251,11 @@ class GatewayLink implements Link {
 			// link.
 			refuse(new ServerFrame.Redirect(info.leaderAddress()));
 		}
+	}
+
+	private ServerFrame paused() {
+		String outage = this.gateway.info().servingLease().outage();
+		return (outage != null) ? new ServerFrame.Busy(outage + ". " + PAUSED, true) : new ServerFrame.Busy(PAUSED);
 	}
 
 	private @Nullable List<String> changedMembers() {
@@ -320,7 +333,9 @@ class GatewayLink implements Link {
 				commands);
 		Admission admission = this.gateway.info().admission();
 		boolean restricted = isRestricted();
-		if (!admission.isRestricted() && !restricted) {
+		ArchiveGate gate = this.gateway.archiveGate();
+		boolean outage = gate.outage() != null && obeysBarriers();
+		if (!admission.isRestricted() && !restricted && !outage) {
 			queue(batch, Submission.of(batch, bytes));
 		}
 		else if (admission.isClosed()) {
@@ -328,12 +343,17 @@ class GatewayLink implements Link {
 			refuse(new ServerFrame.Busy(admission.reason()));
 		}
 		else {
-			AdmissionFilter.Filtered filtered = AdmissionFilter.filter(batch, admission, restricted);
+			AdmissionFilter.Filtered filtered = AdmissionFilter.filter(batch, admission, restricted,
+					(command) -> (outage) ? gate.refusal(command) : null);
 			this.gateway.counts().refusedCommands(filtered.refused());
 			for (LogEntry.Item item : filtered.items()) {
 				queue(batch, Submission.of(item, bytes));
 			}
 		}
+	}
+
+	private boolean obeysBarriers() {
+		return this.revision >= Revision.ARCHIVE_BARRIERS && featureLevel() >= FeatureLevel.ARCHIVE_BARRIERS;
 	}
 
 	private boolean isRestricted() {
@@ -445,6 +465,7 @@ class GatewayLink implements Link {
 			this.submitted = 0;
 			this.answered = 0;
 			this.resendRequestedFrom = 0;
+			this.endBarrier = -1;
 			this.deltas.clear();
 			this.session = boundSession;
 		}
@@ -465,9 +486,52 @@ class GatewayLink implements Link {
 		}
 		List<NumberedEvent> events = (this.revision >= Revision.ELECTION_DELTAS)
 				? this.deltas.encode(delivery.events(), shared) : delivery.events();
-		ArchiveGate.Barrier barrier = this.gateway.archiveGate()
-			.forDelivery(index, this.session, accesses, delivery.events());
-		AppliedFrames.of(index, events, results).forEach((frame) -> deliver(frame, barrier));
+		ServerFrame.Barriers barriers = this.gateway.archiveGate().forDelivery(index, this.session, accesses, delivery);
+		if (obeysBarriers()) {
+			reportArchive((barriers != null) ? Math.max(barriers.max(), barriers.overtaken()) : 0);
+			AppliedFrames.of(index, events, results, barriers).forEach(this::deliver);
+		}
+		else {
+			long barrier = (barriers != null) ? barriers.max() : 0;
+			AppliedFrames.of(index, events, results, null).forEach((frame) -> deliver(frame, barrier));
+		}
+	}
+
+	/**
+	 * Sends the answer to a query. Called by the dispatcher.
+	 */
+	void answer(ServerFrame.Answer answer) {
+		if (obeysBarriers()) {
+			reportArchive(answer.barrier());
+			deliver(answer);
+		}
+		else {
+			deliver(new ServerFrame.Answer(answer.id(), answer.index(), answer.result()), answer.barrier());
+		}
+	}
+
+	/**
+	 * Tells the session what is new about the archive. This comes before each frame,
+	 * whose missing barriers may rely on that news. Called by the dispatcher.
+	 * @param barrier what the session is to wait for from now on, or 0
+	 */
+	void reportArchive(long barrier) {
+		if (this.session != 0 && obeysBarriers()) {
+			this.reports.await(barrier);
+			ServerFrame.Archived report = this.reports.next();
+			if (report != null) {
+				deliver(report);
+			}
+		}
+	}
+
+	/**
+	 * Tells the session that it has ended, once the answers that it holds are released or
+	 * have failed. Called by the dispatcher.
+	 */
+	void ended(long index) {
+		this.endBarrier = Math.min(this.reports.awaited(), this.gateway.archiveGate().forPrimitive(index, null));
+		releaseFrames();
 	}
 
 	/**
@@ -487,15 +551,15 @@ class GatewayLink implements Link {
 	}
 
 	void deliver(ServerFrame frame) {
-		deliver(frame, ArchiveGate.Barrier.NONE);
+		deliver(frame, 0);
 	}
 
 	/**
 	 * Sends a frame after all earlier ones, once its barrier is passed. Called by the
 	 * dispatcher.
 	 */
-	void deliver(ServerFrame frame, ArchiveGate.Barrier barrier) {
-		if (this.held.isEmpty() && barrier.isPassed()) {
+	private void deliver(ServerFrame frame, long barrier) {
+		if (this.held.isEmpty() && (barrier == 0 || barrier <= this.gateway.archiveGate().passed())) {
 			transmit(frame);
 		}
 		else if (!this.closed.get() && !this.held.add(frame, barrier)) {
@@ -520,13 +584,19 @@ class GatewayLink implements Link {
 	 * Sends the frames whose data has reached the archive. Called by the dispatcher.
 	 */
 	void releaseFrames() {
-		if (this.held.isEmpty()) {
-			return;
+		ArchiveGate gate = this.gateway.archiveGate();
+		long passed = gate.passed();
+		if (!this.held.isEmpty()) {
+			for (ServerFrame frame = this.held.poll(passed); frame != null; frame = this.held.poll(passed)) {
+				transmit(frame);
+			}
+			this.answers.resume();
 		}
-		for (ServerFrame frame = this.held.poll(); frame != null; frame = this.held.poll()) {
-			transmit(frame);
+		reportArchive(0);
+		if (this.endBarrier >= 0 && (this.endBarrier <= passed || gate.outage() != null)) {
+			this.endBarrier = -1;
+			deliver(new ServerFrame.Expired(this.session));
 		}
-		this.answers.resume();
 	}
 
 	long heldWeight() {
@@ -534,12 +604,11 @@ class GatewayLink implements Link {
 	}
 
 	// The lease is checked after the archive has the data. A new history reads the
-	// archive
-	// after the lease has ended, and so finds everything that was answered.
+	// archive after the lease has ended, and so finds everything that was answered.
 	private void transmit(ServerFrame frame) {
 		if (!this.gateway.info().servingLease().isValid()) {
 			// Closes the link at once, so that no later frame follows the dropped one.
-			disconnect(PAUSED);
+			disconnect(paused());
 			close();
 		}
 		else if (!this.closed.get()) {

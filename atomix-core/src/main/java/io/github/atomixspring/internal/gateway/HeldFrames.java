@@ -20,12 +20,14 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 import io.github.atomixspring.internal.link.Frames;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The frames of one link that wait for the archive, and those behind them. Used by the
- * dispatcher, except for {@link #weight()}.
+ * The frames of one link that wait for the archive, and those behind them. Only a session
+ * of an earlier release, or in a cluster below {@link FeatureLevel#ARCHIVE_BARRIERS},
+ * needs this. Used by the dispatcher, except for {@link #weight()}.
  */
 final class HeldFrames {
 
@@ -60,7 +62,7 @@ final class HeldFrames {
 	 * Adds a frame.
 	 * @return false if too much waits
 	 */
-	boolean add(ServerFrame frame, ArchiveGate.Barrier barrier) {
+	boolean add(ServerFrame frame, long barrier) {
 		Held held = new Held(frame, barrier, Frames.weight(frame), !Frames.isBulk(frame));
 		this.frames.add(held);
 		count(held, 1);
@@ -69,10 +71,11 @@ final class HeldFrames {
 
 	/**
 	 * Removes the next frame if it may leave.
+	 * @param passed the greatest barrier that is passed
 	 */
-	@Nullable ServerFrame poll() {
+	@Nullable ServerFrame poll(long passed) {
 		Held next = this.frames.peek();
-		if (next == null || !next.barrier().isPassed()) {
+		if (next == null || next.barrier() > passed) {
 			return null;
 		}
 		count(this.frames.remove(), -1);
@@ -88,7 +91,7 @@ final class HeldFrames {
 		return this.weight;
 	}
 
-	private record Held(ServerFrame frame, ArchiveGate.Barrier barrier, long weight, boolean ordered) {
+	private record Held(ServerFrame frame, long barrier, long weight, boolean ordered) {
 	}
 
 }

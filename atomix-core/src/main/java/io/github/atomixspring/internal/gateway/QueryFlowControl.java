@@ -111,10 +111,10 @@ final class QueryFlowControl implements StateTask {
 	 * @param id the number of the query
 	 */
 	void fail(long id, Result failure) {
-		send(id, 0, failure, ArchiveGate.Barrier.NONE);
+		send(id, 0, failure, 0);
 	}
 
-	private void send(long id, long index, Result result, ArchiveGate.Barrier barrier) {
+	private void send(long id, long index, Result result, long barrier) {
 		long weight = result.weight();
 		if (weight > AppliedFrames.MAX_BYTES) {
 			send(id, index, ErrorCode.LIMIT.failure("The answer has " + weight + " bytes; the limit is "
@@ -123,7 +123,7 @@ final class QueryFlowControl implements StateTask {
 		}
 		this.undelivered.addAndGet(weight + ANSWER_OVERHEAD);
 		this.gateway.dispatcher().send(weight, () -> {
-			this.link.deliver(new ServerFrame.Answer(id, index, result), barrier);
+			this.link.answer(new ServerFrame.Answer(id, index, result, barrier));
 			if (this.undelivered.addAndGet(-weight - ANSWER_OVERHEAD) == 0) {
 				resume();
 			}

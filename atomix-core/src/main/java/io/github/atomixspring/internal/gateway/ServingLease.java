@@ -77,6 +77,14 @@ public interface ServingLease {
 		return null;
 	}
 
+	/**
+	 * Returns why the lease cannot be renewed, or null if the registry is not known to be
+	 * down.
+	 */
+	default @Nullable String outage() {
+		return null;
+	}
+
 	default boolean isValid() {
 		return remainingMillis() > 0;
 	}

@@ -50,11 +50,12 @@ final class WaitingFrames {
 	}
 
 	/**
-	 * Adds a frame. The answer to a keep-alive overtakes bulk data.
+	 * Adds a frame. The answer to a keep-alive and the news of the archive overtake bulk
+	 * data.
 	 */
 	void add(ServerFrame frame) {
-		if (frame instanceof ServerFrame.Alive alive) {
-			addAlive(alive);
+		if (frame instanceof ServerFrame.Alive || frame instanceof ServerFrame.Archived) {
+			addAheadOfBulk(frame);
 			return;
 		}
 		if (frame instanceof ServerFrame.Applied applied && hasResync(applied)) {
@@ -63,7 +64,7 @@ final class WaitingFrames {
 		this.frames.add(counted(frame));
 	}
 
-	private void addAlive(ServerFrame.Alive alive) {
+	private void addAheadOfBulk(ServerFrame frame) {
 		ListIterator<Waiting> place = this.frames.listIterator(this.frames.size());
 		while (place.hasPrevious()) {
 			if (!Frames.isBulk(place.previous().frame())) {
@@ -71,7 +72,7 @@ final class WaitingFrames {
 				break;
 			}
 		}
-		place.add(counted((place.hasNext()) ? alive.overtaking() : alive));
+		place.add(counted((place.hasNext() && frame instanceof ServerFrame.Alive alive) ? alive.overtaking() : frame));
 	}
 
 	private static boolean hasResync(ServerFrame.Applied applied) {
@@ -104,7 +105,11 @@ final class WaitingFrames {
 						: List.of(new NumberedEvent(applied.events().get(0).number(), new Event.Resync()));
 				dropping = true;
 				if (!events.isEmpty() || !applied.results().isEmpty()) {
-					this.frames.add(counted(new ServerFrame.Applied(applied.index(), events, applied.results())));
+					ServerFrame.Barriers barriers = applied.barriers();
+					this.frames.add(counted(new ServerFrame.Applied(applied.index(), events, applied.results(),
+							(barriers != null)
+									? new ServerFrame.Barriers(List.of(), barriers.results(), barriers.overtaken())
+									: null)));
 				}
 			}
 			else {

@@ -171,8 +171,12 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 	 * @param lag for how many milliseconds the archive has lacked a change, if it leads
 	 * @param size the bytes in the archive, if it leads
 	 * @param problem why it cannot write to the archive, or null
+	 * @param history the history of {@code stored}, or 0 from an earlier release
+	 * @param stored the index up to which it knows the archive to have that history
+	 * @param outage why it refuses the calls that need the archive, if it leads
 	 */
-	public record Archive(int mode, boolean loading, boolean stuck, long lag, long size, @Nullable String problem) {
+	public record Archive(int mode, boolean loading, boolean stuck, long lag, long size, @Nullable String problem,
+			long history, long stored, @Nullable String outage) {
 
 		/**
 		 * The node uses the archive if the record says that the cluster is persistent.

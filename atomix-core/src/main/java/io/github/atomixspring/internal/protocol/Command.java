@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A command on a primitive. Its answer is a {@link Result}. Durations are milliseconds of
@@ -47,6 +48,13 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	 * Returns the primitive the command is for.
 	 */
 	PrimitiveId target();
+
+	/**
+	 * Returns all primitives that the command reads or changes.
+	 */
+	default Stream<PrimitiveId> primitives() {
+		return Stream.of(target());
+	}
 
 	/**
 	 * Returns from which {@link FeatureLevel} of the cluster on there is this command.

@@ -74,7 +74,12 @@ public enum ErrorCode {
 	/**
 	 * The members have too little memory.
 	 */
-	MEMORY(22);
+	MEMORY(22),
+
+	/**
+	 * The archive is down.
+	 */
+	ARCHIVE(23);
 
 	private final int code;
 

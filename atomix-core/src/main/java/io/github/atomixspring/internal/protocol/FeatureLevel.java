@@ -135,6 +135,12 @@ public final class FeatureLevel {
 	public static final int CACHES = 5;
 
 	/**
+	 * Every leader reports the progress of the archive, so sessions hold answers back
+	 * themselves.
+	 */
+	public static final int ARCHIVE_BARRIERS = 5;
+
+	/**
 	 * The greatest level that this software knows.
 	 */
 	public static final int LATEST = OUTBOX;

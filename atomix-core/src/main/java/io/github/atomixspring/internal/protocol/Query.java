@@ -38,6 +38,15 @@ public sealed interface Query extends Operation permits Query.Inspect, Query.Lis
 	@Nullable PrimitiveId target();
 
 	/**
+	 * Returns whether this is a query of monitoring. Those never wait for the archive,
+	 * since they are needed most while it fails.
+	 */
+	default boolean isMonitoring() {
+		return this instanceof ListSessions || this instanceof Inspect || this instanceof TaskMessages.Page
+				|| (this instanceof TaskMessages.Count count && count.monitoring());
+	}
+
+	/**
 	 * Lists primitives in the order of their ids. Answers {@link Result.Primitives}.
 	 *
 	 * @param type the code of a type, or zero for all

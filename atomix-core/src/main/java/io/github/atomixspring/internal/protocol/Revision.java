@@ -48,6 +48,12 @@ public final class Revision {
 	public static final int VALUE_FORMATS = 2;
 
 	/**
+	 * The session obeys {@link ServerFrame.Barriers}, and understands
+	 * {@link ErrorCode#ARCHIVE}.
+	 */
+	public static final int ARCHIVE_BARRIERS = 2;
+
+	/**
 	 * The revision of this software.
 	 */
 	public static final int LATEST = FOREIGN_CAPACITIES;

@@ -74,9 +74,16 @@ public sealed interface ServerFrame {
 	 * Too much waits at this member. The link is closed after it; try again later.
 	 *
 	 * @param reason the limit
+	 * @param outage whether the cluster is paused because its registry is down, so that
+	 * operations would wait in vain
 	 */
 	@Kind(4)
-	record Busy(String reason) implements ServerFrame {
+	record Busy(String reason, boolean outage) implements ServerFrame {
+
+		public Busy(String reason) {
+			this(reason, false);
+		}
+
 		public Busy {
 			RequiredFields.check(reason);
 		}
@@ -126,12 +133,61 @@ public sealed interface ServerFrame {
 	 * @param index the log index
 	 * @param events the events, in order, with consecutive numbers
 	 * @param results the answers, in order
+	 * @param barriers what they wait for, or null if none waits
 	 */
 	@Kind(8)
-	record Applied(long index, List<NumberedEvent> events, List<NumberedResult> results) implements ServerFrame {
+	record Applied(long index, List<NumberedEvent> events, List<NumberedResult> results,
+			@OmitIfNull @Nullable Barriers barriers) implements ServerFrame {
+
+		public Applied(long index, List<NumberedEvent> events, List<NumberedResult> results) {
+			this(index, events, results, null);
+		}
+
 		public Applied {
 			events = List.copyOf(events);
 			results = List.copyOf(results);
+		}
+
+	}
+
+	/**
+	 * The log indexes that the archive must reach before a session may show the events
+	 * and results of a frame. An index of 0, or a missing one, is no barrier.
+	 *
+	 * @param events the barrier of each event
+	 * @param results the barrier of each result
+	 * @param overtaken the last write that a lock, permit or leadership in the frame is
+	 * ahead of. Until the archive has it, the session reads only through the leader
+	 */
+	record Barriers(List<Long> events, List<Long> results, long overtaken) {
+
+		/**
+		 * The barriers of a frame in which nothing waits.
+		 */
+		public static final Barriers NONE = new Barriers(List.of(), List.of(), 0);
+
+		public Barriers {
+			events = List.copyOf(events);
+			results = List.copyOf(results);
+		}
+
+		public long ofEvent(int position) {
+			return (position < this.events.size()) ? this.events.get(position) : 0;
+		}
+
+		public long ofResult(int position) {
+			return (position < this.results.size()) ? this.results.get(position) : 0;
+		}
+
+		/**
+		 * Returns the greatest barrier of an event or a result.
+		 */
+		public long max() {
+			long max = 0;
+			for (int i = 0; i < Math.max(this.events.size(), this.results.size()); i++) {
+				max = Math.max(max, Math.max(ofEvent(i), ofResult(i)));
+			}
+			return max;
 		}
 
 	}
@@ -142,9 +198,15 @@ public sealed interface ServerFrame {
 	 * @param id the number of the request
 	 * @param index the log index of the state that was read
 	 * @param result the answer
+	 * @param barrier the log index that the archive must reach before it is shown, or 0
 	 */
 	@Kind(9)
-	record Answer(long id, long index, Result result) implements ServerFrame {
+	record Answer(long id, long index, Result result, long barrier) implements ServerFrame {
+
+		public Answer(long id, long index, Result result) {
+			this(id, index, result, 0);
+		}
+
 		public Answer {
 			RequiredFields.check(result);
 		}
@@ -193,6 +255,16 @@ public sealed interface ServerFrame {
 	 */
 	@Kind(20)
 	record Resend(long first) implements ServerFrame {
+	}
+
+	/**
+	 * The state of the archive has changed.
+	 *
+	 * @param index the greatest barrier that is passed
+	 * @param outage why operations should not wait for the others, or null
+	 */
+	@Kind(250)
+	record Archived(long index, @Nullable String outage) implements ServerFrame {
 	}
 
 }

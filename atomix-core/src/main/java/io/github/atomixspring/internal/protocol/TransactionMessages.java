@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.keyform.KeyForms;
 import org.jspecify.annotations.Nullable;
@@ -59,6 +60,12 @@ public final class TransactionMessages {
 			guards = List.copyOf(guards);
 			reads = List.copyOf(reads);
 			writes = List.copyOf(writes);
+		}
+
+		@Override
+		public Stream<PrimitiveId> primitives() {
+			return Stream.concat(Stream.concat(this.guards.stream(), this.reads.stream()).map(Expectation::primitive),
+					this.writes.stream().map(Command::target));
 		}
 
 		@Override

@@ -21,9 +21,11 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,14 +128,15 @@ final class CommandQueue {
 
 	/**
 	 * Takes answers.
-	 * @param index the log index at which they were made
-	 * @param results the answers
 	 * @return the commands whose answers can be given out now, in order
 	 */
-	List<PendingCommand> answered(long index, List<NumberedResult> results) {
+	List<PendingCommand> answered(ServerFrame.Applied frame) {
+		ServerFrame.Barriers barriers = Objects.requireNonNullElse(frame.barriers(), ServerFrame.Barriers.NONE);
+		int position = 0;
 		Iterator<PendingCommand> cursor = this.sent.iterator();
 		long last = 0;
-		for (NumberedResult result : results) {
+		for (NumberedResult result : frame.results()) {
+			long barrier = barriers.ofResult(position++);
 			if (result.sequence() <= last) {
 				cursor = this.sent.iterator();
 			}
@@ -143,7 +146,8 @@ final class CommandQueue {
 				if (command.sequence == last) {
 					if (command.result == null) {
 						command.result = result.result();
-						command.index = index;
+						command.index = frame.index();
+						command.barrier = barrier;
 					}
 					break;
 				}

@@ -44,10 +44,10 @@ final class EventProgress {
 	}
 
 	/**
-	 * Takes note that an event was handed out.
+	 * Takes note that all events up to a number were handed out.
 	 */
 	void delivered(long number) {
-		this.delivered = number;
+		this.delivered = Math.max(this.delivered, number);
 	}
 
 	/**

@@ -26,6 +26,7 @@ import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.InsufficientStorageException;
 import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,10 +52,20 @@ final class Failures {
 		if (code == ErrorCode.MEMORY) {
 			return new InsufficientMemoryException(failure.message());
 		}
+		if (code == ErrorCode.ARCHIVE) {
+			return inOutage(failure.message());
+		}
 		if (code == ErrorCode.CONFIGURATION) {
 			return new ConfigurationMismatchException(failure.message());
 		}
 		return new CommandRejectedException(failure.message(), failure.code());
+	}
+
+	/**
+	 * Returns the exception for an operation that was refused because a store is down.
+	 */
+	static UnavailableException inOutage(String reason) {
+		return new UnavailableException(reason + ". The operation had no effect", null);
 	}
 
 	/**

@@ -46,6 +46,8 @@ final class LocalReads {
 	 */
 	private volatile EventProgress progress = new EventProgress(0);
 
+	private volatile boolean suspended;
+
 	LocalReads(@Nullable LocalReader reader) {
 		this.reader = reader;
 	}
@@ -55,7 +57,7 @@ final class LocalReads {
 	 * @return the read, or null if the member cannot be asked
 	 */
 	@Nullable Read read(Query query) {
-		if (this.reader == null) {
+		if (this.reader == null || this.suspended) {
 			return null;
 		}
 		EventProgress asked = this.progress;
@@ -84,6 +86,13 @@ final class LocalReads {
 		}
 		saw(answer.index());
 		return answer.result();
+	}
+
+	/**
+	 * Sets whether all reads go to the leader, which knows what the archive has.
+	 */
+	void setSuspended(boolean suspended) {
+		this.suspended = suspended;
 	}
 
 	/**

@@ -18,7 +18,9 @@ package io.github.atomixspring.internal.session;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.Sequenced;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * A command from its submission to its answer. Guarded by the lock of the session.
  */
 final class PendingCommand {
+
+	final PrimitiveId primitive;
 
 	final byte[] bytes;
 
@@ -54,11 +58,18 @@ final class PendingCommand {
 	long index;
 
 	/**
+	 * The log index that the archive must reach before the answer is shown, or 0.
+	 */
+	long barrier;
+
+	/**
 	 * Whether its fate was decided for those who wait: answered, failed or timed out.
 	 */
 	boolean settled;
 
-	PendingCommand(byte[] bytes, byte @Nullable [] renewed, long deadline, CompletableFuture<Result> future) {
+	PendingCommand(PrimitiveId primitive, byte[] bytes, byte @Nullable [] renewed, long deadline,
+			CompletableFuture<Result> future) {
+		this.primitive = primitive;
 		this.bytes = bytes;
 		this.renewed = renewed;
 		this.deadline = deadline;
@@ -75,13 +86,25 @@ final class PendingCommand {
 	}
 
 	/**
+	 * Fails the command because a store is down.
+	 * @param session the session it left in, if it did
+	 */
+	void completeInOutage(long session, String reason) {
+		String operation = session + "/" + this.sequence;
+		this.future.completeExceptionally((this.sequence == 0) ? Failures.inOutage(reason)
+				: new UnknownOutcomeException(operation,
+						reason + ". The outcome of operation " + operation + " is unknown: it may still take effect",
+						null));
+	}
+
+	/**
 	 * Gives out what is known of a command that left and gets no answer any more.
 	 * @param session the session it left in
 	 * @param reason why there will be no answer
 	 */
 	void completeLost(long session, String reason) {
 		Result kept = this.result;
-		if (kept != null) {
+		if (kept != null && this.barrier == 0) {
 			Failures.complete(this.future, kept);
 			return;
 		}

@@ -16,8 +16,8 @@
 
 package io.github.atomixspring.internal.session;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -72,13 +72,15 @@ final class PendingOperations {
 
 	private final LocalReads localReads;
 
-	private final EventDispatcher dispatcher;
+	private final Deliveries deliveries;
 
 	private final CommandQueue commands;
 
 	private final QueryQueue queries = new QueryQueue();
 
 	private final EventNumbers events = new EventNumbers();
+
+	private final HeldAnswers held = new HeldAnswers();
 
 	private final RefusalPause pause = new RefusalPause();
 
@@ -119,7 +121,7 @@ final class PendingOperations {
 		this.lifecycle = lifecycle;
 		this.connection = connection;
 		this.localReads = localReads;
-		this.dispatcher = dispatcher;
+		this.deliveries = new Deliveries(section, localReads, dispatcher, this.events, this.queries, this.held);
 		this.commands = new CommandQueue(config.maxBatchesInFlight());
 		this.deadlines = section.new Alarm(this::expireTimedOut);
 		this.outageDeadlines = section.new Alarm(this::expireTimedOut);
@@ -146,7 +148,7 @@ final class PendingOperations {
 					this.lifecycle.requireNoObstacle();
 				}
 				this.pause.check(command, this.section.now());
-				PendingCommand pending = new PendingCommand(bytes, renewedBytes, deadline(), future);
+				PendingCommand pending = new PendingCommand(command.target(), bytes, renewedBytes, deadline(), future);
 				this.commands.add(pending, awaited);
 				awaitDeadline(pending.deadline);
 				sendPending();
@@ -202,7 +204,7 @@ final class PendingOperations {
 	void query(Query query, boolean linearizable, LocalReads.@Nullable Read read, CompletableFuture<Result> future) {
 		byte[] bytes = MessageCodec.QUERY.encode(query);
 		try {
-			PendingQuery pending = this.section.call(() -> add(bytes, linearizable, read != null, future));
+			PendingQuery pending = this.section.call(() -> add(query, bytes, linearizable, read != null, future));
 			if (read != null) {
 				read.answer().whenComplete((answer, failure) -> this.section.run(() -> readLocally(pending, read)));
 			}
@@ -212,10 +214,11 @@ final class PendingOperations {
 		}
 	}
 
-	private PendingQuery add(byte[] bytes, boolean linearizable, boolean local, CompletableFuture<Result> future) {
+	private PendingQuery add(Query query, byte[] bytes, boolean linearizable, boolean local,
+			CompletableFuture<Result> future) {
 		requireAcceptable(bytes);
 		this.lifecycle.requireNoObstacle();
-		PendingQuery pending = this.queries.add(bytes, linearizable,
+		PendingQuery pending = this.queries.add((query.isMonitoring()) ? null : query.target(), bytes, linearizable,
 				(linearizable) ? this.commands.lastUnawaited() : null, deadline(), future);
 		awaitDeadline(pending.deadline);
 		if (local) {
@@ -241,11 +244,13 @@ final class PendingOperations {
 
 	private void requireAcceptable(byte[] bytes) {
 		this.lifecycle.requireRunning();
+		this.pause.checkOutage(this.section.now());
 		if (bytes.length > this.config.maxCommandBytes()) {
 			throw new LimitExceededException(
 					"The operation has " + bytes.length + " bytes; the limit is " + this.config.maxCommandBytes());
 		}
-		if (this.commands.bytes() + this.queries.bytes() + bytes.length > this.config.maxBytesInFlight()) {
+		if (this.commands.bytes() + this.held.bytes() + this.queries.bytes() + bytes.length > this.config
+			.maxBytesInFlight()) {
 			throw new LimitExceededException("The pending operations of node '" + this.config.node()
 					+ "' exceed the limit of " + this.config.maxBytesInFlight() + " bytes");
 		}
@@ -294,6 +299,8 @@ final class PendingOperations {
 	void reconnected() {
 		this.commands.linkLost();
 		this.queries.linkLost();
+		this.deliveries.reconnected();
+		this.pause.endOutage();
 	}
 
 	/**
@@ -378,16 +385,8 @@ final class PendingOperations {
 			this.connection.fail("an event could not be decoded");
 			return true;
 		}
-		this.localReads.saw(applied.index());
 		this.pause.answered(applied.results(), this.section.now());
-		List<PendingCommand> answered = this.commands.answered(applied.index(), applied.results());
-		if (!fresh.isEmpty() || !answered.isEmpty()) {
-			EventProgress progress = this.localReads.progress();
-			this.section.deliver(() -> deliver(progress, fresh, answered));
-		}
-		if (answered.size() > 1 && answered.size() <= MAX_RESULTS_TO_HOLD_FOR) {
-			holdUntilDelivered();
-		}
+		holdUntilDelivered(this.deliveries.applied(this.session, applied, fresh, this.commands.answered(applied)));
 		sendPending();
 		return true;
 	}
@@ -416,7 +415,10 @@ final class PendingOperations {
 	 * Holds commands back until the results are delivered. Their callers submit again one
 	 * by one, and the first of them would otherwise get a batch of its own.
 	 */
-	private void holdUntilDelivered() {
+	private void holdUntilDelivered(int results) {
+		if (results <= 1 || results > MAX_RESULTS_TO_HOLD_FOR) {
+			return;
+		}
 		this.holds++;
 		this.section.deliver(() -> this.section.run(() -> {
 			this.holds--;
@@ -424,14 +426,12 @@ final class PendingOperations {
 		}));
 	}
 
-	private void deliver(EventProgress progress, List<NumberedEvent> fresh, List<PendingCommand> answered) {
-		for (NumberedEvent event : fresh) {
-			this.dispatcher.event(event.event());
-			progress.delivered(event.number());
-		}
-		for (PendingCommand command : answered) {
-			Failures.complete(command.future, Objects.requireNonNull(command.result));
-		}
+	/**
+	 * Takes news of the archive.
+	 */
+	void archived(ServerFrame.Archived report) {
+		holdUntilDelivered(this.deliveries.archived(this.session, report));
+		sendPending();
 	}
 
 	/**
@@ -440,14 +440,9 @@ final class PendingOperations {
 	void answered(ServerFrame.Answer answer) {
 		PendingQuery query = this.queries.answered(answer);
 		if (query != null) {
-			complete(query, answer);
+			this.deliveries.answered(this.session, query, answer);
 		}
 		sendPending();
-	}
-
-	private void complete(PendingQuery query, ServerFrame.Answer answer) {
-		this.localReads.saw(answer.index());
-		this.section.deliver(() -> Failures.complete(query.future, answer.result()));
 	}
 
 	private void expireTimedOut() {
@@ -469,7 +464,7 @@ final class PendingOperations {
 
 	private void expire(long now, String within) {
 		long current = this.session;
-		List<PendingCommand> late = this.commands.timedOut(now);
+		List<PendingCommand> late = takeTimedOut(now);
 		List<PendingQuery> lateQueries = this.queries.timedOut(now);
 		if (!late.isEmpty() || !lateQueries.isEmpty()) {
 			this.section.deliver(() -> {
@@ -479,7 +474,7 @@ final class PendingOperations {
 			});
 		}
 		sendPending();
-		PendingCommand command = this.commands.oldest();
+		PendingCommand command = (this.held.oldest() != null) ? this.held.oldest() : this.commands.oldest();
 		PendingQuery query = this.queries.oldest();
 		if (query != null && (command == null || query.deadline - command.deadline < 0)) {
 			awaitDeadline(query.deadline);
@@ -487,6 +482,27 @@ final class PendingOperations {
 		else if (command != null) {
 			awaitDeadline(command.deadline);
 		}
+	}
+
+	private List<PendingCommand> takeTimedOut(long now) {
+		List<PendingCommand> late = new ArrayList<>(this.held.timedOut(now));
+		late.addAll(this.commands.timedOut(now));
+		return late;
+	}
+
+	/**
+	 * Fails all operations, and those of the next moments, because the cluster is paused
+	 * until its registry is back.
+	 */
+	void failInOutage(String reason) {
+		this.pause.beginOutage(reason, this.section.now());
+		long current = this.session;
+		List<PendingCommand> failed = takeTimedOut(deadline());
+		List<PendingQuery> failedQueries = this.queries.clear();
+		this.section.deliver(() -> {
+			failed.forEach((command) -> command.completeInOutage(current, reason));
+			failedQueries.forEach((query) -> query.future.completeExceptionally(Failures.inOutage(reason)));
+		});
 	}
 
 	private static void timeOut(PendingCommand command, long session, String within) {
@@ -518,7 +534,8 @@ final class PendingOperations {
 	 */
 	void end(String reason) {
 		long ended = this.session;
-		List<PendingCommand> lost = this.commands.sessionEnded();
+		List<PendingCommand> lost = new ArrayList<>(this.deliveries.end());
+		lost.addAll(this.commands.sessionEnded());
 		if (!lost.isEmpty()) {
 			this.section.deliver(() -> lost.forEach((command) -> command.completeLost(ended, reason)));
 		}

@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.session;
 
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,11 @@ import org.jspecify.annotations.Nullable;
 final class PendingQuery {
 
 	final long id;
+
+	/**
+	 * The primitive behind whose held answers and events it stays, or null.
+	 */
+	final @Nullable PrimitiveId primitive;
 
 	final byte[] bytes;
 
@@ -56,9 +62,10 @@ final class PendingQuery {
 	 */
 	boolean onLink;
 
-	PendingQuery(long id, byte[] bytes, boolean linearizable, @Nullable PendingCommand after, long deadline,
-			CompletableFuture<Result> future) {
+	PendingQuery(long id, @Nullable PrimitiveId primitive, byte[] bytes, boolean linearizable,
+			@Nullable PendingCommand after, long deadline, CompletableFuture<Result> future) {
 		this.id = id;
+		this.primitive = primitive;
 		this.bytes = bytes;
 		this.linearizable = linearizable;
 		this.after = after;

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;
@@ -66,9 +67,9 @@ final class QueryQueue {
 	 * @param deadline when it times out
 	 * @param future takes the answer
 	 */
-	PendingQuery add(byte[] bytes, boolean linearizable, @Nullable PendingCommand after, long deadline,
-			CompletableFuture<Result> future) {
-		PendingQuery query = new PendingQuery(++this.lastId, bytes, linearizable, after, deadline, future);
+	PendingQuery add(@Nullable PrimitiveId primitive, byte[] bytes, boolean linearizable,
+			@Nullable PendingCommand after, long deadline, CompletableFuture<Result> future) {
+		PendingQuery query = new PendingQuery(++this.lastId, primitive, bytes, linearizable, after, deadline, future);
 		this.pending.put(query.id, query);
 		this.bytes += size(query);
 		return query;
@@ -113,7 +114,7 @@ final class QueryQueue {
 	}
 
 	/**
-	 * Takes an answer.
+	 * Takes an answer. Its query stays here until it is removed.
 	 * @return the query it is for, or null if it is not good for any
 	 */
 	@Nullable PendingQuery answered(ServerFrame.Answer answer) {
@@ -127,7 +128,7 @@ final class QueryQueue {
 			this.unsent.addFirst(query);
 			return null;
 		}
-		remove(query);
+		setOnLink(query, false);
 		return query;
 	}
 

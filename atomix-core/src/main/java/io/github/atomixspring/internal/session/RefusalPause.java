@@ -25,20 +25,51 @@ import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.Releasing;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.UnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps commands from leaving for a moment after the cluster has refused one for lack of
  * room or memory: each refusal has a place in the log, and a caller that tries again and
- * again would fill the rest of the disk with them. Guarded by the lock of the session.
+ * again would fill the rest of the disk with them. While the cluster says that it is
+ * paused in an outage of its registry, no operation leaves. Guarded by the lock of the
+ * session.
  */
 final class RefusalPause {
 
 	private static final long PAUSE = TimeUnit.SECONDS.toNanos(1);
 
+	/**
+	 * A paused leader repeats its reason at least once a second, with each refused link.
+	 */
+	private static final long OUTAGE_MEMORY = TimeUnit.SECONDS.toNanos(5);
+
 	private Result.@Nullable Failure refusal;
 
 	private long end;
+
+	private @Nullable String outage;
+
+	private long outageEnd;
+
+	void beginOutage(String reason, long now) {
+		this.outage = reason;
+		this.outageEnd = now + OUTAGE_MEMORY;
+	}
+
+	void endOutage() {
+		this.outage = null;
+	}
+
+	/**
+	 * Checks that the cluster is not paused.
+	 * @throws UnavailableException if it is
+	 */
+	void checkOutage(long now) {
+		if (this.outage != null && now - this.outageEnd < 0) {
+			throw Failures.inOutage(this.outage);
+		}
+	}
 
 	/**
 	 * Takes note of answers.

@@ -108,6 +108,9 @@ final class SessionProtocol {
 		else if (frame instanceof ServerFrame.Answer answer) {
 			this.operations.answered(answer);
 		}
+		else if (frame instanceof ServerFrame.Archived archived) {
+			this.operations.archived(archived);
+		}
 		else if (frame instanceof ServerFrame.Alive alive) {
 			this.connection.members(alive.members());
 			this.operations.setKeyRenewalVersion(alive.renewal());
@@ -142,6 +145,9 @@ final class SessionProtocol {
 		}
 		else if (frame instanceof ServerFrame.Busy busy) {
 			this.connection.problem("the Raft leader has refused the connection for now: " + busy.reason());
+			if (busy.outage()) {
+				this.operations.failInOutage(busy.reason());
+			}
 			this.connection.reconnect(ReconnectBackoff::refused);
 		}
 	}

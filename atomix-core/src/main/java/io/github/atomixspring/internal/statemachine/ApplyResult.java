@@ -51,9 +51,11 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 	 * that lacks it gets the same effect when all of its sessions are ended.
 	 *
 	 * @param session the session whose command it was, or 0
+	 * @param result the position of the command's result among those for the session
 	 * @param primitive the primitive, or null if it may have been any
+	 * @param changes false if the result only shows the primitive
 	 */
-	public record Access(long session, @Nullable PrimitiveId primitive) {
+	public record Access(long session, int result, @Nullable PrimitiveId primitive, boolean changes) {
 	}
 
 	/**
@@ -90,8 +92,9 @@ public record ApplyResult(Map<Long, Delivery> deliveries, Map<String, Long> open
 			this.size = size;
 		}
 
-		void accessed(long session, @Nullable PrimitiveId primitive) {
-			Access access = new Access(session, primitive);
+		void accessed(long session, @Nullable PrimitiveId primitive, boolean changes) {
+			Delivery delivery = this.deliveries.get(session);
+			Access access = new Access(session, (delivery != null) ? delivery.results().size() : 0, primitive, changes);
 			if (this.accesses.isEmpty() || !access.equals(this.accesses.get(this.accesses.size() - 1))) {
 				this.accesses.add(access);
 			}

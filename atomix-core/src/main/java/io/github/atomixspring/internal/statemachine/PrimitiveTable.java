@@ -25,7 +25,6 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.ObjLongConsumer;
 import java.util.function.ToIntFunction;
 
 import io.github.atomixspring.internal.keyform.KeyForms;
@@ -63,18 +62,17 @@ final class PrimitiveTable {
 
 	private final ToIntFunction<Command> commandLevels;
 
-	private final ObjLongConsumer<PrimitiveId> accesses;
+	private final AccessListener accesses;
 
 	/**
 	 * Creates an empty table.
 	 * @param sessions the open sessions
 	 * @param context what services see of the state
 	 * @param commandLevels tells from which feature level on there is a command
-	 * @param accesses is told of each primitive that a command or a timer uses, with the
-	 * session or 0
+	 * @param accesses is told of each primitive that a command or a timer uses
 	 */
 	PrimitiveTable(SessionTable sessions, Context context, ToIntFunction<Command> commandLevels,
-			ObjLongConsumer<PrimitiveId> accesses) {
+			AccessListener accesses) {
 		this.accesses = accesses;
 		this.sessions = sessions;
 		this.context = context;
@@ -107,6 +105,22 @@ final class PrimitiveTable {
 	}
 
 	/**
+	 * Reports the primitives that the result of a repeated command shows.
+	 */
+	void repeat(byte[] bytes, SessionRecord session) {
+		try {
+			show(MessageCodec.COMMAND.decode(bytes), session);
+		}
+		catch (ProtocolException ex) {
+			this.accesses.accessed(session.id(), null, false);
+		}
+	}
+
+	private void show(Command command, SessionRecord session) {
+		command.primitives().forEach((primitive) -> this.accesses.accessed(session.id(), primitive, false));
+	}
+
+	/**
 	 * Returns what earlier software does not know of a command.
 	 * @return the command, or the first one in it, that does not exist at this level; or
 	 * null
@@ -123,9 +137,7 @@ final class PrimitiveTable {
 
 	private Result commit(TransactionMessages.Commit commit, int bytes, SessionRecord session) {
 		// A conflict also tells the caller something about these primitives.
-		commit.guards().forEach((guard) -> this.accesses.accept(guard.primitive(), session.id()));
-		commit.reads().forEach((read) -> this.accesses.accept(read.primitive(), session.id()));
-		commit.writes().forEach((write) -> this.accesses.accept(write.target(), session.id()));
+		show(commit, session);
 		Result refusal = CommitCheck.check(commit, bytes, this::find, this.context);
 		if (refusal != null) {
 			return refusal;
@@ -147,10 +159,12 @@ final class PrimitiveTable {
 		if (command instanceof MapMessages.MarkAsCache) {
 			return markAsCache(target, session);
 		}
-		if (!(command instanceof Command.Listen || command instanceof Command.Unlisten)) {
-			this.accesses.accept(target, session.id());
-		}
 		Service service = this.services.get(target);
+		if (!(command instanceof Command.Listen || command instanceof Command.Unlisten)) {
+			boolean exists = command instanceof Command.Create create && service != null && service.isExplicit()
+					&& service.settings().equals(create.configuration());
+			this.accesses.accessed(session.id(), target, !exists);
+		}
 		if (command instanceof Command.Destroy) {
 			this.caches.remove(target);
 			return destroy(service);
@@ -176,7 +190,7 @@ final class PrimitiveTable {
 		// An archive without the mark would bring back the entries that are here now. An
 		// empty map has none, so a cache can also be first used while the archive fails.
 		if (this.caches.add(map) && !find(map).isEmpty()) {
-			this.accesses.accept(map, session.id());
+			this.accesses.accessed(session.id(), map, true);
 		}
 		return new Result.Done();
 	}
@@ -291,7 +305,7 @@ final class PrimitiveTable {
 	void timeOut(PrimitiveId primitive, Timer timer) {
 		Service service = this.services.get(primitive);
 		if (service != null) {
-			this.accesses.accept(primitive, 0);
+			this.accesses.accessed(0, primitive, true);
 			service.timeOut(timer.key(), timer.deadline(), this.context);
 			dispose(service);
 		}
@@ -450,6 +464,15 @@ final class PrimitiveTable {
 				session.interests().add(service.id());
 			}
 		}
+	}
+
+	/**
+	 * Is told of each {@link ApplyResult.Access}.
+	 */
+	interface AccessListener {
+
+		void accessed(long session, @Nullable PrimitiveId primitive, boolean changes);
+
 	}
 
 	/**

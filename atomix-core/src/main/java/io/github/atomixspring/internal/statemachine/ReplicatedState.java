@@ -122,7 +122,7 @@ public final class ReplicatedState {
 	ReplicatedState(int known, ToIntFunction<Command> commandLevels) {
 		this.known = known;
 		this.primitives = new PrimitiveTable(this.sessions, this.context, commandLevels,
-				(primitive, session) -> this.outcome.accessed(session, primitive));
+				(session, primitive, changes) -> this.outcome.accessed(session, primitive, changes));
 	}
 
 	/**
@@ -166,7 +166,7 @@ public final class ReplicatedState {
 	private void apply(LogEntry.Item item) {
 		if (item instanceof LogEntry.Restore || item instanceof LogEntry.Begin || item instanceof LogEntry.Raise
 				|| item instanceof LogEntry.Downtime) {
-			this.outcome.accessed(0, null);
+			this.outcome.accessed(0, null, true);
 		}
 		if (item instanceof LogEntry.Batch batch) {
 			applyBatch(batch);
@@ -310,8 +310,9 @@ public final class ReplicatedState {
 		}
 		for (Sequenced sequenced : batch.commands()) {
 			byte[] renewed = (this.level >= FeatureLevel.RENEWAL) ? sequenced.renewed() : null;
-			answer(session, sequenced.sequence(),
-					() -> this.primitives.apply((renewed != null) ? renewed : sequenced.command(), session));
+			byte[] command = (renewed != null) ? renewed : sequenced.command();
+			answer(session, sequenced.sequence(), () -> this.primitives.apply(command, session),
+					() -> this.primitives.repeat(command, session));
 		}
 	}
 
@@ -323,7 +324,7 @@ public final class ReplicatedState {
 		}
 		Result failure = new Result.Failure(refusal.code(), refusal.reason());
 		for (long number = refusal.first(); number <= refusal.last(); number++) {
-			answer(session, number, () -> failure);
+			answer(session, number, () -> failure, () -> this.outcome.accessed(session.id(), null, false));
 		}
 	}
 
@@ -331,12 +332,13 @@ public final class ReplicatedState {
 	 * Answers a command of a session in its turn.
 	 * @param sequence the number of the command
 	 * @param command applies it
+	 * @param repetition reports what the result shows, if the command was applied before
 	 */
-	private void answer(SessionRecord session, long sequence, Supplier<Result> command) {
+	private void answer(SessionRecord session, long sequence, Supplier<Result> command, Runnable repetition) {
 		if (sequence <= session.sequence()) {
 			NumberedResult kept = session.result(sequence);
 			if (kept != null) {
-				this.outcome.accessed(session.id(), null);
+				repetition.run();
 				this.outcome.result(session.id(), kept);
 			}
 		}

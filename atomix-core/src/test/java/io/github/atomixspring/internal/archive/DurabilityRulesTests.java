@@ -35,7 +35,7 @@ class DurabilityRulesTests {
 	@CsvSource(textBlock = """
 			'',        MAP,   prices,                SYNC
 			'',        LOCK,  prices,                TRANSIENT
-			'',        MAP,   atomix:rate-windows,   ASYNC
+			'',        MAP,   atomix:rate-windows,   BEST_EFFORT
 			'',        MAP,   atomix:{jobs}:clocks,  TRANSIENT
 			cache-*,   MAP,   cache-,                ASYNC
 			cache-*,   MAP,   my-cache-users,        SYNC

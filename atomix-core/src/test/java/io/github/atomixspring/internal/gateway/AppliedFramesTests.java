@@ -82,7 +82,7 @@ class AppliedFramesTests {
 	private static int assertComplete(List<NumberedEvent> events, List<NumberedResult> results) {
 		List<NumberedEvent> foundEvents = new ArrayList<>();
 		List<NumberedResult> foundResults = new ArrayList<>();
-		List<ServerFrame.Applied> frames = AppliedFrames.of(7, events, results);
+		List<ServerFrame.Applied> frames = AppliedFrames.of(7, events, results, null);
 		for (ServerFrame.Applied frame : frames) {
 			assertThat(frame.index()).isEqualTo(7);
 			assertThat(MessageCodec.SERVER_FRAME.encode(frame)).hasSizeLessThan(LARGEST_FRAME);
