@@ -44,9 +44,11 @@ import io.github.atomixspring.primitive.Registration;
  * When the session of this instance is suspended or expires, all locks that it holds are
  * lost permanently: if the session reconnects, they are released. Waiting threads keep
  * waiting; in a new session they move to the end of the queue. The timeout of
- * {@link #tryLock(Duration)} includes all network round trips. If a thread ends without
- * releasing the lock, the lock stays held until this object is closed or the session
- * ends.
+ * {@link #tryLock(Duration)} includes all network round trips, but the cluster always has
+ * a second for its first answer. Without that answer, or without a connection when the
+ * time runs out, it throws {@link io.github.atomixspring.primitive.UnavailableException}.
+ * If a thread ends without releasing the lock, the lock stays held until this object is
+ * closed or the session ends.
  *
  * @since 0.1.0
  */

@@ -155,7 +155,7 @@ final class LockProxy extends AbstractPrimitive implements DistributedLock {
 		boolean wait = !timeout.isNegative() && !timeout.isZero();
 		Wait<Grant> acquisition = begin(wait, lease);
 		if (wait) {
-			this.acquisitions.waits().limit(acquisition, Durations.bounded(timeout));
+			this.acquisitions.waits().limitAcquisition(acquisition, Durations.bounded(timeout));
 		}
 		return acquisition;
 	}

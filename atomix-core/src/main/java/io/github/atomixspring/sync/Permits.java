@@ -130,7 +130,7 @@ final class Permits implements WaitList.Protocol<PermitGrant> {
 		boolean queue = !timeout.isNegative() && !timeout.isZero();
 		Wait<PermitGrant> acquisition = begin(permits, queue);
 		if (queue) {
-			this.waits.limit(acquisition, Durations.bounded(timeout));
+			this.waits.limitAcquisition(acquisition, Durations.bounded(timeout));
 		}
 		return acquisition;
 	}

@@ -45,6 +45,8 @@ public final class Wait<T> {
 
 	private boolean withdrawing;
 
+	private boolean overdue;
+
 	/**
 	 * How many commands with the present number are not answered.
 	 */
@@ -116,6 +118,17 @@ public final class Wait<T> {
 
 	void markWithdrawing() {
 		this.withdrawing = true;
+	}
+
+	/**
+	 * Returns whether its time has run out, and it only waits for the first answer.
+	 */
+	boolean isOverdue() {
+		return this.overdue;
+	}
+
+	void markOverdue() {
+		this.overdue = true;
 	}
 
 	boolean isQueued() {

@@ -35,6 +35,7 @@ import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.PrimitiveSession;
 import io.github.atomixspring.session.SessionState;
@@ -71,6 +72,11 @@ import org.jspecify.annotations.Nullable;
 public final class WaitList<T> {
 
 	private static final Duration PAUSE = Duration.ofMillis(500);
+
+	/**
+	 * How long the cluster has for its first answer, however short a wait is.
+	 */
+	private static final Duration ANSWER_TIME = Duration.ofSeconds(1);
 
 	private final PrimitiveSession session;
 
@@ -145,8 +151,47 @@ public final class WaitList<T> {
 	 * @param timeout the time, positive
 	 */
 	public void limit(Wait<T> wait, Duration timeout) {
-		Registration timer = this.session.schedule(timeout, () -> end(wait));
+		after(timeout, wait, () -> stopWaiting(wait));
+	}
+
+	/**
+	 * Like {@link #limit}, for a wait whose empty outcome says that others have what it
+	 * asks for. Only the cluster can tell that, so without its word the wait ends with
+	 * {@link UnavailableException}.
+	 * @param timeout the time, positive
+	 */
+	public void limitAcquisition(Wait<T> wait, Duration timeout) {
+		after(timeout, wait, () -> {
+			wait.markOverdue();
+			if (wait.isQueued() || timeout.compareTo(ANSWER_TIME) >= 0) {
+				timeOut(wait, timeout);
+			}
+			else {
+				after(ANSWER_TIME.minus(timeout), wait, () -> timeOut(wait, ANSWER_TIME));
+			}
+		});
+	}
+
+	private void after(Duration delay, Wait<T> wait, Runnable step) {
+		Registration timer = this.session.schedule(delay, () -> this.mailbox.execute(() -> {
+			if (!wait.outcome().isDone()) {
+				step.run();
+			}
+		}));
 		wait.outcome().whenComplete((grant, ex) -> timer.close());
+	}
+
+	private void timeOut(Wait<T> wait, Duration waited) {
+		if (wait.isQueued() && !this.suspended) {
+			giveUp(wait);
+		}
+		else {
+			withdraw(wait,
+					new UnavailableException("The wait for '" + this.id.name() + "' has ended after "
+							+ waited.toMillis() + " ms, in which " + ((this.suspended)
+									? "this node had no connection to the cluster" : "the cluster did not answer")
+							+ ". Nothing was acquired", null));
+		}
 	}
 
 	/**
@@ -525,7 +570,7 @@ public final class WaitList<T> {
 			if (answer.collects()) {
 				wait.collecting();
 			}
-			if (hasEnded(wait)) {
+			if (hasEnded(wait) || wait.isOverdue()) {
 				giveUp(wait);
 			}
 		}

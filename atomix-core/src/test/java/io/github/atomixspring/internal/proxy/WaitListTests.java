@@ -19,6 +19,7 @@ package io.github.atomixspring.internal.proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
@@ -37,6 +38,9 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -97,6 +101,68 @@ class WaitListTests {
 		this.other.waits.withdraw(first);
 		assertThat(state().held()).isFalse();
 		assertThat(this.own.told).isEmpty();
+	}
+
+	@Test
+	void acquisitionThatTheClusterHasQueuedEndsEmpty() {
+		this.other.begin();
+		Wait<Long> wait = acquireWithin(Duration.ofMillis(10));
+		this.cluster.advance(Duration.ofMillis(10));
+		assertThat(wait.outcome()).isCompletedWithValue(Optional.empty());
+		assertThat(state().queueLength()).isZero();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10, 1000", "15000, 15000" })
+	void acquisitionWithoutAnAnswerIsUnavailableAndLeavesNothing(long timeout, long end) {
+		this.session.unlink();
+		Wait<Long> wait = acquireWithin(Duration.ofMillis(timeout));
+		this.cluster.advance(Duration.ofMillis(end - 1));
+		assertThat(wait.outcome()).isNotDone();
+		this.cluster.advance(Duration.ofMillis(1));
+		assertUnavailable(wait);
+		this.session.link();
+		assertThat(state().held()).isFalse();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void acquisitionThatIsShorterThanARoundTripEndsWithTheAnswer(boolean free) {
+		if (!free) {
+			this.other.begin();
+		}
+		this.session.unlink();
+		Wait<Long> wait = acquireWithin(Duration.ofMillis(10));
+		this.cluster.advance(Duration.ofMillis(20));
+		this.session.link();
+		assertThat(wait.outcome()).isCompletedWithValueMatching((grant) -> grant.isPresent() == free);
+		assertThat(state().queueLength()).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void queuedAcquisitionThatEndsWithoutAConnectionIsUnavailable(boolean expired) {
+		Wait<Long> first = this.other.begin();
+		Wait<Long> wait = acquireWithin(Duration.ofSeconds(2));
+		this.session.suspend();
+		if (expired) {
+			this.session.expire();
+		}
+		this.other.waits.withdraw(first);
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertUnavailable(wait);
+	}
+
+	private Wait<Long> acquireWithin(Duration timeout) {
+		Wait<Long> wait = this.own.begin();
+		this.own.waits.limitAcquisition(wait, timeout);
+		return wait;
+	}
+
+	private static void assertUnavailable(Wait<Long> wait) {
+		assertThat(wait.outcome()).failsWithin(Duration.ZERO)
+			.withThrowableThat()
+			.withCauseInstanceOf(UnavailableException.class);
 	}
 
 	@Test

@@ -25,7 +25,6 @@ import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.Locks;
-import io.github.atomixspring.session.SessionState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,10 +41,6 @@ public final class LockInstances {
 
 	public LockInstances(Supplier<Atomix> atomix) {
 		this.atomix = atomix;
-	}
-
-	boolean isConnected() {
-		return this.atomix.get().session().state() == SessionState.CONNECTED;
 	}
 
 	public Scheduler scheduler() {

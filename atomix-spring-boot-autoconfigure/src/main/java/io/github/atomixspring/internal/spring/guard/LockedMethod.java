@@ -59,12 +59,6 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	private static final Log logger = LogFactory.getLog(LockedMethod.class);
 
 	/**
-	 * The wait for a lock includes the round trip to the cluster, so a wait below this
-	 * one could run out although the lock is free.
-	 */
-	private static final Duration SHORT_WAIT = Duration.ofSeconds(1);
-
-	/**
 	 * Returns this method with the wait that applies to a call. By default, a task
 	 * listener hardly waits for the lock of one task, since its other tasks could run.
 	 */
@@ -155,8 +149,7 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	boolean acquire(DistributedLock lock, Waiter waiter) throws InterruptedException {
 		try (Registration waiting = this.entities.beforeWait()) {
 			Duration wait = (lock.isHeldByCurrentThread()) ? this.maxWait : waiter.awaitTurn(this.maxWait);
-			boolean held = wait != null
-					&& ((asksWithoutWaitFirst(wait) && tryLock(lock, Duration.ZERO)) || tryLock(lock, wait));
+			boolean held = wait != null && tryLock(lock, wait);
 			if (held) {
 				waiter.hold();
 			}
@@ -172,12 +165,6 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 
 	private boolean tryLock(DistributedLock lock, Duration wait) throws InterruptedException {
 		return (this.lease != null) ? lock.tryLock(wait, this.lease) : lock.tryLock(wait);
-	}
-
-	// A request without a wait awaits the answer of the cluster, which a node without a
-	// connection does not get.
-	private boolean asksWithoutWaitFirst(Duration wait) {
-		return !wait.isZero() && wait.compareTo(SHORT_WAIT) < 0 && this.instances.isConnected();
 	}
 
 	private boolean declaresInterruption() {
@@ -219,33 +206,8 @@ public record LockedMethod(GuardedMethod<Locked> guarded, NameTemplate name, Dur
 	 */
 	CompletableFuture<Optional<LockHandle>> acquire(AsyncDistributedLock lock) {
 		try (Registration waiting = this.entities.beforeWait()) {
-			if (!asksWithoutWaitFirst(this.maxWait)) {
-				return tryLock(lock, this.maxWait);
-			}
-			CompletableFuture<Optional<LockHandle>> result = new CompletableFuture<>();
-			attempt(lock, Duration.ZERO, result);
-			return result;
+			return (this.lease != null) ? lock.tryLock(this.maxWait, this.lease) : lock.tryLock(this.maxWait);
 		}
-	}
-
-	private void attempt(AsyncDistributedLock lock, Duration wait, CompletableFuture<Optional<LockHandle>> result) {
-		CompletableFuture<Optional<LockHandle>> request = tryLock(lock, wait);
-		result.whenComplete((handle, ex) -> request.cancel(true));
-		request.thenAccept((handle) -> {
-			if (handle.isEmpty() && wait.isZero() && !result.isDone()) {
-				attempt(lock, this.maxWait, result);
-			}
-			else if (!result.complete(handle)) {
-				handle.ifPresent(LockHandle::unlock);
-			}
-		}).exceptionally((failure) -> {
-			result.completeExceptionally(AtomixException.unwrap(failure));
-			return null;
-		});
-	}
-
-	private CompletableFuture<Optional<LockHandle>> tryLock(AsyncDistributedLock lock, Duration wait) {
-		return (this.lease != null) ? lock.tryLock(wait, this.lease) : lock.tryLock(wait);
 	}
 
 	/**

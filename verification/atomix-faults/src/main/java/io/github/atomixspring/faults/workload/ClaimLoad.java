@@ -38,9 +38,11 @@ import io.github.atomixspring.linearizability.LockModel.Answer;
 import io.github.atomixspring.linearizability.LockModel.Input;
 import io.github.atomixspring.linearizability.LockModel.Output;
 import io.github.atomixspring.linearizability.Operation;
+import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.lock.LockLostException;
 import io.github.atomixspring.lock.NotLockOwnerException;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
@@ -172,7 +174,9 @@ final class ClaimLoad implements Load {
 			this.surroundings.progress().ok();
 		}
 		catch (ExecutionException ex) {
-			if (ex.getCause() instanceof UnknownOutcomeException) {
+			// A wait that has ended without an answer is withdrawn behind its request.
+			if (ex.getCause() instanceof UnknownOutcomeException
+					|| (ex.getCause() instanceof UnavailableException && !wait.isZero())) {
 				doubt(caller.process(), owner, invoked);
 			}
 			else if (ex.getCause() instanceof AtomixException failure) {
@@ -211,7 +215,9 @@ final class ClaimLoad implements Load {
 
 	private boolean isAnswered() throws Exception {
 		try {
-			Load.await(this.surroundings.atomix().atomicLong(this.kind + "-doubts").async().incrementAndGet());
+			// Unlike a write, a lock is also answered while the archive is away.
+			Load.await(this.surroundings.atomix().lock(this.kind + "-doubts").async().tryLock())
+				.ifPresent(LockHandle::unlock);
 			return true;
 		}
 		catch (ExecutionException ex) {
