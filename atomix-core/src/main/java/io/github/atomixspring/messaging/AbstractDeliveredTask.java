@@ -29,6 +29,7 @@ import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.runtime.TaskDelivery;
 import io.github.atomixspring.primitive.AtomixException;
+import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.session.PrimitiveSession;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -117,6 +118,13 @@ abstract class AbstractDeliveredTask<T> implements Task<T>, TaskDelivery {
 			logger.debug("Task {} of the queue '{}' cannot begin now", id(), this.queue.name(), ex);
 			return false;
 		}
+	}
+
+	// A read would be answered without the archive. This write only states what is true.
+	@Override
+	public final CompletableFuture<Boolean> isClusterAvailable() {
+		return this.session.expose(this.session.submit(new TaskMessages.Begin(this.queue, fencingToken()))
+			.handle((result, ex) -> ex == null || AtomixException.unwrap(ex) instanceof CommandRejectedException));
 	}
 
 	@Override

@@ -32,6 +32,7 @@ import io.github.atomixspring.internal.protocol.DeliveryMessages;
 import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.runtime.TaskDelivery;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -139,6 +140,18 @@ class TaskQueueProxyTests {
 		assertThat(this.tasks.get(1).complete().join()).isTrue();
 		assertThat(this.tasks.get(0).isHeld()).isTrue();
 		assertThat(this.queue.statistics()).isEqualTo(new TaskQueueStatistics(1, 2, 1, 1));
+	}
+
+	@Test
+	void deliveryTellsWhetherTheClusterTakesWrites() {
+		this.queue.consume(EXPLICIT, this.tasks::add);
+		this.other.submit("a");
+		TaskDelivery delivery = (TaskDelivery) this.tasks.get(0);
+		this.session.refuse(TaskMessages.Begin.class);
+		assertThat(delivery.isClusterAvailable()).isCompletedWithValue(false);
+		this.session.loseAnswer(TaskMessages.Begin.class);
+		assertThat(delivery.isClusterAvailable()).isCompletedWithValue(false);
+		assertThat(delivery.isClusterAvailable()).isCompletedWithValue(true);
 	}
 
 	@Test

@@ -65,6 +65,13 @@ public interface TaskDelivery {
 	boolean announce(boolean lastAttempt);
 
 	/**
+	 * Asks whether the cluster can store changes of the queue at the moment, after the
+	 * method was called.
+	 * @return completes with false in an outage, and never fails
+	 */
+	CompletableFuture<Boolean> isClusterAvailable();
+
+	/**
 	 * Returns whether the consumer of the last attempt has crashed without having
 	 * {@linkplain #announce announced} it.
 	 */

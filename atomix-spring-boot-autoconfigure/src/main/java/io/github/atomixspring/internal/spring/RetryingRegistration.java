@@ -193,10 +193,12 @@ public final class RetryingRegistration<T> {
 	}
 
 	private void log(String failure) {
-		if (failure.equals(this.lastFailure)) {
+		// The message of an outage has times and counts that change with each attempt.
+		String kind = failure.replaceAll("\\d+", "");
+		if (kind.equals(this.lastFailure)) {
 			return;
 		}
-		this.lastFailure = failure;
+		this.lastFailure = kind;
 		String message = this.description + " is not registered yet and keeps retrying: " + failure;
 		if (this.quiet) {
 			logger.debug(message);

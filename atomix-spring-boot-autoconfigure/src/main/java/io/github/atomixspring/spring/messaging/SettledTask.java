@@ -65,6 +65,11 @@ final class SettledTask<T> implements Task<T> {
 		return !(this.task instanceof TaskDelivery delivery) || delivery.announce(lastAttempt);
 	}
 
+	CompletableFuture<Boolean> isClusterAvailable() {
+		return (this.task instanceof TaskDelivery delivery) ? delivery.isClusterAvailable()
+				: CompletableFuture.completedFuture(true);
+	}
+
 	boolean crashedUnannounced() {
 		return this.task instanceof TaskDelivery delivery && delivery.crashedUnannounced();
 	}

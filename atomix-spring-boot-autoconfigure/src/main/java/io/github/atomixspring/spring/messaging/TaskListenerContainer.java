@@ -43,6 +43,8 @@ import io.github.atomixspring.messaging.Task;
 import io.github.atomixspring.messaging.TaskHandler;
 import io.github.atomixspring.messaging.UnreadableTask;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.spring.limit.PermitNotAcquiredException;
 import io.github.atomixspring.spring.messaging.RunningCalls.Call;
 import io.github.atomixspring.spring.messaging.TaskErrorHandler.Decision;
@@ -55,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * To the queue all tasks are acknowledged explicitly. Only a call that has reached the
  * method is an attempt: a task that an advice keeps from it, or that comes while the
- * container stops, is postponed.
+ * container stops, is postponed. So is one that fails because the cluster is unavailable.
  *
  * @param <T> the type of the tasks
  */
@@ -75,6 +77,10 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 	 * Even reading a task can crash an instance, so these crashes have a limit too.
 	 */
 	private static final int MAX_UNANNOUNCED_CRASHES = 5;
+
+	private static final int MAX_CAUSES = 20;
+
+	private static final String OUTAGE = "outage";
 
 	private final Scheduler scheduler = Schedulers.fallback();
 
@@ -154,8 +160,36 @@ final class TaskListenerContainer<T> extends AbstractListenerContainer {
 		}
 		else {
 			this.method.handle(task, this.postponements.patience(task.id()))
-				.thenAccept((outcome) -> settle(task, outcome));
+				.thenAccept((outcome) -> settleUnlessInOutage(task, outcome));
 		}
+	}
+
+	// The exception alone does not tell: a request to a member that never replies ends
+	// with the same one, and must use up the attempts.
+	private void settleUnlessInOutage(SettledTask<T> task, CallOutcome outcome) {
+		if (!(outcome instanceof Failed failed) || task.isSettled() || !mayBeOutage(failed.failure())) {
+			settle(task, outcome);
+			return;
+		}
+		task.isClusterAvailable().thenAccept((available) -> {
+			if (available) {
+				settle(task, outcome);
+				return;
+			}
+			task.postpone(this.postponements.next(task.id(), false, null));
+			if (this.skipWarnings.isDue(OUTAGE)) {
+				logger.warn(
+						this + " postpones task " + task.id() + ", because it has failed while the cluster was "
+								+ "unavailable. That is no attempt, and is logged at most once a minute",
+						failed.failure());
+			}
+		});
+	}
+
+	private static boolean mayBeOutage(Throwable failure) {
+		return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+			.limit(MAX_CAUSES)
+			.anyMatch((cause) -> cause instanceof UnavailableException || cause instanceof UnknownOutcomeException);
 	}
 
 	private boolean isLastAttempt(SettledTask<T> task) {

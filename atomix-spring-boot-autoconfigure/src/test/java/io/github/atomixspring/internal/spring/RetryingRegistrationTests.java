@@ -30,8 +30,13 @@ import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.spring.registration.StandingRegistration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.ArgumentMatchers.anyLong;
 import static org.mockito.BDDMockito.given;
@@ -70,6 +75,18 @@ class RetryingRegistrationTests {
 		this.timers.remove(0).run();
 		this.attempts.poll(1, TimeUnit.MINUTES).complete("second");
 		assertThat(this.registration.registered()).succeedsWithin(1, TimeUnit.MINUTES).isEqualTo("second");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void outageIsLoggedOnceAlthoughItsNumbersChange(CapturedOutput output) throws InterruptedException {
+		this.registration.open();
+		this.attempts.remove().completeExceptionally(new UnavailableException("timed out after 3001ms", null));
+		this.timers.remove(0).run();
+		this.attempts.poll(1, TimeUnit.MINUTES)
+			.completeExceptionally(new UnavailableException("timed out after 3002ms", null));
+		await().until(() -> !this.timers.isEmpty());
+		assertThat(output).containsOnlyOnce("timed out after");
 	}
 
 	@Test

@@ -24,13 +24,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.codec.CodecException;
+import io.github.atomixspring.internal.runtime.TaskDelivery;
 import io.github.atomixspring.messaging.ConsumerOptions;
 import io.github.atomixspring.messaging.ConsumerOptions.Acknowledgement;
 import io.github.atomixspring.messaging.DistributedTaskQueue;
 import io.github.atomixspring.messaging.Task;
+import io.github.atomixspring.messaging.TaskHandler;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.spring.annotation.InvalidAnnotationException;
 import io.github.atomixspring.spring.annotation.TaskListener;
 import io.github.atomixspring.spring.messaging.TaskErrorHandler.Decision;
@@ -38,6 +42,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -46,6 +52,14 @@ import org.springframework.context.annotation.Configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyBoolean;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.times;
+import static org.mockito.Mockito.withSettings;
 
 /**
  * Tests for {@link TaskListener @TaskListener} with a real cluster.
@@ -210,6 +224,33 @@ class TaskListenerTests {
 				.extracting((failure) -> ((InvalidAnnotationException) failure).getAction())
 				.asString()
 				.containsIgnoringCase("a dead-letter queue has the"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	@SuppressWarnings("unchecked")
+	void failureOfTheClusterIsOnlyAnAttemptIfTheClusterIsAvailable(boolean available) {
+		Task<String> task = mock(Task.class, withSettings().extraInterfaces(TaskDelivery.class));
+		TaskDelivery delivery = (TaskDelivery) task;
+		given(delivery.begin()).willReturn(true);
+		given(delivery.announce(anyBoolean())).willReturn(true);
+		given(delivery.isClusterAvailable()).willReturn(CompletableFuture.completedFuture(available));
+		DistributedTaskQueue<String> queue = mock(DistributedTaskQueue.class, RETURNS_DEEP_STUBS);
+		CompletableFuture<TaskHandler<String>> receiver = new CompletableFuture<>();
+		given(queue.name()).willReturn("outage");
+		given(queue.async().consume(any(), any())).willAnswer((call) -> {
+			receiver.complete(call.getArgument(1));
+			return CompletableFuture.completedFuture(mock(Registration.class));
+		});
+		cluster.contextRunner().run((context) -> {
+			context.getBean(MessageListeners.class)
+				.addTaskListener("outage", queue, TaskListenerOptions.of(ConsumerOptions.parallel(1)), (received) -> {
+					throw new IllegalStateException(new UnavailableException("expected by the test", null));
+				});
+			receiver.get(1, TimeUnit.MINUTES).handle(task);
+			then(delivery).should(times((available) ? 1 : 0)).fail(any());
+			then(delivery).should(times((available) ? 0 : 1)).postpone(any(), any());
+		});
 	}
 
 	@Test
