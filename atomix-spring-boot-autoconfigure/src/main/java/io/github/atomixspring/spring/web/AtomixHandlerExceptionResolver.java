@@ -47,7 +47,7 @@ public final class AtomixHandlerExceptionResolver implements HandlerExceptionRes
 			response.setHeader(HttpHeaders.RETRY_AFTER, error.retryAfter());
 		}
 		try {
-			response.sendError(error.status().value());
+			response.sendError(error.status().value(), error.reason());
 			return new ModelAndView();
 		}
 		catch (IOException ex) {

@@ -49,7 +49,7 @@ public final class AtomixWebExceptionHandler implements WebExceptionHandler, Ord
 		if (error.retryAfter() != null) {
 			exchange.getResponse().getHeaders().set(HttpHeaders.RETRY_AFTER, error.retryAfter());
 		}
-		return Mono.error(new ResponseStatusException(error.status(), null, failure));
+		return Mono.error(new ResponseStatusException(error.status(), error.reason(), failure));
 	}
 
 	@Override

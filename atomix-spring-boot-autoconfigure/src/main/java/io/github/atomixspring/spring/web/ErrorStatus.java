@@ -36,8 +36,9 @@ import org.springframework.web.bind.annotation.ResponseStatus;
  * The HTTP response for an exception of this library.
  *
  * @param retryAfter the value of the header {@code Retry-After}, or null for none
+ * @param reason the message of that exception, which Spring Boot only shows on request
  */
-record ErrorStatus(HttpStatus status, @Nullable String retryAfter) {
+record ErrorStatus(HttpStatus status, @Nullable String retryAfter, @Nullable String reason) {
 
 	private static final String SOON = "1";
 
@@ -71,19 +72,21 @@ record ErrorStatus(HttpStatus status, @Nullable String retryAfter) {
 	}
 
 	private static @Nullable ErrorStatus of(Throwable failure) {
+		String reason = failure.getMessage();
 		if (failure instanceof PermitNotAcquiredException rejection) {
 			Duration retryAfter = rejection.getRetryAfter();
-			return new ErrorStatus(HttpStatus.TOO_MANY_REQUESTS, (retryAfter != null) ? seconds(retryAfter) : SOON);
+			return new ErrorStatus(HttpStatus.TOO_MANY_REQUESTS, (retryAfter != null) ? seconds(retryAfter) : SOON,
+					reason);
 		}
 		if (failure instanceof LockNotAcquiredException) {
-			return new ErrorStatus(HttpStatus.CONFLICT, SOON);
+			return new ErrorStatus(HttpStatus.CONFLICT, SOON, reason);
 		}
 		if (failure instanceof UnavailableException || failure instanceof NotLeaderException) {
-			return new ErrorStatus(HttpStatus.SERVICE_UNAVAILABLE, SOON);
+			return new ErrorStatus(HttpStatus.SERVICE_UNAVAILABLE, SOON, reason);
 		}
 		// The write may have been done, so nobody is invited to repeat it.
-		return (failure instanceof UnknownOutcomeException) ? new ErrorStatus(HttpStatus.SERVICE_UNAVAILABLE, null)
-				: null;
+		return (failure instanceof UnknownOutcomeException)
+				? new ErrorStatus(HttpStatus.SERVICE_UNAVAILABLE, null, reason) : null;
 	}
 
 	private static String seconds(Duration duration) {

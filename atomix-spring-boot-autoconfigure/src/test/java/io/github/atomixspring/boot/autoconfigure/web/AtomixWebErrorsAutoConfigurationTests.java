@@ -27,17 +27,22 @@ import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.spring.election.NotLeaderException;
 import io.github.atomixspring.spring.limit.PermitNotAcquiredException;
 import io.github.atomixspring.spring.lock.LockNotAcquiredException;
+import io.github.atomixspring.spring.web.AtomixHandlerExceptionResolver;
+import io.github.atomixspring.spring.web.AtomixWebExceptionHandler;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.mock.http.server.reactive.MockServerHttpRequest;
 import org.springframework.mock.http.server.reactive.MockServerHttpResponse;
+import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
+import org.springframework.mock.web.server.MockServerWebExchange;
 import org.springframework.test.web.servlet.request.MockMvcRequestBuilders;
 import org.springframework.test.web.servlet.setup.MockMvcBuilders;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -53,6 +58,7 @@ import org.springframework.web.server.adapter.WebHttpHandlerBuilder;
 import org.springframework.web.servlet.config.annotation.DelegatingWebMvcConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -65,11 +71,12 @@ class AtomixWebErrorsAutoConfigurationTests {
 			new CompletionException(new PermitNotAcquiredException("concurrency", null)), "lock",
 			new LockNotAcquiredException("lock"), "leader", new NotLeaderException("leader"), "unavailable",
 			new UnavailableException("unavailable", null), "unknown",
-			new UnknownOutcomeException("put", "unknown", null), "own",
+			new UnknownOutcomeException("put", "unknown", null), "translated",
+			new CannotAcquireLockException("outer", new UnavailableException("The database", null)), "own",
 			new ResponseStatusException(HttpStatus.GONE, null, new UnavailableException("own", null)));
 
 	private static final List<String> RESPONSES = List.of("rate 429 [42]", "concurrency 429 [1]", "lock 409 [1]",
-			"leader 503 [1]", "unavailable 503 [1]", "unknown 503 []", "own 410 []");
+			"leader 503 [1]", "unavailable 503 [1]", "unknown 503 []", "translated 503 [1]", "own 410 []");
 
 	private final AutoConfigurations configuration = AutoConfigurations.of(AtomixWebErrorsAutoConfiguration.class);
 
@@ -96,6 +103,18 @@ class AtomixWebErrorsAutoConfigurationTests {
 	void webFluxAnswersWithFittingStatuses() {
 		this.reactive.run((context) -> RESPONSES
 			.forEach((expected) -> assertThat(reactiveResponse(context, expected.split(" ")[0])).isEqualTo(expected)));
+	}
+
+	@Test
+	void errorHasTheMessageOfTheOutageAlsoIfThatIsWrapped() {
+		MockHttpServletResponse response = new MockHttpServletResponse();
+		new AtomixHandlerExceptionResolver().resolveException(new MockHttpServletRequest(), response, null,
+				FAILURES.get("translated"));
+		assertThat(response.getErrorMessage()).isEqualTo("The database");
+		assertThatExceptionOfType(ResponseStatusException.class)
+			.isThrownBy(new AtomixWebExceptionHandler()
+				.handle(MockServerWebExchange.from(MockServerHttpRequest.get("/")), FAILURES.get("translated"))::block)
+			.satisfies((error) -> assertThat(error.getReason()).isEqualTo("The database"));
 	}
 
 	@Test
