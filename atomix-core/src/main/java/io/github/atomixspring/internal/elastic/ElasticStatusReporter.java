@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.RegistryClaim;
 import io.github.atomixspring.internal.raft.RaftStatus;
+import io.github.atomixspring.internal.runtime.Isolation;
 import io.github.atomixspring.internal.runtime.LogThrottle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -192,8 +193,7 @@ final class ElasticStatusReporter {
 		}
 		else if (record != null && unreachable) {
 			starting = false;
-			problem = "The cluster is alive, but this instance cannot reach it: its lease is being renewed"
-					+ missing(record, self)
+			problem = Isolation.PROBLEM + ": its lease is being renewed" + missing(record, self)
 					+ ". Instances must reach each other directly, so check firewalls, network policies, service meshes and the"
 					+ " addresses (atomix.registry.host, atomix.registry.port). On Cloud Run, App Runner, Azure Container Apps and"
 					+ " Heroku's Common Runtime they cannot. " + IsolatingPlatforms.REMEDY;

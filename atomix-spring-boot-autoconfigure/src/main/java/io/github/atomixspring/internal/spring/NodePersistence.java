@@ -59,8 +59,10 @@ public final class NodePersistence {
 	 * Returns a warning if the archive is further behind than usual, or null.
 	 */
 	public static @Nullable String describeLag(PersistenceStatus status) {
-		return (status.lag().compareTo(NORMAL_LAG) > 0) ? "The archive is " + status.lag().toSeconds()
-				+ " s behind the cluster. Operations that depend on it wait until it has caught up" : null;
+		return (status.lag().compareTo(NORMAL_LAG) > 0)
+				? "The archive is " + status.lag().toSeconds()
+						+ " s behind the cluster. Operations that depend on it wait or fail until it has caught up"
+				: null;
 	}
 
 }

@@ -17,10 +17,12 @@
 package io.github.atomixspring.spring.health;
 
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.spring.DatabaseProblem;
 import io.github.atomixspring.registry.RegistryStatus;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
@@ -78,7 +80,7 @@ public class AtomixRegistryHealthIndicator extends AbstractHealthIndicator {
 			.ifPresent((file) -> builder.withDetail("backup", file.toString())
 				.withDetail("warning", "The cluster may have lost data that is only in this backup"));
 		if (status.problem() != null) {
-			builder.withDetail("problem", status.problem());
+			builder.withDetail("problem", Objects.toString(DatabaseProblem.of(status), status.problem()));
 		}
 	}
 

@@ -28,6 +28,7 @@ import io.github.atomixspring.cluster.MemberReport;
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.NodeStatus;
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.internal.spring.DatabaseProblem;
 import io.github.atomixspring.internal.spring.NodePersistence;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.PersistenceStatus.State;
@@ -82,11 +83,38 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 			.filter(Objects::nonNull)
 			.distinct()
 			.toList();
+		Verdict verdict = (outage != null) ? outage
+				: working(report, describeMargin(report, reserve, registry), problems);
+		DatabaseProblem database = databaseProblem(registry, persistence);
+		if (database != null && !report.hasDiverged()) {
+			verdict = withoutDatabase(database, outage, persistence);
+			problems = problems.stream().filter((problem) -> !problem.equals(database.error())).toList();
+		}
 		return new Consensus((witness != null) ? witness.cluster() : null, (witness != null) ? witness.leader() : null,
 				(witness != null) ? witness.term() : 0, voters.size(), answering,
-				outage == null && session == SessionState.CONNECTED,
-				(outage != null) ? outage : working(report, describeMargin(report, reserve, registry), problems),
-				problems);
+				outage == null && session == SessionState.CONNECTED, verdict, problems);
+	}
+
+	private static @Nullable DatabaseProblem databaseProblem(@Nullable RegistryStatus registry,
+			@Nullable PersistenceStatus persistence) {
+		DatabaseProblem ofRegistry = (registry != null) ? DatabaseProblem.of(registry) : null;
+		// The problem of an archive is still reported for a while after it has caught up.
+		return (ofRegistry == null && persistence != null && isBehind(persistence)) ? DatabaseProblem.of(persistence)
+				: ofRegistry;
+	}
+
+	private static boolean isBehind(PersistenceStatus persistence) {
+		return NodePersistence.describeLag(persistence) != null;
+	}
+
+	private static Verdict withoutDatabase(DatabaseProblem database, @Nullable Verdict outage,
+			@Nullable PersistenceStatus persistence) {
+		boolean persistent = persistence != null && persistence.state() == State.ON;
+		String consequence = (outage != null) ? outage.detail() : (persistent)
+				? "Writes, jobs and tasks have stopped. Locks, limits and caches work until the lease of the cluster ends."
+				: "The cluster works until its lease ends.";
+		return new Verdict((outage != null || persistent) ? Severity.CRITICAL : Severity.WARNING, DatabaseProblem.TITLE,
+				database.error().replaceFirst("\\.?$", ". ") + consequence);
 	}
 
 	private static Optional<NodeStatus> latest(ClusterReport report) {

@@ -46,6 +46,7 @@ import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEn
 import org.springframework.boot.health.contributor.CompositeHealthContributor;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -55,7 +56,7 @@ import org.springframework.context.annotation.Configuration;
  * components {@code cluster} and {@code session} of {@code atomix}. A client has no
  * {@code cluster}. A node with a registry also has {@link AtomixRegistryHealthIndicator},
  * and is part of the readiness by default. Once it has joined its cluster, it stays UP
- * during an outage of the registry.
+ * unless it fails itself or the cluster goes on without it.
  * <p>
  * To keep requests away from an instance while its cluster has no majority, add the
  * component to the readiness group: set
@@ -95,8 +96,9 @@ public final class AtomixHealthContributorAutoConfiguration {
 		}
 		contributors.put("session", new AtomixSessionHealthIndicator(atomix));
 		if (atomix.registryStatus().isPresent()) {
-			RegistryOutageTolerance tolerance = new RegistryOutageTolerance(atomix);
-			contributors.replaceAll((name, indicator) -> tolerance.applyTo(indicator));
+			OutageTolerance tolerance = new OutageTolerance(atomix);
+			contributors.replaceAll((name, indicator) -> tolerance.applyTo(indicator,
+					(indicator instanceof PersistenceHealthIndicator) ? Status.DOWN : Status.OUT_OF_SERVICE));
 		}
 		foreignTokens.ifAvailable((tokens) -> contributors.put("fencing", new FencingHealthIndicator(tokens)));
 		// It stays up, or callers could take all instances out of service by filling a

@@ -16,8 +16,10 @@
 
 package io.github.atomixspring.boot.autoconfigure.health;
 
+import java.util.Objects;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.spring.DatabaseProblem;
 import io.github.atomixspring.internal.spring.NodePersistence;
 import io.github.atomixspring.registry.PersistenceStatus;
 
@@ -50,7 +52,7 @@ final class PersistenceHealthIndicator implements HealthIndicator {
 			health.withDetail("archive", status.archive());
 		}
 		if (status.problem() != null) {
-			health.withDetail("problem", status.problem());
+			health.withDetail("problem", Objects.toString(DatabaseProblem.of(status), status.problem()));
 		}
 		if (status.action() != null) {
 			health.withDetail("action", status.action());

@@ -26,8 +26,8 @@ import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndp
 
 /**
  * Makes a node with a registry part of the readiness of its application, unless that has
- * configured the group itself. The state lives only in running instances, so a rolling
- * update must not stop an old one before the new one takes part.
+ * configured the group itself. A rolling update must not stop an old instance before the
+ * new one takes part, or the cluster would lose its locks.
  */
 class RegistryReadiness implements BeanPostProcessor {
 

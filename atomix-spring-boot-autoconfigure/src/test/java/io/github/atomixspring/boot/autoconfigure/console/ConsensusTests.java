@@ -18,6 +18,7 @@ package io.github.atomixspring.boot.autoconfigure.console;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.IntFunction;
 
 import io.github.atomixspring.cluster.ClusterReport;
 import io.github.atomixspring.cluster.Member;
@@ -30,6 +31,8 @@ import io.github.atomixspring.registry.PersistenceStatus.State;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.session.SessionState;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -73,6 +76,27 @@ class ConsensusTests {
 	void archiveThatIsBehindIsAWarning() {
 		assertThat(alone(REGISTRY, archive(State.ON, 1)).verdict().severity()).isEqualTo(Severity.GOOD);
 		assertWarning(alone(REGISTRY, archive(State.ON, 7)), "The archive is 7 s behind");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void bannerBeginsWithTheDatabaseAndItsError(boolean paused) {
+		RegistryStatus away = new RegistryStatus("JDBC table A", "Connection refused", 1, 1, false, List.of(),
+				List.of(), true, Duration.ZERO, paused, 1, 1);
+		Consensus consensus = alone(away, archive(State.ON, 0));
+		assertThat(consensus.verdict().title()).startsWith("The database");
+		assertThat(consensus.verdict().detail()).startsWith("Connection refused. ");
+		assertThat(consensus.verdict().severity()).isEqualTo(Severity.CRITICAL);
+		assertThat(consensus.connected()).isEqualTo(!paused);
+	}
+
+	@Test
+	void bannerNamesTheDatabaseWhileOnlyItsArchiveFails() {
+		IntFunction<Consensus> withLag = (seconds) -> alone(REGISTRY, new PersistenceStatus("JDBC table A", State.ON,
+				"No space", null, Duration.ofSeconds(seconds), 0, 1, 1));
+		assertThat(withLag.apply(5).verdict().title()).startsWith("The database");
+		assertThat(withLag.apply(5).verdict().detail()).startsWith("No space. ");
+		assertWarning(withLag.apply(0), "No space");
 	}
 
 	@Test
