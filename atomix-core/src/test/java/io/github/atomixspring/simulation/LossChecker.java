@@ -147,7 +147,7 @@ final class LossChecker {
 				|| !isInTouch(writer, this.cluster.allServers.get(node), since);
 		this.world.check(
 				before.voters().isEmpty() || isMajority(lost, before.voters())
-						|| isMajority(lost, votersAfterChange(before)),
+						|| isMajority(lost, votersAfterChange(before, writer)),
 				() -> writer + " begins a new history although half of the voters of " + before + " are left");
 		if (before.persistent()) {
 			this.restores++;
@@ -169,15 +169,21 @@ final class LossChecker {
 	}
 
 	// "A newcomer counts as a voter from the moment it has received the data."
-	private List<String> votersAfterChange(RegistryRecord record) {
+	private List<String> votersAfterChange(RegistryRecord record, ServerInstance writer) {
 		List<String> voters = new ArrayList<>(record.voters());
 		voters.remove(record.leaving());
 		ServerInstance newcomer = this.cluster.allServers.get(record.joining());
-		if (newcomer != null
-				&& newcomer.disk.logs().anyMatch((log) -> log.group.equals(record.group()) && log.lastIndex() >= 0)) {
+		// "An announced newcomer is not counted if half of the voters have neither stored
+		// that change nor voted in a later term."
+		if (newcomer != null && (logs(newcomer, record).anyMatch((log) -> log.lastIndex() >= 0)
+				|| logs(writer, record).anyMatch((log) -> log.term > log.lastTerm()))) {
 			voters.add(newcomer.name);
 		}
 		return voters;
+	}
+
+	private static Stream<RaftLog> logs(ServerInstance server, RegistryRecord record) {
+		return server.disk.logs().filter((log) -> log.group.equals(record.group()));
 	}
 
 	private static boolean isMajority(Predicate<String> nodes, List<String> voters) {
