@@ -26,8 +26,8 @@ import java.util.Objects;
  * equality
  * @param content the text that was written
  * @param age the minimum time since the entry was written, by the clock of the registry.
- * If the registry has no clock it is zero, and nodes measure how long they have seen the
- * version
+ * If the registry has no clock it is zero. That clock may jump, so a node ends a lease
+ * only after its own machine has seen the version for long enough
  * @since 0.1.0
  */
 public record RegistryEntry(String version, String content, Duration age) {

@@ -145,7 +145,8 @@ public record ReleasedArchive(Path directory) {
 			load(connection);
 			// The lease has ended, and no time to live counts the years since the
 			// release.
-			execute(connection, "UPDATE ATOMIX_CLUSTER SET WRITTEN_AT = ?", 0);
+			execute(connection, "UPDATE ATOMIX_CLUSTER SET CONTENT = REGEXP_REPLACE(CONTENT, ?, '$1:1')",
+					"(\"lease\"):\\d+");
 			execute(connection, "UPDATE ATOMIX_ARCHIVE SET WRITTEN_AT = ?", System.currentTimeMillis());
 			try (AtomixReplica node = start(database, storage)) {
 				return ReleasedNode.answers(node);

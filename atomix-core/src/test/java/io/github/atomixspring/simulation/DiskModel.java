@@ -57,7 +57,7 @@ final class DiskModel implements LogStorage, Leftovers {
 
 	private List<String> predecessors = List.of();
 
-	private InheritanceNote note = new InheritanceNote(0, null, List.of(), 0, 0, 0);
+	private InheritanceNote note = new InheritanceNote(0, null, List.of(), 0, 0, 0, null);
 
 	private boolean removed;
 
@@ -162,9 +162,9 @@ final class DiskModel implements LogStorage, Leftovers {
 	}
 
 	@Override
-	public void note(long history, long epoch, long clock) {
+	public void note(long history, long epoch, long clock, long seenAt) {
 		this.note = new InheritanceNote(0, null,
-				Stream.concat(Stream.of(peerId()), this.predecessors.stream()).toList(), history, epoch, clock);
+				Stream.concat(Stream.of(peerId()), this.predecessors.stream()).toList(), history, epoch, clock, seenAt);
 	}
 
 	@Override
@@ -200,6 +200,16 @@ final class DiskModel implements LogStorage, Leftovers {
 			return this.owner.disk.note;
 		}
 
+		// Each process of the model has a clock of its own. A reboot makes the time
+		// meaningless, which here means far too early.
+		@Override
+		public @Nullable Long recordSeenAt() {
+			Long seenAt = note().seenAt();
+			long error = (this.owner.vanished) ? Duration.ofDays(1).toNanos() : 0;
+			return (seenAt != null)
+					? DiskModel.this.host.process.nanoTime() - (this.owner.process.nanoTime() - seenAt) - error : null;
+		}
+
 		@Override
 		public Duration age() {
 			return Duration.ofNanos(this.owner.world.now() - this.owner.killedAt);
@@ -224,7 +234,7 @@ final class DiskModel implements LogStorage, Leftovers {
 			DiskModel.this.adopted = log;
 			DiskModel.this.predecessors = note().peers();
 			InheritanceNote own = DiskModel.this.note;
-			DiskModel.this.note(own.history(), own.epoch(), own.clock());
+			DiskModel.this.note(own.history(), own.epoch(), own.clock(), own.seenAt());
 			return new AdoptedLog(new Closed(log), log.lastIndex(),
 					DiskModel.this.host.process.nanoTime() - age().toNanos());
 		}

@@ -191,7 +191,8 @@ class FastReturnScenarioTests {
 		ServerInstance voter = form(Settings.DEFAULTS);
 		RegistryStatus status = voter.node.status();
 		voter.kill(false);
-		voter.disk.note(status.history(), status.epoch(), voter.process.wallMillis() - 15_000);
+		voter.disk.note(status.history(), status.epoch(), voter.process.wallMillis() - 15_000,
+				voter.process.nanoTime());
 		assertWaitsForTheLease(voter, "rolled back");
 	}
 
@@ -200,7 +201,7 @@ class FastReturnScenarioTests {
 		ServerInstance voter = form(Settings.DEFAULTS);
 		RegistryStatus status = voter.node.status();
 		voter.kill(false);
-		voter.disk.note(status.history(), status.epoch(), voter.process.wallMillis() + 2000);
+		voter.disk.note(status.history(), status.epoch(), voter.process.wallMillis() + 2000, voter.process.nanoTime());
 		assertWaitsForTheLease(voter, "may be a copy");
 		assertThat(voter.disk.isRemoved()).isFalse();
 	}

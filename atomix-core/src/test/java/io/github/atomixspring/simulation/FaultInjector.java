@@ -108,6 +108,7 @@ final class FaultInjector {
 			case REGISTRY_CUT -> failRegistry(someServers());
 			case ARCHIVE_OUTAGE -> failArchive((this.dice.chance(0.5)) ? this.cluster.running : someServers());
 			case WALL_CLOCK_STEP -> instance().stepWallClock(this.dice.millis(-600_000, 600_000));
+			case REGISTRY_CLOCK_STEP -> stepRegistryClock();
 			case NEIGHBOR_GETS_ADDRESS -> giveAddressToNeighbor();
 		}
 	}
@@ -204,6 +205,18 @@ final class FaultInjector {
 		this.cluster.registry.fail(mode, callers::contains, duration);
 	}
 
+	// A jump matters most to a node that starts while the voters cannot write.
+	private void stepRegistryClock() {
+		if (this.dice.chance(0.3)) {
+			List<ServerInstance> old = this.cluster.servers();
+			partition(old, duration());
+			failRegistry(old);
+			this.cluster.startServer();
+		}
+		long limit = this.dice.oneOf(List.of(this.cluster.settings.registry().lease().toMillis(), 600_000L));
+		this.cluster.registry.stepClock(this.dice.millis(-limit, limit));
+	}
+
 	// Another cluster with the same name, on a registry of its own or on a copy of this
 	// one.
 	private void giveAddressToNeighbor() {
@@ -271,7 +284,7 @@ final class FaultInjector {
 
 		STOP, SCALE, ROLLOUT, KILL, KILL_SEVERAL, KILL_ALL, FREEZE, SUSPEND, STALL_DISK, STOP_BESIDE_SILENT_PEER,
 		PARTITION, ONE_WAY_CUT, DELAY, DELAY_THEN_CUT, RESET_LINKS, REGISTRY_OUTAGE, REGISTRY_CUT, ARCHIVE_OUTAGE,
-		WALL_CLOCK_STEP, NEIGHBOR_GETS_ADDRESS
+		WALL_CLOCK_STEP, REGISTRY_CLOCK_STEP, NEIGHBOR_GETS_ADDRESS
 
 	}
 

@@ -103,6 +103,14 @@ final class RegistryModel {
 	}
 
 	/**
+	 * Lets the clock of the registry jump, which changes the age of its entry.
+	 */
+	void stepClock(Duration amount) {
+		this.world.trace.note("STEP the clock of the registry by " + amount.toMillis() + " ms");
+		this.writtenAt -= amount.toNanos();
+	}
+
+	/**
 	 * Returns the registry as an instance reaches it.
 	 */
 	AsyncRegistry connect(Instance caller) {

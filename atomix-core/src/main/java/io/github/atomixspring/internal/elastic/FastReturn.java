@@ -100,11 +100,15 @@ final class FastReturn {
 	void observe(RegistryView view) {
 		RecordText text = view.text();
 		if (text != null) {
-			this.leftovers.note(text.cluster().epoch().history(), text.cluster().epoch().number(), text.clock());
+			this.leftovers.note(text.cluster().epoch().history(), text.cluster().epoch().number(), text.clock(),
+					view.writtenAt());
 		}
 		if (!this.cleaned) {
 			this.cleaned = true;
-			this.leftovers.visit((leftover) -> examine(leftover, text, false));
+			this.leftovers.visit((leftover) -> {
+				backdate(leftover, text);
+				examine(leftover, text, false);
+			});
 		}
 		RecordText before = this.lastSeen;
 		this.lastSeen = text;
@@ -114,6 +118,16 @@ final class FastReturn {
 					leftover.delete();
 				}
 			});
+		}
+	}
+
+	// Each write advances the clock of the record, so the same clock means the same
+	// write.
+	private void backdate(Leftover leftover, @Nullable RecordText text) {
+		Long seenAt = leftover.recordSeenAt();
+		if (text != null && seenAt != null && leftover.doubt() == null && hasReached(text, leftover.note())
+				&& text.clock() == leftover.note().clock()) {
+			this.context.store().backdate(text, seenAt);
 		}
 	}
 
@@ -152,11 +166,12 @@ final class FastReturn {
 		return true;
 	}
 
-	// After the lease, a start from the archive waits no longer, and counts the downtime
-	// against times to live.
+	// After a long downtime, the archive is used, since only a start from it counts the
+	// downtime against times to live. That start still waits until the lease has surely
+	// ended.
 	private boolean mayInherit(RegistryView view, ClusterRecord record, Gossip self) {
 		boolean restores = view.mark() != null && this.context.persistence().archive() != null && record.endsWithLease()
-				&& view.leaseLeft(this.context.scheduler()) <= 0;
+				&& view.seemsExpired(this.context.scheduler());
 		return !restores && this.context.log().epoch() == null && !self.hasData();
 	}
 

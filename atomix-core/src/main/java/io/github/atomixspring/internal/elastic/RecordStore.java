@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
  * Reads and writes the record of a cluster, one call at a time, and caches the latest
  * version. The cached record never goes back to an earlier one, even if the registry
  * does. May be used by any thread.
+ * <p>
+ * The age of a version counts from when it was first seen, by a monotonic clock. The age
+ * that the registry reports would be too high after its clock has jumped ahead.
  */
 final class RecordStore {
 
@@ -178,6 +181,24 @@ final class RecordStore {
 		});
 	}
 
+	/**
+	 * Counts the age of the record from when an earlier process on this machine saw it.
+	 * Monotonic clocks can differ between containers, so the registry has to confirm that
+	 * age.
+	 * @param text what that process saw
+	 * @param seenAt when it did, by {@link Scheduler#nanoTime()}
+	 */
+	void backdate(RecordText text, long seenAt) {
+		enqueue(() -> {
+			RegistryView known = this.view;
+			if (known != null && text.equals(known.text()) && seenAt - known.writtenAt() < 0) {
+				this.view = new RegistryView(text, known.version(), known.askedAt(),
+						(seenAt - known.reportedAt() > 0) ? seenAt : known.reportedAt(), known.reportedAt());
+			}
+			return CompletableFuture.completedFuture(null);
+		});
+	}
+
 	private <T> CompletableFuture<T> remember(CompletableFuture<T> write, @Nullable String version) {
 		return write
 			.whenComplete((answer, failure) -> this.lastWrite = new WriteAttempt(version, this.scheduler.nanoTime()));
@@ -202,7 +223,7 @@ final class RecordStore {
 			return new RegistryView(null, null, askedAt, now);
 		}
 		Duration age = (entry.age().compareTo(MAX_AGE) < 0) ? entry.age() : MAX_AGE;
-		return new RegistryView(RecordText.parse(entry.content(), this.cluster), entry.version(), askedAt,
+		return new RegistryView(RecordText.parse(entry.content(), this.cluster), entry.version(), askedAt, now,
 				(age.isNegative()) ? now : now - age.toNanos());
 	}
 
@@ -214,7 +235,8 @@ final class RecordStore {
 		ClusterRecord now = found.record();
 		boolean lost = before != null && (now == null || now.precedes(before));
 		if (Objects.equals(known.version(), found.version()) && (lost || Objects.equals(known.text(), found.text()))) {
-			return new RegistryView(known.text(), known.version(), found.askedAt(), known.writtenAt());
+			return new RegistryView(known.text(), known.version(), found.askedAt(), known.writtenAt(),
+					known.reportedAt());
 		}
 		if (lost) {
 			logger.warn("The registry has lost the latest entry of cluster '{}', and its voters are writing it "
@@ -224,8 +246,8 @@ final class RecordStore {
 		}
 		// If the new version seems older than the previous read, the clock of the
 		// registry has jumped.
-		return (found.writtenAt() - known.askedAt() >= 0) ? found
-				: new RegistryView(found.text(), found.version(), found.askedAt(), this.scheduler.nanoTime());
+		return (found.reportedAt() - known.askedAt() >= 0) ? found
+				: new RegistryView(found.text(), found.version(), found.askedAt(), found.writtenAt());
 	}
 
 	/**

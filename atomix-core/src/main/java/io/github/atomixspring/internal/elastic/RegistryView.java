@@ -29,9 +29,17 @@ import org.jspecify.annotations.Nullable;
  * @param text the latest text that is known, or null if there has never been one
  * @param version the version that a write must expect
  * @param askedAt when the call began
- * @param writtenAt the latest time at which that version can have been written
+ * @param writtenAt the latest time at which that version can have been written, which is
+ * when this machine first saw it
+ * @param reportedAt when it was written according to the registry, and no later than
+ * {@code writtenAt}. The clock of the registry can jump, so this must never end a lease
  */
-record RegistryView(@Nullable RecordText text, @Nullable String version, long askedAt, long writtenAt) {
+record RegistryView(@Nullable RecordText text, @Nullable String version, long askedAt, long writtenAt,
+		long reportedAt) {
+
+	RegistryView(@Nullable RecordText text, @Nullable String version, long askedAt, long writtenAt) {
+		this(text, version, askedAt, writtenAt, writtenAt);
+	}
 
 	@Nullable ClusterRecord record() {
 		return (this.text != null) ? this.text.cluster() : null;
@@ -49,19 +57,28 @@ record RegistryView(@Nullable RecordText text, @Nullable String version, long as
 	 * @return the milliseconds at most; negative if the lease has ended so long ago
 	 */
 	long leaseLeft(Scheduler scheduler) {
-		return (this.text != null) ? this.text.lease() - age(scheduler) : 0;
+		return (this.text != null) ? this.text.lease() - millisSince(this.writtenAt, scheduler) : 0;
 	}
 
 	/**
-	 * Returns the {@linkplain RecordText#clock() clock} for the next write.
+	 * Returns whether the lease has ended if the clock of the registry is right.
+	 */
+	boolean seemsExpired(Scheduler scheduler) {
+		return this.text == null || this.text.lease() <= millisSince(this.reportedAt, scheduler);
+	}
+
+	/**
+	 * Returns the {@linkplain RecordText#clock() clock} for the next write. It only has
+	 * to be high enough, so a jump of the registry's clock does no harm.
 	 * @return the milliseconds
 	 */
 	long clock(Scheduler scheduler) {
-		return Math.max(scheduler.wallMillis(), (this.text != null) ? this.text.clock() + age(scheduler) + 1 : 1);
+		return Math.max(scheduler.wallMillis(),
+				(this.text != null) ? this.text.clock() + millisSince(this.reportedAt, scheduler) + 1 : 1);
 	}
 
-	private long age(Scheduler scheduler) {
-		return TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime() - this.writtenAt);
+	private static long millisSince(long time, Scheduler scheduler) {
+		return TimeUnit.NANOSECONDS.toMillis(scheduler.nanoTime() - time);
 	}
 
 }

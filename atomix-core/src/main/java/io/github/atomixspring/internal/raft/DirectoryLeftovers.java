@@ -66,8 +66,8 @@ final class DirectoryLeftovers implements Leftovers {
 	}
 
 	@Override
-	public void note(long history, long epoch, long clock) {
-		this.file.update(history, epoch, clock);
+	public void note(long history, long epoch, long clock, long seenAt) {
+		this.file.update(history, epoch, clock, seenAt);
 	}
 
 	@Override
@@ -90,6 +90,14 @@ final class DirectoryLeftovers implements Leftovers {
 		@Override
 		public InheritanceNote note() {
 			return this.content.note();
+		}
+
+		// On the systems that have a LockIdentity, all processes of one boot read the
+		// same
+		// monotonic clock.
+		@Override
+		public @Nullable Long recordSeenAt() {
+			return note().seenAt();
 		}
 
 		@Override

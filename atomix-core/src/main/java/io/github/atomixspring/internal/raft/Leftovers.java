@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
 
+import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.InheritanceNote;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +32,9 @@ public interface Leftovers {
 
 	/**
 	 * Notes the last record that this process has seen, for its own heir.
+	 * @param seenAt when it was first seen, by {@link Scheduler#nanoTime()}
 	 */
-	void note(long history, long epoch, long clock);
+	void note(long history, long epoch, long clock, long seenAt);
 
 	/**
 	 * Visits each directory whose lock is free. No other process can visit it meanwhile.
@@ -45,6 +47,13 @@ public interface Leftovers {
 	interface Leftover {
 
 		InheritanceNote note();
+
+		/**
+		 * Returns when the record in the note was first seen, by the
+		 * {@link Scheduler#nanoTime()} of this process, or null if the note does not say.
+		 * The time means nothing if there is a {@link #doubt()}.
+		 */
+		@Nullable Long recordSeenAt();
 
 		/**
 		 * Returns the time since the process was last known to run.
@@ -75,7 +84,7 @@ public interface Leftovers {
 	 * A complete log that this process has taken from a killed one.
 	 *
 	 * @param writtenAt the latest time at which its last entry can have been written, by
-	 * {@link io.github.atomixspring.internal.runtime.Scheduler#nanoTime()}
+	 * {@link Scheduler#nanoTime()}
 	 */
 	record AdoptedLog(LogStorage.ClosedLog files, long lastIndex, long writtenAt) {
 	}

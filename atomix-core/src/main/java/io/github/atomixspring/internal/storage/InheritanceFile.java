@@ -86,7 +86,7 @@ public final class InheritanceFile implements AutoCloseable {
 	 * Notes the last record that this process has seen. Also recreates the file if it was
 	 * deleted, and follows changes of the lock file.
 	 */
-	public synchronized void update(long history, long epoch, long clock) {
+	public synchronized void update(long history, long epoch, long clock, @Nullable Long seenAt) {
 		if (this.closed) {
 			return;
 		}
@@ -94,7 +94,7 @@ public final class InheritanceFile implements AutoCloseable {
 			List<String> peers = Stream.concat(Stream.of(this.storage.metadata().peer()), this.predecessors.stream())
 				.toList();
 			InheritanceNote note = new InheritanceNote(FeatureLevel.LATEST, this.storage.lockIdentity(), peers, history,
-					epoch, clock);
+					epoch, clock, seenAt);
 			RandomAccessFile open = this.file;
 			if (open == null || Files.notExists(this.path)) {
 				closeFile();
@@ -128,7 +128,7 @@ public final class InheritanceFile implements AutoCloseable {
 		raise(lastIndex);
 		InheritanceNote last = this.written;
 		if (last != null) {
-			update(last.history(), last.epoch(), last.clock());
+			update(last.history(), last.epoch(), last.clock(), last.seenAt());
 		}
 	}
 
@@ -251,7 +251,7 @@ public final class InheritanceFile implements AutoCloseable {
 			logger.debug("The owner of {} is not known", directory, ex);
 			peers = List.of();
 		}
-		return new Content(new InheritanceNote(0, null, peers, 0, 0, 0), -1, 0, doubt);
+		return new Content(new InheritanceNote(0, null, peers, 0, 0, 0, null), -1, 0, doubt);
 	}
 
 	private static int checksum(byte[] bytes) {

@@ -31,9 +31,11 @@ import org.jspecify.annotations.Nullable;
  * @param history the history in the last record that it has seen, or 0
  * @param epoch the number of the epoch in that record
  * @param clock the clock of that record
+ * @param seenAt when that record was first seen, by the monotonic clock of the machine,
+ * or null in the note of an earlier release
  */
 public record InheritanceNote(int level, @Nullable String lock, List<String> peers, long history, long epoch,
-		long clock) {
+		long clock, @Nullable Long seenAt) {
 
 	public InheritanceNote {
 		peers = List.copyOf(peers);

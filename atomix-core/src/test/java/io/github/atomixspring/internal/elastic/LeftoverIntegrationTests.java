@@ -75,6 +75,8 @@ class LeftoverIntegrationTests {
 
 	private Fleet fleet;
 
+	private Duration age = Duration.ofSeconds(5);
+
 	private final LogWatch log = new LogWatch();
 
 	@BeforeAll
@@ -102,7 +104,7 @@ class LeftoverIntegrationTests {
 	void leaveDirectory() throws IOException {
 		this.leftover = copy(template, this.parent.resolve("atomix-temporary-1-1-killed"));
 		this.fleet = new Fleet(this.parent);
-		this.fleet.registry.entry = new RegistryEntry("killed", entry.content(), Duration.ofSeconds(5));
+		this.fleet.registry.entry = new RegistryEntry("killed", entry.content(), Duration.ofHours(2));
 	}
 
 	@AfterEach
@@ -130,6 +132,14 @@ class LeftoverIntegrationTests {
 		TaskQueueSummary tasks = this.fleet.form("heir").get(0).taskQueueAdmin().queue("tasks").join();
 		assertThat(tasks.pending()).isOne();
 		assertThat(tasks.delayed()).isOne();
+	}
+
+	@Test
+	void aLeaseThatHasEndedByTheNoteAndByTheRegistryIsNotWaitedFor() throws IOException {
+		Files.delete(files(this.leftover, "raft-meta").get(0));
+		this.age = Duration.ofHours(2);
+		makeOriginal();
+		assertThat(Fleet.status(this.fleet.form("next").get(0)).lossy()).isTrue();
 	}
 
 	@Test
@@ -199,7 +209,7 @@ class LeftoverIntegrationTests {
 		try (StorageDirectory storage = StorageDirectory.open(this.leftover, "atomix", "killed", 1, UUID::randomUUID);
 				InheritanceFile file = new InheritanceFile(storage)) {
 			file.raise(left.answered());
-			file.update(note.history(), note.epoch(), note.clock());
+			file.update(note.history(), note.epoch(), note.clock(), note.seenAt() - this.age.toNanos());
 		}
 	}
 

@@ -92,8 +92,31 @@ class RecordStoreTests {
 	}
 
 	@Test
-	void theAgeOfTheRegistryCountsAtTheStart() {
-		assertThat(read("v", this.record, 0, Duration.ofHours(2)).leaseLeft(this.scheduler)).isNegative();
+	void theAgeThatTheRegistryReportsEndsNoLeaseButAdvancesTheClock() {
+		long ahead = this.scheduler.wallMillis() + 100 * HOUR;
+		RegistryView reading = read("v", this.record, ahead, Duration.ofHours(2));
+		assertThat(reading.leaseLeft(this.scheduler)).isGreaterThan(HOUR / 2);
+		assertThat(reading.seemsExpired(this.scheduler)).isTrue();
+		assertThat(reading.clock(this.scheduler)).isGreaterThan(ahead + 2 * HOUR);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "PT20M, PT40M, 40", "PT40M, PT20M, 40", "PT2H, PT2H, -60", "PT0S, PT2H, 60", "-PT1H, PT2H, 60",
+			"PT2H, -PT1H, 60" })
+	void anAgeCountsAsFarAsTheRegistryAndThisMachineAgree(Duration reported, Duration seen, long minutesLeft) {
+		this.store.backdate(read("v", this.record, 0, reported).text(), this.scheduler.nanoTime() - seen.toNanos());
+		this.store.start().join();
+		assertThat(Duration.ofMillis(reading().leaseLeft(this.scheduler))).isCloseTo(Duration.ofMinutes(minutesLeft),
+				Duration.ofMinutes(5));
+	}
+
+	@Test
+	void whatThisMachineHasSeenSaysNothingAboutAnotherWrite() {
+		read("v", this.record, 2, Duration.ofHours(2));
+		this.store.backdate(new RecordText(1, 1, HOUR, this.record),
+				this.scheduler.nanoTime() - Duration.ofHours(2).toNanos());
+		this.store.start().join();
+		assertThat(reading().leaseLeft(this.scheduler)).isPositive();
 	}
 
 	@Test

@@ -99,7 +99,8 @@ class ReleasedRecordsIntegrationTests {
 		try (Fleet fleet = new Fleet(this.directory)) {
 			// The recorded ports may belong to other programs of this machine by now.
 			fleet.registry.entry = new RegistryEntry("released",
-					content.replaceAll("127\\.0\\.0\\.1:\\d+", "127.0.0.1:" + FreePorts.find(1).get(0)),
+					content.replaceAll("127\\.0\\.0\\.1:\\d+", "127.0.0.1:" + FreePorts.find(1).get(0))
+						.replace("\"lease\":10000", "\"lease\":1"),
 					Duration.ofDays(1));
 			AtomixReplica node = fleet.form("next").get(0);
 			assertThat(Fleet.status(node).epoch()).isEqualTo(before.cluster().epoch().number() + 1);
