@@ -79,12 +79,18 @@ class AppliedFramesTests {
 			.isEqualTo(1);
 	}
 
+	private static ServerFrame.Barriers barriersOf(List<NumberedEvent> events, List<NumberedResult> results) {
+		return new ServerFrame.Barriers(events.stream().map(NumberedEvent::number).toList(),
+				results.stream().map((result) -> result.sequence() * 2).toList(), 6);
+	}
+
 	private static int assertComplete(List<NumberedEvent> events, List<NumberedResult> results) {
 		List<NumberedEvent> foundEvents = new ArrayList<>();
 		List<NumberedResult> foundResults = new ArrayList<>();
-		List<ServerFrame.Applied> frames = AppliedFrames.of(7, events, results, null);
+		List<ServerFrame.Applied> frames = AppliedFrames.of(7, events, results, barriersOf(events, results));
 		for (ServerFrame.Applied frame : frames) {
 			assertThat(frame.index()).isEqualTo(7);
+			assertThat(frame.barriers()).isEqualTo(barriersOf(frame.events(), frame.results()));
 			assertThat(MessageCodec.SERVER_FRAME.encode(frame)).hasSizeLessThan(LARGEST_FRAME);
 			// An answer never comes before an event.
 			assertThat(foundResults.isEmpty() || frame.events().isEmpty()).isTrue();

@@ -120,6 +120,27 @@ class SendQueueTests {
 	}
 
 	@Test
+	void newsOfTheArchiveOvertakeDataAndAreNotOvertakenByAKeepAlive() throws Exception {
+		this.queue.received(message(1, MEGABYTE));
+		this.queue.received(message(2, MEGABYTE));
+		this.queue.received(new ServerFrame.Archived(1, null));
+		this.queue.received(alive(2));
+		assertThat(take(4)).containsExactly("Published 1", "Archived", "early alive 0", "Published 2");
+	}
+
+	@Test
+	void resultKeepsItsBarrierWhenTheEventsOfItsFrameAreDropped() throws Exception {
+		this.queue.received(message(1, MEGABYTE));
+		this.queue.received(new ServerFrame.Applied(9, List.of(new NumberedEvent(2, new Event.Destroyed(TOPIC))),
+				List.of(new NumberedResult(1, new Result.Done())),
+				new ServerFrame.Barriers(List.of(7L), List.of(9L), 8)));
+		this.queue.received(event(3, new Event.Resync()));
+		this.sink.take();
+		assertThat(((ServerFrame.Applied) this.sink.take()).barriers())
+			.isEqualTo(new ServerFrame.Barriers(List.of(), List.of(9L), 8));
+	}
+
+	@Test
 	void keepAliveDoesNotOvertakeTheLossOfALock() throws Exception {
 		this.queue.received(message(1, MEGABYTE));
 		this.queue.received(event(2, new LockMessages.Lost(PrimitiveId.of(PrimitiveType.LOCK, "l"), 1, 1)));
