@@ -27,7 +27,7 @@
 			<version>${project.version}</version>
 			<type>${fixtures.type}</type>
 		</dependency>
-		<!-- The application of the row 'outbox'. -->
+		<!-- The applications of the rows 'outbox' and 'outage'. -->
 		<dependency>
 			<groupId>io.github.atomixspring</groupId>
 			<artifactId>atomix-spring-boot-starter</artifactId>
@@ -35,6 +35,22 @@
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-data-jpa</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-webmvc</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-actuator</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-cache</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>com.github.ben-manes.caffeine</groupId>
+			<artifactId>caffeine</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>info.picocli</groupId>

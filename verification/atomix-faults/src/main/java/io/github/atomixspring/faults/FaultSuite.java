@@ -92,8 +92,8 @@ public final class FaultSuite implements Callable<Integer> {
 
 	@Option(names = "--faults", split = ",", paramLabel = "NAME",
 			description = "What happens to them, one after the other, each to a new cluster; several joined by '+' "
-					+ "happen to the same; 'fixed', 'registry' and 'persistent' stand for all rows of their kind; default: all.")
-	private List<String> faults = List.of("fixed", "registry", "persistent", OutboxRound.NAME);
+					+ "happen to the same; 'fixed', 'registry', 'persistent' and 'outage' stand for all rows of their kind; default: all.")
+	private List<String> faults = List.of("fixed", "registry", "persistent", OutboxRound.NAME, StoreRound.GROUP);
 
 	@Option(names = "--repeats", defaultValue = "100", paramLabel = "N",
 			description = "How often a row with a registry repeats its fault at most; default: ${DEFAULT-VALUE}.")
@@ -320,6 +320,7 @@ public final class FaultSuite implements Callable<Integer> {
 			case "fixed" -> fixedRows().stream();
 			case "registry", "persistent" ->
 				Arrays.stream(Scenario.values()).map(Scenario::id).filter((id) -> id.startsWith(name));
+			case StoreRound.GROUP -> StoreRound.NAMES.stream();
 			default -> Stream.of(name);
 		};
 	}
@@ -327,11 +328,16 @@ public final class FaultSuite implements Callable<Integer> {
 	private Row row(String name) {
 		List<Workload> chosen = this.workloads.stream().map(Workload::of).toList();
 		int slack = (this.shortCut) ? SHORT_SLACK : 1;
+		if (this.bug != null && (name.equals(OutboxRound.NAME) || StoreRound.NAMES.contains(name))) {
+			throw new CommandLine.ParameterException(this.spec.commandLine(),
+					"--seed-bug has no bug for the row " + name + ": use --faults fixed or --faults persistent");
+		}
+		if (StoreRound.NAMES.contains(name)) {
+			// The default of the option would shorten the long outages.
+			int longest = this.spec.commandLine().getParseResult().matchedOptionValue("--seconds", Integer.MAX_VALUE);
+			return StoreRound.of(name, this.repeats, Duration.ofSeconds(longest), chosen, this.seed);
+		}
 		if (name.equals(OutboxRound.NAME)) {
-			if (this.bug != null) {
-				throw new CommandLine.ParameterException(this.spec.commandLine(),
-						"--seed-bug has no bug for the row outbox: use --faults fixed or --faults persistent");
-			}
 			return new OutboxRound(Math.min(OutboxRound.KILLS, this.repeats), this.seed);
 		}
 		if (Scenario.isNamedLikeOne(name)) {

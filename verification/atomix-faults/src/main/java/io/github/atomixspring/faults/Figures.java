@@ -58,8 +58,12 @@ final class Figures {
 		add(new Kind(name, "", null), count);
 	}
 
+	void count(String name, long count, long limit) {
+		add(new Kind(name, "", limit), count);
+	}
+
 	void none(String name, long count) {
-		add(new Kind(name, "", 0L), count);
+		count(name, count, 0);
 	}
 
 	private void add(Kind kind, long value) {

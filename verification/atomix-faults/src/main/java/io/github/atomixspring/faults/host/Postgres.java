@@ -22,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -202,7 +203,57 @@ public final class Postgres implements AutoCloseable {
 	}
 
 	/**
-	 * Ends what {@link #lockRows()} has begun.
+	 * Locks the table of the archive, as a migration does.
+	 * @throws IOException if that fails
+	 */
+	public void lockArchive() throws IOException {
+		execute(DATABASE, "begin", "lock table atomix_archive", "prepare transaction 'lock'");
+	}
+
+	/**
+	 * Moves the table of the archive to another disk.
+	 * @param directory an empty directory on that disk
+	 * @throws IOException if that fails
+	 */
+	public void moveArchive(Path directory) throws IOException {
+		Shell.run("chown", USER, directory.toString());
+		execute(DATABASE, "create tablespace archive location '%s'".formatted(directory),
+				"alter table atomix_archive set tablespace archive",
+				"alter table atomix_archive set (autovacuum_enabled = off, toast.autovacuum_enabled = off)");
+	}
+
+	/**
+	 * Leaves no free room within the table of the archive.
+	 * @throws IOException if that fails
+	 */
+	public void compactArchive() throws IOException {
+		execute(DATABASE, "vacuum full atomix_archive");
+	}
+
+	/**
+	 * Makes each statement that writes to the registry or the archive take longer.
+	 * @throws IOException if that fails
+	 */
+	public void delayWrites(Duration delay) throws IOException {
+		String trigger = "create or replace trigger delay before insert or update or delete on %s execute function delay()";
+		execute(DATABASE,
+				"create or replace function delay() returns trigger language plpgsql as "
+						+ "'begin perform pg_sleep(%d / 1000.0); return null; end'".formatted(delay.toMillis()),
+				trigger.formatted("atomix_cluster"), trigger.formatted("atomix_archive"));
+	}
+
+	/**
+	 * Counts the lines of the server's log that contain a text.
+	 * @throws IOException if the log cannot be read
+	 */
+	public long logged(String text) throws IOException {
+		try (Stream<String> lines = Files.lines(this.log)) {
+			return lines.filter((line) -> line.contains(text)).count();
+		}
+	}
+
+	/**
+	 * Ends what {@link #lockRows()} or {@link #lockArchive()} has begun.
 	 * @throws IOException if the rows are not locked
 	 */
 	public void unlockRows() throws IOException {

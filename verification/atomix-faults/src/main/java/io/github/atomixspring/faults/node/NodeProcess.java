@@ -44,7 +44,7 @@ public final class NodeProcess implements Conversation.Program {
 
 	private final DelayedTaskLoad tasks;
 
-	private NodeProcess(NodeConfig config) {
+	NodeProcess(NodeConfig config) {
 		this.node = Node.start(config);
 		this.loads = new Loads(this.node.atomix(), this.node.reader(), config);
 		this.tasks = new DelayedTaskLoad(this.node.atomix(), config);

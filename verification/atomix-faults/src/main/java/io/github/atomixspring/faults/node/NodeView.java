@@ -18,6 +18,9 @@ package io.github.atomixspring.faults.node;
 
 import java.util.Map;
 
+import io.github.atomixspring.AtomixReplica;
+import io.github.atomixspring.cluster.NodeStatus;
+import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +54,19 @@ public record NodeView(long time, String state, @Nullable String problem, String
 		long term, long lastIndex, long appliedIndex, long snapshotIndex, long logStart, long digestIndex,
 		@Nullable String digest, long lost, long refused, long suspensions, long answered, Map<String, Long> successes,
 		long token, @Nullable RegistryStatus registry, @Nullable PersistenceStatus persistence) {
+
+	/**
+	 * Returns the view of an application, of which only the public API is known.
+	 */
+	static NodeView of(AtomixReplica atomix, long suspensions, long answered, Map<String, Long> successes, long token) {
+		NodeStatus status = atomix.status();
+		StateDigest digest = status.digest();
+		return new NodeView(System.nanoTime(), status.state().name(), status.problem(), status.role().name(),
+				status.leader(), status.term(), status.lastIndex(), status.appliedIndex(), status.snapshotIndex(), -1,
+				(digest != null) ? digest.index() : -1, (digest != null) ? digest.value() : null, 0, 0, suspensions,
+				answered, successes, token, atomix.registryStatus().orElse(null),
+				atomix.persistenceStatus().orElse(null));
+	}
 
 	/**
 	 * Returns the epoch of the cluster.

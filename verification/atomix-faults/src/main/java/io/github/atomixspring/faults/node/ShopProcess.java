@@ -24,13 +24,12 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.cluster.NodeStatus;
-import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.faults.shop.Customers;
 import io.github.atomixspring.faults.shop.Moment;
 import io.github.atomixspring.faults.shop.Shop;
 import io.github.atomixspring.faults.shop.ShopApplication;
 
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -50,7 +49,9 @@ public final class ShopProcess implements Conversation.Program {
 	private final Customers customers;
 
 	private ShopProcess(NodeConfig config) {
-		this.context = new SpringApplicationBuilder(ShopApplication.class).properties(properties(config)).run();
+		this.context = new SpringApplicationBuilder(ShopApplication.class).web(WebApplicationType.NONE)
+			.properties(properties(config))
+			.run();
 		this.atomix = this.context.getBean(AtomixReplica.class);
 		this.shop = this.context.getBean(Shop.class);
 		this.customers = this.context.getBean(Customers.class);
@@ -65,7 +66,7 @@ public final class ShopProcess implements Conversation.Program {
 		Conversation.hold(ShopProcess::new);
 	}
 
-	private static Map<String, Object> properties(NodeConfig config) {
+	static Map<String, Object> properties(NodeConfig config) {
 		RegistryConfig registry = Objects.requireNonNull(config.registry());
 		Path data = Path.of(Objects.requireNonNull(config.data()));
 		Map<String, Object> properties = new HashMap<>();
@@ -97,12 +98,7 @@ public final class ShopProcess implements Conversation.Program {
 
 	@Override
 	public NodeView view() {
-		NodeStatus status = this.atomix.status();
-		StateDigest digest = status.digest();
-		return new NodeView(System.nanoTime(), status.state().name(), status.problem(), status.role().name(),
-				status.leader(), status.term(), status.lastIndex(), status.appliedIndex(), status.snapshotIndex(), -1,
-				(digest != null) ? digest.index() : -1, (digest != null) ? digest.value() : null, 0, 0, 0, 0, Map.of(),
-				0, this.atomix.registryStatus().orElse(null), this.atomix.persistenceStatus().orElse(null));
+		return NodeView.of(this.atomix, 0, 0, Map.of(), 0);
 	}
 
 	@Override
