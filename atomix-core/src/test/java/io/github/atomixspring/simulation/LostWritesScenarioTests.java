@@ -114,18 +114,23 @@ class LostWritesScenarioTests extends AbstractScenarioTests {
 		assertThat(this.cluster.servers().get(0).node.status().lossy()).as("after a restore without a loss").isFalse();
 	}
 
-	@Test
-	void aSurvivorThatRestoresLessThanItHasWritesABackupAndReportsTheLoss() {
-		List<ServerInstance> nodes = formIdle(3);
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aSurvivorThatRestoresLessThanItHasWritesABackupAndReportsTheLoss(boolean leads) {
+		List<ServerInstance> nodes = formIdle(3, Settings.DEFAULTS.withArchive());
+		ServerInstance survivor = nodes.get((leads) ? 0 : 1);
 		Runnable failover = this.cluster.lagStandby();
 		increment(nodes.get(0), 1);
 		RaftLog.Entry answered = this.cluster.counter.lastAnswered();
-		nodes.subList(1, 3).forEach((node) -> node.kill(true));
-		runFor(3);
+		// A follower hears of the write with its next gossip, before it reads the record.
+		long calls = survivor.gossipCalls;
+		await(() -> survivor.gossipCalls > calls + 2);
+		nodes.stream().filter((node) -> node != survivor).forEach((node) -> node.kill(true));
+		this.cluster.registry.fail(RegistryModel.Mode.AWAY, survivor::equals, Duration.ofSeconds(3));
 		failover.run();
 		this.cluster.counter.acceptLoss();
-		await(() -> this.cluster.losses.restores() == 1 && nodes.get(0).isLeader());
-		assertThat(nodes.get(0).node.status().lossy()).isTrue();
+		await(() -> this.cluster.losses.restores() == 1 && survivor.isLeader());
+		assertThat(survivor.node.status().lossy()).isTrue();
 		assertThat(this.cluster.backups).singleElement().matches((log) -> log.contains(answered));
 	}
 
@@ -191,7 +196,11 @@ class LostWritesScenarioTests extends AbstractScenarioTests {
 	}
 
 	private List<ServerInstance> formIdle(int size) {
-		List<ServerInstance> nodes = form(size, SETTINGS);
+		return formIdle(size, SETTINGS);
+	}
+
+	private List<ServerInstance> formIdle(int size, Settings settings) {
+		List<ServerInstance> nodes = form(size, settings);
 		nodes.forEach((node) -> node.workload.counts = false);
 		runFor(2);
 		return nodes;

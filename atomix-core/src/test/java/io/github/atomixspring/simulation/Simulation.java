@@ -75,12 +75,42 @@ final class Simulation {
 		deployment.endRollout();
 		world.time.runUntil(faults.lastFaultEnd());
 		world.trace.note("The faults have ended");
-		while (!deployment.isComplete()) {
-			world.time.runFor(Duration.ofSeconds(1));
+		awaitRecovery(cluster, deployment);
+		if (cluster.isPersistent() && world.dice.chance(0.3)) {
+			failOverToLaggingStandby(cluster, deployment);
 		}
-		cluster.awaitRecovery(RECOVERY_TIMEOUT);
 		return new Outcome(world.trace.hash(), Duration.ofNanos(world.now()), cluster.counter.answers(),
 				cluster.losses.takeovers(), cluster.losses.newHistories(), cluster.losses.restores());
+	}
+
+	private static void awaitRecovery(Cluster cluster, Deployment deployment) {
+		while (!deployment.isComplete()) {
+			cluster.world.time.runFor(Duration.ofSeconds(1));
+		}
+		cluster.awaitRecovery(RECOVERY_TIMEOUT);
+	}
+
+	// This fault comes alone, since the data is only promised to survive it while the
+	// leader keeps running. Then all instances end, so that the archive has to prove it.
+	private static void failOverToLaggingStandby(Cluster cluster, Deployment deployment) {
+		World world = cluster.world;
+		long lease = cluster.settings.registry().lease().toMillis();
+		RegistryRecord before = cluster.record;
+		Runnable failover = cluster.lagStandby();
+		world.time.runFor(world.dice.millis(lease / 8, lease / 4));
+		if (!cluster.record.equals(before)) {
+			return;
+		}
+		failover.run();
+		if (world.dice.chance(0.5)) {
+			world.time.runFor(world.dice.millis(0, 500));
+			cluster.servers().forEach(ServerInstance::stop);
+		}
+		else {
+			world.time.runFor(Duration.ofMillis(lease / 4));
+			cluster.servers().forEach((server) -> server.kill(true));
+		}
+		awaitRecovery(cluster, deployment);
 	}
 
 	/**

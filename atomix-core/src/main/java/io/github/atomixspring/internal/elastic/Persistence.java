@@ -317,6 +317,9 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 		if (known == null || known.history() != record.epoch().history()) {
 			return;
 		}
+		if (other.lease() > 0) {
+			this.losses.stored(known.history(), known.stored());
+		}
 		ArchiveGate gate = this.engine.archiveGate();
 		gate.heard(new ArchiveGate.Position(known.history(), known.stored()));
 		if (other.lead() != null && gate.progress() == null) {
