@@ -20,7 +20,6 @@ spec:
       annotations:
         cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes: tmp
     spec:
-      terminationGracePeriodSeconds: 120
       enableServiceLinks: false
       containers:
         - name: shop

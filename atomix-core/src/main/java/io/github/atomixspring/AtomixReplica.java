@@ -503,7 +503,7 @@ public final class AtomixReplica extends AbstractNode {
 
 		private PersistenceOptions persistence = PersistenceOptions.defaults();
 
-		private Duration leaveTimeout = Duration.ofSeconds(50);
+		private @Nullable Duration leaveTimeout;
 
 		private @Nullable Path backupDirectory;
 
@@ -646,8 +646,10 @@ public final class AtomixReplica extends AbstractNode {
 		/**
 		 * Sets how long a voter of a cluster with a registry waits at most, when it is
 		 * stopped, for another node to get its data and its vote. It waits for more than
-		 * 20 seconds only while a node that stays still needs the data.
-		 * @param newLeaveTimeout from 1 second to an hour; 50 seconds by default
+		 * 20 seconds only while a node that stays still needs the data. The default is 50
+		 * seconds. In a persistent cluster, the wait by default ends 22 seconds after
+		 * {@link AtomixReplica#prepareToStop()}, so that the process stops within 30.
+		 * @param newLeaveTimeout from 1 second to an hour
 		 * @return this builder
 		 */
 		public Builder leaveTimeout(Duration newLeaveTimeout) {

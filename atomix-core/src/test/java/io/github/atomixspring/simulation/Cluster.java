@@ -47,6 +47,11 @@ final class Cluster {
 	PersistenceOptions persistence = PersistenceOptions.defaults();
 
 	/**
+	 * The leave timeout of the next instances, or null for the default.
+	 */
+	@Nullable Duration leaveTimeout;
+
+	/**
 	 * The instances whose processes exist, the oldest first.
 	 */
 	final List<Instance> running = new ArrayList<>();

@@ -103,7 +103,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 		Member self = Member.parse(name + "=" + address);
 		// The node uses neither the directory nor the blocking stores of its
 		// configuration.
-		ElasticConfig elastic = new ElasticConfig(null, cluster.settings.registry(), Settings.LEAVE_TIMEOUT, null, null,
+		ElasticConfig elastic = new ElasticConfig(null, cluster.settings.registry(), cluster.leaveTimeout, null, null,
 				cluster.persistence);
 		this.enablesPersistence = Boolean.TRUE.equals(cluster.persistence.enabled());
 		ServerConfig config = new ServerConfig(Settings.CLUSTER, self, List.of(self), Path.of(name), self.host(),

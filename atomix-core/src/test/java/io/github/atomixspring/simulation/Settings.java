@@ -40,8 +40,6 @@ record Settings(RegistryOptions registry, Duration sessionTimeout, Duration tran
 
 	static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
-	static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(50);
-
 	static final Settings DEFAULTS = new Settings(RegistryOptions.defaults(), Duration.ofSeconds(10), Duration.ZERO,
 			Duration.ZERO, Duration.ofMillis(2), 0, true, false);
 

@@ -65,7 +65,7 @@ final class StateMachineModel implements RaftLogAccess, AppliedState {
 	}
 
 	/**
-	 * Applies nothing for the time that a snapshot takes to load.
+	 * Applies only the first entry for the time that the data takes to load.
 	 */
 	void load(Duration duration) {
 		this.loading = true;
@@ -77,7 +77,8 @@ final class StateMachineModel implements RaftLogAccess, AppliedState {
 
 	void committed() {
 		this.peer.host.applyLoop.execute(() -> {
-			while (!this.peer.closed && !this.loading && this.appliedIndex < this.peer.commitIndex) {
+			while (!this.peer.closed && (!this.loading || this.appliedIndex < 0)
+					&& this.appliedIndex < this.peer.commitIndex) {
 				apply(this.peer.log.get(this.appliedIndex + 1));
 			}
 		});

@@ -133,7 +133,7 @@ class KubernetesDeploymentTests {
 			.ignoringFields("image", "command", "env", "securityContext")
 			.isEqualTo(this.container);
 		assertThat(jdbcPod.getVolumes()).isEqualTo(this.pod.getVolumes());
-		assertThat(jdbcPod.getTerminationGracePeriodSeconds()).isEqualTo(this.pod.getTerminationGracePeriodSeconds());
+		assertThat(jdbcPod.getTerminationGracePeriodSeconds()).as("the default is enough with persistence").isNull();
 		assertThat(jdbc.getStrategy().getRollingUpdate()).isEqualTo(this.deployment.getStrategy().getRollingUpdate());
 		assertThat(jdbc.getSelector().getMatchLabels()).isEqualTo(jdbc.getTemplate().getMetadata().getLabels());
 		AtomixProperties properties = properties(jdbcContainer);

@@ -36,12 +36,12 @@ import org.jspecify.annotations.Nullable;
  * How a node finds its cluster and takes part in it.
  *
  * @param leaveTimeout how long a voter that is stopped waits at most for another node to
- * get its data and its vote
+ * get its data and its vote, or null for the default
  * @param backupDirectory where automatic backups are written, or null for a directory
  * beside the temporary one of the node
  * @param archive where the data is kept, or null if this node has no archive
  */
-public record ElasticConfig(ClusterRegistry registry, RegistryOptions options, Duration leaveTimeout,
+public record ElasticConfig(ClusterRegistry registry, RegistryOptions options, @Nullable Duration leaveTimeout,
 		@Nullable Path backupDirectory, @Nullable ClusterArchive archive, PersistenceOptions persistence) {
 
 	/**

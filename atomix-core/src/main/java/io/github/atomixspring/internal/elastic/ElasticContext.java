@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine engine, RegistryCalls calls,
 		RecordStore store, ClusterLease lease, GossipPeers peers, LocalLog log, SupersededLog superseded,
 		RegistryServingLease servingLease, RegistryProof proof, RegistryAdmission admission, Persistence persistence,
-		Signal changes, long electionTimeout) {
+		LeaveDeadline leaveDeadline, Signal changes, long electionTimeout) {
 
 	static ElasticContext of(MemberConfig member, ElasticConfig config, ServingEngine engine, LogStorage storage,
 			AsyncRegistry registry, @Nullable AsyncArchive archive, GossipClient client) {
@@ -55,7 +55,7 @@ record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine e
 		return new ElasticContext(member, config, engine, calls, store, lease,
 				new GossipPeers(client, lease, proof, electionTimeout, scheduler, changes), log, superseded,
 				new RegistryServingLease(store, calls, lease, log, admission, config.pauses()), proof, admission,
-				persistence, changes, electionTimeout);
+				persistence, new LeaveDeadline(config.leaveTimeout(), scheduler::nanoTime), changes, electionTimeout);
 	}
 
 	Scheduler scheduler() {

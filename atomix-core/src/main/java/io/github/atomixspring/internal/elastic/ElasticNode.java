@@ -444,6 +444,7 @@ public final class ElasticNode implements AutoCloseable {
 	 * or null if they may wait as usual
 	 */
 	public void expectStop(Consumer<@Nullable String> obstacles) {
+		this.context.leaveDeadline().announce();
 		this.outage.watch(this.gossipLoop, obstacles);
 	}
 

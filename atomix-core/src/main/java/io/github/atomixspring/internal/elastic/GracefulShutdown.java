@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.peer.Gossip;
+import io.github.atomixspring.internal.raft.RaftStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,6 +74,7 @@ final class GracefulShutdown {
 	}
 
 	void begin() {
+		this.context.leaveDeadline().begin(this.context.store().mark() != null);
 		this.begun = true;
 	}
 
@@ -150,20 +152,19 @@ final class GracefulShutdown {
 	 * @return completes with false if the time is up; canceling it ends the wait
 	 */
 	CompletableFuture<Boolean> await() {
-		long now = this.context.scheduler().nanoTime();
-		scheduleCheck(now, now);
+		scheduleCheck(this.context.scheduler().nanoTime());
 		CompletableFuture<Boolean> waiting = this.outcome.copy();
 		waiting.whenComplete((released, canceled) -> end(false));
 		return waiting;
 	}
 
-	private void scheduleCheck(long start, long lastNeededAt) {
+	private void scheduleCheck(long lastNeededAt) {
 		if (this.outcome.isDone()) {
 			return;
 		}
 		this.context.scheduler().schedule(POLL_INTERVAL, () -> {
 			try {
-				check(start, lastNeededAt);
+				check(lastNeededAt);
 			}
 			catch (RuntimeException | Error ex) {
 				// No further check is scheduled, so the stop would wait forever.
@@ -178,30 +179,32 @@ final class GracefulShutdown {
 		});
 	}
 
-	private void check(long start, long lastNeededAt) {
+	private void check(long lastNeededAt) {
 		long now = this.context.scheduler().nanoTime();
 		if (!this.outcome.isDone() && this.outage.check()) {
 			this.outage.warn();
 			end();
 		}
 		long neededAt = (isNeeded()) ? now : lastNeededAt;
-		if (now - start >= this.context.config().leaveTimeout().toNanos() || now - neededAt >= IDLE_TIMEOUT) {
+		if (this.context.leaveDeadline().hasPassed() || now - neededAt >= IDLE_TIMEOUT) {
 			end(false);
 		}
-		scheduleCheck(start, neededAt);
+		scheduleCheck(neededAt);
 	}
 
-	// While a new voter catches up, the leader needs its followers for a majority and
-	// cannot remove them.
+	// While a new voter receives or loads the data, the leader needs its followers for a
+	// majority.
 	private boolean isNeeded() {
+		RaftStatus status = this.context.log().status();
+		long joined = (status != null) ? Math.max(0, status.configurationIndex()) : 0;
 		ClusterRecord record = this.context.store().record();
 		return record != null
 				&& !this.context.peers()
 					.staying()
 					.heardWithin(this.context.electionTimeouts(MAX_SILENCE_TIMEOUTS))
 					.isEmpty()
-				&& (record.joining() != null
-						|| voters(record).stream().noneMatch((node) -> !node.leaving() && node.log().index() >= 0));
+				&& (record.joining() != null || voters(record).stream()
+					.noneMatch((node) -> !node.leaving() && node.log().index() >= joined));
 	}
 
 	// Any half of the voters has every committed entry. Voters that are leaving too only

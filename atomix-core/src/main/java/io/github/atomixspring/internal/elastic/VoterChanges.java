@@ -181,7 +181,7 @@ final class VoterChanges {
 		}
 		Map<String, Gossip> spares = spares(record);
 		VoterPlan.Step step = VoterPlan.next(self.peer().id(), states, List.copyOf(spares.keySet()),
-				this.context.config().options().voters());
+				this.context.config().options().voters(), this.context.leaveDeadline().isNear());
 		if (step == null) {
 			return true;
 		}

@@ -36,9 +36,11 @@ final class VoterPlan {
 	 * @param voters the state of each voter by its peer, the oldest first
 	 * @param spares the peers that can be given a vote, the best first
 	 * @param wanted how many voters there should be
+	 * @param hurried whether the leader has to exit soon
 	 * @return the step, or null if there is nothing to do now
 	 */
-	static @Nullable Step next(String leader, Map<String, State> voters, List<String> spares, int wanted) {
+	static @Nullable Step next(String leader, Map<String, State> voters, List<String> spares, int wanted,
+			boolean hurried) {
 		List<String> staying = those(voters, State.STAYING);
 		List<String> leaving = those(voters, State.LEAVING);
 		boolean leaderLeaves = leaving.remove(leader);
@@ -59,7 +61,10 @@ final class VoterPlan {
 			// started slow the election down.
 			return new Step(Action.TRANSFER_LEADERSHIP, staying.get(0));
 		}
-		if (staying.size() + loading < wanted && voters.size() <= wanted && !spares.isEmpty()) {
+		// A successor that is still loading can only go on by itself if it is half of the
+		// voters, so the others must be removed before they exit.
+		boolean abandonsSuccessor = hurried && loading > 0;
+		if (staying.size() + loading < wanted && voters.size() <= wanted && !spares.isEmpty() && !abandonsSuccessor) {
 			return (loading == 0) ? new Step(Action.ADD, spares.get(0)) : null;
 		}
 		if (!leaving.isEmpty()) {

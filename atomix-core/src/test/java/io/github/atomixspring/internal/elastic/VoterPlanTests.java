@@ -58,11 +58,26 @@ class VoterPlanTests {
 			LEAVING LOADING STAYING         |     | 3 | TRANSFER_LEADERSHIP c
 			""")
 	void decides(String states, @Nullable String spares, int wanted, @Nullable String expected) {
+		assertThat(decide(states, spares, wanted, false)).isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			LEAVING LEAVING LOADING | false |
+			LEAVING LEAVING LOADING | true  | REMOVE b
+			LEAVING LOADING         | true  |
+			LEAVING LEAVING         | true  | ADD x
+			""")
+	void leavesASlowSuccessorHalfOfTheVotesWhenTimeRunsOut(String states, boolean hurried, @Nullable String expected) {
+		assertThat(decide(states, "x", 3, hurried)).isEqualTo(expected);
+	}
+
+	private static @Nullable String decide(String states, @Nullable String spares, int wanted, boolean hurried) {
 		Map<String, VoterPlan.State> voters = new LinkedHashMap<>();
 		Sketches.words(states)
 			.forEach((state) -> voters.put(Character.toString('a' + voters.size()), VoterPlan.State.valueOf(state)));
-		VoterPlan.Step step = VoterPlan.next("a", voters, Sketches.words(spares), wanted);
-		assertThat((step != null) ? step.action() + " " + step.peer() : null).isEqualTo(expected);
+		VoterPlan.Step step = VoterPlan.next("a", voters, Sketches.words(spares), wanted, hurried);
+		return (step != null) ? step.action() + " " + step.peer() : null;
 	}
 
 }

@@ -88,10 +88,12 @@ public class RegistryProperties {
 	 * Maximum time that a voter waits at shutdown until another instance has taken over
 	 * its data and its vote, from 1 second to an hour. It waits for more than 20 seconds
 	 * only while a remaining instance still needs the data. The wait comes after Spring's
-	 * shutdown phases and is not limited by their timeout, so the termination grace
-	 * period must cover both.
+	 * shutdown phases, so the termination grace period must cover both. With persistence,
+	 * and unless this is set, the wait ends 22 seconds after the shutdown began.
 	 */
 	private Duration leaveTimeout = Duration.ofSeconds(50);
+
+	private boolean leaveTimeoutSet;
 
 	private final Jdbc jdbc = new Jdbc();
 
@@ -167,6 +169,11 @@ public class RegistryProperties {
 
 	public void setLeaveTimeout(Duration leaveTimeout) {
 		this.leaveTimeout = leaveTimeout;
+		this.leaveTimeoutSet = true;
+	}
+
+	boolean hasLeaveTimeout() {
+		return this.leaveTimeoutSet;
 	}
 
 	public Jdbc getJdbc() {

@@ -144,8 +144,10 @@ class ReplicaConfiguration {
 		AtomixReplica.Builder builder = AtomixReplica.builder()
 			.registry(registry, RegistrySettings.options(properties.getRegistry()))
 			.backupDirectory(properties.getStorage().getBackupDirectory());
-		RegistrySettings.checked("atomix.registry.leave-timeout", properties.getRegistry().getLeaveTimeout(),
-				builder::leaveTimeout);
+		if (properties.getRegistry().hasLeaveTimeout()) {
+			RegistrySettings.checked("atomix.registry.leave-timeout", properties.getRegistry().getLeaveTimeout(),
+					builder::leaveTimeout);
+		}
 		PropertyMapper map = PropertyMapper.get();
 		map.from(properties.getRegistry()::getSubnet)
 			.whenHasText()
