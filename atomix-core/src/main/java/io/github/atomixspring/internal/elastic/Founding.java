@@ -125,7 +125,7 @@ final class Founding implements AutoCloseable {
 		ClusterRecord record = view.record();
 		next.finishWith(new ArchiveReader(archive, self.level(), steps)
 			.read(view.mark(), (record != null) ? record.epoch().history() : Long.MAX_VALUE)
-			.thenApplyAsync((content) -> plan(content, view.mark()), steps));
+			.thenApplyAsync((content) -> plan(content, view), steps));
 	}
 
 	private @Nullable Plan outcome(Attempt done, RegistryView view) {
@@ -172,7 +172,8 @@ final class Founding implements AutoCloseable {
 	/**
 	 * Decides what the history begins with, and writes that to the disk.
 	 */
-	private Plan plan(ArchiveContent content, @Nullable ArchiveMark mark) {
+	private Plan plan(ArchiveContent content, RegistryView view) {
+		ArchiveMark mark = view.mark();
 		ArchiveContent.Damage damage = content.damage();
 		if (damage != null) {
 			acceptOrRefuse(damage);
@@ -182,6 +183,12 @@ final class Founding implements AutoCloseable {
 		long index = content.index();
 		if (state == null) {
 			return new Plan(content.nextHistory(), Source.OWN_LOG, ArchiveMark::startingWith);
+		}
+		// Evictions do not wait for the archive. It only surely has them all if the last
+		// voter has dissolved the cluster.
+		ClusterRecord record = view.record();
+		if (damage != null || record == null || !record.voters().isEmpty()) {
+			state.clearCaches();
 		}
 		try {
 			this.storage.writeSeed(state, index);

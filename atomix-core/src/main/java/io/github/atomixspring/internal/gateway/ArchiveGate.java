@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.protocol.Command;
@@ -58,6 +59,12 @@ public final class ArchiveGate {
 	private volatile Position confirmed = new Position(0, -1);
 
 	private volatile @Nullable String outage;
+
+	/**
+	 * The changes of these maps are not tracked. Their answers only wait for the last
+	 * change before they became caches, which is the mark unless the map was empty.
+	 */
+	private volatile Set<PrimitiveId> caches = Set.of();
 
 	/**
 	 * Creates an open gate.
@@ -157,6 +164,7 @@ public final class ArchiveGate {
 			@Override
 			public void run(ReplicatedState state, long index) {
 				ArchiveGate.this.changes.follow(state, index);
+				ArchiveGate.this.caches = state.caches();
 				next.begin(index);
 			}
 
@@ -185,16 +193,25 @@ public final class ArchiveGate {
 		this.changes.follow(state, index - 1);
 		Durability strongest = Durability.TRANSIENT;
 		for (ApplyResult.Access access : applied.accesses()) {
-			Durability durability = (access.changes()) ? durability(current, access.primitive()) : Durability.TRANSIENT;
+			Durability durability = (access.changes()) ? durabilityOfChange(current, access.primitive(), state)
+					: Durability.TRANSIENT;
 			if (durability.mayWait()) {
 				this.changes.changed(access.primitive(), index);
 			}
 			strongest = strongest.max(durability);
 		}
+		this.caches = state.caches();
 		ArchiveProgress known = this.progress;
 		if (known != null && known.applied(index, strongest, applied.size()) && current.isActive()) {
 			current.workArrived();
 		}
+	}
+
+	// The entry that sets or removes a mark does not count as a change of a cache.
+	private Durability durabilityOfChange(ArchivePolicy current, @Nullable PrimitiveId primitive,
+			ReplicatedState after) {
+		return (primitive != null && this.caches.contains(primitive) && after.caches().contains(primitive))
+				? Durability.BEST_EFFORT : durability(current, primitive);
 	}
 
 	/**
@@ -286,6 +303,9 @@ public final class ArchiveGate {
 	}
 
 	private boolean holdsWrites(PrimitiveId primitive) {
+		if (this.caches.contains(primitive)) {
+			return forPrimitive(Long.MAX_VALUE, primitive) > 0;
+		}
 		ArchivePolicy current = Objects.requireNonNull(this.policy);
 		ArchiveProgress known = this.progress;
 		Durability durability = current.durability(primitive);
