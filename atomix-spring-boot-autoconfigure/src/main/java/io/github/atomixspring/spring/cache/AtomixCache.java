@@ -25,6 +25,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.keyform.WrittenKey;
+import io.github.atomixspring.internal.runtime.CacheMaps;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
@@ -66,14 +67,15 @@ import org.springframework.util.Assert;
  * large, or would not be read back unchanged, is not stored either, and {@code put} then
  * evicts its key.
  * <p>
- * If the cluster cannot be reached, operations fail with {@link UnavailableException} or,
- * if a write may have taken effect, with {@link UnknownOutcomeException}. Operations with
- * a loader return the loaded value without storing it. The first operations of an outage
- * wait for the operation timeout. Once the cluster has not responded for some seconds,
- * lookups fail immediately, and so do all other operations if the session is not
- * connected. A {@code CacheErrorHandler} decides how failures are handled. With
- * {@link AtomixCacheResolver}, {@code @Cacheable} methods do not fail, but run without
- * the cache.
+ * While the cluster is unavailable, lookups find nothing, and operations with a loader
+ * return the loaded value without storing it. {@code put}, {@code evict} and
+ * {@code clear} return without having taken effect. This instance then evicts the key, or
+ * clears the cache, as soon as it can, and finds nothing for it until then. The
+ * operations whose result depends on the cluster ({@code putIfAbsent},
+ * {@code evictIfPresent} and {@code invalidate}) fail with {@link UnavailableException}
+ * or {@link UnknownOutcomeException}, and so do all operations of a manager that
+ * {@linkplain AtomixCacheManager.Builder#failFast fails fast}. The first operations of an
+ * outage may wait for the operation timeout.
  *
  * @since 0.1.0
  */
@@ -101,6 +103,8 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	private final OutageDetector outageDetector;
 
+	private final OwedEvictions owed;
+
 	/**
 	 * Creates a cache.
 	 * @param name the name of the cache
@@ -114,13 +118,14 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 		super(options.allowNullValues());
 		this.name = name;
 		this.atomix = atomix;
-		this.map = atomix.map(mapName, options.mapOptions());
+		this.map = CacheMaps.obtain(() -> atomix.map(mapName, options.mapOptions()));
 		this.failFast = outageDetector == null;
 		this.outageDetector = (outageDetector != null) ? outageDetector : new OutageDetector(Schedulers.of(atomix));
 		this.timeToLive = options.timeToLive();
 		this.keys = new CacheKeys(atomix, name, options.keyCodec());
 		this.values = new CacheValues(atomix, name, options.valueCodec());
 		this.usage = budget.add(name, () -> this.map.async().size());
+		this.owed = new OwedEvictions(Schedulers.of(atomix), this.map, this.usage::cleared);
 		this.loads = new CacheLoads(Schedulers.of(atomix),
 				new CacheClaims(atomix, name, this.map, this.values, this.usage, options), this.values, this.counters,
 				options);
@@ -141,7 +146,17 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	@Override
 	protected @Nullable Object lookup(Object key) {
-		return lookup(encode(key));
+		try {
+			return lookup(encode(key));
+		}
+		catch (UnavailableException ex) {
+			tolerate(ex);
+			return null;
+		}
+	}
+
+	@Nullable ValueWrapper getOrFail(Object key) {
+		return toValueWrapper(lookup(encode(key)));
 	}
 
 	private @Nullable Object lookup(byte[] key) {
@@ -187,9 +202,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 			return value;
 		}
 		catch (UnavailableException | UnknownOutcomeException ex) {
-			if (this.failFast) {
-				throw ex;
-			}
+			tolerate(ex);
 			// Neither comes from the loader, nor after it: it was not called yet.
 			return this.loads.call(loader);
 		}
@@ -197,6 +210,11 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	@Override
 	public CompletableFuture<?> retrieve(Object key) {
+		return retrieveOrFail(key).exceptionallyCompose(
+				(ex) -> isTolerated(ex) ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(ex));
+	}
+
+	CompletableFuture<@Nullable Object> retrieveOrFail(Object key) {
 		return retrieve(encode(key))
 			.thenApply((value) -> (isAllowNullValues()) ? toValueWrapper(value) : fromStoreValue(value));
 	}
@@ -224,8 +242,8 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 		CompletableFuture<T> retrieved = new CompletableFuture<>();
 		retrieve(encoded)
 			.thenCompose((value) -> (value != null) ? CompletableFuture.completedFuture(value) : load(encoded, loader))
-			.exceptionallyCompose((ex) -> (isUnanswered(AtomixException.unwrap(ex)) && !this.failFast)
-					? this.loads.callAsync(loader) : CompletableFuture.failedFuture(ex))
+			.exceptionallyCompose(
+					(ex) -> isTolerated(ex) ? this.loads.callAsync(loader) : CompletableFuture.failedFuture(ex))
 			.whenComplete((value, ex) -> {
 				if (ex != null) {
 					retrieved.completeExceptionally(cause(ex));
@@ -260,14 +278,41 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
+		tolerating(() -> putOrFail(key, value));
+	}
+
+	void putOrFail(Object key, @Nullable Object value) {
 		byte[] encodedKey = encode(key);
 		byte[] encodedValue = this.values.encodeIfStorable(toStoreValue(value));
+		evictingOnFailure(key, () -> {
+			store(key, encodedKey, encodedValue);
+			return null;
+		});
+	}
+
+	private void store(Object key, byte[] encodedKey, byte @Nullable [] encodedValue) {
 		// The old value must not stay, also if the new one cannot be stored.
 		if (encodedValue == null || !(putIfRoom(encodedKey, encodedValue) || replaceIfRoom(encodedKey, encodedValue))) {
-			evict(key);
+			removeAllForms(key);
 		}
 		else {
 			evictEarlierForms(key);
+		}
+	}
+
+	/**
+	 * Makes a change after which the old value must not be returned again.
+	 * @param key the key, or null for all
+	 */
+	private <T extends @Nullable Object> T evictingOnFailure(@Nullable Object key, Supplier<T> change) {
+		try {
+			return change.get();
+		}
+		catch (UnavailableException | UnknownOutcomeException ex) {
+			report(ex);
+			// Only a clear reaches the forms of earlier releases without revealing them.
+			this.owed.add((key != null && this.keys.findEarlier(key) == null) ? encode(key) : null);
+			throw ex;
 		}
 	}
 
@@ -313,8 +358,19 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	 */
 	void fill(Object key, @Nullable Object value) {
 		byte[] encodedValue = this.values.encodeIfStorable(toStoreValue(value));
-		if (encodedValue != null) {
+		if (encodedValue == null) {
+			return;
+		}
+		try {
 			putIfRoom(encode(key), encodedValue);
+		}
+		catch (UnavailableException ex) {
+			bypassed(ex);
+		}
+		catch (UnknownOutcomeException ex) {
+			bypassed(ex);
+			// The value may arrive after an eviction that it should have preceded.
+			this.owed.add(encode(key));
 		}
 	}
 
@@ -337,6 +393,10 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 			this.values.refused(value, ex);
 			return false;
 		}
+		catch (UnavailableException ex) {
+			this.usage.release(key, value);
+			throw ex;
+		}
 	}
 
 	boolean isStorableKey(Object key) {
@@ -347,6 +407,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object newValue) {
 		byte[] encodedKey = encode(key);
 		byte[] encodedValue = this.values.encode(toStoreValue(newValue));
+		requireNothingOwed(encodedKey);
 		if (!this.usage.admit(encodedKey, encodedValue)) {
 			// Null would tell the caller that its value is the one that counts.
 			Object found = this.values.decode(ask(() -> this.map.get(encodedKey, ReadConsistency.LINEARIZABLE)));
@@ -384,11 +445,16 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	@Override
 	public void evict(Object key) {
-		evictIfPresent(key);
+		tolerating(() -> evictIfPresent(key));
 	}
 
 	@Override
 	public boolean evictIfPresent(Object key) {
+		Assert.notNull(key, "'key' must not be null");
+		return evictingOnFailure(key, () -> removeAllForms(key));
+	}
+
+	private boolean removeAllForms(Object key) {
 		byte[] removed = remove(encode(key));
 		evictEarlierForms(key);
 		boolean present = removed != null && CacheValues.isValue(removed);
@@ -400,17 +466,21 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 
 	@Override
 	public void clear() {
-		write((map) -> {
+		tolerating(this::clearOrFail);
+	}
+
+	void clearOrFail() {
+		evictingOnFailure(null, () -> write((map) -> {
 			map.clear();
 			return null;
-		});
+		}));
 		this.usage.cleared();
 	}
 
 	@Override
 	public boolean invalidate() {
-		boolean present = !write(DistributedMap::isEmpty);
-		clear();
+		boolean present = !evictingOnFailure(null, () -> write(DistributedMap::isEmpty));
+		clearOrFail();
 		return present;
 	}
 
@@ -436,6 +506,55 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 		if (isSilent()) {
 			this.outageDetector.probe(() -> this.map.async().get(key));
 			throw unavailable("the cluster does not answer");
+		}
+		requireNothingOwed(key);
+	}
+
+	private void requireNothingOwed(byte[] key) {
+		if (this.owed.covers(key)) {
+			throw unavailable("an eviction of the key has failed, and is being repeated");
+		}
+	}
+
+	/**
+	 * Makes a change, and goes on without it if the cluster is unavailable.
+	 */
+	void tolerating(Runnable change) {
+		try {
+			change.run();
+		}
+		catch (UnavailableException | UnknownOutcomeException ex) {
+			tolerate(ex);
+		}
+	}
+
+	private void tolerate(AtomixException failure) {
+		if (!isTolerated(failure)) {
+			throw failure;
+		}
+	}
+
+	private boolean isTolerated(Throwable failure) {
+		Throwable cause = AtomixException.unwrap(failure);
+		if (this.failFast || !isUnanswered(cause)) {
+			return false;
+		}
+		bypassed(cause);
+		return true;
+	}
+
+	/**
+	 * Takes note that an operation goes on without the cluster.
+	 */
+	void bypassed(Throwable failure) {
+		this.counters.bypassed();
+		report(failure);
+	}
+
+	// While evictions are owed, the outage is known, and may already be over.
+	private void report(Throwable failure) {
+		if (!this.failFast && this.owed.isEmpty()) {
+			this.outageDetector.failed(failure);
 		}
 	}
 

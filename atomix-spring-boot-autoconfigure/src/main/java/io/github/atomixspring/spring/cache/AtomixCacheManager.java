@@ -229,8 +229,8 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 
 		/**
 		 * Sets whether operations fail immediately while the node has no session with the
-		 * cluster. By default the first operations wait for a session, and those with a
-		 * loader continue without the cluster.
+		 * cluster. By default the first operations wait for a session, and then continue
+		 * without the cluster.
 		 * @param failFast whether they fail at once
 		 * @return this builder
 		 */

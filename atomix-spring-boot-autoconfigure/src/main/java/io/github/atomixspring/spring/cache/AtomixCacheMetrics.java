@@ -80,6 +80,10 @@ public class AtomixCacheMetrics extends CacheMeterBinder<AtomixCache> {
 			.tags(getTagsWithCacheName())
 			.description("Writes of this node that were not cached because the cache was full")
 			.register(registry);
+		FunctionCounter.builder("cache.bypasses", this.counters, CacheCounters::bypasses)
+			.tags(getTagsWithCacheName())
+			.description("Operations of this node that went on without the cluster")
+			.register(registry);
 		FunctionCounter.builder("cache.loads", this.counters, CacheCounters::loads)
 			.tags(getTagsWithCacheName())
 			.description("Loader calls by synchronized lookups of this node")

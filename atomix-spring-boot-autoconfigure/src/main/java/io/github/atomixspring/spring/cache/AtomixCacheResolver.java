@@ -26,14 +26,15 @@ import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 
 /**
- * A {@link CacheResolver} that lets {@code @Cacheable} methods run without their caches
- * while the cluster is unreachable. The other cache annotations have to change a cache,
- * so their methods fail if that is not possible, as they would without this resolver. No
- * method fails because its key cannot be stored.
+ * A {@link CacheResolver} that lets annotated methods run without their caches while the
+ * cluster is unavailable. What {@code @Cacheable} has loaded then is not stored, since it
+ * may be old when the cluster is back. No method fails because its key cannot be stored.
  *
  * @since 0.1.0
  */
 public class AtomixCacheResolver extends SimpleCacheResolver {
+
+	private volatile boolean reportFailures;
 
 	/**
 	 * Creates a resolver.
@@ -43,6 +44,16 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 		super(cacheManager);
 	}
 
+	/**
+	 * Sets whether {@code @CacheEvict} and {@code @CachePut} report to the
+	 * {@code CacheErrorHandler} that the cluster is unavailable. By default they do not.
+	 * In both cases, the key is evicted when the cluster is back.
+	 * @param reportFailures whether they report it
+	 */
+	public void setReportFailures(boolean reportFailures) {
+		this.reportFailures = reportFailures;
+	}
+
 	@Override
 	public Collection<? extends Cache> resolveCaches(CacheOperationInvocationContext<?> context) {
 		Collection<? extends Cache> caches = super.resolveCaches(context);
@@ -50,9 +61,9 @@ public class AtomixCacheResolver extends SimpleCacheResolver {
 		return caches.stream().map((cache) -> optional(cache, cacheable)).toList();
 	}
 
-	private static Cache optional(Cache cache, boolean cacheable) {
+	private Cache optional(Cache cache, boolean cacheable) {
 		if (cache instanceof AtomixCache atomixCache) {
-			return new OptionalCache(atomixCache, cacheable);
+			return new OptionalCache(atomixCache, cacheable, this.reportFailures);
 		}
 		return (cache instanceof TransactionAwareCacheDecorator decorator)
 				? new TransactionAwareCacheDecorator(optional(decorator.getTargetCache(), cacheable)) : cache;

@@ -33,6 +33,8 @@ final class CacheCounters {
 
 	private final LongAdder loads = new LongAdder();
 
+	private final LongAdder bypasses = new LongAdder();
+
 	void lookedUp(boolean found) {
 		((found) ? this.hits : this.misses).increment();
 	}
@@ -47,6 +49,14 @@ final class CacheCounters {
 
 	void loaded() {
 		this.loads.increment();
+	}
+
+	void bypassed() {
+		this.bypasses.increment();
+	}
+
+	long bypasses() {
+		return this.bypasses.sum();
 	}
 
 	long hits() {

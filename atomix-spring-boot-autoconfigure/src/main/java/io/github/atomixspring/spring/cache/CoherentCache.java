@@ -93,6 +93,10 @@ final class CoherentCache implements Cache {
 		return this.writes;
 	}
 
+	boolean isReporting() {
+		return this.evictions.isReporting();
+	}
+
 	private long stamp() {
 		return this.entries.stamp();
 	}
@@ -234,22 +238,22 @@ final class CoherentCache implements Cache {
 
 	@Override
 	public void evict(Object key) {
-		this.writes.evict(key, false);
+		this.writes.evict(key, false, false);
 	}
 
 	@Override
 	public void clear() {
-		this.writes.evict(null, false);
+		this.writes.evict(null, false, false);
 	}
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		return this.writes.evict(key, true);
+		return this.writes.evict(key, true, true);
 	}
 
 	@Override
 	public boolean invalidate() {
-		return this.writes.evict(null, true);
+		return this.writes.evict(null, true, true);
 	}
 
 	private record Resolved(long stamp, Collection<Cache> caches) {

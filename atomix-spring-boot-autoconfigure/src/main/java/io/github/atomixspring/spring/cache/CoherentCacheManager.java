@@ -135,6 +135,10 @@ public class CoherentCacheManager implements CacheManager, SmartLifecycle {
 		return this.evictions.isCurrent();
 	}
 
+	Evictions evictions() {
+		return this.evictions;
+	}
+
 	@Override
 	public void start() {
 		if (!isRunning()) {

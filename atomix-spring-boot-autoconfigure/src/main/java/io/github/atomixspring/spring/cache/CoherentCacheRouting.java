@@ -37,6 +37,7 @@ import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
@@ -90,6 +91,9 @@ public final class CoherentCacheRouting {
 		CacheResolver configured = aspect.getCacheResolver();
 		CacheOperationSource source = aspect.getCacheOperationSource();
 		Assert.state(configured != null && source != null, "The cache aspect is not configured");
+		if (aspect.getErrorHandler().getClass() != SimpleCacheErrorHandler.class) {
+			this.managers.forEach((manager) -> manager.evictions().reportFailures());
+		}
 		CacheResolver fallback = coherent(configured);
 		aspect.setCacheResolver(
 				(context) -> this.routes.getOrDefault(context.getOperation(), fallback).resolveCaches(context));

@@ -87,12 +87,12 @@ final class CoherentWrites {
 			if (missed != null) {
 				warnOfEvictedLoads("its values cannot be compared between nodes");
 			}
-			replace(key, value, since);
+			replace(key, value, since, false);
 			return;
 		}
 		this.entries.evictUnlessEqual(key, fingerprint);
-		if (!defer(key, (missed != null) ? new Loaded(value, since) : null)) {
-			send(Collections.singletonMap(key, fingerprint));
+		if (!defer(key, (missed != null) ? new Loaded(value, since) : null)
+				&& send(Collections.singletonMap(key, fingerprint), false)) {
 			this.entries.store(key, value, since, fingerprint);
 		}
 	}
@@ -100,11 +100,11 @@ final class CoherentWrites {
 	/**
 	 * Stores a new value here, and evicts the old one everywhere.
 	 * @param since the stamp from before the value was made
+	 * @param strict whether to fail if the cluster is unavailable
 	 */
-	void replace(Object key, @Nullable Object value, long since) {
+	void replace(Object key, @Nullable Object value, long since, boolean strict) {
 		long stamp = this.entries.makeWay(key, since);
-		if (!defer(key, null)) {
-			send(Collections.singletonMap(key, null));
+		if (!defer(key, null) && send(Collections.singletonMap(key, null), strict)) {
 			this.entries.store(key, value, stamp, null);
 		}
 	}
@@ -114,17 +114,18 @@ final class CoherentWrites {
 	 * after the commit.
 	 * @param key the key, or null for all
 	 * @param immediately whether the other nodes also evict before the commit
+	 * @param strict whether to fail if the cluster is unavailable
 	 * @return whether something was here
 	 */
-	boolean evict(@Nullable Object key, boolean immediately) {
+	boolean evict(@Nullable Object key, boolean immediately, boolean strict) {
 		this.misses.remove(key);
 		boolean present = this.entries.evict(key);
 		if (!defer(key, null) || immediately) {
 			if (key != null) {
-				send(Collections.singletonMap(key, null));
+				send(Collections.singletonMap(key, null), strict);
 			}
 			else {
-				this.evictions.send(this.name, null);
+				this.evictions.send(this.name, null, strict);
 			}
 		}
 		return present;
@@ -142,7 +143,7 @@ final class CoherentWrites {
 		if (batch.isClear()) {
 			this.misses.remove(null);
 			this.entries.evict(null);
-			this.evictions.send(this.name, null);
+			this.evictions.send(this.name, null, false);
 			return;
 		}
 		Map<Object, @Nullable UUID> fingerprints = new LinkedHashMap<>();
@@ -157,7 +158,9 @@ final class CoherentWrites {
 				this.entries.evict(key);
 			}
 		});
-		send(fingerprints);
+		if (!send(fingerprints, false)) {
+			return;
+		}
 		batch.keys().forEach((key, loaded) -> {
 			if (loaded != null) {
 				this.entries.store(key, loaded.value(), loaded.since(), fingerprints.get(key));
@@ -172,7 +175,7 @@ final class CoherentWrites {
 		batch.keys().keySet().forEach(this.entries::evict);
 	}
 
-	private void send(Map<Object, @Nullable UUID> fingerprints) {
+	private boolean send(Map<Object, @Nullable UUID> fingerprints, boolean strict) {
 		List<Key> encoded = new ArrayList<>();
 		fingerprints.forEach((key, fingerprint) -> {
 			byte[] bytes = this.keys.encode(key);
@@ -180,7 +183,7 @@ final class CoherentWrites {
 				encoded.add(new Key(bytes, fingerprint));
 			}
 		});
-		this.evictions.send(this.name, (encoded.size() == fingerprints.size()) ? encoded : null);
+		return this.evictions.send(this.name, (encoded.size() == fingerprints.size()) ? encoded : null, strict);
 	}
 
 	/**

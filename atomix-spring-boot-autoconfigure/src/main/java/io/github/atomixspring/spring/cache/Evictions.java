@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.runtime.Scheduler;
@@ -34,6 +35,7 @@ import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.messaging.LeasedSubscription;
 import io.github.atomixspring.messaging.TopicListener;
 import io.github.atomixspring.primitive.Registration;
+import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -46,7 +48,7 @@ final class Evictions {
 
 	private static final Log logger = LogFactory.getLog(Evictions.class);
 
-	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+	private static final Duration RETRY_DELAY = Duration.ofMillis(200);
 
 	private static final Duration START_TIMEOUT = Duration.ofSeconds(3);
 
@@ -64,6 +66,15 @@ final class Evictions {
 	 * The caches of which an eviction has failed, until the next attempt to clear them.
 	 */
 	private final Set<String> owed = ConcurrentHashMap.newKeySet();
+
+	/**
+	 * The caches of which an eviction has failed, until they have been cleared.
+	 */
+	private final Set<String> failing = ConcurrentHashMap.newKeySet();
+
+	private final LongAdder failures = new LongAdder();
+
+	private volatile boolean reporting;
 
 	private volatile @Nullable RetryingRegistration<Registration> registration;
 
@@ -114,35 +125,81 @@ final class Evictions {
 	 * Evicts on the other nodes, and waits until none of them answers the old value.
 	 * @param cache the name of the cache
 	 * @param keys the keys, or null for all
+	 * @param strict whether to fail if the cluster is unavailable
+	 * @return whether they have evicted; if not, they clear the cache later
 	 */
-	void send(String cache, @Nullable List<Key> keys) {
+	boolean send(String cache, @Nullable List<Key> keys, boolean strict) {
 		boolean done = false;
 		try {
-			done = this.topic.publishAndAwait(Eviction.of(this.sender, cache, keys), this.timeout);
-			if (!done) {
-				throw new UnknownOutcomeException("evict", "Not all nodes have confirmed an eviction from cache '"
-						+ cache + "' within " + this.timeout.toMillis()
-						+ " ms. 'atomix.cache.local.timeout' must be longer than their 'atomix.session.timeout'", null);
-			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw new UnknownOutcomeException("evict", "Interrupted during an eviction from cache '" + cache + "'", ex);
+			// Only the first eviction of an outage waits for the cluster.
+			done = (strict || isCurrent() || !this.failing.contains(cache))
+					&& publish(Eviction.of(this.sender, cache, keys), strict);
+			return done;
 		}
 		finally {
-			if (!done && owe(cache)) {
-				logger.warn("An eviction from cache '" + cache + "' has failed: the other instances may return the "
-						+ "old value until this one reaches them and clears the cache");
+			if (!done) {
+				failed(cache);
 			}
 		}
 	}
 
-	private boolean owe(String cache) {
-		boolean first = this.owed.add(cache);
-		if (first) {
+	private boolean publish(Eviction eviction, boolean strict) {
+		try {
+			if (this.topic.publishAndAwait(eviction, this.timeout)) {
+				return true;
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new UnknownOutcomeException("evict",
+					"Interrupted during an eviction from cache '" + eviction.cache() + "'", ex);
+		}
+		catch (UnavailableException | UnknownOutcomeException ex) {
+			if (strict) {
+				throw ex;
+			}
+			logger.debug("An eviction from cache '" + eviction.cache() + "' has failed", ex);
+			return false;
+		}
+		if (strict || isCurrent()) {
+			throw new UnknownOutcomeException("evict",
+					"Not all nodes have confirmed an eviction from cache '" + eviction.cache() + "' within "
+							+ this.timeout.toMillis()
+							+ " ms. 'atomix.cache.local.timeout' must be longer than their 'atomix.session.timeout'",
+					null);
+		}
+		return false;
+	}
+
+	private void failed(String cache) {
+		this.failures.increment();
+		if (this.failing.add(cache)) {
+			logger.warn("An eviction from cache '" + cache + "' has failed: the other instances may return the "
+					+ "old value until this one reaches them and clears the cache");
+		}
+		owe(cache);
+	}
+
+	long failures() {
+		return this.failures.sum();
+	}
+
+	/**
+	 * Lets the annotations throw their failed evictions, for the error handler of the
+	 * application.
+	 */
+	void reportFailures() {
+		this.reporting = true;
+	}
+
+	boolean isReporting() {
+		return this.reporting;
+	}
+
+	private void owe(String cache) {
+		if (this.owed.add(cache)) {
 			DelayedTasks.schedule(this.scheduler, RETRY_DELAY, () -> clearEverywhere(cache));
 		}
-		return first;
 	}
 
 	private void clearEverywhere(String cache) {
@@ -150,6 +207,9 @@ final class Evictions {
 			this.topic.async().publish(Eviction.of(this.sender, cache, null)).whenComplete((done, failure) -> {
 				if (failure != null) {
 					owe(cache);
+				}
+				else {
+					this.failing.remove(cache);
 				}
 			});
 		}

@@ -38,7 +38,7 @@ record InvocationCache(CoherentCache cache, long stamp, boolean loading) impleme
 			this.cache.fill(key, value, this.stamp);
 		}
 		else {
-			this.cache.writes().replace(key, value, this.stamp);
+			this.cache.writes().replace(key, value, this.stamp, this.cache.isReporting());
 		}
 	}
 
@@ -79,22 +79,26 @@ record InvocationCache(CoherentCache cache, long stamp, boolean loading) impleme
 
 	@Override
 	public void evict(Object key) {
-		this.cache.evict(key);
+		evict(key, false);
 	}
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		return this.cache.evictIfPresent(key);
+		return evict(key, true);
 	}
 
 	@Override
 	public void clear() {
-		this.cache.clear();
+		evict(null, false);
 	}
 
 	@Override
 	public boolean invalidate() {
-		return this.cache.invalidate();
+		return evict(null, true);
+	}
+
+	private boolean evict(@Nullable Object key, boolean immediately) {
+		return this.cache.writes().evict(key, immediately, this.cache.isReporting());
 	}
 
 }

@@ -18,13 +18,11 @@ package io.github.atomixspring.spring.cache;
 
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
-import io.github.atomixspring.primitive.UnknownOutcomeException;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
@@ -33,13 +31,9 @@ import org.springframework.cache.support.NoOpCache;
 /**
  * A cache as one call of an annotated method uses it. Nothing is found, put or evicted
  * for a key that cannot be stored. Without the cluster, {@code @Cacheable} finds nothing
- * and puts nothing: the cache stays as it is, while {@code @CachePut} and
- * {@code @CacheEvict} fail. So what the cache has when the cluster is back is still
- * right.
+ * and puts nothing.
  */
 final class OptionalCache implements Cache {
-
-	private static final Log logger = LogFactory.getLog(OptionalCache.class);
 
 	private final AtomixCache cache;
 
@@ -54,7 +48,13 @@ final class OptionalCache implements Cache {
 	 */
 	private volatile boolean unanswered;
 
-	OptionalCache(AtomixCache cache, boolean cacheable) {
+	/**
+	 * Whether a change that has failed is thrown, for the application's error handler.
+	 */
+	private final boolean reporting;
+
+	OptionalCache(AtomixCache cache, boolean cacheable, boolean reporting) {
+		this.reporting = reporting;
 		this.cacheable = cacheable;
 		this.cache = cache;
 	}
@@ -76,23 +76,22 @@ final class OptionalCache implements Cache {
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
 		try {
-			return cacheFor(key).get(key);
+			return this.cache.isStorableKey(key) ? this.cache.getOrFail(key) : null;
 		}
 		catch (UnavailableException ex) {
-			this.unanswered = true;
+			missed(ex);
 			return null;
 		}
 	}
 
+	private void missed(UnavailableException failure) {
+		this.unanswered = true;
+		this.cache.bypassed(failure);
+	}
+
 	@Override
 	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
-		try {
-			return cacheFor(key).get(key, type);
-		}
-		catch (UnavailableException ex) {
-			this.unanswered = true;
-			return null;
-		}
+		return cacheFor(key).get(key, type);
 	}
 
 	@Override
@@ -105,10 +104,9 @@ final class OptionalCache implements Cache {
 		if (!this.cache.isStorableKey(key)) {
 			return CompletableFuture.completedFuture(null);
 		}
-		CompletableFuture<@Nullable Object> found = this.cache.retrieve(key).thenApply((value) -> value);
-		return found.exceptionallyCompose((ex) -> {
-			if (AtomixException.unwrap(ex) instanceof UnavailableException) {
-				this.unanswered = true;
+		return this.cache.retrieveOrFail(key).exceptionallyCompose((ex) -> {
+			if (AtomixException.unwrap(ex) instanceof UnavailableException failure) {
+				missed(failure);
 				return CompletableFuture.completedFuture(null);
 			}
 			return CompletableFuture.failedFuture(ex);
@@ -122,19 +120,23 @@ final class OptionalCache implements Cache {
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
+		if (!this.cache.isStorableKey(key)) {
+			return;
+		}
 		if (!this.cacheable) {
-			cacheFor(key).put(key, value);
-			return;
+			change(() -> this.cache.putOrFail(key, value));
 		}
-		if (this.unanswered || this.cache.isSilent() || !this.cache.isStorableKey(key)) {
-			return;
-		}
-		try {
+		else if (!this.unanswered && !this.cache.isSilent()) {
 			this.cache.fill(key, value);
 		}
-		catch (UnavailableException | UnknownOutcomeException ex) {
-			logger.warn(
-					"Cache '" + getName() + "': a value was loaded, but may not have been stored: " + ex.getMessage());
+	}
+
+	private void change(Runnable change) {
+		if (this.reporting) {
+			change.run();
+		}
+		else {
+			this.cache.tolerating(change);
 		}
 	}
 
@@ -145,22 +147,26 @@ final class OptionalCache implements Cache {
 
 	@Override
 	public void evict(Object key) {
-		cacheFor(key).evict(key);
+		evictIfPresent(key);
 	}
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		return cacheFor(key).evictIfPresent(key);
+		AtomicBoolean present = new AtomicBoolean();
+		change(() -> present.set(cacheFor(key).evictIfPresent(key)));
+		return present.get();
 	}
 
 	@Override
 	public void clear() {
-		this.cache.clear();
+		change(this.cache::clearOrFail);
 	}
 
 	@Override
 	public boolean invalidate() {
-		return this.cache.invalidate();
+		AtomicBoolean present = new AtomicBoolean();
+		change(() -> present.set(this.cache.invalidate()));
+		return present.get();
 	}
 
 	@Override

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
+import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.session.Session;
@@ -48,6 +49,11 @@ final class OutageDetector {
 	private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
 
 	/**
+	 * Answers and failures alternate while the cluster only refuses writes.
+	 */
+	private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
+
+	/**
 	 * How often a question is noted at most: look-ups are many, and must not get into
 	 * each other's way.
 	 */
@@ -66,7 +72,10 @@ final class OutageDetector {
 
 	private final AtomicBoolean told = new AtomicBoolean();
 
+	private final Interval warnings;
+
 	OutageDetector(Scheduler scheduler) {
+		this.warnings = new Interval(WARNING_INTERVAL.toNanos(), scheduler::nanoTime);
 		this.scheduler = scheduler;
 		this.noted = scheduler.nanoTime() - NOTE_INTERVAL.toNanos();
 	}
@@ -104,9 +113,29 @@ final class OutageDetector {
 	void answered() {
 		if (this.asked.get() != 0) {
 			this.asked.set(0);
-			if (this.told.compareAndSet(true, false)) {
-				logger.info("The cluster is reachable again, and caching has resumed");
-			}
+		}
+		if (this.told.get() && this.told.compareAndSet(true, false)) {
+			logger.info("The cluster is reachable again, and caching has resumed");
+		}
+	}
+
+	/**
+	 * Takes note that an operation has failed because the cluster is unavailable.
+	 */
+	void failed(Throwable failure) {
+		if (!this.told.get() && isWarningDue()) {
+			warn("A cache operation has failed: " + failure.getMessage());
+		}
+	}
+
+	private synchronized boolean isWarningDue() {
+		return this.warnings.isDue();
+	}
+
+	private void warn(String reason) {
+		if (this.told.compareAndSet(false, true)) {
+			logger.warn("Shared caches are bypassed until the cluster is available, and failed evictions are "
+					+ "repeated then. " + reason);
 		}
 	}
 
@@ -116,9 +145,8 @@ final class OutageDetector {
 	boolean isSilent() {
 		long since = this.asked.get();
 		boolean silent = since != 0 && this.scheduler.nanoTime() - since > SILENCE_TIMEOUT.toNanos();
-		if (silent && this.told.compareAndSet(false, true)) {
-			logger.warn("The cluster has not answered a cache operation for " + SILENCE_TIMEOUT.toSeconds()
-					+ " s. Until it does, methods with @Cacheable run without their caches, and evictions fail");
+		if (silent && !this.told.get()) {
+			warn("The cluster has not answered a cache operation for " + SILENCE_TIMEOUT.toSeconds() + " s");
 		}
 		return silent;
 	}

@@ -44,7 +44,14 @@ public final class SharedNode {
 	 * Returns a runner of contexts with the auto-configuration and this node.
 	 */
 	public static ApplicationContextRunner contextRunner() {
-		Atomix running = mock(Atomix.class, AdditionalAnswers.delegatesTo(atomix()));
+		return contextRunner(atomix());
+	}
+
+	/**
+	 * Returns a runner whose contexts neither start nor stop the given node.
+	 */
+	public static ApplicationContextRunner contextRunner(Atomix node) {
+		Atomix running = mock(Atomix.class, AdditionalAnswers.delegatesTo(node));
 		willDoNothing().given(running).start();
 		willDoNothing().given(running).stop();
 		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AtomixAutoConfiguration.class))

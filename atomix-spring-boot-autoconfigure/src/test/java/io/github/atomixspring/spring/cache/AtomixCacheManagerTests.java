@@ -155,7 +155,7 @@ class AtomixCacheManagerTests {
 			cable.mend();
 			await().atMost(Duration.ofMinutes(1))
 				.ignoreException(UnavailableException.class)
-				.untilAsserted(() -> assertThat(cache.get("tea", Integer.class)).isEqualTo(3));
+				.untilAsserted(() -> assertThat(cache.get("tea")).isNull());
 		}
 	}
 
@@ -184,17 +184,17 @@ class AtomixCacheManagerTests {
 			await().atMost(Duration.ofMinutes(1)).until(cache::isSilent);
 			assertThat(first).isNotDone();
 			// All that follows would take ten minutes.
-			assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> cache.get("tea"));
-			assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> cache.evict("tea"));
-			assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> cache.put("tea", 5));
+			assertThat(cache.get("tea")).isNull();
+			cache.evict("milk");
+			cache.put("milk", 5);
 			assertThat(cache.<Integer>get("tea", () -> 4)).isEqualTo(4);
 			assertThat(cache.retrieve("tea", () -> CompletableFuture.completedFuture(4)).get()).isEqualTo(4);
-			Cache optional = new OptionalCache(cache, true);
+			Cache optional = new OptionalCache(cache, true, true);
 			assertThat(optional.get("tea")).isNull();
 			assertThat(optional.get("tea", Integer.class)).isNull();
 			assertThat(optional.retrieve("tea").get()).isNull();
 			optional.put("tea", 4);
-			assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> optional.evict("tea"));
+			assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> optional.evict("milk"));
 			cable.mend();
 			await().atMost(Duration.ofMinutes(1)).until(() -> !cache.isSilent());
 			// Nothing was changed behind the back of anybody.

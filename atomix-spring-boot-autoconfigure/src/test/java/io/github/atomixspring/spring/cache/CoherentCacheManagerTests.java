@@ -36,7 +36,6 @@ import java.util.stream.Stream;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.cache.AtomixLocalCacheAutoConfiguration;
 import io.github.atomixspring.messaging.DistributedTopic;
-import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.spring.testing.Cable;
 import io.github.atomixspring.spring.testing.OneMember;
@@ -474,7 +473,7 @@ class CoherentCacheManagerTests {
 			cable.cut();
 			this.here.evict("tea");
 			assertThat(far.get("tea", () -> 2)).isEqualTo(2);
-			assertThatExceptionOfType(AtomixException.class).isThrownBy(() -> far.evict("milk"));
+			far.evict("milk");
 			cable.mend();
 			await().atMost(TIMEOUT).until(context.getBean(CoherentCacheManager.class)::isCurrent);
 			assertThat(far.get("tea", () -> 3)).isEqualTo(3);

@@ -44,6 +44,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.cache.transaction.AbstractTransactionSupportingCacheManager;
 import org.springframework.context.annotation.Bean;
@@ -97,9 +98,15 @@ public final class AtomixCacheAutoConfiguration {
 	@Bean
 	SmartInitializingSingleton atomixCacheResolution(ObjectProvider<CacheAspectSupport> aspects,
 			AtomixCacheManager cacheManager, AtomixCacheProperties properties) {
-		return () -> aspects.stream()
-			.filter((aspect) -> !properties.isFailFast() && isDefault(aspect.getCacheResolver(), cacheManager))
-			.forEach((aspect) -> aspect.setCacheResolver(new AtomixCacheResolver(cacheManager)));
+		return () -> aspects.forEach((aspect) -> {
+			if (!properties.isFailFast() && isDefault(aspect.getCacheResolver(), cacheManager)) {
+				aspect.setCacheResolver(new AtomixCacheResolver(cacheManager));
+			}
+			if (aspect.getCacheResolver() instanceof AtomixCacheResolver resolver
+					&& aspect.getErrorHandler().getClass() != SimpleCacheErrorHandler.class) {
+				resolver.setReportFailures(true);
+			}
+		});
 	}
 
 	private static boolean isDefault(@Nullable CacheResolver resolver, AtomixCacheManager cacheManager) {

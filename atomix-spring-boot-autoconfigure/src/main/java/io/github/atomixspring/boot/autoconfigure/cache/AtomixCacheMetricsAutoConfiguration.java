@@ -16,7 +16,11 @@
 
 package io.github.atomixspring.boot.autoconfigure.cache;
 
+import java.util.List;
+
 import io.github.atomixspring.spring.cache.AtomixCacheMeterBinderProvider;
+import io.github.atomixspring.spring.cache.CoherentCacheManager;
+import io.github.atomixspring.spring.cache.CoherentCacheMetrics;
 import io.micrometer.core.instrument.binder.cache.CacheMeterBinder;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -34,7 +38,7 @@ import org.springframework.context.annotation.Bean;
  *
  * @since 0.1.0
  */
-@AutoConfiguration(after = AtomixCacheAutoConfiguration.class,
+@AutoConfiguration(after = { AtomixCacheAutoConfiguration.class, AtomixLocalCacheAutoConfiguration.class },
 		beforeName = "org.springframework.boot.cache.autoconfigure.metrics.CacheMetricsAutoConfiguration")
 @ConditionalOnClass({ CacheMeterBinderProvider.class, CacheMeterBinder.class })
 @ConditionalOnBean(CacheManager.class)
@@ -44,6 +48,13 @@ public final class AtomixCacheMetricsAutoConfiguration {
 	@ConditionalOnMissingBean
 	AtomixCacheMeterBinderProvider atomixCacheMeterBinderProvider() {
 		return new AtomixCacheMeterBinderProvider();
+	}
+
+	@Bean
+	@ConditionalOnBean(CoherentCacheManager.class)
+	@ConditionalOnMissingBean
+	CoherentCacheMetrics atomixCoherentCacheMetrics(List<CoherentCacheManager> managers) {
+		return new CoherentCacheMetrics(managers);
 	}
 
 }

@@ -29,7 +29,6 @@ import io.github.atomixspring.boot.autoconfigure.InvalidConfigurationException;
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.CodecException;
 import io.github.atomixspring.codec.Codecs;
-import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.session.SessionState;
 import io.github.atomixspring.spring.cache.AtomixCache;
@@ -73,6 +72,7 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -193,7 +193,7 @@ class AtomixCacheAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
-	void methodsGoOnWithoutTheClusterUnlessTheyChangeACache() {
+	void methodsGoOnWithoutTheCluster() {
 		try (Cable cable = new Cable(cluster.port())) {
 			Atomix node = cluster.client("away", cable.port(), Duration.ofSeconds(2), Duration.ofSeconds(1));
 			await().atMost(Duration.ofMinutes(1)).until(() -> node.session().state() == SessionState.CONNECTED);
@@ -209,7 +209,7 @@ class AtomixCacheAutoConfigurationTests {
 						assertThat(shop.future("tea").get()).isEqualTo("future tea");
 						assertThat(shop.mono("tea").block()).isEqualTo("mono tea");
 						assertThat(shop.calls()).containsExactly("perhaps tea", "future tea", "mono tea");
-						assertThatExceptionOfType(AtomixException.class).isThrownBy(() -> shop.changed("tea", 100));
+						assertThatNoException().isThrownBy(() -> shop.changed("tea", 100));
 					});
 			}
 		}
