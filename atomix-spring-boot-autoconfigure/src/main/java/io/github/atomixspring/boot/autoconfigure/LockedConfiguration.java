@@ -84,8 +84,19 @@ class LockedConfiguration {
 
 	private static LimitObserver all(ObjectProvider<LimitObserver> beans) {
 		SingletonSupplier<List<LimitObserver>> observers = SingletonSupplier.of(() -> beans.orderedStream().toList());
-		return (type, name, permitted) -> observers.obtain()
-			.forEach((observer) -> observer.onCall(type, name, permitted));
+		return new LimitObserver() {
+
+			@Override
+			public void onCall(String type, String name, boolean permitted) {
+				observers.obtain().forEach((observer) -> observer.onCall(type, name, permitted));
+			}
+
+			@Override
+			public void onBypass(String type, String name) {
+				observers.obtain().forEach((observer) -> observer.onBypass(type, name));
+			}
+
+		};
 	}
 
 	/**

@@ -31,6 +31,7 @@ import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.GuardedMethods;
 import io.github.atomixspring.internal.spring.guard.LimitAnswer;
+import io.github.atomixspring.internal.spring.guard.LimitBypass;
 import io.github.atomixspring.internal.spring.guard.LimitGuard;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.spring.limit.LimitObserver;
@@ -109,9 +110,14 @@ public class ClusterConcurrencyLimitBeanPostProcessor
 		String description = "the limit '" + name + "' of " + limit + " calls at once";
 		LimitAnswer rejection = new LimitAnswer.Rejection(() -> this.observer.onCall("concurrency", name, false),
 				method, description + " is reached", null, true);
+		LimitBypass bypass = new LimitBypass(annotation.failOpen(), "concurrency", name, this.atomix, this.observer);
 		return new LimitGuard(method, description, (call) -> {
+			LimitAnswer unasked = bypass.beforeRequest();
+			if (unasked != null) {
+				return CompletableFuture.completedFuture(unasked);
+			}
 			CompletableFuture<LimitAnswer> answer = new CompletableFuture<>();
-			ask(this.atomix.get().semaphore(semaphore, limit).async(), name, maxWait, rejection, answer);
+			ask(this.atomix.get().semaphore(semaphore, limit).async(), name, maxWait, rejection, bypass, answer);
 			return answer;
 		});
 	}
@@ -143,7 +149,7 @@ public class ClusterConcurrencyLimitBeanPostProcessor
 	}
 
 	private void ask(AsyncDistributedSemaphore semaphore, String name, Duration maxWait, LimitAnswer rejection,
-			CompletableFuture<LimitAnswer> answer) {
+			LimitBypass bypass, CompletableFuture<LimitAnswer> answer) {
 		CompletableFuture<Optional<PermitHandle>> request = semaphore.tryAcquire(maxWait);
 		answer.whenComplete((given, ex) -> request.cancel(true));
 		request.thenAccept((permit) -> {
@@ -158,10 +164,16 @@ public class ClusterConcurrencyLimitBeanPostProcessor
 			}
 			else {
 				// The wait may have been shorter than the round trip to the cluster.
-				ask(semaphore, name, Duration.ZERO, rejection, answer);
+				ask(semaphore, name, Duration.ZERO, rejection, bypass, answer);
 			}
 		}).exceptionally((failure) -> {
-			answer.completeExceptionally(AtomixException.unwrap(failure));
+			LimitAnswer permit = bypass.afterFailure(failure);
+			if (permit != null) {
+				answer.complete(permit);
+			}
+			else {
+				answer.completeExceptionally(AtomixException.unwrap(failure));
+			}
 			return null;
 		});
 	}

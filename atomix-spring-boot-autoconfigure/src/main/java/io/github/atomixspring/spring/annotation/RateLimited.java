@@ -96,4 +96,12 @@ public @interface RateLimited {
 	 */
 	Otherwise otherwise() default Otherwise.THROW;
 
+	/**
+	 * Whether calls run without a permit while the cluster is unavailable. By default
+	 * they fail with {@link io.github.atomixspring.primitive.UnavailableException} or
+	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException}.
+	 * @return whether to let such calls through
+	 */
+	boolean failOpen() default false;
+
 }

@@ -26,6 +26,7 @@ import java.util.function.Supplier;
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.spring.guard.GuardedMethod;
 import io.github.atomixspring.internal.spring.guard.GuardedMethods;
+import io.github.atomixspring.internal.spring.guard.LimitBypass;
 import io.github.atomixspring.internal.spring.guard.NameTemplate;
 import io.github.atomixspring.internal.spring.guard.RateLimitedMethod;
 import io.github.atomixspring.spring.limit.LimitObserver;
@@ -83,8 +84,9 @@ public class RateLimitedBeanPostProcessor extends AbstractLimitBeanPostProcessor
 		Duration maxWait = Objects.requireNonNullElse(duration(method, "maxWait", method.annotation().maxWait()),
 				Duration.ZERO);
 		LimiterKey key = new LimiterKey(rate, names.isConstant());
-		return new RateLimitedMethod(List
-			.of(new RateLimitedMethod.Limit(method, name, names, rate, maxWait, () -> limiter(key), this.observer)));
+		LimitBypass bypass = new LimitBypass(method.annotation().failOpen(), "rate", name, this.atomix, this.observer);
+		return new RateLimitedMethod(List.of(new RateLimitedMethod.Limit(method, name, names, rate, maxWait,
+				() -> limiter(key), this.observer, bypass)));
 	}
 
 	@Override

@@ -33,4 +33,14 @@ public interface LimitObserver {
 	 */
 	void onCall(String type, String name, boolean permitted);
 
+	/**
+	 * Called for each call that runs without a permit, because the cluster is unavailable
+	 * and its limit has {@code failOpen = true}. By default, it counts as permitted.
+	 * @param type {@code rate} or {@code concurrency}
+	 * @param name the name of the limit as declared, with its expressions unevaluated
+	 */
+	default void onBypass(String type, String name) {
+		onCall(type, name, true);
+	}
+
 }

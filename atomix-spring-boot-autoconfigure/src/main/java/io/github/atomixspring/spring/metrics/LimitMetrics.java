@@ -43,9 +43,17 @@ public final class LimitMetrics implements MeterBinder, LimitObserver {
 
 	@Override
 	public void onCall(String type, String name, boolean permitted) {
-		this.counters.forEach((counter) -> counter
-			.withTags("type", type, "name", name, "outcome", (permitted) ? "permitted" : "rejected")
-			.increment());
+		count(type, name, (permitted) ? "permitted" : "rejected");
+	}
+
+	@Override
+	public void onBypass(String type, String name) {
+		count(type, name, "bypassed");
+	}
+
+	private void count(String type, String name, String outcome) {
+		this.counters
+			.forEach((counter) -> counter.withTags("type", type, "name", name, "outcome", outcome).increment());
 	}
 
 }

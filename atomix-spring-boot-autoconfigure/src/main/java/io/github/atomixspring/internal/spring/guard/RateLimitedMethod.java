@@ -20,7 +20,9 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.spring.annotation.RateLimited;
 import io.github.atomixspring.spring.limit.LimitObserver;
@@ -69,24 +71,32 @@ public final class RateLimitedMethod {
 					limit.names().evaluate(invocation.getArguments())))
 			.toList();
 		CompletableFuture<LimitAnswer> answer = new CompletableFuture<>();
-		ask(requests, 0, answer);
+		ask(requests, List.of(), answer);
 		return answer;
 	}
 
-	private void ask(List<Request> requests, int index, CompletableFuture<LimitAnswer> answer) {
-		if (index == requests.size()) {
-			answer.complete(new LimitAnswer.Permit(() -> this.limits.forEach((limit) -> limit.report(true)), null));
+	private void ask(List<Request> requests, List<Passage> passed, CompletableFuture<LimitAnswer> answer) {
+		if (passed.size() == requests.size()) {
+			answer.complete(new LimitAnswer.Permit(() -> passed.forEach(Passage::report), null));
 			return;
 		}
-		Request request = requests.get(index);
+		Request request = requests.get(passed.size());
+		Consumer<Passage> pass = (passage) -> ask(requests, Stream.concat(passed.stream(), Stream.of(passage)).toList(),
+				answer);
+		LimitAnswer.Permit unasked = request.limit().bypass().beforeRequest();
+		if (unasked != null) {
+			pass.accept(new Passage(request, unasked));
+			return;
+		}
 		CompletableFuture<RateDecision> asked = request.limiter().decide(request.name(), request.limit().maxWait());
 		answer.whenComplete((given, ex) -> asked.cancel(true));
 		asked.whenComplete((decision, ex) -> {
-			if (ex == null && decision.isPermitted()) {
-				ask(requests, index + 1, answer);
+			LimitAnswer.Permit bypass = (ex != null) ? request.limit().bypass().afterFailure(ex) : null;
+			if (bypass != null || (ex == null && decision.isPermitted())) {
+				pass.accept(new Passage(request, bypass));
 				return;
 			}
-			requests.subList(0, index).forEach((permitted) -> permitted.limiter().giveBack(permitted.name()));
+			passed.forEach(Passage::giveBack);
 			if (ex != null) {
 				answer.completeExceptionally(ex);
 			}
@@ -105,9 +115,10 @@ public final class RateLimitedMethod {
 	 * @param maxWait the longest wait
 	 * @param limiter gives the permits
 	 * @param observer is told of each call
+	 * @param bypass decides while the cluster is unavailable
 	 */
 	public record Limit(GuardedMethod<?> guarded, String name, NameTemplate names, Rate rate, Duration maxWait,
-			Supplier<RateLimiter> limiter, LimitObserver observer) {
+			Supplier<RateLimiter> limiter, LimitObserver observer, LimitBypass bypass) {
 
 		String describe() {
 			return "the limit '" + this.name + "' of " + this.rate.limit() + " calls in "
@@ -125,6 +136,30 @@ public final class RateLimitedMethod {
 					: " is reached";
 			return new LimitAnswer.Rejection(() -> report(false), this.guarded, describe() + reason,
 					decision.retryAfter(), this.names.isConstant());
+		}
+
+	}
+
+	/**
+	 * How a call has passed one limit.
+	 *
+	 * @param bypass what it got instead of a permit, or null if it has one
+	 */
+	private record Passage(Request request, LimitAnswer.@Nullable Permit bypass) {
+
+		void report() {
+			if (this.bypass != null) {
+				this.bypass.report().run();
+			}
+			else {
+				this.request.limit().report(true);
+			}
+		}
+
+		void giveBack() {
+			if (this.bypass == null) {
+				this.request.limiter().giveBack(this.request.name());
+			}
 		}
 
 	}
