@@ -42,6 +42,9 @@ public final class CoherentCacheMetrics implements MeterBinder {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
+		if (this.managers.isEmpty()) {
+			return;
+		}
 		FunctionCounter.builder("atomix.cache.evictions.failed", this, CoherentCacheMetrics::failures)
 			.description("Evictions from local caches that the other nodes have not confirmed")
 			.register(registry);

@@ -80,8 +80,8 @@ public final class PersistentNode implements AutoCloseable {
 		this.registry.setAway(true);
 		await().until(() -> this.node.session().state() != SessionState.CONNECTED);
 		// The session is suspended shortly before the leader stops answering.
-		await().untilAsserted(() -> assertThatExceptionOfType(AtomixException.class)
-			.isThrownBy(this.node.lock("probe")::isLocked));
+		await().untilAsserted(
+				() -> assertThatExceptionOfType(AtomixException.class).isThrownBy(this.node.lock("probe")::isLocked));
 	}
 
 	/**

@@ -16,13 +16,12 @@
 
 package io.github.atomixspring.boot.autoconfigure.cache;
 
-import java.util.List;
-
 import io.github.atomixspring.spring.cache.AtomixCacheMeterBinderProvider;
 import io.github.atomixspring.spring.cache.CoherentCacheManager;
 import io.github.atomixspring.spring.cache.CoherentCacheMetrics;
 import io.micrometer.core.instrument.binder.cache.CacheMeterBinder;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -51,10 +50,9 @@ public final class AtomixCacheMetricsAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnBean(CoherentCacheManager.class)
 	@ConditionalOnMissingBean
-	CoherentCacheMetrics atomixCoherentCacheMetrics(List<CoherentCacheManager> managers) {
-		return new CoherentCacheMetrics(managers);
+	CoherentCacheMetrics atomixCoherentCacheMetrics(ObjectProvider<CoherentCacheManager> managers) {
+		return new CoherentCacheMetrics(managers.orderedStream().toList());
 	}
 
 }
