@@ -93,8 +93,7 @@ final class DirectoryLeftovers implements Leftovers {
 		}
 
 		// On the systems that have a LockIdentity, all processes of one boot read the
-		// same
-		// monotonic clock.
+		// same monotonic clock.
 		@Override
 		public @Nullable Long recordSeenAt() {
 			return note().seenAt();
