@@ -164,6 +164,7 @@ class ElasticClusterIntegrationTests {
 		this.fleet.registry.cutOff.clear();
 		this.fleet.firewall.heal();
 		this.fleet.awaitCalm();
+		Fleet.eventually(() -> assertThat(nodes.get(1).session().state()).isEqualTo(SessionState.CONNECTED));
 		assertThat(nodes.get(1).lock("door").tryLock()).isFalse();
 	}
 
@@ -200,6 +201,7 @@ class ElasticClusterIntegrationTests {
 		// It comes back empty.
 		this.fleet.registry.entry = null;
 		this.fleet.registry.away = false;
+		Fleet.eventually(() -> assertThat(node.session().state()).isEqualTo(SessionState.CONNECTED));
 		assertThat(node.atomicLong("stock").get()).isEqualTo(7);
 		assertThat(node.session().id()).isEqualTo(session);
 		Fleet.eventually(() -> assertThat(node.status().leader()).isNotNull().isNotEqualTo(leader));
