@@ -20,13 +20,13 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Checks that the holder of the lock only sees writes of earlier holders that cannot be
- * lost. Each holder writes its token right before it unlocks, without waiting for the
- * answer, and the next one reads that from its local state. Tokens increase, so a
- * persistent cluster must never show a holder less than it has shown an earlier one.
+ * lost. Each holder increments a counter right before it unlocks, without waiting for the
+ * answer, and the next one reads it from its local state. A persistent cluster must never
+ * show a holder less than it has shown an earlier one.
  */
 final class HandoverChecker {
 
-	static final String NAME = "last-holder";
+	static final String NAME = "handovers";
 
 	private final World world;
 
@@ -39,11 +39,11 @@ final class HandoverChecker {
 		this.persistent = persistent;
 	}
 
-	void read(Instance holder, long token) {
+	void read(Instance holder, long value) {
 		if (this.persistent.getAsBoolean()) {
-			this.world.check(token >= this.shown, () -> holder + " has read " + token
+			this.world.check(value >= this.shown, () -> holder + " has read " + value
 					+ " under the lock, although an earlier holder has seen " + this.shown);
-			this.shown = token;
+			this.shown = value;
 		}
 	}
 

@@ -79,7 +79,7 @@ final class Workload {
 
 	private final AsyncDistributedLock lock;
 
-	private final AsyncDistributedLong lastHolder;
+	private final AsyncDistributedLong handovers;
 
 	private final DistributedLeaderElection election;
 
@@ -101,7 +101,7 @@ final class Workload {
 		};
 		this.lock = Locks.create(session, "lock", onClose).async();
 		this.counter = Values.createLong(session, CounterChecker.NAME, LongOptions.defaults(), onClose).async();
-		this.lastHolder = Values.createLong(session, HandoverChecker.NAME, LongOptions.defaults(), onClose).async();
+		this.handovers = Values.createLong(session, HandoverChecker.NAME, LongOptions.defaults(), onClose).async();
 		this.election = Elections.create(session, "election", onClose);
 		later(0, this::acquire);
 		later(0, this::count);
@@ -133,17 +133,17 @@ final class Workload {
 			}
 			this.grant = handle.get();
 			this.lockedAt = this.world.now();
-			readLastHolder(this.grant);
+			readHandovers(this.grant);
 			later((dice.chance(0.2)) ? 6000 : 600, () -> release(leased));
 		});
 	}
 
-	private void readLastHolder(LockHandle handle) {
+	private void readHandovers(LockHandle handle) {
 		if (this.counts) {
-			this.lastHolder.get(ReadConsistency.SEQUENTIAL).whenComplete((token, failure) -> {
+			this.handovers.get(ReadConsistency.SEQUENTIAL).whenComplete((value, failure) -> {
 				expectOutage(failure);
 				if (failure == null && handle.isHeld()) {
-					this.instance.cluster.counter.handovers.read(this.instance, token);
+					this.instance.cluster.counter.handovers.read(this.instance, value);
 				}
 			});
 		}
@@ -152,7 +152,7 @@ final class Workload {
 	private void release(boolean leased) {
 		// After the end of a lease or a session, the write could follow the next grant.
 		if (this.counts && !leased && this.grant.isHeld()) {
-			this.lastHolder.set(this.grant.fencingToken()).whenComplete((done, failure) -> expectOutage(failure));
+			this.handovers.incrementAndGet().whenComplete((done, failure) -> expectOutage(failure));
 		}
 		this.grant.unlock().whenComplete((released, failure) -> {
 			expectOutage(failure);
