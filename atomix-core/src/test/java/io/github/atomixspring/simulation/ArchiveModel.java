@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.simulation;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +32,7 @@ import io.github.atomixspring.registry.ClusterArchive;
 import io.github.atomixspring.registry.ClusterArchive.Piece;
 import io.github.atomixspring.registry.RegistryException;
 import io.github.atomixspring.registry.RegistrySetupException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The model of an archive in the database of the registry. It shares the faults of the
@@ -46,6 +48,11 @@ final class ArchiveModel {
 	boolean missing;
 
 	boolean deletesFail;
+
+	/**
+	 * The error of the database during a {@link #fail failure}, if it has one.
+	 */
+	@Nullable SQLException error;
 
 	long calls;
 
@@ -143,7 +150,7 @@ final class ArchiveModel {
 				.failedFuture(new RegistrySetupException("The table is missing", "Run CREATE TABLE", null));
 		}
 		if (hasFailedSince(caller, this.world.now())) {
-			return CompletableFuture.failedFuture(new RegistryException("The archive has failed", null));
+			return CompletableFuture.failedFuture(new RegistryException("The archive has failed", this.error));
 		}
 		return this.database.call(caller, write, operation);
 	}

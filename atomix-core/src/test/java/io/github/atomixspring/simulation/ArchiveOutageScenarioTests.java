@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.simulation;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,7 @@ import io.github.atomixspring.value.Values;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -113,6 +115,37 @@ class ArchiveOutageScenarioTests extends AbstractScenarioTests {
 		assertUnaffected();
 		assertFailsAtOnce(number(first, "changed").get(), UnavailableException.class);
 		assertFailsAtOnce(number(first, "refused").incrementAndGet(), UnavailableException.class);
+	}
+
+	// A full disk, and a statement that has waited too long for a lock.
+	@ParameterizedTest
+	@ValueSource(strings = { "53100", "57014" })
+	void leaderStaysIfTheDatabaseRejectsItsWrites(String sqlState) {
+		formIdle(3);
+		ServerInstance leader = this.nodes.get(0);
+		join(number(leader, "unchanged").set(7));
+		this.cluster.archive.error = new SQLException("Rejected", sqlState);
+		this.cluster.archive.fail(this.nodes::contains, Duration.ofSeconds(40));
+		number(leader, "changed").incrementAndGet();
+		for (int second = 0; second < 30; second++) {
+			this.world.time.runFor(Duration.ofSeconds(1));
+			assertThat(leader.isLeader()).isTrue();
+			assertUnaffected();
+		}
+	}
+
+	// A broken connection, and a read-only server.
+	@ParameterizedTest
+	@ValueSource(strings = { "08006", "25006" })
+	void leaderHandsOverIfAnotherVoterMayBeAbleToWrite(String sqlState) {
+		formIdle(3);
+		ServerInstance leader = this.nodes.get(0);
+		this.cluster.archive.error = new SQLException("Failed", sqlState);
+		this.cluster.archive.fail(leader::equals, TIMEOUT);
+		number(leader, "changed").incrementAndGet();
+		this.world.time.runFor(Duration.ofSeconds(15));
+		assertThat(leader.isLeader()).isFalse();
+		assertThat(join(number(leader, "changed").incrementAndGet())).isEqualTo(2);
 	}
 
 	@Test

@@ -85,6 +85,8 @@ public final class Archiver implements AutoCloseable {
 
 	private volatile long failedAt;
 
+	private volatile boolean problemAffectsAllNodes;
+
 	private @Nullable Registration timer;
 
 	private long timerDueAt;
@@ -199,6 +201,7 @@ public final class Archiver implements AutoCloseable {
 				String reason = ArchiveCalls.describe(failure);
 				logger.debug("The call of the archive has failed", failure);
 				this.outages.failed(reason);
+				this.problemAffectsAllNodes = StoreFailures.affectsAllNodes(failure);
 				report(reason);
 			}
 		}, this::execute);
@@ -207,6 +210,7 @@ public final class Archiver implements AutoCloseable {
 	private void succeeded(boolean written) {
 		this.outages.succeeded(written);
 		if (written) {
+			this.problemAffectsAllNodes = false;
 			this.gate.setOutage(null);
 		}
 	}
@@ -274,6 +278,13 @@ public final class Archiver implements AutoCloseable {
 	 */
 	public @Nullable String problem() {
 		return (this.scheduler.nanoTime() - this.failedAt < PROBLEM_RETENTION) ? this.problem : null;
+	}
+
+	/**
+	 * Returns whether the last failure shows that no other member could write either.
+	 */
+	public boolean problemAffectsAllNodes() {
+		return this.problemAffectsAllNodes;
 	}
 
 	/**

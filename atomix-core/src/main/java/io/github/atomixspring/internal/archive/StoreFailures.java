@@ -16,12 +16,15 @@
 
 package io.github.atomixspring.internal.archive;
 
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 
 import io.github.atomixspring.internal.runtime.Texts;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.registry.RegistryException;
+import io.github.atomixspring.registry.RegistrySetupException;
 
 /**
  * Describes failed calls of the registry and the archive, for logs and for the status.
@@ -57,6 +60,19 @@ public final class StoreFailures {
 			return "There was no answer within " + timeoutSeconds + " s";
 		}
 		return (cause instanceof RegistryException) ? String.valueOf(cause.getMessage()) : cause.toString();
+	}
+
+	/**
+	 * Returns whether a database has rejected the statement for a reason that any node
+	 * would meet, such as a locked table or a full disk. A node may be alone with a
+	 * broken connection (SQLSTATE 08), a read-only server (25), an exhausted pool or its
+	 * rights.
+	 */
+	static boolean affectsAllNodes(Throwable failure) {
+		Throwable cause = AtomixException.unwrap(failure);
+		return !(cause instanceof RegistrySetupException) && cause.getCause() instanceof SQLException error
+				&& !(error instanceof SQLTransientConnectionException) && error.getSQLState() != null
+				&& !error.getSQLState().startsWith("08") && !error.getSQLState().startsWith("25");
 	}
 
 }

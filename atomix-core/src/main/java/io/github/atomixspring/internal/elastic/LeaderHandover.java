@@ -70,7 +70,9 @@ final class LeaderHandover {
 		}
 		Gossip connected = voters.stream().filter(LeaderHandover::reachesStores).findFirst().orElse(null);
 		long now = peers.uptime();
-		if (reachesStores(self) || connected == null) {
+		// Each transfer holds up all calls, also those that need no archive.
+		boolean futile = self.connected() && this.context.persistence().problemAffectsAllNodes();
+		if (reachesStores(self) || connected == null || futile) {
 			this.disconnectedSince = null;
 		}
 		else if (this.disconnectedSince == null) {

@@ -228,6 +228,14 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 		return progress() != null && this.check.isDamaged();
 	}
 
+	/**
+	 * Returns whether this node knows that no other one could write to the archive
+	 * either.
+	 */
+	boolean problemAffectsAllNodes() {
+		return this.archiver != null && this.archiver.problemAffectsAllNodes();
+	}
+
 	ArchiveLosses losses() {
 		return this.losses;
 	}
