@@ -81,7 +81,7 @@ enum DatabaseFault {
 			long before = database.logged(NO_SPACE);
 			database.compactArchive();
 			disk.fill(0);
-			// The last page of the table still has room for a few rows.
+			database.padArchive();
 			long filled = System.nanoTime();
 			while (database.logged(NO_SPACE) == before && Clock.since(filled).compareTo(Pods.TIMEOUT) < 0) {
 				Clock.pass(POLL_MILLIS);

@@ -19,7 +19,6 @@ package io.github.atomixspring.faults;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
@@ -44,8 +43,9 @@ import org.springframework.http.HttpStatus;
  * @param cluster the instances
  * @param pods starts and ends them
  * @param figures what is measured
+ * @param latencies judges the requests that need no database
  */
-record StoreOutages(Duration lease, Play play, Cluster cluster, Pods pods, Figures figures) {
+record StoreOutages(Duration lease, Play play, Cluster cluster, Pods pods, Figures figures, Latencies latencies) {
 
 	private static final long SETTLE_MILLIS = 3_000;
 
@@ -60,8 +60,6 @@ record StoreOutages(Duration lease, Play play, Cluster cluster, Pods pods, Figur
 	private static final Duration DRAINED = Duration.ofSeconds(5);
 
 	private static final int MAX_WAITING = 20;
-
-	private static final Duration ALWAYS_FAST = Duration.ofMillis(50);
 
 	/**
 	 * The pool waits up to five seconds between attempts to connect.
@@ -127,12 +125,10 @@ record StoreOutages(Duration lease, Play play, Cluster cluster, Pods pods, Figur
 	}
 
 	private void judgeUnaffected(Strike strike, Outage outage, Visits before, Visits during, long begin) {
-		for (Page page : List.of(Page.LOCK, Page.LIMIT, Page.HIT, Page.EVICTION, Page.READ)) {
+		for (Page page : Latencies.PAGES) {
 			none(strike, during.of(page), Visit::failed, "failed although they need no database");
-			Duration usual = before.of(page).percentile(99);
-			this.figures.time("%s, p99 of %s (%d ms before)".formatted(outage, page, usual.toMillis()),
-					during.of(page).percentile(99), Collections.max(List.of(usual.multipliedBy(3), ALWAYS_FAST)));
 		}
+		this.latencies.judgeOutage(outage.toString(), before, during);
 		none(strike, during.of(Page.HIT), (visit) -> visit.succeeded() && Long.parseLong(visit.text()) - begin > 0,
 				"missed the cache");
 	}

@@ -36,6 +36,7 @@ import io.github.atomixspring.faults.node.NodeConfig;
 import io.github.atomixspring.faults.node.NodeView;
 import io.github.atomixspring.faults.node.RegistryConfig;
 import io.github.atomixspring.faults.node.StoreProcess;
+import io.github.atomixspring.faults.store.Traffic;
 import io.github.atomixspring.faults.workload.Workload;
 import io.github.atomixspring.registry.RegistryOptions;
 
@@ -45,11 +46,12 @@ import io.github.atomixspring.registry.RegistryOptions;
  *
  * @param name the name of the row
  * @param lease the lease of the cluster
+ * @param rate how many requests each instance gets in a second
  * @param outages what happens to the database, in turn
  * @param workloads what the instances do besides serving requests
  * @param seed decides what chance would
  */
-record StoreRound(String name, Duration lease, List<Outage> outages, List<Workload> workloads,
+record StoreRound(String name, Duration lease, int rate, List<Outage> outages, List<Workload> workloads,
 		long seed) implements Row {
 
 	/**
@@ -63,6 +65,14 @@ record StoreRound(String name, Duration lease, List<Outage> outages, List<Worklo
 	 * Otherwise the classes of a web application cause full collections.
 	 */
 	private static final List<String> JAVA_OPTIONS = List.of("-XX:MetaspaceSize=256m", "-Xms256m");
+
+	private static final int FULL_RATE = 50;
+
+	/**
+	 * For the rows that compare latencies. At the full rate, two CPUs are saturated even
+	 * without an outage, and the latencies only show the wait for them.
+	 */
+	private static final int LIGHT_RATE = 16;
 
 	private static final long PACE_MILLIS = 240;
 
@@ -89,8 +99,8 @@ record StoreRound(String name, Duration lease, List<Outage> outages, List<Worklo
 			default -> throw new IllegalArgumentException("There is no row '%s', but %s".formatted(name, NAMES));
 		};
 		Duration lease = (name.equals("outage-long")) ? Duration.ofMinutes(3) : RegistryOptions.defaults().lease();
-		return new StoreRound(name, lease, all.limit(repeats).map((outage) -> outage.atMost(longest)).toList(),
-				workloads, seed);
+		return new StoreRound(name, lease, (name.equals("outage-threads")) ? FULL_RATE : LIGHT_RATE,
+				all.limit(repeats).map((outage) -> outage.atMost(longest)).toList(), workloads, seed);
 	}
 
 	@Override
@@ -115,16 +125,19 @@ record StoreRound(String name, Duration lease, List<Outage> outages, List<Worklo
 	@Override
 	public RoundResult play(Network network, Path directory, List<String> options) {
 		Figures figures = new Figures(1);
+		Latencies latencies = new Latencies(figures);
+		List<String> javaOptions = new ArrayList<>(JAVA_OPTIONS);
+		javaOptions.add(Traffic.option(this.rate));
 		try (MountedDisk disk = new MountedDisk(directory.resolve("archive"), DISK_MEGABYTES);
 				Postgres database = new Postgres(network, directory);
-				Cluster cluster = new Cluster(network, directory, StoreProcess.class, JAVA_OPTIONS,
+				Cluster cluster = new Cluster(network, directory, StoreProcess.class, javaOptions,
 						(node) -> config(node, network.member(node).host(), database, directory));
 				Play play = new Play(this, cluster, 1)) {
 			database.create();
 			database.moveArchive(Files.createDirectories(disk.directory()));
 			Pods pods = new Pods(cluster, members());
 			cluster.launch(cluster.client());
-			StoreOutages script = new StoreOutages(this.lease, play, cluster, pods, figures);
+			StoreOutages script = new StoreOutages(this.lease, play, cluster, pods, figures, latencies);
 			script.start(members());
 			cluster.client().awaitReady();
 			pods.await("all say that they are persistent", () -> Pods.all(cluster.members(), NodeView::isPersistent));
@@ -133,6 +146,7 @@ record StoreRound(String name, Duration lease, List<Outage> outages, List<Worklo
 			for (Outage outage : this.outages) {
 				script.play(outage, (strike) -> outage.fault().begin(strike, database, disk), random);
 			}
+			latencies.judgePages();
 			return play.end().with(figures);
 		}
 		catch (IOException ex) {

@@ -231,6 +231,19 @@ public final class Postgres implements AutoCloseable {
 	}
 
 	/**
+	 * Fills the last page of the archive's table, whose disk must be full. Otherwise
+	 * small writes would still succeed after larger ones have failed.
+	 * @throws IOException if that fails
+	 */
+	public void padArchive() throws IOException {
+		execute(DATABASE, """
+				do $$ begin loop begin
+				insert into atomix_archive values ('padding', gen_random_uuid(), 0, 0, '');
+				exception when disk_full then return;
+				end; end loop; end $$""");
+	}
+
+	/**
 	 * Makes each statement that writes to the registry or the archive take longer.
 	 * @throws IOException if that fails
 	 */

@@ -42,7 +42,7 @@ import org.springframework.http.HttpStatus;
  */
 public final class Traffic {
 
-	private static final int REQUESTS_PER_SECOND = 50;
+	private static final String RATE_PROPERTY = "faults.requests-per-second";
 
 	/**
 	 * A new JVM cannot keep up with the rate, so it first gets requests one by one.
@@ -72,6 +72,13 @@ public final class Traffic {
 	}
 
 	/**
+	 * Returns the option for the Java of an instance that sets its rate.
+	 */
+	public static String option(int requestsPerSecond) {
+		return "-D" + RATE_PROPERTY + "=" + requestsPerSecond;
+	}
+
+	/**
 	 * Warms the application up, and begins to send requests.
 	 */
 	public void begin() {
@@ -79,7 +86,8 @@ public final class Traffic {
 			this.timer.execute(() -> visit().join());
 		}
 		this.timer.execute(() -> {
-			this.timer.scheduleAtFixedRate(this::visit, 0, 1_000 / REQUESTS_PER_SECOND, TimeUnit.MILLISECONDS);
+			this.timer.scheduleAtFixedRate(this::visit, 0, 1_000_000 / Integer.getInteger(RATE_PROPERTY),
+					TimeUnit.MICROSECONDS);
 			this.warm.complete(null);
 		});
 	}
