@@ -18,11 +18,16 @@ package io.github.atomixspring.internal.elastic;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 
+import io.github.atomixspring.internal.archive.ArchiveMark;
 import io.github.atomixspring.internal.link.TlsMode;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistrySetupException;
+import io.github.atomixspring.testing.VirtualProcess;
+import io.github.atomixspring.testing.VirtualTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link RecordStore}.
+ * Tests for {@link RecordStore} and {@link RegistryView}, in virtual time.
  */
 class RecordStoreTests {
 
@@ -39,10 +44,14 @@ class RecordStoreTests {
 
 	private final MemoryRegistry registry = new MemoryRegistry();
 
-	private final Scheduler scheduler = Scheduler.system("a");
+	private final VirtualTime time = new VirtualTime(1);
 
-	private final RegistryCalls calls = new RegistryCalls(AsyncRegistry.of(this.registry, "a", this.scheduler), "a",
-			this.scheduler);
+	private final Scheduler scheduler = this.time.newProcess("a",
+			new VirtualProcess.Clock(Duration.ofDays(100).toNanos(), 0, 0));
+
+	private final VirtualRegistry connection = new VirtualRegistry(this.registry, this.scheduler);
+
+	private final RegistryCalls calls = new RegistryCalls(this.connection, "a", this.scheduler);
 
 	private final RecordStore store = new RecordStore(this.calls, "shop", this.scheduler);
 
@@ -76,7 +85,9 @@ class RecordStoreTests {
 			""")
 	void aTextThatCannotBeReadFailsTheStart(String content, String message) {
 		this.registry.entry = new RegistryEntry("v", content, Duration.ZERO);
-		assertThat(this.store.start()).failsWithin(Duration.ofMinutes(1))
+		CompletableFuture<Void> started = this.store.start();
+		this.time.runDueTasks();
+		assertThat(started).failsWithin(Duration.ZERO)
 			.withThrowableThat()
 			.havingCause()
 			.isInstanceOf(RegistrySetupException.class)
@@ -86,7 +97,7 @@ class RecordStoreTests {
 	@Test
 	void aRegistryThatIsAwayDoesNotFailTheStart() {
 		this.registry.away = true;
-		this.store.start().join();
+		join(this.store.start());
 		assertThat(this.calls.problem()).isEqualTo("Connection refused");
 		assertThat(this.store.isReady()).isFalse();
 	}
@@ -105,9 +116,8 @@ class RecordStoreTests {
 			"PT2H, -PT1H, 60" })
 	void anAgeCountsAsFarAsTheRegistryAndThisMachineAgree(Duration reported, Duration seen, long minutesLeft) {
 		this.store.backdate(read("v", this.record, 0, reported).text(), this.scheduler.nanoTime() - seen.toNanos());
-		this.store.start().join();
-		assertThat(Duration.ofMillis(reading().leaseLeft(this.scheduler))).isCloseTo(Duration.ofMinutes(minutesLeft),
-				Duration.ofMinutes(5));
+		join(this.store.start());
+		assertThat(Duration.ofMillis(reading().leaseLeft(this.scheduler))).hasMinutes(minutesLeft);
 	}
 
 	@Test
@@ -115,7 +125,7 @@ class RecordStoreTests {
 		read("v", this.record, 2, Duration.ofHours(2));
 		this.store.backdate(new RecordText(1, 1, HOUR, this.record),
 				this.scheduler.nanoTime() - Duration.ofHours(2).toNanos());
-		this.store.start().join();
+		join(this.store.start());
 		assertThat(reading().leaseLeft(this.scheduler)).isPositive();
 	}
 
@@ -132,13 +142,100 @@ class RecordStoreTests {
 		RegistryView reading = read("v", Sketches.record("a"), 0, Duration.ofHours(2));
 		assertThat(reading.record()).isEqualTo(this.record);
 		assertThat(reading.leaseLeft(this.scheduler)).isPositive();
-		assertThat(this.lease.write(reading, this.record).join()).isTrue();
+		assertThat(join(this.lease.write(reading, this.record))).isTrue();
+	}
+
+	@Test
+	void aDeletedRecordIsKeptAndItsLeaseCountsFromWhenTheLossWasSeen() {
+		read("v", this.record, 0, Duration.ZERO);
+		this.time.runFor(Duration.ofMinutes(10));
+		this.registry.entry = null;
+		join(this.store.start());
+		this.time.runFor(Duration.ofMinutes(1));
+		join(this.store.start());
+		assertThat(this.store.record()).isEqualTo(this.record);
+		assertThat(Duration.ofMillis(reading().leaseLeft(this.scheduler))).hasMinutes(59);
+	}
+
+	@Test
+	void withoutARecordThereIsNoLeaseToWaitFor() {
+		assertThat(this.store.record()).isNull();
+		assertThat(this.store.mark()).isNull();
+		join(this.store.start());
+		assertThat(reading().leaseLeft(this.scheduler)).isZero();
+		assertThat(reading().seemsExpired(this.scheduler)).isTrue();
+	}
+
+	@Test
+	void aWriteIsKnownWithoutAnotherRead() {
+		ArchiveMark mark = new ArchiveMark(1, 5, 1);
+		join(this.store.start());
+		join(this.lease.write(reading(), this.record, mark));
+		assertThat(this.store.record()).isEqualTo(this.record);
+		assertThat(this.store.mark()).isEqualTo(mark);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "PT1H, true", "PT59M59S, false", "PT2H0.001S, false" })
+	void anAgeIsOnlyBelievedIfTheVersionCanBeThatOld(Duration reported, boolean expired) {
+		read("v", this.record, 0, Duration.ZERO);
+		this.time.runFor(Duration.ofHours(2));
+		assertThat(read("w", this.record, 0, reported).seemsExpired(this.scheduler)).isEqualTo(expired);
+	}
+
+	@Test
+	void aVersionMayHaveBeenWrittenJustAsTheLastOneWasRead() {
+		read("v", this.record, 0, Duration.ZERO);
+		this.time.runFor(Duration.ofHours(2));
+		assertThat(read("w", this.record, 0, Duration.ofHours(2)).seemsExpired(this.scheduler)).isTrue();
+	}
+
+	@Test
+	void anAbsurdAgeAdvancesTheClockByADay() {
+		long ahead = this.scheduler.wallMillis() + HOUR;
+		assertThat(read("v", this.record, ahead, Duration.ofDays(1_000_000)).clock(this.scheduler))
+			.isEqualTo(ahead + 24 * HOUR + 1);
+	}
+
+	@Test
+	void theRecordIsReadAgainOnceItIsTooOld() {
+		Duration maxAge = Duration.ofSeconds(10);
+		refresh(maxAge);
+		assertThat(this.store.isReady()).isTrue();
+		this.registry.compareAndSet("shop", null, new RecordText(1, 0, HOUR, this.record).content());
+		this.time.runFor(maxAge.minusNanos(1));
+		refresh(maxAge);
+		assertThat(reading().record()).isNull();
+		this.time.runFor(Duration.ofNanos(1));
+		refresh(maxAge);
+		assertThat(reading().record()).isEqualTo(this.record);
+	}
+
+	@Test
+	void oneCallIsUnderWayAtATimeAndItsEndIsAnnounced() {
+		AtomicInteger ends = new AtomicInteger();
+		this.store.callEnds().subscribe(ends::incrementAndGet);
+		this.connection.latency = Duration.ofSeconds(1);
+		refresh(Duration.ZERO);
+		refresh(Duration.ZERO);
+		assertThat(this.store.isReady()).isFalse();
+		this.time.runFor(Duration.ofSeconds(5));
+		assertThat(ends).hasValue(1);
 	}
 
 	private RegistryView read(String version, ClusterRecord stored, long clock, Duration age) {
 		this.registry.entry = new RegistryEntry(version, new RecordText(1, clock, HOUR, stored).content(), age);
-		this.store.start().join();
+		join(this.store.start());
 		return reading();
+	}
+
+	private void refresh(Duration maxAge) {
+		this.store.refresh(maxAge.toNanos());
+		this.time.runDueTasks();
+	}
+
+	private <T> T join(CompletableFuture<T> call) {
+		return this.time.join(call, Duration.ofMinutes(1));
 	}
 
 	private RegistryView reading() {

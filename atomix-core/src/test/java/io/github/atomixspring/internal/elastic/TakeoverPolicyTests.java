@@ -61,6 +61,7 @@ class TakeoverPolicyTests {
 			a b c d   | a:1:7 b:1:7 |                   | AWAIT_OTHERS
 			a b c d   | b:1:7 a:1:7 |                   | TAKE_OVER
 			a b c d e | a:1:7 b:1:6 | expired           | START_OVER
+			a b c d e | a:1:7 b:1:7 | expired           | AWAIT_OTHERS
 			a b c d e | a:1:7 b:1:8 | expired           | AWAIT_OTHERS
 			a b c     | x           |                   | AWAIT_LEASE
 			a b c     | x           | expired           | START_OVER
@@ -86,6 +87,7 @@ class TakeoverPolicyTests {
 			a         | x=1:1:7 y   | expired           | START_OVER
 			a         | y x=1:1:7   | expired           | AWAIT_OTHERS
 			a         | y x         | expired           | START_OVER
+			a         | x y         | expired           | START_OVER
 			a +b      | b:0:-1 x=0:1:7 | expired        | AWAIT_OTHERS
 			a +b      | x=0:1:7 b:0:-1 | expired        | START_OVER
 			a +b      | x=1:1:7 b:1:3  | expired        | START_OVER
@@ -121,13 +123,24 @@ class TakeoverPolicyTests {
 		assertThat(TakeoverPolicy.decide(Sketches.record("a b"), self, List.of(), false, false)).isEqualTo(expected);
 	}
 
+	// The newcomer may have got its vote, and may have gone on with the other voter.
+	@ParameterizedTest
+	@CsvSource({ "a b, , false", "a b c, a b, true", "a b c, , true" })
+	void aLogThatIsBehindItsTermOrKnowsTheNewcomerDoesNotRuleOutTheAddition(String voters, @Nullable String former,
+			boolean upToTerm) {
+		Gossip self = Sketches.node("a", new Gossip.Log(Sketches.GROUP, Gossip.Log.VOTING, 1, 7, Sketches.words(voters),
+				Sketches.words(former), upToTerm));
+		assertThat(TakeoverPolicy.decide(Sketches.record("a b +c"), self, List.of(), false, false))
+			.isEqualTo(TakeoverPolicy.Decision.AWAIT_LEASE);
+	}
+
 	@Test
 	void anEmptyNodeWaitsForAFormerVoterThatDoesNotKnowYetThatItIsOut() {
 		ClusterRecord record = Sketches.record("a b").removingSilent("b");
 		record = record.settled(List.of(record.voters().get(0).toPeer()));
 		Gossip empty = Sketches.node("x", Gossip.Log.CLOSED, 0, -1);
 		assertThat(
-				TakeoverPolicy.decide(record, empty, List.of(Sketches.node("b", Gossip.Log.VOTING, 0, 7)), true, true))
+				TakeoverPolicy.decide(record, empty, List.of(Sketches.node("b", Gossip.Log.VOTING, 0, 0)), true, true))
 			.isEqualTo(TakeoverPolicy.Decision.AWAIT_OTHERS);
 		assertThat(TakeoverPolicy.decide(record, empty, List.of(), true, true))
 			.isEqualTo(TakeoverPolicy.Decision.START_OVER);

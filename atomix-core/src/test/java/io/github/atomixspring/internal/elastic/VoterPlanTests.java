@@ -52,6 +52,7 @@ class VoterPlanTests {
 			LEAVING LEAVING DEAD            |     | 3 |
 			LEAVING LEAVING DEAD            | x   | 3 | REMOVE c
 			LEAVING STAYING DEAD            |     | 3 | REMOVE c
+			LEAVING LOADING DEAD            |     | 3 | REMOVE c
 			LEAVING LEAVING LEAVING LOADING |     | 3 | REMOVE b
 			LEAVING LOADING                 |     | 3 |
 			LEAVING LOADING                 | x   | 3 |

@@ -18,35 +18,41 @@ package io.github.atomixspring.internal.elastic;
 
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.testing.LogWatch;
+import io.github.atomixspring.testing.VirtualProcess;
+import io.github.atomixspring.testing.VirtualTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests what {@link RecordStore} and {@link RegistryCalls} make of a registry that
- * answers reads and takes no writes.
+ * answers reads and takes no writes, in virtual time.
  */
 class WriteProblemTests {
 
 	private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
+	private static final Duration STEP = Duration.ofMillis(100);
+
 	private final MemoryRegistry shared = new MemoryRegistry();
 
 	private final ReadOnlyRegistry registry = new ReadOnlyRegistry(this.shared);
 
-	private final Scheduler scheduler = Scheduler.system("writer");
+	private final VirtualTime time = new VirtualTime(1);
 
-	private final RegistryCalls calls = new RegistryCalls(AsyncRegistry.of(this.registry, "writer", this.scheduler),
-			"writer", this.scheduler);
+	private final Scheduler scheduler = this.time.newProcess("writer",
+			new VirtualProcess.Clock(Duration.ofDays(100).toNanos(), 0, 0));
+
+	private final RegistryCalls calls = new RegistryCalls(new VirtualRegistry(this.registry, this.scheduler), "writer",
+			this.scheduler);
 
 	private final RecordStore store = new RecordStore(this.calls, "shop", this.scheduler);
 
@@ -57,9 +63,9 @@ class WriteProblemTests {
 	@BeforeEach
 	void failOneWrite() {
 		writeAsAnotherNode();
-		this.store.start().join();
+		this.time.join(this.store.start(), TIMEOUT);
 		this.registry.readOnly = true;
-		assertThat(write()).failsWithin(TIMEOUT);
+		assertThat(write()).isCompletedExceptionally();
 	}
 
 	@AfterEach
@@ -73,10 +79,10 @@ class WriteProblemTests {
 		for (int i = 0; i < 2; i++) {
 			refreshUntil(this.store::isReady);
 			assertThat(this.calls.problem()).isEqualTo(ReadOnlyRegistry.PROBLEM);
-			assertThat(write()).failsWithin(TIMEOUT);
+			assertThat(write()).isCompletedExceptionally();
 		}
 		this.registry.readOnly = false;
-		assertThat(write().join()).isTrue();
+		assertThat(write()).isCompletedWithValue(true);
 		assertThat(this.calls.problem()).isNull();
 		assertThat(this.log.lines()).filteredOn((line) -> line.contains("Node 'writer'"))
 			.satisfiesExactly((line) -> assertThat(line).contains("cannot use its registry", ReadOnlyRegistry.PROBLEM),
@@ -87,8 +93,8 @@ class WriteProblemTests {
 	void aWriteThatLosesToAnUnconfirmedOneDoesNotEndTheProblem() {
 		this.registry.readOnly = false;
 		this.shared.answersToLose.set(1);
-		assertThat(write()).failsWithin(TIMEOUT);
-		assertThat(write().join()).isFalse();
+		assertThat(write()).isCompletedExceptionally();
+		assertThat(write()).isCompletedWithValue(false);
 		assertThat(this.calls.problem()).isNotNull();
 	}
 
@@ -116,8 +122,39 @@ class WriteProblemTests {
 		assertThat(this.calls.problem()).isEqualTo(ReadOnlyRegistry.PROBLEM);
 	}
 
+	@Test
+	void theRecordIsReadAfterAPauseAndThenEachSecond() {
+		int reads = this.registry.reads.get();
+		assertThat(refreshUntil(() -> this.registry.reads.get() > reads)).hasMillis(500);
+		assertThat(refreshUntil(() -> this.registry.reads.get() > reads + 1)).hasSeconds(1);
+	}
+
+	@Test
+	void theRegistryIsProbedOnceTheWriteWasNotRepeatedForTwoSeconds() {
+		this.registry.readOnly = false;
+		writeAsAnotherNode();
+		this.time.runFor(Duration.ofMillis(900));
+		refreshUntil(this.store::isReady);
+		int reads = this.registry.reads.get();
+		assertThat(refreshUntil(() -> this.calls.problem() == null)).isEqualTo(STEP.plusSeconds(1));
+		assertThat(this.registry.reads).hasValue(reads + 1);
+	}
+
+	@Test
+	void aProbeTakesThePlaceOfARead() {
+		writeAsAnotherNode();
+		this.time.runFor(Duration.ofSeconds(2));
+		refreshUntil(this.store::isReady);
+		int reads = this.registry.reads.get();
+		this.time.runFor(Duration.ofSeconds(2));
+		refreshUntil(() -> this.registry.refusedWrites.get() > 1);
+		assertThat(this.registry.reads).hasValue(reads);
+	}
+
 	private CompletableFuture<Boolean> write() {
-		return this.store.write(Objects.requireNonNull(this.store.view()), this.text);
+		CompletableFuture<Boolean> write = this.store.write(Objects.requireNonNull(this.store.view()), this.text);
+		this.time.runDueTasks();
+		return write;
 	}
 
 	private RegistryEntry writeAsAnotherNode() {
@@ -126,11 +163,16 @@ class WriteProblemTests {
 		return Objects.requireNonNull(this.shared.entry);
 	}
 
-	private void refreshUntil(Callable<Boolean> condition) {
-		await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(20)).until(() -> {
+	private Duration refreshUntil(BooleanSupplier condition) {
+		Duration waited = Duration.ZERO;
+		while (!condition.getAsBoolean()) {
+			assertThat(waited).isLessThan(TIMEOUT);
+			this.time.runFor(STEP);
+			waited = waited.plus(STEP);
 			this.store.refresh(Long.MAX_VALUE);
-			return condition.call();
-		});
+			this.time.runDueTasks();
+		}
+		return waited;
 	}
 
 }

@@ -22,15 +22,23 @@ import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
+import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.GroupMessages;
+import io.github.atomixspring.internal.protocol.KeyValue;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.MessageCodec;
+import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.SemaphoreMessages;
 import io.github.atomixspring.internal.protocol.Sequenced;
+import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.internal.protocol.ServerFrame.Barriers;
+import io.github.atomixspring.internal.protocol.TaskMessages;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
 import io.github.atomixspring.internal.statemachine.ApplyResult;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
@@ -38,11 +46,14 @@ import io.github.atomixspring.primitive.PrimitiveType;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link ArchiveGate}, with the real state.
+ * Tests for {@link ArchiveGate}, {@link LastChanges} and {@link ArchiveReports}, with the
+ * real state.
  */
 class ArchiveGateTests {
 
@@ -60,11 +71,15 @@ class ArchiveGateTests {
 
 	private static final PrimitiveId LOCK = PrimitiveId.of(PrimitiveType.LOCK, "TRANSIENT");
 
+	private static final PrimitiveId CACHE = PrimitiveId.of(PrimitiveType.MAP, "cache");
+
 	private static final Command ACQUIRE = new LockMessages.Acquire(LOCK, 1, true, 0);
 
 	private long now;
 
 	private int releases;
+
+	private int wakeUps;
 
 	private final ArchiveGate gate = new ArchiveGate(() -> this.now, () -> this.releases++);
 
@@ -210,6 +225,8 @@ class ArchiveGateTests {
 		assertThat(read(B)).isZero();
 		this.other.submit(add(PrimitiveId.of(PrimitiveType.LONG, "one more")));
 		assertThat(read(A)).isEqualTo(write);
+		this.other.submit(add(PrimitiveId.of(PrimitiveType.LONG, "two more")));
+		assertThat(read(A)).as("once a later change is forgotten too").isEqualTo(write + 1);
 	}
 
 	@Test
@@ -230,8 +247,9 @@ class ArchiveGateTests {
 	void outageRefusesWhatNeedsTheArchiveUnlessItGivesSomethingBack() {
 		assertThat(this.gate.refusal(add(A))).isNull();
 		this.gate.setOutage("down");
-		assertThat(List.of(add(A), new Command.Destroy(A), commitAfterReading(A, BEST_EFFORT),
-				commitAfterReading(BEST_EFFORT, A)))
+		assertThat(List.of(add(A), new Command.Destroy(A), new TaskMessages.Withdraw(A, "key"),
+				new TaskMessages.Delete(A, 1), new GroupMessages.Remove(A, "member"),
+				commitAfterReading(A, BEST_EFFORT), commitAfterReading(BEST_EFFORT, A)))
 			.allSatisfy(
 					(command) -> assertThat(this.gate.refusal(command)).isEqualTo(ErrorCode.ARCHIVE.failure("down")));
 		assertThat(List.of(ACQUIRE, new Command.Create(A, List.of()), commitAfterReading(LOCK, BEST_EFFORT),
@@ -247,6 +265,114 @@ class ArchiveGateTests {
 		assertThat(read(A)).isZero();
 		assertThat(this.gate.passed()).isEqualTo(Long.MAX_VALUE);
 		assertThat(this.gate.refusal(add(A))).isNull();
+	}
+
+	@Test
+	void gateWithoutAPolicyIsOpen() {
+		ArchiveGate open = new ArchiveGate(() -> this.now, () -> this.releases++);
+		open.leading(new Log(), HISTORY);
+		open.applied(this.index, this.writer.submit(add(A)), this.state);
+		assertThat(open.progress()).isNull();
+		assertThat(open.forPrimitive(this.index, A)).isZero();
+	}
+
+	@ParameterizedTest
+	@EnumSource(value = PrimitiveType.class, names = { "LOCK", "ELECTION", "SEMAPHORE", "TOPIC" })
+	void eventOfAClaimNamesTheWriteThatItOvertakes(PrimitiveType type) {
+		this.writer.submit(add(A));
+		Event granted = new LockMessages.Granted(PrimitiveId.of(type, "TRANSIENT"), 1, 1);
+		ApplyResult.Delivery delivery = new ApplyResult.Delivery(
+				List.of(new NumberedEvent(1, new Event.Resync()), new NumberedEvent(2, granted)), List.of());
+		assertThat(this.gate.forDelivery(this.index, this.other.session, List.of(), delivery))
+			.isEqualTo(new Barriers(List.of(0L, 0L), List.of(), (type != PrimitiveType.TOPIC) ? this.index : 0));
+	}
+
+	@Test
+	void cacheOnlyWaitsUntilTheArchiveHasItsMark() {
+		for (int level = FeatureLevel.BASE + 1; level <= FeatureLevel.CACHES; level++) {
+			apply(new LogEntry.Raise(level));
+		}
+		this.writer.submit(put());
+		store();
+		this.writer.submit(new MapMessages.MarkAsCache(CACHE));
+		long mark = this.index;
+		this.writer.submit(put());
+		assertThat(this.gate.forPrimitive(this.index, CACHE)).isEqualTo(mark);
+		this.gate.setOutage("down");
+		assertThat(this.gate.refusal(put())).isNotNull();
+		store();
+		this.writer.submit(put());
+		assertThat(this.gate.forPrimitive(this.index, CACHE)).isZero();
+		assertThat(this.gate.refusal(put())).isNull();
+		this.writer.submit(new Command.Destroy(CACHE));
+		assertThat(this.gate.forPrimitive(this.index, CACHE)).isEqualTo(this.index);
+	}
+
+	@Test
+	void asynchronousWriteOfAnEarlierTenureWaitsHoweverRecentItIs() {
+		this.gate.notLeading();
+		this.writer.submit(add(ASYNC));
+		this.gate.leading(new Log(), HISTORY);
+		this.gate.setOutage("down");
+		assertThat(read(ASYNC)).isEqualTo(this.index);
+		assertThat(this.gate.refusal(add(ASYNC))).isNotNull();
+	}
+
+	@Test
+	void nextTenureWithTheSameLogKeepsWhatTheArchiveIsKnownToHave() {
+		ArchiveProgress progress = this.gate.progress();
+		this.gate.leading(progress.log(), HISTORY);
+		assertThat(this.gate.progress()).isSameAs(progress);
+	}
+
+	@Test
+	void leaderReportsEvenTheFirstEntryAsStored() {
+		this.gate.leading(new Log(), HISTORY + 1);
+		this.gate.stored(this.gate.progress(), 0);
+		assertThat(this.gate.confirmed()).isEqualTo(new ArchiveGate.Position(HISTORY + 1, 0));
+	}
+
+	@Test
+	void archiverIsWokenByATenureAndByTheFirstChange() {
+		assertThat(this.wakeUps).isOne();
+		this.writer.submit(ACQUIRE);
+		assertThat(this.wakeUps).isOne();
+		this.writer.submit(add(A));
+		this.writer.submit(add(B));
+		assertThat(this.wakeUps).isEqualTo(2);
+	}
+
+	@Test
+	void whatWaitsIsLookedAtAgainOnlyAfterNews() {
+		this.releases = 0;
+		store();
+		this.gate.setOutage("down");
+		this.gate.setOutage("down");
+		this.gate.deactivated();
+		this.gate.notLeading();
+		this.gate.heard(this.gate.confirmed());
+		assertThat(this.releases).isEqualTo(3);
+	}
+
+	@Test
+	void sessionIsToldOnceOfEachOutageAndOfProgressUpToWhatItAwaits() {
+		ArchiveReports reports = new ArchiveReports(this.gate);
+		assertThat(reports.next()).isNull();
+		long awaited = this.index + 1;
+		reports.await(awaited);
+		reports.await(0);
+		assertThat(reports.awaited()).isEqualTo(awaited);
+		assertThat(reports.next()).isEqualTo(new ServerFrame.Archived(this.index, null));
+		this.gate.setOutage("down");
+		assertThat(reports.next()).isEqualTo(new ServerFrame.Archived(this.index, "down"));
+		assertThat(reports.next()).isNull();
+		this.gate.setOutage(null);
+		this.gate.stored(this.gate.progress(), awaited + 5);
+		assertThat(reports.next()).isEqualTo(new ServerFrame.Archived(awaited, null));
+	}
+
+	private static Command put() {
+		return new MapMessages.PutAll(CACHE, List.of(new KeyValue(new byte[1], new byte[1], 0)), 0);
 	}
 
 	private static Command add(PrimitiveId number) {
@@ -322,6 +448,7 @@ class ArchiveGateTests {
 
 		@Override
 		public void workArrived() {
+			ArchiveGateTests.this.wakeUps++;
 		}
 
 	}

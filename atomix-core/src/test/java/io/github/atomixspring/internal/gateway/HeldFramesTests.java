@@ -16,9 +16,15 @@
 
 package io.github.atomixspring.internal.gateway;
 
+import java.util.List;
+
+import io.github.atomixspring.internal.link.Frames;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.Command;
+import io.github.atomixspring.internal.protocol.Event;
+import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.LongMessages;
+import io.github.atomixspring.internal.protocol.NumberedEvent;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.ServerFrame;
@@ -65,6 +71,36 @@ class HeldFramesTests {
 		this.writer.submit(1, new LongMessages.Add(X, 1));
 		this.writer.send(new ClientFrame.KeepAlive(this.writer.session(), 1, 0, 0));
 		assertThat(this.writer.next(ServerFrame.Alive.class).overtook()).isTrue();
+	}
+
+	@Test
+	void keepAliveDoesNotOvertakeTheLossOfALock() {
+		HeldFrames frames = new HeldFrames();
+		Event lost = new LockMessages.Lost(PrimitiveId.of(PrimitiveType.LOCK, "lock"), 1, 1);
+		ServerFrame frame = new ServerFrame.Applied(5, List.of(new NumberedEvent(1, lost)), List.of(), null);
+		frames.add(frame, 5);
+		assertThat(frames.poll(4)).isNull();
+		assertThat(frames.mayBeOvertaken()).isFalse();
+		assertThat(frames.poll(5)).isEqualTo(frame);
+		assertThat(frames.mayBeOvertaken()).isTrue();
+		assertThat(frames.isEmpty()).isTrue();
+	}
+
+	@Test
+	void framesMayWeighUpTo32Megabytes() {
+		HeldFrames frames = new HeldFrames();
+		int overhead = (int) Frames.weight(answer(0));
+		ServerFrame megabyte = answer((1 << 20) - overhead);
+		for (int i = 0; i < 32; i++) {
+			assertThat(frames.add(megabyte, 5)).isTrue();
+		}
+		assertThat(frames.add(megabyte, 5)).isFalse();
+		frames.poll(5);
+		assertThat(frames.weight()).isEqualTo(32 << 20);
+	}
+
+	private static ServerFrame answer(int bytes) {
+		return new ServerFrame.Answer(1, 5, new Result.Values(List.of(new byte[bytes]), false));
 	}
 
 }

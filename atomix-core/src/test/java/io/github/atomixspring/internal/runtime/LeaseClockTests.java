@@ -17,6 +17,8 @@
 package io.github.atomixspring.internal.runtime;
 
 import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
 
 import org.junit.jupiter.api.Test;
 
@@ -78,6 +80,22 @@ class LeaseClockTests {
 			this.clock.nanoTime();
 		}
 		assertThat(passed()).isEqualTo(Duration.ofSeconds(10));
+	}
+
+	@Test
+	void doesNotTakeAPauseBetweenItsReadingsForASuspension() {
+		Iterator<Long> pauses = List.of(0L, Duration.ofSeconds(1).toNanos(), 0L).iterator();
+		LeaseClock interrupted = new LeaseClock(() -> this.monotonic, () -> {
+			pass(Duration.ofNanos(pauses.next()));
+			return this.wall;
+		});
+		assertThat(interrupted.nanoTime()).isEqualTo(this.monotonic);
+	}
+
+	@Test
+	void seesASuspensionOfFiftyMilliseconds() {
+		this.wall += Duration.ofMillis(50).toNanos();
+		assertThat(passed()).hasMillis(50);
 	}
 
 	@Test

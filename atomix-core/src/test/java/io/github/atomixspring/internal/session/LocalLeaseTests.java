@@ -19,6 +19,8 @@ package io.github.atomixspring.internal.session;
 import java.time.Duration;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -74,6 +76,13 @@ class LocalLeaseTests {
 		assertThat(this.lease.isValid(0)).isFalse();
 		this.lease.renew(-20 * SECOND, 0);
 		assertThat(this.lease.isValid(0)).isFalse();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "4, 5", "20, 10" })
+	void endsWithTheLeaseOfTheClusterIfThatEndsFirst(long limit, long end) {
+		this.lease.renew(SECOND, limit * SECOND);
+		assertThat(this.lease.deadline()).isEqualTo(end * SECOND);
 	}
 
 }

@@ -29,6 +29,8 @@ import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.protocol.TransactionMessages;
+import io.github.atomixspring.internal.protocol.TransactionMessages.Outcome;
 import io.github.atomixspring.primitive.PrimitiveType;
 import io.github.atomixspring.testing.Iterations;
 import org.jspecify.annotations.Nullable;
@@ -140,6 +142,38 @@ class LockServiceTests {
 		assertThat(this.log.events(session)).isEmpty();
 		this.log.tick(1);
 		assertThat(this.log.events(session)).containsExactly(new LockMessages.Lost(LOCK, 2, 2));
+	}
+
+	@Test
+	void leaseThatEndsEarlyLeavesNoDeadline() {
+		long session = this.log.open("a", LONG_TIMEOUT);
+		for (Command end : List.of(new LockMessages.Release(LOCK, 1), new Command.Destroy(LOCK))) {
+			this.log.submit(session, new LockMessages.Acquire(LOCK, 1, false, 100));
+			long leaseEnd = this.log.state().nextDeadline();
+			this.log.submit(session, end);
+			assertThat(this.log.state().nextDeadline()).isGreaterThan(leaseEnd);
+		}
+	}
+
+	@Test
+	void restoredLockEndsWithTheSessionOfItsHolder() {
+		long session = this.log.open("a", LONG_TIMEOUT);
+		this.log.submit(session, new LockMessages.Acquire(LOCK, 1, false, 0));
+		this.log.restart();
+		this.log.close(session);
+		assertThat(this.log.state().read(new Query.ListPrimitives(0))).isEqualTo(new Result.Primitives(List.of()));
+	}
+
+	@Test
+	void tokenGuardsATransactionWhileItsGrantLasts() {
+		long session = this.log.open("a", LONG_TIMEOUT);
+		LockMessages.Reply grant = (LockMessages.Reply) this.log.submit(session,
+				new LockMessages.Acquire(LOCK, 1, false, 100));
+		Command guarded = new TransactionMessages.Commit(LOCK,
+				List.of(new TransactionMessages.Expectation(LOCK, new byte[0], grant.token())), List.of(), List.of());
+		assertThat(this.log.submit(session, guarded)).isEqualTo(new Outcome(Outcome.COMMITTED, null));
+		this.log.tick(100);
+		assertThat(this.log.submit(session, guarded)).isEqualTo(new Outcome(Outcome.STALE_GUARD, LOCK));
 	}
 
 	@Test

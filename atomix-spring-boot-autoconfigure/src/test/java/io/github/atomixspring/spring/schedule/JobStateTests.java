@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
@@ -214,6 +215,109 @@ class JobStateTests {
 		assertThat(next()).isEqualTo(3600);
 	}
 
+	@Test
+	void claimIsDueWithTheNextTickOrAtOnceForARequestOrARerun() {
+		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, 0);
+		runAt(0);
+		assertNextClaims(10L, null);
+		this.state.request();
+		assertNextClaims(1L, 1L);
+		claimAndWithdraw(1);
+		assertNextClaims(1L, 1L);
+		runAt(1);
+		claimAndWithdraw(10);
+		assertNextClaims(1L, null);
+		this.state.pause();
+		assertNextClaims(null, null);
+	}
+
+	@Test
+	void nodeThatOnlyTakesManualRunsLeavesTicksToOthers() {
+		create(RATE, MissedTicks.RUN_ALL, Overrun.WAIT, 0);
+		claimAndWithdraw(0);
+		this.job = with(RATE, Schedule.NEVER);
+		assertThat(claim(10)).isNull();
+		this.state.request();
+		claimAndWithdraw(11);
+		assertThat(claim(12).execution()).extracting(JobExecution::number, JobExecution::manual, JobExecution::ticks)
+			.containsExactly(2L, true, 0L);
+		assertThat(entries()).containsExactly("11 RUNNING");
+	}
+
+	@Test
+	void lateEndOfAnAbandonedRunCancelsItsRerun() {
+		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, 1);
+		ClaimedRun cutOff = claim(0);
+		claimAndWithdraw(1);
+		assertThat(this.state.failures()).isOne();
+		succeed(cutOff, 2);
+		assertThat(claim(3)).isNull();
+		assertThat(this.state.describe("job").last().outcome()).isEqualTo(JobOutcome.SUCCEEDED);
+		assertThat(this.state.failures()).isZero();
+	}
+
+	@Test
+	void endThatIsRepeatedCountsOnce() {
+		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, 0);
+		runAt(0, 10);
+		ClaimedRun failing = claim(20);
+		end(failing, JobOutcome.FAILED, 21);
+		succeed(failing, 22);
+		end(claim(30), JobOutcome.SKIPPED, 31);
+		assertThat(entries()).endsWith("20 FAILED", "30 SKIPPED");
+		assertThat(this.state.failures()).isOne();
+		assertThat(this.state.lastSuccess()).isEqualTo(Instant.ofEpochSecond(10));
+	}
+
+	@Test
+	void manualRunDoesNotPutOffTheFirstTickOfAFixedDelay() {
+		create(Schedule.of(Schedule.Kind.FIXED_DELAY, Duration.ofSeconds(10)), MissedTicks.RUN_ALL, Overrun.WAIT, 0);
+		this.state.request();
+		runAt(5);
+		assertThat(next()).isZero();
+		ClaimedRun tick = claim(6);
+		assertThat(this.state.describe("job").next()).isNull();
+		succeed(tick, 7);
+		assertThat(next()).isEqualTo(17);
+	}
+
+	@Test
+	void lateEndLeavesOtherOwedRunsAlone() {
+		create(RATE, MissedTicks.RUN_LAST, Overrun.WAIT, 1);
+		ClaimedRun cutOff = claim(0);
+		this.state.declare(with(cron("@daily", "UTC"), Duration.ZERO), "new", at(10));
+		claimAndWithdraw(11);
+		succeed(cutOff, 12);
+		runAt(13, 14);
+		assertThat(entries()).containsExactly("0 SUCCEEDED", "10 SUCCEEDED");
+	}
+
+	@Test
+	void fixedDelayThatChangesDuringARunCountsFromItsEnd() {
+		create(Schedule.of(Schedule.Kind.FIXED_DELAY, Duration.ofSeconds(10)), MissedTicks.RUN_ALL, Overrun.WAIT, 0);
+		ClaimedRun run = claim(0);
+		this.state.declare(with(Schedule.of(Schedule.Kind.FIXED_DELAY, Duration.ofSeconds(20)), Duration.ZERO), "new",
+				at(1));
+		succeed(run, 30);
+		assertThat(next()).isEqualTo(50);
+	}
+
+	@Test
+	void tickThatAnEarlierReleasePlannedForTheRepeatedHourIsNotClaimed() {
+		create(cron("0 0 2 * * *", "Europe/Paris"), MissedTicks.RUN_LAST, Overrun.WAIT, 0);
+		Instant repeated = Instant.parse("2027-10-31T01:00:00Z");
+		ReflectionTestUtils.setField(this.state, "previous", repeated.minus(Duration.ofHours(1)));
+		ReflectionTestUtils.setField(this.state, "next", repeated);
+		assertThat(claim((int) repeated.getEpochSecond())).isNull();
+	}
+
+	// At second 1, on a node that takes all runs and on one that only takes manual runs.
+	private void assertNextClaims(Long any, Long manual) {
+		assertThat(Stream.of(false, true)
+			.map((manualOnly) -> this.state.nextClaim(at(1).now(), manualOnly))
+			.map((moment) -> (moment != null) ? moment.getEpochSecond() : null)).containsExactly(any, manual);
+	}
+
 	private static Schedule cron(String expression, String zone) {
 		return Schedule.of(List.of(new Schedule.Cron(expression, zone)));
 	}
@@ -240,9 +344,17 @@ class JobStateTests {
 		return this.state.claim(new JobDefinition("job", this.job, JobRun::ensureHeld), ++this.token, at(time));
 	}
 
+	private void claimAndWithdraw(int time) {
+		ClaimedRun unused = claim(time);
+		this.state.withdraw(unused, at(time));
+	}
+
 	private void succeed(ClaimedRun claim, int time) {
-		this.state.end(claim, claim.execution().end(at(time).now(), JobOutcome.SUCCEEDED, null), this.job.overrun(),
-				at(time));
+		end(claim, JobOutcome.SUCCEEDED, time);
+	}
+
+	private void end(ClaimedRun claim, JobOutcome outcome, int time) {
+		this.state.end(claim, claim.execution().end(at(time).now(), outcome, null), this.job.overrun(), at(time));
 	}
 
 	private JobState.Step at(int time) {

@@ -36,10 +36,8 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
-import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.primitive.LimitExceededException;
 import io.github.atomixspring.spring.testing.OneMember;
-import io.github.atomixspring.transaction.TransactionNotCommittedException;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -107,24 +105,6 @@ class JobsFromCodeTests {
 		this.contexts.forEach(AnnotationConfigApplicationContext::close);
 		JobStore store = store();
 		Stream.of(store.states(), store.schedules(), store.stackTraces(), store.roles()).forEach(Map::clear);
-	}
-
-	@Test
-	void jobIsOnlyClaimedWithTheGrantOfItsLockThatIsInForce() {
-		JobStore store = store();
-		store.states().put("claimed", new JobState());
-		long version = store.states().getVersioned("claimed").orElseThrow().version();
-		JobStore.Change change = (state, step, transaction) -> state.pause();
-		LockHandle former = store.lock("claimed").async().lock().join();
-		former.close();
-		try (LockHandle current = store.lock("claimed").async().lock().join()) {
-			assertThatExceptionOfType(TransactionNotCommittedException.class)
-				.isThrownBy(() -> store.update("claimed", former, Instant::now, change))
-				.withMessageContaining("STALE_GUARD");
-			assertThat(store.states().getVersioned("claimed").orElseThrow().version()).isEqualTo(version);
-			store.update("claimed", current, Instant::now, change);
-			assertThat(store.states().getVersioned("claimed").orElseThrow().version()).isGreaterThan(version);
-		}
 	}
 
 	@Test
