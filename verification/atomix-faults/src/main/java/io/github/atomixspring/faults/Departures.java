@@ -34,7 +34,7 @@ final class Departures {
 	/**
 	 * The time that the manifest for Kubernetes gives a pod to shut down.
 	 */
-	private static final Duration GRACE = Duration.ofSeconds(75);
+	static final Duration GRACE = Duration.ofSeconds(75);
 
 	private Departures() {
 	}

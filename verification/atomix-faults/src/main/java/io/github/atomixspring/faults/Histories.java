@@ -54,6 +54,8 @@ final class Histories {
 
 	private boolean restoreExpected;
 
+	private boolean markMayBeLate;
+
 	/**
 	 * Takes note of what the members know.
 	 * @param statuses what each of them says
@@ -78,7 +80,8 @@ final class Histories {
 			}
 			return;
 		}
-		if (this.epochs.add(status.epoch()) && status.lossy() != changed) {
+		boolean markMayFollow = changed && this.markMayBeLate;
+		if (this.epochs.add(status.epoch()) && status.lossy() != changed && !markMayFollow) {
 			this.mistakes.add(((changed) ? "epoch %d began a new history without being marked lossy"
 					: "epoch %d is marked lossy without beginning a new history")
 				.formatted(status.epoch()));
@@ -101,6 +104,15 @@ final class Histories {
 	}
 
 	/**
+	 * Like {@link #expectLoss}, but the new history may begin without the mark, since its
+	 * founder cannot know of the loss. The caller must check that the mark follows.
+	 */
+	synchronized void expectHiddenLoss(long safeUntil) {
+		expectLoss(safeUntil);
+		this.markMayBeLate = true;
+	}
+
+	/**
 	 * Requires exactly one new history before the present fault is over, and excuses
 	 * nothing. A log that is taken over keeps its history, so this proves that the data
 	 * came from the archive.
@@ -110,6 +122,7 @@ final class Histories {
 	}
 
 	synchronized void faultIsOver() {
+		this.markMayBeLate = false;
 		if (this.restoreExpected) {
 			this.mistakes.add("no new history began, so the archive was not read");
 			this.restoreExpected = false;

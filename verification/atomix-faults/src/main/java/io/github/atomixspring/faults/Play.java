@@ -108,6 +108,13 @@ final class Play implements AutoCloseable {
 	}
 
 	/**
+	 * Like {@link #expectLoss}, for a loss that is only reported later.
+	 */
+	void expectHiddenLoss(long safeUntil) {
+		this.watch.histories().expectHiddenLoss(safeUntil);
+	}
+
+	/**
 	 * Notes that one new history has to begin during this fault, with all data.
 	 */
 	void expectRestore() {

@@ -61,6 +61,11 @@ enum Scenario {
 	SLOW_HANDOVER(4, Departures::slowHandover, Trait.SLOW_LINK, Trait.LARGE_HEAP, Trait.LIGHT_LOAD),
 
 	/**
+	 * All voters shut down, and wait for a spare that is slow to load their data.
+	 */
+	BLUE_GREEN(5, BlueGreen::play),
+
+	/**
 	 * A leader and a follower are killed, of three and of two.
 	 */
 	KILL_ONE(3, Kills::one),
@@ -213,6 +218,11 @@ enum Scenario {
 	PERSISTENT_RECREATE(3, Restores::recreate, Trait.AUTOMATIC),
 
 	/**
+	 * All voters shut down, and cannot wait until a slow spare has loaded their data.
+	 */
+	PERSISTENT_BLUE_GREEN(5, BlueGreen::play),
+
+	/**
 	 * No node runs for longer than an entry lives.
 	 */
 	PERSISTENT_SCALE_TO_ZERO(3, Restores::scaleToZero),
@@ -231,6 +241,12 @@ enum Scenario {
 	 * The database crashes, and its synchronous standby is promoted.
 	 */
 	PERSISTENT_SWITCHOVER(2, ArchiveOutages::switchover, Trait.SHORT_LEASE, Trait.STANDBY),
+
+	/**
+	 * The database loses its last seconds, and a new node reaches it before the only
+	 * voter does.
+	 */
+	PERSISTENT_LOST_WRITES(1, LostWrites::play, Trait.SHORT_LEASE, Trait.NAMESPACES, Trait.AUTOMATIC),
 
 	/**
 	 * The only node is killed, and the next one finds its directory.
@@ -278,7 +294,8 @@ enum Scenario {
 	}
 
 	/**
-	 * Returns whether the nodes have an archive, so that no loss of data is excused.
+	 * Returns whether the nodes have an archive, so that no loss of nodes excuses a loss
+	 * of data.
 	 */
 	boolean isPersistent() {
 		return id().startsWith(PERSISTENT);

@@ -115,6 +115,20 @@ class HistoriesTests {
 	}
 
 	@Test
+	void theMarkOfAHiddenLossMayComeLateOnlyDuringItsFault() {
+		see(10, status(1, 7, false));
+		this.histories.expectHiddenLoss(5);
+		see(20, status(2, 8, false));
+		see(30, status(2, 8, true));
+		this.histories.faultIsOver();
+		assertThat(this.histories.mistakes()).isEmpty();
+		assertThat(this.histories.losses()).containsExactly(new Loss(10, 5));
+		this.histories.expectLoss(35);
+		see(40, status(3, 9, false));
+		assertThat(this.histories.mistakes()).containsExactly("epoch 3 began a new history without being marked lossy");
+	}
+
+	@Test
 	void theExcuseEndsWithItsFault() {
 		see(10, status(1, 7, false));
 		this.histories.expectLoss(5);

@@ -117,7 +117,7 @@ public final class Postgres implements AutoCloseable {
 	 * @throws IOException if that fails
 	 */
 	public void create() throws IOException {
-		createEmptyDirectory();
+		createEmpty(this.data);
 		run("initdb", "--no-sync", "--no-locale", "-E", "UTF8", "-U", USER, "-D", this.data.toString());
 		Files.writeString(this.data.resolve("pg_hba.conf"),
 				"local all all trust\nlocal replication all trust\nhost all all samenet scram-sha-256\n");
@@ -126,12 +126,12 @@ public final class Postgres implements AutoCloseable {
 				schema());
 	}
 
-	private void createEmptyDirectory() throws IOException {
-		TemporaryDirectories.delete(this.data);
-		Files.createDirectories(this.data,
+	private static void createEmpty(Path directory) throws IOException {
+		TemporaryDirectories.delete(directory);
+		Files.createDirectories(directory,
 				PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
 		if (Shell.isRoot()) {
-			Shell.run("chown", USER, this.data.toString());
+			Shell.run("chown", USER, directory.toString());
 		}
 	}
 
@@ -141,17 +141,45 @@ public final class Postgres implements AutoCloseable {
 	 * @throws IOException if that fails
 	 */
 	public void follow(Postgres primary) throws IOException {
-		createEmptyDirectory();
-		run("pg_basebackup", "-h", primary.data.toString(), "-p", primary.port(), "-U", USER, "-D",
-				this.data.toString(), "--write-recovery-conf", "--checkpoint=fast", "--no-sync");
-		// The copy includes the lock of the primary's socket.
-		Files.delete(this.data.resolve(".s.PGSQL." + primary.port() + ".lock"));
+		primary.copyTo(this.data, "--write-recovery-conf");
 		start();
 		primary.execute(DATABASE, "alter system set synchronous_standby_names = '*'", "select pg_reload_conf()");
 		await("its standby does not become synchronous",
 				() -> primary.execute(DATABASE, "select sync_state from pg_stat_replication").strip().equals("sync"));
 		// Commits only wait once the checkpointer has read the setting.
 		primary.execute(DATABASE, "checkpoint");
+	}
+
+	private void copyTo(Path directory, String... options) throws IOException {
+		createEmpty(directory);
+		List<String> arguments = new ArrayList<>(List.of("-h", this.data.toString(), "-p", port(), "-U", USER, "-D",
+				directory.toString(), "--checkpoint=fast", "--no-sync"));
+		arguments.addAll(List.of(options));
+		run("pg_basebackup", arguments.toArray(String[]::new));
+		// The copy includes the lock of this server's socket.
+		Files.delete(directory.resolve(".s.PGSQL." + port() + ".lock"));
+	}
+
+	/**
+	 * Copies the data of this server while it runs.
+	 * @return the copy, which has all that was committed before the call
+	 * @throws IOException if that fails
+	 */
+	public Path baseBackup() throws IOException {
+		Path backup = this.data.resolveSibling(this.address.id() + "-backup");
+		copyTo(backup);
+		return backup;
+	}
+
+	/**
+	 * Replaces the data of this server, which must not run, and starts it.
+	 * @param backup a {@linkplain #baseBackup() copy}, which is used up
+	 * @throws IOException if that fails
+	 */
+	public void startFrom(Path backup) throws IOException {
+		TemporaryDirectories.delete(this.data);
+		Files.move(backup, this.data);
+		start();
 	}
 
 	/**

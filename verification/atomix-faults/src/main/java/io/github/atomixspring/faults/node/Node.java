@@ -57,7 +57,9 @@ final class Node implements AutoCloseable {
 
 	private final MessageFilter filter = new MessageFilter();
 
-	private final SlowForces forces = new SlowForces();
+	private final SlowStep forces = SlowStep.forcing();
+
+	private final SlowStep applying = SlowStep.applying();
 
 	private final AtomicLong suspensions = new AtomicLong();
 
@@ -192,6 +194,15 @@ final class Node implements AutoCloseable {
 	 */
 	long delayForces(long millis) {
 		return this.forces.set(millis);
+	}
+
+	/**
+	 * Sets how long this member takes to apply an entry of its log.
+	 * @param millis the least time, or 0 for what it takes by itself
+	 * @return how often it took the time that was set before
+	 */
+	long delayApplying(long millis) {
+		return this.applying.set(millis);
 	}
 
 	private AtomixReplica replica() {

@@ -75,6 +75,7 @@ public final class NodeProcess implements Conversation.Program {
 			}
 			case "end-disorder" -> done(this.node.filter().endDisorder());
 			case "delay" -> done(this.node.delayForces(this.lines.value(request.argument(), Long.class)));
+			case "delay-applying" -> done(this.node.delayApplying(this.lines.value(request.argument(), Long.class)));
 			case "finish" -> done(this.loads.finish());
 			case "settle" -> done(this.loads.settle(this.lines.texts(request.argument())));
 			case "verify" -> this.node.verify();

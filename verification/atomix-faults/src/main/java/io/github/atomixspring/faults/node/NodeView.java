@@ -85,6 +85,13 @@ public record NodeView(long time, String state, @Nullable String problem, String
 	}
 
 	/**
+	 * Returns whether it says that data may have been lost when the epoch began.
+	 */
+	public boolean reportsLoss() {
+		return this.registry != null && this.registry.lossy();
+	}
+
+	/**
 	 * Returns whether it has a registry and no vote.
 	 * @return whether it keeps no state
 	 */

@@ -29,24 +29,42 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
- * Lets each force of the Raft log of this process take its time, as a slow disk does.
- * Ratis is about to log it on the thread that forces, whether or not anybody wants to
- * read it: there the thread is held up. So it needs no other member than the usual one,
- * no rights and no file system.
+ * Lets each step of one kind in the Raft server of this process take its time. Ratis is
+ * about to log the step on the thread that takes it, whether or not anybody wants to read
+ * it: there the thread is held up. So it needs no other member than the usual one, no
+ * rights and no file system.
  */
-final class SlowForces extends TurboFilter {
+final class SlowStep extends TurboFilter {
 
 	/**
-	 * What Ratis logs before it forces a file of its log.
+	 * What Ratis logs before the step.
 	 */
-	private static final String FORCE = "{}: flush {}";
+	private final String announcement;
 
-	private final AtomicLong forces = new AtomicLong();
+	private final AtomicLong steps = new AtomicLong();
 
 	private volatile long millis;
 
+	private SlowStep(String announcement) {
+		this.announcement = announcement;
+	}
+
 	/**
-	 * Sets how long each force takes from now on.
+	 * Returns the step of forcing a file of the log, which a slow disk prolongs.
+	 */
+	static SlowStep forcing() {
+		return new SlowStep("{}: flush {}");
+	}
+
+	/**
+	 * Returns the step of applying an entry of the log to the state.
+	 */
+	static SlowStep applying() {
+		return new SlowStep("{}: applying nextIndex={}");
+	}
+
+	/**
+	 * Sets how long each step takes from now on.
 	 * @param newMillis the least time
 	 * @return how many began to take the time that was set before
 	 */
@@ -56,20 +74,20 @@ final class SlowForces extends TurboFilter {
 			context.addTurboFilter(this);
 		}
 		this.millis = newMillis;
-		return this.forces.getAndSet(0);
+		return this.steps.getAndSet(0);
 	}
 
 	@Override
 	public FilterReply decide(@Nullable Marker marker, Logger logger, Level level, @Nullable String format,
 			Object @Nullable [] params, @Nullable Throwable thrown) {
-		if (this.millis > 0 && FORCE.equals(format)) {
+		if (this.millis > 0 && this.announcement.equals(format)) {
 			try {
 				// Counted first: what it holds up may be looked at while it sleeps.
-				this.forces.incrementAndGet();
+				this.steps.incrementAndGet();
 				TimeUnit.MILLISECONDS.sleep(this.millis);
 			}
 			catch (InterruptedException ex) {
-				// The server is being closed, and forces what it has.
+				// The server is being closed, and finishes the step.
 				Thread.currentThread().interrupt();
 			}
 		}
