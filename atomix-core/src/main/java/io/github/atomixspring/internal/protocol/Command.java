@@ -42,7 +42,7 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 		MultimapMessages.Remove, MultimapMessages.Replace, MultimapMessages.Clear, RenewalMessages.Renew,
 		OutboxMessages.Forward, TaskMessages.Schedule, TaskMessages.Withdraw, TaskMessages.Fail, TaskMessages.Retry,
 		TaskMessages.Delete, TaskMessages.CatchUp, TaskMessages.Begin, TaskMessages.Postpone, TaskMessages.Resize,
-		TaskMessages.Leave, MapMessages.MarkAsCache {
+		TaskMessages.Leave, MapMessages.MarkAsCache, Command.MarkAsBestEffort {
 
 	/**
 	 * Returns the primitive the command is for.
@@ -105,6 +105,25 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 		@Override
 		public int level() {
 			return FeatureLevel.CHANGING_LIMITS;
+		}
+
+	}
+
+	/**
+	 * Lets the changes of a primitive no longer wait for the archive, until it is
+	 * destroyed. Unlike a {@linkplain MapMessages.MarkAsCache cache}, it keeps what the
+	 * archive has of it after a crash. Answers {@link Result.Done}.
+	 */
+	@Kind(242)
+	record MarkAsBestEffort(PrimitiveId target) implements Command, Releasing {
+
+		public MarkAsBestEffort {
+			RequiredFields.check(target);
+		}
+
+		@Override
+		public int level() {
+			return FeatureLevel.BEST_EFFORT;
 		}
 
 	}

@@ -135,6 +135,12 @@ public final class FeatureLevel {
 	public static final int CACHES = 5;
 
 	/**
+	 * Primitives can be marked so that they keep their data, but do not wait for the
+	 * archive.
+	 */
+	public static final int BEST_EFFORT = 5;
+
+	/**
 	 * Every leader reports the progress of the archive, so sessions hold answers back
 	 * themselves.
 	 */

@@ -26,7 +26,7 @@ import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ErrorCode;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.Setting;
-import io.github.atomixspring.internal.runtime.CacheMaps;
+import io.github.atomixspring.internal.runtime.MarkedPrimitives;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -47,7 +47,7 @@ public final class CreationGate {
 
 	private final OwnLimits limits;
 
-	private final @Nullable CacheMark cacheMark;
+	private final @Nullable DurabilityMark mark;
 
 	private final String what;
 
@@ -69,7 +69,8 @@ public final class CreationGate {
 		this.session = primitive.session();
 		this.create = new Command.Create(primitive.id(), configuration);
 		this.limits = new OwnLimits(primitive, this.create);
-		this.cacheMark = (CacheMaps.isObtaining()) ? new CacheMark(primitive) : null;
+		MarkedPrimitives.Mark wanted = MarkedPrimitives.current();
+		this.mark = (wanted != null) ? new DurabilityMark(primitive, wanted) : null;
 		this.what = "'" + primitive.name() + "'";
 	}
 
@@ -82,8 +83,8 @@ public final class CreationGate {
 	 * @param id the id of the present session
 	 */
 	void connected(long id) {
-		// A new history may lack the mark of a cache that was empty.
-		if (id != this.creator && (!this.limits.isEmpty() || this.cacheMark != null)) {
+		// A new history may lack a mark that nothing has waited for.
+		if (id != this.creator && (!this.limits.isEmpty() || this.mark != null)) {
 			reset();
 		}
 	}
@@ -111,9 +112,9 @@ public final class CreationGate {
 		return queued.result;
 	}
 
-	// The mark comes first, so that the creation of a cache does not need the archive.
+	// The mark comes first, so that the creation does not need the archive.
 	private CompletableFuture<Result> create() {
-		return (this.cacheMark != null) ? this.cacheMark.set().thenCompose((marked) -> this.session.submit(this.create))
+		return (this.mark != null) ? this.mark.set().thenCompose((marked) -> this.session.submit(this.create))
 				: this.session.submit(this.create);
 	}
 

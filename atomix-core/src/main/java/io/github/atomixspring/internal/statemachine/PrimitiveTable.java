@@ -54,7 +54,7 @@ final class PrimitiveTable {
 
 	private final TreeMap<PrimitiveId, Service> services = new TreeMap<>();
 
-	private final CacheMarks caches = new CacheMarks();
+	private final DurabilityMarks marks = new DurabilityMarks();
 
 	private final SessionTable sessions;
 
@@ -159,6 +159,10 @@ final class PrimitiveTable {
 		if (command instanceof MapMessages.MarkAsCache) {
 			return markAsCache(target, session);
 		}
+		if (command instanceof Command.MarkAsBestEffort) {
+			this.marks.addBestEffort(target);
+			return new Result.Done();
+		}
 		Service service = this.services.get(target);
 		if (!(command instanceof Command.Listen || command instanceof Command.Unlisten)) {
 			boolean exists = command instanceof Command.Create create && service != null && service.isExplicit()
@@ -166,7 +170,7 @@ final class PrimitiveTable {
 			this.accesses.accessed(session.id(), target, !exists);
 		}
 		if (command instanceof Command.Destroy) {
-			this.caches.remove(target);
+			this.marks.remove(target);
 			return destroy(service);
 		}
 		if (command instanceof Command.Create create && service != null && service.isExplicit()
@@ -189,18 +193,18 @@ final class PrimitiveTable {
 		}
 		// An archive without the mark would bring back the entries that are here now. An
 		// empty map has none, so a cache can also be first used while the archive fails.
-		if (this.caches.add(map) && !find(map).isEmpty()) {
+		if (this.marks.addCache(map) && !find(map).isEmpty()) {
 			this.accesses.accessed(session.id(), map, true);
 		}
 		return new Result.Done();
 	}
 
-	CacheMarks caches() {
-		return this.caches;
+	DurabilityMarks marks() {
+		return this.marks;
 	}
 
 	void clearCaches() {
-		for (PrimitiveId map : this.caches.all()) {
+		for (PrimitiveId map : this.marks.caches()) {
 			if (this.services.get(map) instanceof MapService service) {
 				service.cells().clear(this.context);
 				dispose(service);
@@ -412,7 +416,7 @@ final class PrimitiveTable {
 	void replaceBy(PrimitiveTable other) {
 		this.services.clear();
 		this.services.putAll(other.services);
-		this.caches.replaceBy(other.caches);
+		this.marks.replaceBy(other.marks);
 	}
 
 	/**
@@ -422,7 +426,7 @@ final class PrimitiveTable {
 	 */
 	Iterator<SnapshotPart> capture(List<Iterator<? extends SnapshotPart>> before) {
 		List<Iterator<? extends SnapshotPart>> parts = new ArrayList<>(before);
-		parts.add(this.caches.capture());
+		parts.add(this.marks.capture());
 		for (Service service : this.services.values()) {
 			parts.add(List.of(new SnapshotPart.Primitive(service.id(), service.isExplicit(), service.settings(),
 					List.copyOf(service.listeners())))

@@ -296,11 +296,12 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Returns the maps that are marked as caches.
+	 * Returns the caches, and the primitives that are marked to wait as little as they
+	 * do.
 	 * @return a set that never changes, and may be read by any thread
 	 */
 	public Set<PrimitiveId> caches() {
-		return this.primitives.caches().all();
+		return this.primitives.marks().all();
 	}
 
 	private void applyBatch(LogEntry.Batch batch) {
@@ -648,8 +649,11 @@ public final class ReplicatedState {
 			else if (part instanceof SnapshotPart.Restoring restoring) {
 				state.continueRestoration(restoring);
 			}
-			else if (part instanceof CacheMarks.Part mark) {
-				state.primitives.caches().add(mark.map());
+			else if (part instanceof DurabilityMarks.CachePart mark) {
+				state.primitives.marks().addCache(mark.map());
+			}
+			else if (part instanceof DurabilityMarks.BestEffortPart mark) {
+				state.primitives.marks().addBestEffort(mark.primitive());
 			}
 			else if (part instanceof SnapshotPart.Primitive primitive) {
 				service = state.primitives.restore(primitive);

@@ -27,7 +27,7 @@ import io.github.atomixspring.internal.protocol.Setting;
 /**
  * A part of a snapshot. The order of the parts is {@link State}, {@link Level},
  * {@link Renewal}, what was {@linkplain Restored restored}, sessions by id, what is
- * {@linkplain Restoring being restored}, the marks of caches, and for each primitive by
+ * {@linkplain Restoring being restored}, the durability marks, and for each primitive by
  * id a {@link Primitive} followed by its chosen limits and the parts of its service.
  */
 public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Session, SnapshotPart.Primitive,
@@ -35,7 +35,8 @@ public sealed interface SnapshotPart permits SnapshotPart.State, SnapshotPart.Se
 		LockService.Part, LockService.GrantTime, ElectionService.Part, Cells.Part, LongService.Part,
 		SemaphoreService.Part, IdService.Part, TopicService.Part, TaskService.Part, TaskService.Tasks, BusService.Part,
 		BusService.Messages, LatchService.Part, BarrierService.Part, QueueService.Part, GroupMembers.Part,
-		GroupMail.QueuePart, GroupMail.MessagePart, GroupRequests.Part, MultimapService.Part, CacheMarks.Part {
+		GroupMail.QueuePart, GroupMail.MessagePart, GroupRequests.Part, MultimapService.Part, DurabilityMarks.CachePart,
+		DurabilityMarks.BestEffortPart {
 
 	/**
 	 * The state as a whole.

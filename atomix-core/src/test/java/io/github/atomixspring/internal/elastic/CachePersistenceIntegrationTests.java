@@ -22,7 +22,7 @@ import java.util.List;
 
 import io.github.atomixspring.AtomixReplica;
 import io.github.atomixspring.internal.archive.MemoryArchive;
-import io.github.atomixspring.internal.runtime.CacheMaps;
+import io.github.atomixspring.internal.runtime.MarkedPrimitives;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.registry.ClusterArchive;
@@ -104,7 +104,7 @@ class CachePersistenceIntegrationTests {
 	}
 
 	private static DistributedMap<String, Integer> cache(AtomixReplica node, String name) {
-		return CacheMaps.obtain(() -> map(node, name));
+		return MarkedPrimitives.cache(() -> map(node, name));
 	}
 
 	private static DistributedMap<String, Integer> map(AtomixReplica node, String name) {

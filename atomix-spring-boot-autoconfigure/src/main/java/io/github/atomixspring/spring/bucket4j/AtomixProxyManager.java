@@ -30,6 +30,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.MarkedPrimitives;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -225,7 +226,7 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 	}
 
 	private DistributedMap<String, byte[]> buckets() {
-		return this.atomix.map(this.map, String.class, byte[].class);
+		return MarkedPrimitives.bestEffort(() -> this.atomix.map(this.map, String.class, byte[].class));
 	}
 
 }

@@ -25,7 +25,7 @@ import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.internal.keyform.WrittenKey;
-import io.github.atomixspring.internal.runtime.CacheMaps;
+import io.github.atomixspring.internal.runtime.MarkedPrimitives;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
@@ -118,7 +118,7 @@ public class AtomixCache extends AbstractValueAdaptingCache {
 		super(options.allowNullValues());
 		this.name = name;
 		this.atomix = atomix;
-		this.map = CacheMaps.obtain(() -> atomix.map(mapName, options.mapOptions()));
+		this.map = MarkedPrimitives.cache(() -> atomix.map(mapName, options.mapOptions()));
 		this.failFast = outageDetector == null;
 		this.outageDetector = (outageDetector != null) ? outageDetector : new OutageDetector(Schedulers.of(atomix));
 		this.timeToLive = options.timeToLive();

@@ -22,9 +22,11 @@ import java.util.List;
 import java.util.Map;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.group.DistributedGroup;
 import io.github.atomixspring.group.GroupEvent;
 import io.github.atomixspring.group.GroupMember;
 import io.github.atomixspring.group.GroupView;
+import io.github.atomixspring.internal.runtime.MarkedPrimitives;
 import io.github.atomixspring.internal.spring.RetryingRegistration;
 import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.Registration;
@@ -127,9 +129,14 @@ public class AtomixServiceCatalog implements SmartLifecycle {
 	public void start() {
 		RetryingRegistration<Registration> opened = RetryingRegistration.ofListener(Schedulers.of(this.atomix),
 				"Listener of the instances in group '" + this.group + "'",
-				() -> this.atomix.group(this.group).async().addListener(this::onEvent));
+				() -> openGroup(this.atomix, this.group).async().addListener(this::onEvent));
 		this.subscription = opened;
 		opened.open();
+	}
+
+	// Registrations end with their sessions, so they need not wait for the archive.
+	static DistributedGroup openGroup(Atomix atomix, String name) {
+		return MarkedPrimitives.bestEffort(() -> atomix.group(name));
 	}
 
 	@Override

@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.spring.annotation;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -24,16 +26,26 @@ import java.util.function.IntSupplier;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.SharedNode;
+import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.session.Session;
 import io.github.atomixspring.session.SessionState;
+import io.github.atomixspring.spring.bucket4j.AtomixProxyManager;
+import io.github.atomixspring.spring.discovery.AtomixRegistration;
+import io.github.atomixspring.spring.discovery.AtomixServiceCatalog;
+import io.github.atomixspring.spring.discovery.AtomixServiceRegistry;
 import io.github.atomixspring.spring.limit.PermitNotAcquiredException;
 import io.github.atomixspring.spring.metrics.LimitMetrics;
+import io.github.atomixspring.spring.shedlock.AtomixLockProvider;
 import io.github.atomixspring.spring.testing.PersistentNode;
+import io.github.bucket4j.Bucket;
+import io.github.bucket4j.BucketConfiguration;
+import io.github.bucket4j.distributed.proxy.ClientSideConfig;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import net.javacrumbs.shedlock.core.LockConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -50,12 +62,13 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willReturn;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests for rate limits and concurrency limits while the database is down.
+ * Tests for limits, and for integrations that resemble them, while the database is down.
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
@@ -93,6 +106,32 @@ class LimitOutageTests {
 				.isThrownBy(() -> search.open(() -> search.open(() -> 1)));
 			assertThat(this.meters.find("atomix.limit.calls").tag("outcome", "bypassed").counters()).isEmpty();
 		});
+	}
+
+	@Test
+	void bucketsAndDiscoveryWorkWhileTheArchiveFailsButShedLockDoesNot() {
+		Atomix node = NODE.atomix();
+		// As an earlier release has left it: with entries, and without a mark.
+		try (DistributedMap<String, byte[]> earlier = node.map("buckets", String.class, byte[].class)) {
+			earlier.put("other", new byte[1]);
+		}
+		NODE.failArchive();
+		Bucket bucket = new AtomixProxyManager(node, "buckets", ClientSideConfig.getDefault()).getProxy("tenant",
+				() -> BucketConfiguration.builder()
+					.addLimit((limit) -> limit.capacity(2).refillGreedy(1, Duration.ofDays(1)))
+					.build());
+		assertThat(List.of(bucket.tryConsume(1), bucket.tryConsume(1), bucket.tryConsume(1))).containsExactly(true,
+				true, false);
+		AtomixServiceCatalog catalog = new AtomixServiceCatalog(node, "services", mock());
+		catalog.start();
+		AtomixServiceRegistry registry = new AtomixServiceRegistry(node, "services", catalog);
+		registry.register(AtomixRegistration.builder("orders", "localhost").port(1).build());
+		await().until(() -> catalog.services().contains("orders"));
+		registry.close();
+		await().until(() -> catalog.services().isEmpty());
+		catalog.stop();
+		LockConfiguration job = new LockConfiguration(Instant.now(), "job", Duration.ofHours(1), Duration.ofHours(1));
+		assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> new AtomixLockProvider(node).lock(job));
 	}
 
 	@Test

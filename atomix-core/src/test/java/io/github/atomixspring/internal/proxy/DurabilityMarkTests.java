@@ -22,7 +22,7 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
-import io.github.atomixspring.internal.runtime.CacheMaps;
+import io.github.atomixspring.internal.runtime.MarkedPrimitives;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
@@ -32,9 +32,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for maps that are obtained as caches.
+ * Tests for {@link DurabilityMark}.
  */
-class CacheMarkTests {
+class DurabilityMarkTests {
 
 	private static final MapOptions<String, String> OPTIONS = MapOptions.of(Codecs.strings(), Codecs.strings());
 
@@ -70,6 +70,22 @@ class CacheMarkTests {
 	}
 
 	@Test
+	void bestEffortMapIsMarkedAfterTheUpgradeAndIsNeverCleared() {
+		this.cluster = new FakeCluster(FeatureLevel.BEST_EFFORT - 1);
+		DistributedMap<String, String> buckets = MarkedPrimitives.bestEffort(() -> map(node(), "buckets"));
+		buckets.put("k", "v");
+		assertThat(this.cluster.state().caches()).isEmpty();
+		this.cluster.raise(FeatureLevel.BEST_EFFORT);
+		this.cluster.advance(Duration.ofSeconds(1));
+		this.cluster.restart();
+		assertThat(this.cluster.state().caches()).containsExactly(PrimitiveId.of(PrimitiveType.MAP, "buckets"));
+		this.cluster.state().clearCaches();
+		assertThat(buckets).containsEntry("k", "v");
+		buckets.destroy();
+		assertThat(this.cluster.state().caches()).isEmpty();
+	}
+
+	@Test
 	void destroyedCacheLosesItsMarkUntilANewSessionUsesIt() {
 		FakeSession node = node();
 		DistributedMap<String, String> cache = cache(node);
@@ -83,7 +99,7 @@ class CacheMarkTests {
 	}
 
 	@Test
-	void onlyAMapCanBeMarked() {
+	void onlyAMapCanBeACache() {
 		assertThat(node().submit(new MapMessages.MarkAsCache(PrimitiveId.of(PrimitiveType.QUEUE, "q"))))
 			.failsWithin(Duration.ZERO)
 			.withThrowableThat()
@@ -96,7 +112,7 @@ class CacheMarkTests {
 	}
 
 	private static DistributedMap<String, String> cache(FakeSession node) {
-		return CacheMaps.obtain(() -> map(node, CACHE.name()));
+		return MarkedPrimitives.cache(() -> map(node, CACHE.name()));
 	}
 
 	@SuppressWarnings("deprecation")

@@ -20,35 +20,43 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.github.atomixspring.internal.protocol.FeatureLevel;
+import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.Result;
+import io.github.atomixspring.internal.runtime.MarkedPrimitives;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the cluster that a map is a cache, as soon as its feature level allows. Until
- * then, the map works like any other.
+ * Tells the cluster that a primitive need not wait for the archive, as soon as its
+ * feature level allows. Until then, the primitive works like any other.
  */
-final class CacheMark {
+final class DurabilityMark {
 
-	private static final Logger logger = LoggerFactory.getLogger(CacheMark.class);
+	private static final Logger logger = LoggerFactory.getLogger(DurabilityMark.class);
 
 	private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
 
-	private final AbstractPrimitive map;
+	private final AbstractPrimitive primitive;
+
+	private final Command command;
 
 	private final AtomicBoolean retrying = new AtomicBoolean();
 
-	CacheMark(AbstractPrimitive map) {
-		this.map = map;
+	DurabilityMark(AbstractPrimitive primitive, MarkedPrimitives.Mark mark) {
+		this.primitive = primitive;
+		this.command = switch (mark) {
+			case CACHE -> new MapMessages.MarkAsCache(primitive.id());
+			case BEST_EFFORT -> new Command.MarkAsBestEffort(primitive.id());
+		};
 	}
 
 	/**
-	 * Marks the map, now or later.
-	 * @return completes when the map can be used; fails if the cluster does not answer
+	 * Marks the primitive, now or later.
+	 * @return completes when the primitive can be used; fails if the cluster does not
+	 * answer
 	 */
 	CompletableFuture<?> set() {
 		return submit().exceptionallyCompose((failure) -> {
@@ -56,7 +64,7 @@ final class CacheMark {
 				return CompletableFuture.failedFuture(failure);
 			}
 			if (this.retrying.compareAndSet(false, true)) {
-				logger.debug("The {} cannot be marked as a cache yet", this.map, failure);
+				logger.debug("The {} cannot be marked yet", this.primitive, failure);
 				retryLater();
 			}
 			return CompletableFuture.completedFuture(new Result.Done());
@@ -64,18 +72,18 @@ final class CacheMark {
 	}
 
 	private CompletableFuture<Result> submit() {
-		return this.map.session().submit(new MapMessages.MarkAsCache(this.map.id()));
+		return this.primitive.session().submit(this.command);
 	}
 
 	private void retryLater() {
-		this.map.session().schedule(RETRY_PAUSE, this::retry);
+		this.primitive.session().schedule(RETRY_PAUSE, this::retry);
 	}
 
 	private void retry() {
-		if (this.map.isClosed()) {
+		if (this.primitive.isClosed()) {
 			return;
 		}
-		if (this.map.session().featureLevel() < FeatureLevel.CACHES) {
+		if (this.primitive.session().featureLevel() < this.command.level()) {
 			retryLater();
 			return;
 		}
