@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.protocol.ElectionMessages;
 import io.github.atomixspring.internal.protocol.ErrorCode;
@@ -28,6 +29,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.RetryingCleanup;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
@@ -60,6 +62,8 @@ final class Candidacies {
 
 	private final RetryingCleanup cleanup;
 
+	private final LogThrottle failureLogs;
+
 	private final Runnable onEntered;
 
 	private final Map<String, Candidacy> candidacies = new ConcurrentHashMap<>();
@@ -75,6 +79,7 @@ final class Candidacies {
 		this.id = id;
 		this.mailbox = mailbox;
 		this.cleanup = new RetryingCleanup(session, mailbox);
+		this.failureLogs = new LogThrottle(TimeUnit.MINUTES.toNanos(1), session.scheduler()::nanoTime);
 		this.onEntered = onEntered;
 	}
 
@@ -139,8 +144,10 @@ final class Candidacies {
 			dropUnlessWanted(candidacy);
 		}
 		else {
-			logger.info("Candidate '{}' could not re-enter the election '{}' yet: {}", candidacy.name(), this.id.name(),
-					ex.getMessage());
+			if (this.failureLogs.isDue(candidacy.name())) {
+				logger.info("Candidate '{}' could not re-enter the election '{}' yet: {}", candidacy.name(),
+						this.id.name(), ex.getMessage());
+			}
 			sendLater(candidacy, attempt);
 		}
 	}

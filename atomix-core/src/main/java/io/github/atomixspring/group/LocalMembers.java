@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.internal.protocol.GroupMessages;
@@ -34,6 +35,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.proxy.RetryingCleanup;
 import io.github.atomixspring.internal.proxy.WaitList;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.CommandRejectedException;
@@ -72,6 +74,8 @@ final class LocalMembers {
 
 	private final RetryingCleanup cleanup;
 
+	private final LogThrottle failureLogs;
+
 	private final Map<String, JoinedMember> members = new LinkedHashMap<>();
 
 	private long resyncs;
@@ -94,6 +98,7 @@ final class LocalMembers {
 		this.watch = watch;
 		this.onEntered = onEntered;
 		this.cleanup = new RetryingCleanup(session, mailbox);
+		this.failureLogs = new LogThrottle(TimeUnit.MINUTES.toNanos(1), session.scheduler()::nanoTime);
 	}
 
 	boolean contains(String member) {
@@ -171,8 +176,10 @@ final class LocalMembers {
 			giveUp(member, ex);
 		}
 		else {
-			logger.info("Member '{}' could not rejoin the group '{}' yet: {}", member.id(), this.id.name(),
-					ex.getMessage());
+			if (this.failureLogs.isDue(member.id())) {
+				logger.info("Member '{}' could not rejoin the group '{}' yet: {}", member.id(), this.id.name(),
+						ex.getMessage());
+			}
 			sendLater(member, attempt);
 		}
 	}
@@ -348,6 +355,14 @@ final class LocalMembers {
 			.whenComplete((removed, ex) -> this.mailbox.execute(() -> {
 				if (Boolean.TRUE.equals(removed) && member.entered() == entered) {
 					end(member, "been removed");
+				}
+				else if (ex != null) {
+					// No other view may follow, since the session outlasts an outage.
+					this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> {
+						if (member.entered() == entered) {
+							endIfRemoved(member, entered);
+						}
+					}));
 				}
 			}));
 	}

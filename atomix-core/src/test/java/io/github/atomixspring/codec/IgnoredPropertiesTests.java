@@ -32,6 +32,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreType;
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonProperty.Access;
+import io.github.atomixspring.internal.runtime.CapturedLog;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -48,7 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class IgnoredPropertiesTests {
 
 	@RegisterExtension
-	private final CodecLog log = new CodecLog();
+	private final CapturedLog log = new CapturedLog(JsonWriter.class);
 
 	@Test
 	void recordHasItsReleasedBytesAndOneWarningNamesEachLostProperty() {

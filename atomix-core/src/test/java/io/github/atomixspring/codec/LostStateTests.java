@@ -41,6 +41,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.Nulls;
 import com.google.common.collect.ImmutableSortedSet;
+import io.github.atomixspring.internal.runtime.CapturedLog;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -61,7 +62,7 @@ class LostStateTests {
 	private static final LocalDateTime START = LocalDateTime.parse("2027-01-01T10:00:59.000000123");
 
 	@RegisterExtension
-	private final CodecLog log = new CodecLog();
+	private final CapturedLog log = new CapturedLog(JsonWriter.class);
 
 	@Test
 	void readOnlyPropertyComesBack() {

@@ -22,6 +22,7 @@ import java.util.Optional;
 
 import io.github.atomixspring.codec.ReleasedKeys.Key;
 import io.github.atomixspring.codec.UsualClassesTests.Payment;
+import io.github.atomixspring.internal.runtime.CapturedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MessageWriterTests {
 
 	@RegisterExtension
-	private final CodecLog log = new CodecLog();
+	private final CapturedLog log = new CapturedLog(JsonWriter.class);
 
 	@ParameterizedTest
 	@MethodSource("io.github.atomixspring.codec.ReleasedKeys#formatted")

@@ -23,6 +23,7 @@ import java.util.Objects;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.github.atomixspring.codec.ReleasedKeys.Key;
 import io.github.atomixspring.internal.keyform.WrittenKey;
+import io.github.atomixspring.internal.runtime.CapturedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,7 +40,7 @@ class ReleasedKeysTests {
 	private static final String KEYS = "io.github.atomixspring.codec.ReleasedKeys#";
 
 	@RegisterExtension
-	private final CodecLog log = new CodecLog();
+	private final CapturedLog log = new CapturedLog(JsonWriter.class);
 
 	@ParameterizedTest
 	@MethodSource(KEYS + "complete")

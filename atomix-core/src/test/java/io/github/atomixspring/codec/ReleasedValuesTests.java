@@ -28,6 +28,7 @@ import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.proxy.Encoding;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
+import io.github.atomixspring.internal.runtime.CapturedLog;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.map.MapOptions;
 import io.github.atomixspring.map.Maps;
@@ -51,7 +52,7 @@ class ReleasedValuesTests {
 	private static final String SECRET = ReleasedValues.SECRET;
 
 	@RegisterExtension
-	private final CodecLog log = new CodecLog();
+	private final CapturedLog log = new CapturedLog(JsonWriter.class);
 
 	private final FakeCluster cluster = new FakeCluster();
 

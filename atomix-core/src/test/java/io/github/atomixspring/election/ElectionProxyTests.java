@@ -22,6 +22,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 
 import io.github.atomixspring.election.LeadershipEvent.Type;
 import io.github.atomixspring.internal.protocol.Command;
@@ -30,6 +31,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.proxy.ShakyNode;
+import io.github.atomixspring.internal.runtime.CapturedLog;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
 import io.github.atomixspring.primitive.PrimitiveType;
@@ -37,6 +39,7 @@ import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -47,6 +50,9 @@ import static org.assertj.core.api.Assertions.assertThatNullPointerException;
  * Tests for {@link ElectionProxy}.
  */
 class ElectionProxyTests {
+
+	@RegisterExtension
+	private final CapturedLog log = new CapturedLog(Candidacies.class);
 
 	private final FakeCluster cluster = new FakeCluster();
 
@@ -77,6 +83,18 @@ class ElectionProxyTests {
 		assertThat(this.election.isLeader("a")).isFalse();
 		assertThat(this.other.isLeader("b")).isTrue();
 		assertThat(this.other.leadership().term()).isGreaterThan(first.term());
+	}
+
+	@Test
+	void candidateThatIsRefusedForLongLogsThatOnceAndComesBack() {
+		this.election.campaign("a");
+		this.session.expire();
+		IntStream.range(0, 20).forEach((attempt) -> this.session.refuse(ElectionMessages.Campaign.class));
+		this.session.connect();
+		assertThat(this.session.submitted(ElectionMessages.Campaign.class)).hasSize(2);
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(this.election.isLeader("a")).isTrue();
+		assertThat(this.log.messages()).singleElement().asString().contains("'a'");
 	}
 
 	@Test

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.GroupMessages;
@@ -29,6 +30,7 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.proxy.FakeCluster;
 import io.github.atomixspring.internal.proxy.FakeSession;
 import io.github.atomixspring.internal.proxy.ShakyNode;
+import io.github.atomixspring.internal.runtime.CapturedLog;
 import io.github.atomixspring.primitive.CommandRejectedException;
 import io.github.atomixspring.primitive.ConfigurationMismatchException;
 import io.github.atomixspring.primitive.PrimitiveClosedException;
@@ -37,6 +39,7 @@ import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -47,6 +50,9 @@ import static org.assertj.core.api.Assertions.assertThatNullPointerException;
  * Tests for the members and the leadership of a {@link GroupProxy}.
  */
 class GroupProxyTests {
+
+	@RegisterExtension
+	private final CapturedLog log = new CapturedLog(LocalMembers.class);
 
 	private final FakeCluster cluster = new FakeCluster();
 
@@ -170,6 +176,30 @@ class GroupProxyTests {
 		assertThat(ephemeral.isLeader()).isTrue();
 		assertThat(types().subList(1, 3)).containsExactlyInAnyOrder(GroupEvent.Type.LEFT, GroupEvent.Type.STATUS);
 		assertThat(types().subList(3, 5)).containsExactlyInAnyOrder(GroupEvent.Type.JOINED, GroupEvent.Type.STATUS);
+	}
+
+	@Test
+	void memberThatIsRefusedForLongLogsThatOnceAndComesBack() {
+		this.group.join("p");
+		this.session.expire();
+		IntStream.range(0, 20).forEach((attempt) -> this.session.refuse(GroupMessages.Join.class));
+		this.session.connect();
+		assertThat(this.session.submitted(GroupMessages.Join.class)).hasSize(2);
+		this.cluster.advance(Duration.ofSeconds(10));
+		assertThat(this.other.member("p")).map(GroupMember::status).contains(GroupMember.Status.ALIVE);
+		assertThat(this.log.messages()).singleElement().asString().contains("'p'");
+	}
+
+	@Test
+	void removalWhoseEventWasLostIsNoticedAfterAnOutage() {
+		LocalGroupMember member = this.group.join("p");
+		this.session.dropEvents();
+		this.other.remove("p");
+		this.session.refuse(GroupMessages.Inquire.class);
+		this.session.resync();
+		assertThat(member.isMember()).isTrue();
+		this.cluster.advance(Duration.ofSeconds(1));
+		assertThat(member.isMember()).isFalse();
 	}
 
 	@Test

@@ -19,9 +19,11 @@ package io.github.atomixspring.spring.shedlock;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.github.atomixspring.Atomix;
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.DelayedTasks;
 import io.github.atomixspring.internal.spring.Schedulers;
@@ -73,6 +75,8 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 
 	private final Scheduler scheduler;
 
+	private final LogThrottle releaseWarnings;
+
 	private final DistributedMap<String, String> locks;
 
 	/**
@@ -94,6 +98,7 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 		Assert.hasText(map, "'map' must not be blank");
 		this.atomix = atomix;
 		this.scheduler = Schedulers.of(atomix);
+		this.releaseWarnings = new LogThrottle(TimeUnit.MINUTES.toNanos(1), this.scheduler::nanoTime);
 		this.locks = atomix.map(map, String.class, String.class);
 	}
 
@@ -178,9 +183,11 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 	 */
 	private void unreleased(String name, Throwable failure, Supplier<CompletableFuture<?>> release) {
 		boolean repeated = failure instanceof UnavailableException || failure instanceof UnknownOutcomeException;
+		if (!repeated || this.releaseWarnings.isDue(name)) {
 		logger.warn("Release of lock '" + name + "' of ShedLock is not confirmed and "
 				+ (repeated ? "continues in the background: " : "the lock may stay until lockAtMostFor has passed: ")
 				+ failure);
+		}
 		if (repeated) {
 			DelayedTasks.schedule(this.scheduler, RETRY_DELAY, () -> release(name, release));
 		}

@@ -79,7 +79,7 @@ class UnconfirmedReleaseTests {
 			.willReturn(CompletableFuture.completedFuture(true));
 		assertThatIllegalStateException().isThrownBy(() -> run(Duration.ZERO)).withMessage("expected by the test");
 		then(this.async).should(timeout(LONG).times(2)).remove(eq("job"), anyString());
-		assertThat(output).contains("Release of lock 'job' of ShedLock is not confirmed");
+		assertThat(output).containsOnlyOnce("Release of lock 'job' of ShedLock is not confirmed");
 	}
 
 	@Test

@@ -52,6 +52,8 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 
 	private static final Log logger = LogFactory.getLog(ConfigRefresher.class);
 
+	private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
 	private final ConfigurableApplicationContext context;
 
 	private final Atomix atomix;
@@ -67,6 +69,9 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 	private final AtomicBoolean due = new AtomicBoolean();
 
 	private final ReentrantLock lock = new ReentrantLock();
+
+	/** Whether the last attempt could not read the maps. Guarded by the lock. */
+	private boolean unreadable;
 
 	private volatile boolean closed;
 
@@ -118,9 +123,13 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 	}
 
 	private void changed(ImportedMaps maps) {
+		refreshAfter(this.delay, maps);
+	}
+
+	private void refreshAfter(Duration pause, ImportedMaps maps) {
 		if (this.due.compareAndSet(false, true)) {
 			Schedulers.of(this.atomix)
-				.schedule(TimeUnit.NANOSECONDS.convert(this.delay), () -> startThread(() -> refresh(maps)));
+				.schedule(TimeUnit.NANOSECONDS.convert(pause), () -> startThread(() -> refresh(maps)));
 		}
 	}
 
@@ -140,11 +149,15 @@ class ConfigRefresher implements ApplicationListener<ApplicationEvent> {
 				Set<String> keys = this.refresher.refresh();
 				logger.info("Configuration in the cluster has changed. Properties refreshed: " + keys);
 			}
+			this.unreadable = false;
 		}
 		catch (AtomixException ex) {
 			if (!this.closed) {
-				logger.warn("Configuration in the cluster has changed and cannot be read yet: " + ex.getMessage());
-				changed(maps);
+				if (!this.unreadable) {
+					logger.warn("Configuration in the cluster has changed and cannot be read yet: " + ex.getMessage());
+				}
+				this.unreadable = true;
+				refreshAfter(RETRY_DELAY, maps);
 			}
 		}
 		catch (RuntimeException ex) {

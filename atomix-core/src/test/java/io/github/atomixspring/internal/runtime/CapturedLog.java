@@ -14,7 +14,7 @@
  * limitations under the License.
  */
 
-package io.github.atomixspring.codec;
+package io.github.atomixspring.internal.runtime;
 
 import java.util.List;
 
@@ -28,13 +28,17 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.slf4j.LoggerFactory;
 
 /**
- * Captures what the JSON codec logs during a test.
+ * Captures what a class logs during a test.
  */
-final class CodecLog implements BeforeEachCallback, AfterEachCallback {
+public final class CapturedLog implements BeforeEachCallback, AfterEachCallback {
 
-	private final Logger logger = (Logger) LoggerFactory.getLogger(JsonWriter.class);
+	private final Logger logger;
 
 	private final ListAppender<ILoggingEvent> events = new ListAppender<>();
+
+	public CapturedLog(Class<?> source) {
+		this.logger = (Logger) LoggerFactory.getLogger(source);
+	}
 
 	@Override
 	public void beforeEach(ExtensionContext context) {
@@ -49,7 +53,7 @@ final class CodecLog implements BeforeEachCallback, AfterEachCallback {
 		this.logger.setLevel(null);
 	}
 
-	List<String> messages() {
+	public List<String> messages() {
 		return this.events.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
 	}
 
