@@ -377,6 +377,9 @@ final class JobRunner {
 	void changed(@Nullable JobState state) {
 		JobState before = this.seen;
 		this.seen = state;
+		if (state == null) {
+			this.store.deleted(this.name);
+		}
 		// Another node has reached the cluster, and this one may have nothing to retry.
 		if (this.failure instanceof AtomixException) {
 			this.failure = null;

@@ -18,11 +18,12 @@ package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,6 +34,7 @@ import io.github.atomixspring.lock.DistributedLock;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.LimitExceededException;
+import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.registry.PersistenceStatus;
 import io.github.atomixspring.registry.RegistryStatus;
 import io.github.atomixspring.transaction.Transaction;
@@ -60,6 +62,12 @@ final class JobStore {
 	private final int historySize;
 
 	private final Listener recorded;
+
+	/**
+	 * The entries that changes with an unknown outcome may have written, by job and
+	 * index. The next change of the job finds out.
+	 */
+	private final Map<String, Map<Long, JobExecution>> unconfirmed = new ConcurrentHashMap<>();
 
 	JobStore(Atomix atomix, int historySize, Listener recorded) {
 		this.atomix = atomix;
@@ -164,21 +172,39 @@ final class JobStore {
 	 * @param change the change, which may be repeated
 	 */
 	void update(String job, @Nullable LockHandle guard, Supplier<Instant> clock, Change change) {
-		List<JobExecution> written = new ArrayList<>();
-		JobState changed = transact((transaction) -> {
-			written.clear();
-			if (guard != null) {
-				transaction.requireLock(lock(job), guard.fencingToken());
-			}
-			JobState state = require(job, transaction.map(states()).get(job));
-			apply(job, state, change, clock.get(), transaction, written);
-			return state;
-		});
-		written.forEach((execution) -> this.recorded.recorded(job, changed.handler(), execution));
+		Map<Long, JobExecution> doubtful = this.unconfirmed.getOrDefault(job, Map.of());
+		Map<Long, JobExecution> written = new TreeMap<>();
+		JobState changed;
+		try {
+			changed = transact((transaction) -> {
+				written.clear();
+				if (guard != null) {
+					transaction.requireLock(lock(job), guard.fencingToken());
+				}
+				JobState state = require(job, transaction.map(states()).get(job));
+				new History(job, transaction.map(executions()), written).confirm(doubtful);
+				apply(job, state, change, clock.get(), transaction, written);
+				return state;
+			});
+		}
+		catch (UnknownOutcomeException ex) {
+			doubtful.forEach(written::putIfAbsent);
+			this.unconfirmed.put(job, written);
+			throw ex;
+		}
+		this.unconfirmed.remove(job);
+		written.values().forEach((execution) -> this.recorded.recorded(job, changed.handler(), execution));
+	}
+
+	/**
+	 * Forgets what this node may have written to the history of a job that is deleted.
+	 */
+	void deleted(String job) {
+		this.unconfirmed.remove(job);
 	}
 
 	private void apply(String job, JobState state, Change change, Instant now, Transaction transaction,
-			List<JobExecution> written) {
+			Map<Long, JobExecution> written) {
 		JobHistory history = new History(job, transaction.map(executions()), written);
 		change.apply(state, new JobState.Step(node(), now, history), transaction);
 		state.trim((state.handler() != null) ? Math.min(this.historySize, StoredSchedule.MAX_HISTORY_SIZE)
@@ -206,7 +232,7 @@ final class JobStore {
 					+ "reached its limit of " + StoredSchedule.MAX_COUNT + " stored schedules. Delete some with "
 					+ "ClusterJobs.unschedule, or let one schedule do the work of several");
 		}
-		List<JobExecution> written = new ArrayList<>();
+		Map<Long, JobExecution> written = new TreeMap<>();
 		if (state == null || !stored.equals(before)) {
 			transaction.map(schedules()).put(job, stored);
 			// A schedule that exists may have had ticks since then.
@@ -214,7 +240,7 @@ final class JobStore {
 			apply(job, (state != null) ? state : JobState.create(stored.settings(), since),
 					(current, step, same) -> current.store(stored, step), since, transaction, written);
 		}
-		return () -> written.forEach((execution) -> this.recorded.recorded(job, stored.handler(), execution));
+		return () -> written.values().forEach((execution) -> this.recorded.recorded(job, stored.handler(), execution));
 	}
 
 	/**
@@ -255,7 +281,7 @@ final class JobStore {
 		JobState state = transaction.map(states()).get(job);
 		if (state != null) {
 			Assert.state(!onlyStored || state.handler() != null, () -> describeDeclared(job));
-			state.trim(0, new History(job, transaction.map(executions()), List.of()));
+			state.trim(0, new History(job, transaction.map(executions()), Map.of()));
 			if (state.entriesNewestFirst().findAny().isPresent()) {
 				transaction.map(states()).put(job, state);
 				return Deletion.PARTIAL;
@@ -313,7 +339,20 @@ final class JobStore {
 	}
 
 	private record History(String job, TransactionalMap<String, JobExecution> map,
-			List<JobExecution> written) implements JobHistory {
+			Map<Long, JobExecution> written) implements JobHistory {
+
+		/**
+		 * Counts those entries as written that have reached the history.
+		 */
+		void confirm(Map<Long, JobExecution> doubtful) {
+			doubtful.forEach((entry, execution) -> {
+				JobExecution stored = get(entry);
+				// The end of a run replaces its start, so that can only have been trimmed.
+				if ((stored != null) ? stored.equals(execution) : execution.ended() != null) {
+					this.written.put(entry, execution);
+				}
+			});
+		}
 
 		@Override
 		public @Nullable JobExecution get(long entry) {
@@ -323,7 +362,7 @@ final class JobStore {
 		@Override
 		public void put(long entry, JobExecution execution) {
 			this.map.put(key(this.job, entry), execution);
-			this.written.add(execution);
+			this.written.put(entry, execution);
 		}
 
 		@Override

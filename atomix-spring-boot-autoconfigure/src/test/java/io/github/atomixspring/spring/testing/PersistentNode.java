@@ -65,10 +65,17 @@ public final class PersistentNode implements AutoCloseable {
 	}
 
 	/**
+	 * Turns only the archive off, so that the next write has an unknown outcome.
+	 */
+	public void turnArchiveOff() {
+		this.archive.away = true;
+	}
+
+	/**
 	 * Turns only the archive off, so that the lease lasts, and waits until writes fail.
 	 */
 	public void failArchive() {
-		this.archive.away = true;
+		turnArchiveOff();
 		assertThatExceptionOfType(AtomixException.class).isThrownBy(this.node.atomicLong("probe")::incrementAndGet);
 	}
 
