@@ -18,6 +18,7 @@ package io.github.atomixspring.spring.web;
 
 import java.io.IOException;
 
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +37,12 @@ import org.springframework.web.servlet.ModelAndView;
  */
 public final class AtomixHandlerExceptionResolver implements HandlerExceptionResolver, Ordered {
 
+	private final LogThrottle outageWarnings = ErrorStatus.newThrottle();
+
 	@Override
 	public @Nullable ModelAndView resolveException(HttpServletRequest request, HttpServletResponse response,
 			@Nullable Object handler, Exception failure) {
-		ErrorStatus error = (response.isCommitted()) ? null : ErrorStatus.resolve(failure);
+		ErrorStatus error = (response.isCommitted()) ? null : ErrorStatus.resolve(failure, this.outageWarnings);
 		if (error == null) {
 			return null;
 		}

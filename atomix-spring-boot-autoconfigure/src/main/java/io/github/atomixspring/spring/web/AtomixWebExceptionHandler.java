@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.spring.web;
 
+import io.github.atomixspring.internal.runtime.LogThrottle;
 import reactor.core.publisher.Mono;
 
 import org.springframework.core.Ordered;
@@ -39,9 +40,11 @@ public final class AtomixWebExceptionHandler implements WebExceptionHandler, Ord
 	 */
 	private static final int ORDER = -1;
 
+	private final LogThrottle outageWarnings = ErrorStatus.newThrottle();
+
 	@Override
 	public Mono<Void> handle(ServerWebExchange exchange, Throwable failure) {
-		ErrorStatus error = (exchange.getResponse().isCommitted()) ? null : ErrorStatus.resolve(failure);
+		ErrorStatus error = (exchange.getResponse().isCommitted()) ? null : ErrorStatus.resolve(failure, this.outageWarnings);
 		if (error == null) {
 			return Mono.error(failure);
 		}

@@ -17,7 +17,10 @@
 package io.github.atomixspring.spring.web;
 
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
+import io.github.atomixspring.internal.runtime.LogThrottle;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.spring.election.NotLeaderException;
@@ -46,19 +49,24 @@ record ErrorStatus(HttpStatus status, @Nullable String retryAfter, @Nullable Str
 
 	private static final Log logger = LogFactory.getLog(ErrorStatus.class);
 
+	static LogThrottle newThrottle() {
+		return new LogThrottle(TimeUnit.MINUTES.toNanos(1), Schedulers.fallback()::nanoTime);
+	}
+
 	/**
 	 * Finds the response for a failure or one of its causes, and logs the failure, which
 	 * the web server then no longer does.
 	 * @param failure what a request has thrown
+	 * @param outageWarnings what {@link #newThrottle()} has returned
 	 * @return the response, or null if the failure is none of ours
 	 */
-	static @Nullable ErrorStatus resolve(Throwable failure) {
+	static @Nullable ErrorStatus resolve(Throwable failure, LogThrottle outageWarnings) {
 		Throwable cause = failure;
 		// An exception that has a status is the application's own decision.
 		for (int i = 0; cause != null && i < MAX_CAUSES && !hasStatus(cause); i++) {
 			ErrorStatus response = of(cause);
 			if (response != null) {
-				response.log(cause);
+				response.log(cause, outageWarnings);
 				return response;
 			}
 			cause = cause.getCause();
@@ -93,14 +101,18 @@ record ErrorStatus(HttpStatus status, @Nullable String retryAfter, @Nullable Str
 		return Long.toString(Math.max(1, duration.toSeconds() + ((duration.toNanosPart() > 0) ? 1 : 0)));
 	}
 
-	// Callers decide how many calls a limit rejects, so those must not fill the log.
-	private void log(Throwable failure) {
+	// Callers decide how many calls a limit rejects or an outage fails, so those must not
+	// fill the log.
+	private void log(Throwable failure, LogThrottle outageWarnings) {
 		String message = "A request is answered with the status " + this.status.value() + ": " + failure;
-		if (this.status == HttpStatus.TOO_MANY_REQUESTS) {
-			logger.debug(message);
+		if (this.status == HttpStatus.CONFLICT) {
+			logger.warn(message);
+		}
+		else if (this.status == HttpStatus.SERVICE_UNAVAILABLE && outageWarnings.isDue(failure.getClass().getName())) {
+			logger.warn(message + ". This is logged at most once a minute");
 		}
 		else {
-			logger.warn(message);
+			logger.debug(message);
 		}
 	}
 

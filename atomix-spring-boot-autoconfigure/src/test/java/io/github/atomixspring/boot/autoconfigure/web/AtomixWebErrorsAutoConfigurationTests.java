@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.primitive.UnavailableException;
@@ -30,10 +31,13 @@ import io.github.atomixspring.spring.lock.LockNotAcquiredException;
 import io.github.atomixspring.spring.web.AtomixHandlerExceptionResolver;
 import io.github.atomixspring.spring.web.AtomixWebExceptionHandler;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.http.HttpHeaders;
@@ -115,6 +119,18 @@ class AtomixWebErrorsAutoConfigurationTests {
 			.isThrownBy(new AtomixWebExceptionHandler()
 				.handle(MockServerWebExchange.from(MockServerHttpRequest.get("/")), FAILURES.get("translated"))::block)
 			.satisfies((error) -> assertThat(error.getReason()).isEqualTo("The database"));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void outageIsLoggedOnceByEachStack(CapturedOutput output) {
+		this.servlet.run((context) -> {
+			for (int i = 0; i < 3; i++) {
+				servletResponse(context, "translated");
+			}
+		});
+		this.reactive.run((context) -> IntStream.range(0, 3).forEach((i) -> reactiveResponse(context, "unknown")));
+		assertThat(output).containsOnlyOnce("UnavailableException").containsOnlyOnce("UnknownOutcomeException");
 	}
 
 	@Test
