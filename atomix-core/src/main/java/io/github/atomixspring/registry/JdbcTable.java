@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
+import io.github.atomixspring.internal.runtime.Texts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -159,9 +160,7 @@ final class JdbcTable {
 			// A pool only says that it has no connection.
 			return describe(cause);
 		}
-		String message = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
-		// Health shows this, and a URL may have a password in it.
-		return message.replaceFirst("(?s)(; SQL statement:|\\R).*", "").replaceFirst("(jdbc:\\w+:).*", "$1...");
+		return Texts.withoutSql(failure);
 	}
 
 	@Override

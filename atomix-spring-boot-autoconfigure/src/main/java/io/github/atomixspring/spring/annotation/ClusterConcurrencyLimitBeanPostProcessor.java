@@ -159,12 +159,8 @@ public class ClusterConcurrencyLimitBeanPostProcessor
 					release(permit.get(), name);
 				}
 			}
-			else if (maxWait.isZero()) {
-				answer.complete(rejection);
-			}
 			else {
-				// The wait may have been shorter than the round trip to the cluster.
-				ask(semaphore, name, Duration.ZERO, rejection, bypass, answer);
+				answer.complete(rejection);
 			}
 		}).exceptionally((failure) -> {
 			LimitAnswer permit = bypass.afterFailure(failure);

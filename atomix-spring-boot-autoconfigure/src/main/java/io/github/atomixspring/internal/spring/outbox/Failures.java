@@ -17,8 +17,8 @@
 package io.github.atomixspring.internal.spring.outbox;
 
 import java.sql.SQLException;
-import java.util.Objects;
 
+import io.github.atomixspring.internal.runtime.Texts;
 import io.github.atomixspring.primitive.AtomixException;
 
 /**
@@ -39,9 +39,7 @@ final class Failures {
 				&& cause.getCause() instanceof SQLException next) {
 			cause = next;
 		}
-		return Objects.requireNonNullElse(cause.getMessage(), cause.toString())
-			.replaceFirst("(?s)(; SQL statement:|\\R).*", "")
-			.replaceFirst("(jdbc:\\w+:).*", "$1...");
+		return Texts.withoutSql(cause);
 	}
 
 }
