@@ -61,10 +61,10 @@ public final class ArchiveGate {
 	private volatile @Nullable String outage;
 
 	/**
-	 * The changes of these maps are not tracked. Their answers only wait for the last
-	 * change before they became caches, which is the mark unless the map was empty.
+	 * The changes of these primitives are not tracked. Their answers only wait for the
+	 * last change before they were marked, which for a cache with entries is the mark.
 	 */
-	private volatile Set<PrimitiveId> caches = Set.of();
+	private volatile Set<PrimitiveId> bestEffort = Set.of();
 
 	/**
 	 * Creates an open gate.
@@ -164,7 +164,7 @@ public final class ArchiveGate {
 			@Override
 			public void run(ReplicatedState state, long index) {
 				ArchiveGate.this.changes.follow(state, index);
-				ArchiveGate.this.caches = state.caches();
+				ArchiveGate.this.bestEffort = state.bestEffortPrimitives();
 				next.begin(index);
 			}
 
@@ -200,17 +200,17 @@ public final class ArchiveGate {
 			}
 			strongest = strongest.max(durability);
 		}
-		this.caches = state.caches();
+		this.bestEffort = state.bestEffortPrimitives();
 		ArchiveProgress known = this.progress;
 		if (known != null && known.applied(index, strongest, applied.size()) && current.isActive()) {
 			current.workArrived();
 		}
 	}
 
-	// The entry that sets or removes a mark does not count as a change of a cache.
+	// The entry that sets or removes a mark is not best effort itself.
 	private Durability durabilityOfChange(ArchivePolicy current, @Nullable PrimitiveId primitive,
 			ReplicatedState after) {
-		return (primitive != null && this.caches.contains(primitive) && after.caches().contains(primitive))
+		return (primitive != null && this.bestEffort.contains(primitive) && after.bestEffortPrimitives().contains(primitive))
 				? Durability.BEST_EFFORT : durability(current, primitive);
 	}
 
@@ -303,7 +303,7 @@ public final class ArchiveGate {
 	}
 
 	private boolean holdsWrites(PrimitiveId primitive) {
-		if (this.caches.contains(primitive)) {
+		if (this.bestEffort.contains(primitive)) {
 			return forPrimitive(Long.MAX_VALUE, primitive) > 0;
 		}
 		ArchivePolicy current = Objects.requireNonNull(this.policy);

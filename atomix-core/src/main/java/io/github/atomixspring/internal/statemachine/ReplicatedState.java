@@ -296,11 +296,10 @@ public final class ReplicatedState {
 	}
 
 	/**
-	 * Returns the caches, and the primitives that are marked to wait as little as they
-	 * do.
+	 * Returns the primitives that are marked as caches or as best effort.
 	 * @return a set that never changes, and may be read by any thread
 	 */
-	public Set<PrimitiveId> caches() {
+	public Set<PrimitiveId> bestEffortPrimitives() {
 		return this.primitives.marks().all();
 	}
 

@@ -53,7 +53,7 @@ class DurabilityMarkTests {
 		this.cluster.state().clearCaches();
 		assertThat(cache).isEmpty();
 		assertThat(own).containsEntry("k", "v");
-		assertThat(this.cluster.state().caches()).containsExactly(CACHE);
+		assertThat(this.cluster.state().bestEffortPrimitives()).containsExactly(CACHE);
 	}
 
 	@Test
@@ -62,10 +62,10 @@ class DurabilityMarkTests {
 		DistributedMap<String, String> cache = cache(node());
 		cache.put("k", "v");
 		this.cluster.advance(Duration.ofSeconds(3));
-		assertThat(this.cluster.state().caches()).isEmpty();
+		assertThat(this.cluster.state().bestEffortPrimitives()).isEmpty();
 		this.cluster.raise(FeatureLevel.CACHES);
 		this.cluster.advance(Duration.ofSeconds(1));
-		assertThat(this.cluster.state().caches()).containsExactly(CACHE);
+		assertThat(this.cluster.state().bestEffortPrimitives()).containsExactly(CACHE);
 		assertThat(cache).containsEntry("k", "v");
 	}
 
@@ -74,15 +74,15 @@ class DurabilityMarkTests {
 		this.cluster = new FakeCluster(FeatureLevel.BEST_EFFORT - 1);
 		DistributedMap<String, String> buckets = MarkedPrimitives.bestEffort(() -> map(node(), "buckets"));
 		buckets.put("k", "v");
-		assertThat(this.cluster.state().caches()).isEmpty();
+		assertThat(this.cluster.state().bestEffortPrimitives()).isEmpty();
 		this.cluster.raise(FeatureLevel.BEST_EFFORT);
 		this.cluster.advance(Duration.ofSeconds(1));
 		this.cluster.restart();
-		assertThat(this.cluster.state().caches()).containsExactly(PrimitiveId.of(PrimitiveType.MAP, "buckets"));
+		assertThat(this.cluster.state().bestEffortPrimitives()).containsExactly(PrimitiveId.of(PrimitiveType.MAP, "buckets"));
 		this.cluster.state().clearCaches();
 		assertThat(buckets).containsEntry("k", "v");
 		buckets.destroy();
-		assertThat(this.cluster.state().caches()).isEmpty();
+		assertThat(this.cluster.state().bestEffortPrimitives()).isEmpty();
 	}
 
 	@Test
@@ -91,11 +91,11 @@ class DurabilityMarkTests {
 		DistributedMap<String, String> cache = cache(node);
 		cache.put("k", "v");
 		map(node(), CACHE.name()).destroy();
-		assertThat(this.cluster.state().caches()).isEmpty();
+		assertThat(this.cluster.state().bestEffortPrimitives()).isEmpty();
 		node.expire();
 		node.connect();
 		assertThat(cache).isEmpty();
-		assertThat(this.cluster.state().caches()).containsExactly(CACHE);
+		assertThat(this.cluster.state().bestEffortPrimitives()).containsExactly(CACHE);
 	}
 
 	@Test
@@ -104,7 +104,7 @@ class DurabilityMarkTests {
 			.failsWithin(Duration.ZERO)
 			.withThrowableThat()
 			.withMessageContaining("'q'");
-		assertThat(this.cluster.state().caches()).isEmpty();
+		assertThat(this.cluster.state().bestEffortPrimitives()).isEmpty();
 	}
 
 	private FakeSession node() {
