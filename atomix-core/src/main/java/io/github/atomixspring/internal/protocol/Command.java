@@ -112,7 +112,8 @@ public sealed interface Command extends Operation permits Command.Create, Comman
 	/**
 	 * Lets the changes of a primitive no longer wait for the archive, until it is
 	 * destroyed. Unlike a {@linkplain MapMessages.MarkAsCache cache}, it keeps what the
-	 * archive has of it after a crash. Answers {@link Result.Done}.
+	 * archive has of it after a crash. A group only has the mark while it has neither
+	 * persistent members nor mail. Answers {@link Result.Done}.
 	 */
 	@Kind(242)
 	record MarkAsBestEffort(PrimitiveId target) implements Command, Releasing {

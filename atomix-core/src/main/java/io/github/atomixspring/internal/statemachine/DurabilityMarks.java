@@ -54,6 +54,10 @@ final class DurabilityMarks {
 		changed(this.bestEffort.add(primitive));
 	}
 
+	boolean isBestEffort(PrimitiveId primitive) {
+		return this.bestEffort.contains(primitive);
+	}
+
 	void remove(PrimitiveId primitive) {
 		changed(this.caches.remove(primitive));
 		changed(this.bestEffort.remove(primitive));

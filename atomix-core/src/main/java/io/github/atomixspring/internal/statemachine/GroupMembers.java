@@ -85,6 +85,10 @@ final class GroupMembers {
 		return this.members.isEmpty();
 	}
 
+	boolean anyPersistent() {
+		return this.members.values().stream().anyMatch(Member::persistent);
+	}
+
 	boolean hasSession(long session) {
 		return this.sessions.containsKey(session);
 	}

@@ -137,6 +137,10 @@ final class GroupService extends Service {
 		return this.members.isEmpty() && this.mail.isEmpty();
 	}
 
+	boolean hasPersistentMembersOrMail() {
+		return this.members.anyPersistent() || !this.mail.isEmpty();
+	}
+
 	@Override
 	Collection<Long> holders() {
 		TreeSet<Long> sessions = new TreeSet<>(this.members.sessions());

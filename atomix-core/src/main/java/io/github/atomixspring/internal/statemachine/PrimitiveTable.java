@@ -160,7 +160,9 @@ final class PrimitiveTable {
 			return markAsCache(target, session);
 		}
 		if (command instanceof Command.MarkAsBestEffort) {
-			this.marks.addBestEffort(target);
+			if (!holdsLastingData(this.services.get(target))) {
+				this.marks.addBestEffort(target);
+			}
 			return new Result.Done();
 		}
 		Service service = this.services.get(target);
@@ -182,9 +184,18 @@ final class PrimitiveTable {
 			this.services.put(target, service);
 		}
 		Result result = applyTo(service, command, spellings, session);
+		if (this.marks.isBestEffort(target) && holdsLastingData(service)) {
+			this.marks.remove(target);
+		}
 		revise(target, session.id());
 		dispose(service);
 		return result;
+	}
+
+	// Applications may share the group of service discovery, and must not lose what they
+	// put there.
+	private static boolean holdsLastingData(@Nullable Service service) {
+		return service instanceof GroupService group && group.hasPersistentMembersOrMail();
 	}
 
 	private Result markAsCache(PrimitiveId map, SessionRecord session) {

@@ -19,6 +19,11 @@ package io.github.atomixspring.internal.proxy;
 import java.time.Duration;
 
 import io.github.atomixspring.codec.Codecs;
+import io.github.atomixspring.group.DistributedGroup;
+import io.github.atomixspring.group.GroupChannel;
+import io.github.atomixspring.group.GroupOptions;
+import io.github.atomixspring.group.Groups;
+import io.github.atomixspring.group.ProducerOptions;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.MapMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -86,6 +91,23 @@ class DurabilityMarkTests {
 	}
 
 	@Test
+	void groupWithAPersistentMemberLosesItsMarkAndGetsNoNewOne() {
+		DistributedGroup group = markedGroup();
+		group.join();
+		assertThat(this.cluster.state().bestEffortPrimitives()).hasSize(1);
+		group.join("persistent");
+		assertThat(this.cluster.state().bestEffortPrimitives()).isEmpty();
+		markedGroup().join();
+		assertThat(this.cluster.state().bestEffortPrimitives()).isEmpty();
+	}
+
+	@Test
+	void groupWithAMessageLosesItsMark() {
+		markedGroup().producer(GroupChannel.of("mail", String.class), ProducerOptions.random()).async().send("kept");
+		assertThat(this.cluster.state().bestEffortPrimitives()).isEmpty();
+	}
+
+	@Test
 	void destroyedCacheLosesItsMarkUntilANewSessionUsesIt() {
 		FakeSession node = node();
 		DistributedMap<String, String> cache = cache(node);
@@ -105,6 +127,13 @@ class DurabilityMarkTests {
 			.withThrowableThat()
 			.withMessageContaining("'q'");
 		assertThat(this.cluster.state().bestEffortPrimitives()).isEmpty();
+	}
+
+	@SuppressWarnings("deprecation")
+	private DistributedGroup markedGroup() {
+		FakeSession node = node();
+		return MarkedPrimitives.bestEffort(() -> Groups.create(node, "discovery", GroupOptions.defaults(), () -> {
+		}));
 	}
 
 	private FakeSession node() {

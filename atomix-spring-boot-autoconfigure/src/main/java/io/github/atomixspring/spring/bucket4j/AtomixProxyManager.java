@@ -63,6 +63,12 @@ import org.springframework.util.Assert;
  */
 public final class AtomixProxyManager extends AbstractProxyManager<String> {
 
+	/**
+	 * The only map that does not wait for the archive. One that the application has named
+	 * may also hold its data, now or later.
+	 */
+	private static final String OWN_MAP = "bucket4j";
+
 	/** The last request for each bucket; completes with the reason if it failed. */
 	private final Map<String, CompletableFuture<@Nullable Throwable>> turns = new ConcurrentHashMap<>();
 
@@ -226,7 +232,8 @@ public final class AtomixProxyManager extends AbstractProxyManager<String> {
 	}
 
 	private DistributedMap<String, byte[]> buckets() {
-		return MarkedPrimitives.bestEffort(() -> this.atomix.map(this.map, String.class, byte[].class));
+		Supplier<DistributedMap<String, byte[]>> buckets = () -> this.atomix.map(this.map, String.class, byte[].class);
+		return (OWN_MAP.equals(this.map)) ? MarkedPrimitives.bestEffort(buckets) : buckets.get();
 	}
 
 }

@@ -112,11 +112,13 @@ class LimitOutageTests {
 	void bucketsAndDiscoveryWorkWhileTheArchiveFailsButShedLockDoesNot() {
 		Atomix node = NODE.atomix();
 		// As an earlier release has left it: with entries, and without a mark.
-		try (DistributedMap<String, byte[]> earlier = node.map("buckets", String.class, byte[].class)) {
+		try (DistributedMap<String, byte[]> earlier = node.map("bucket4j", String.class, byte[].class)) {
 			earlier.put("other", new byte[1]);
 		}
 		NODE.failArchive();
-		Bucket bucket = new AtomixProxyManager(node, "buckets", ClientSideConfig.getDefault()).getProxy("tenant",
+		assertThatExceptionOfType(UnavailableException.class)
+			.isThrownBy(() -> new AtomixProxyManager(node, "shared", ClientSideConfig.getDefault()).removeProxy("k"));
+		Bucket bucket = new AtomixProxyManager(node, "bucket4j", ClientSideConfig.getDefault()).getProxy("tenant",
 				() -> BucketConfiguration.builder()
 					.addLimit((limit) -> limit.capacity(2).refillGreedy(1, Duration.ofDays(1)))
 					.build());
