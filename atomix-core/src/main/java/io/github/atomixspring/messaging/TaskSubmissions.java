@@ -80,7 +80,7 @@ final class TaskSubmissions {
 
 	CompletableFuture<Boolean> cancel(String key) {
 		boolean dropped = drop(TaskOptions.checkKey(key));
-		return send(OutboxCall.cancellation(this.queue, key))
+		return send(OutboxCall.cancellation(this.queue, key), false)
 			.thenApply((inTime) -> ((Result.Flag) inTime).value() || dropped);
 	}
 
@@ -93,21 +93,22 @@ final class TaskSubmissions {
 		}
 		OutboxCall call = builder.get();
 		CompletableFuture<?> deferred = (TRANSACTION != null && !this.closed.getAsBoolean())
-				? TRANSACTION.defer(this.node, call, afterCommit, () -> send(builder.get())) : null;
+				? TRANSACTION.defer(this.operations.session(), call, afterCommit, () -> send(builder.get(), true))
+				: null;
 		if (deferred != null) {
 			// The outbox does not know the configuration of the queue.
 			this.operations.pass(() -> CompletableFuture.completedFuture(call));
 			return new Outcome(deferred, true);
 		}
 		drop(call.key());
-		return new Outcome(send(call), false);
+		return new Outcome(send(call, false), false);
 	}
 
 	private boolean drop(@Nullable String key) {
 		return TRANSACTION != null && key != null && TRANSACTION.drop(this.node, this.queue, key);
 	}
 
-	private CompletableFuture<Result> send(OutboxCall call) {
+	private CompletableFuture<Result> send(OutboxCall call, boolean committed) {
 		Command command = new OutboxMessages.Call(call.key(), call.content(), call.delay(), call.dueAt())
 			.toCommand(this.operations.id());
 		Supplier<CompletableFuture<Result>> submission = () -> TaskFeatureLevel.explained(this.queue,
@@ -115,7 +116,11 @@ final class TaskSubmissions {
 		if (TRANSACTION == null || call.key() == null) {
 			return submission.get();
 		}
-		return this.operations.withLocated(TRANSACTION.flush(this.node, this.queue), (flushed) -> submission.get());
+		CompletableFuture<Void> earlier = TRANSACTION.flush(this.node, this.queue);
+		if (!committed) {
+			earlier = CompletableFuture.allOf(earlier, TRANSACTION.afterEarlierCall(this.node, this.queue, call.key()));
+		}
+		return this.operations.withLocated(earlier, (flushed) -> submission.get());
 	}
 
 	/**

@@ -26,6 +26,7 @@ import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.primitive.ReadConsistency;
 import io.github.atomixspring.primitive.Registration;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @since 0.1.0
  * @hidden
  */
-public interface PrimitiveSession extends Session {
+public interface PrimitiveSession extends Session, SchedulerProvider {
 
 	/**
 	 * Submits a command. Commands take effect in the order of the calls, each exactly
@@ -193,12 +194,14 @@ public interface PrimitiveSession extends Session {
 	 * Returns the operation timeout.
 	 * @return the timeout
 	 */
+	@Override
 	Duration operationTimeout();
 
 	/**
 	 * Returns the scheduler of the node.
 	 * @return the scheduler
 	 */
+	@Override
 	Scheduler scheduler();
 
 }

@@ -210,8 +210,9 @@ public final class ArchiveGate {
 	// The entry that sets or removes a mark is not best effort itself.
 	private Durability durabilityOfChange(ArchivePolicy current, @Nullable PrimitiveId primitive,
 			ReplicatedState after) {
-		return (primitive != null && this.bestEffort.contains(primitive) && after.bestEffortPrimitives().contains(primitive))
-				? Durability.BEST_EFFORT : durability(current, primitive);
+		return (primitive != null && this.bestEffort.contains(primitive)
+				&& after.bestEffortPrimitives().contains(primitive)) ? Durability.BEST_EFFORT
+						: durability(current, primitive);
 	}
 
 	/**

@@ -35,12 +35,15 @@ public interface CallerTransaction {
 
 	/**
 	 * Puts off a call until the transaction has committed.
+	 * @param session the session that sends the call
 	 * @param requested whether the caller has asked for that. Otherwise the configuration
 	 * decides
-	 * @param send makes the call without blocking, if no outbox can take it
+	 * @param send makes the call without blocking, if no outbox can take it. It is used
+	 * again if the cluster refuses the call
 	 * @return the outcome, or null if the call is to be made now
 	 */
-	@Nullable CompletableFuture<?> defer(Scheduler node, OutboxCall call, boolean requested, Supplier<CompletableFuture<?>> send);
+	@Nullable CompletableFuture<?> defer(SchedulerProvider session, OutboxCall call, boolean requested,
+			Supplier<CompletableFuture<?>> send);
 
 	/**
 	 * Drops what the calling thread has put off for a key. At the commit, it would undo a
@@ -55,6 +58,14 @@ public interface CallerTransaction {
 	 * @return completes when that call can be made
 	 */
 	CompletableFuture<Void> flush(Scheduler node, String destination);
+
+	/**
+	 * Waits for a committed call with the same key that is being sent from memory, whose
+	 * repetition would undo a later call.
+	 * @return completes when that call can be made, and fails while the cluster refuses
+	 * the earlier one
+	 */
+	CompletableFuture<Void> afterEarlierCall(Scheduler node, String destination, String key);
 
 	/**
 	 * Like {@link #flush}, but blocks, and also waits a while for a database that is just

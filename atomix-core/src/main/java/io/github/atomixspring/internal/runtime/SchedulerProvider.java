@@ -16,6 +16,8 @@
 
 package io.github.atomixspring.internal.runtime;
 
+import java.time.Duration;
+
 /**
  * Gives the Spring module access to the {@link Scheduler} of a node. The session that a
  * node hands to applications implements this, so the public API need not name it.
@@ -23,5 +25,10 @@ package io.github.atomixspring.internal.runtime;
 public interface SchedulerProvider {
 
 	Scheduler scheduler();
+
+	/**
+	 * Returns how long an operation of the node waits for its answer.
+	 */
+	Duration operationTimeout();
 
 }

@@ -79,6 +79,11 @@ final class CombinedSession implements Session, SchedulerProvider {
 	}
 
 	@Override
+	public Duration operationTimeout() {
+		return first().operationTimeout();
+	}
+
+	@Override
 	public Scheduler scheduler() {
 		return first().scheduler();
 	}

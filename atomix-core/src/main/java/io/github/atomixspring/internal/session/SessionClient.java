@@ -35,7 +35,6 @@ import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.protocol.TransactionMessages;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.runtime.SchedulerProvider;
 import io.github.atomixspring.internal.runtime.SerialExecutor;
 import io.github.atomixspring.metrics.OperationKind;
 import io.github.atomixspring.metrics.OperationObserver;
@@ -59,7 +58,7 @@ import org.slf4j.LoggerFactory;
  * keeps the operations until they are answered, {@link LeaderConnection} finds the
  * leader.
  */
-public final class SessionClient implements PrimitiveSession, SchedulerProvider, AutoCloseable {
+public final class SessionClient implements PrimitiveSession, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(SessionClient.class);
 

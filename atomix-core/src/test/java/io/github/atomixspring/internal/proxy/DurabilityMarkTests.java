@@ -83,7 +83,8 @@ class DurabilityMarkTests {
 		this.cluster.raise(FeatureLevel.BEST_EFFORT);
 		this.cluster.advance(Duration.ofSeconds(1));
 		this.cluster.restart();
-		assertThat(this.cluster.state().bestEffortPrimitives()).containsExactly(PrimitiveId.of(PrimitiveType.MAP, "buckets"));
+		assertThat(this.cluster.state().bestEffortPrimitives())
+			.containsExactly(PrimitiveId.of(PrimitiveType.MAP, "buckets"));
 		this.cluster.state().clearCaches();
 		assertThat(buckets).containsEntry("k", "v");
 		buckets.destroy();

@@ -94,7 +94,8 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 				registration.getInitialStatus());
 		this.instanceRegistrations.compute(registration.getInstanceId(), (id, present) -> {
 			if (present == null) {
-				return new InstanceRegistration(Schedulers.of(this.atomix), AtomixServiceCatalog.openGroup(this.atomix, this.group), instance);
+				return new InstanceRegistration(Schedulers.of(this.atomix),
+						AtomixServiceCatalog.openGroup(this.atomix, this.group), instance);
 			}
 			present.register(instance);
 			return present;

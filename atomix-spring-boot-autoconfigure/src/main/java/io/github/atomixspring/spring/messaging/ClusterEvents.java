@@ -24,9 +24,12 @@ import io.github.atomixspring.codec.Codec;
 import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.spring.AfterCommit;
 import io.github.atomixspring.internal.spring.Schedulers;
+import io.github.atomixspring.internal.spring.outbox.AfterCommitCalls;
+import io.github.atomixspring.messaging.AsyncDistributedTopic;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.messaging.TopicListener;
 import io.github.atomixspring.primitive.UnavailableException;
+import io.github.atomixspring.session.Session;
 import io.github.atomixspring.spring.annotation.BeanCodecs;
 import io.github.atomixspring.spring.annotation.Clustered;
 import io.github.atomixspring.spring.event.ClusterEventsResyncEvent;
@@ -63,6 +66,8 @@ public class ClusterEvents implements ApplicationListener<ApplicationEvent>, Ord
 	 * application that does not listen to any.
 	 */
 	public static final String LISTENER_ID = "atomix.cluster-events";
+
+	private static final String DESTINATION = "atomix:events";
 
 	private static final Log logger = LogFactory.getLog(ClusterEvents.class);
 
@@ -204,11 +209,16 @@ public class ClusterEvents implements ApplicationListener<ApplicationEvent>, Ord
 		// exception, and nobody has to wait.
 		try {
 			requireRunning(message);
-			topic().async().publish(message).whenComplete((done, failure) -> {
-				if (failure != null) {
-					reportLost(message, failure);
-				}
-			});
+			Session session = this.atomix.get().session();
+			AsyncDistributedTopic<ClusterMessage> topic = topic().async();
+			AfterCommitCalls.of(Schedulers.of(session))
+				.repeated()
+				.send(session, DESTINATION, null, message.event().length(), () -> topic.publish(message))
+				.whenComplete((done, failure) -> {
+					if (failure != null) {
+						reportLost(message, failure);
+					}
+				});
 		}
 		catch (RuntimeException ex) {
 			reportLost(message, ex);

@@ -156,7 +156,7 @@ public class ClusterJobs
 		this.clock = clock;
 		this.threads = threads;
 		this.shutdownTimeout = shutdownTimeout;
-		this.schedules = new ScheduleCalls(this.store, Schedulers.of(atomix), this::now, this::saved);
+		this.schedules = new ScheduleCalls(this.store, atomix.session(), this::now, this::saved);
 	}
 
 	/**

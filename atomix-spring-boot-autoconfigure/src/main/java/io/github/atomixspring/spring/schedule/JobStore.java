@@ -347,7 +347,8 @@ final class JobStore {
 		void confirm(Map<Long, JobExecution> doubtful) {
 			doubtful.forEach((entry, execution) -> {
 				JobExecution stored = get(entry);
-				// The end of a run replaces its start, so that can only have been trimmed.
+				// The end of a run replaces its start, so that can only have been
+				// trimmed.
 				if ((stored != null) ? stored.equals(execution) : execution.ended() != null) {
 					this.written.put(entry, execution);
 				}

@@ -29,8 +29,10 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.internal.runtime.CallerTransaction;
 import io.github.atomixspring.internal.runtime.OutboxCall;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.internal.spring.outbox.AfterCommitCalls;
 import io.github.atomixspring.internal.spring.outbox.SpringCallerTransaction;
+import io.github.atomixspring.session.Session;
 import io.github.atomixspring.transaction.Transaction;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
@@ -54,6 +56,8 @@ final class ScheduleCalls {
 
 	private final JobStore store;
 
+	private final Session session;
+
 	private final Scheduler node;
 
 	private final Supplier<Instant> clock;
@@ -70,12 +74,13 @@ final class ScheduleCalls {
 	 * @param clock the time of the cluster
 	 * @param saved is told of each schedule that this instance has put into the cluster
 	 */
-	ScheduleCalls(JobStore store, Scheduler node, Supplier<Instant> clock, BiConsumer<String, StoredSchedule> saved) {
+	ScheduleCalls(JobStore store, Session session, Supplier<Instant> clock, BiConsumer<String, StoredSchedule> saved) {
 		this.store = store;
-		this.node = node;
+		this.session = session;
+		this.node = Schedulers.of(session);
 		this.clock = clock;
 		this.saved = saved;
-		AfterCommitCalls.of(node).addDestination(DESTINATION, this::applyRow);
+		AfterCommitCalls.of(this.node).addDestination(DESTINATION, this::applyRow);
 	}
 
 	/**
@@ -107,7 +112,7 @@ final class ScheduleCalls {
 	}
 
 	private boolean defer(OutboxCall call, boolean requested) {
-		return this.transaction.defer(this.node, call, requested, () -> sendFromMemory(call)) != null;
+		return AfterCommitCalls.of(this.node).defer(this.session, call, requested, () -> sendFromMemory(call)) != null;
 	}
 
 	private synchronized CompletableFuture<?> sendFromMemory(OutboxCall call) {
@@ -131,6 +136,7 @@ final class ScheduleCalls {
 		boolean dropped = this.transaction.drop(this.node, DESTINATION, job);
 		try {
 			earlierCalls().join();
+			this.transaction.afterEarlierCall(this.node, DESTINATION, job).join();
 		}
 		catch (CompletionException ex) {
 			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;

@@ -184,9 +184,9 @@ public class AtomixLockProvider implements ExtensibleLockProvider {
 	private void unreleased(String name, Throwable failure, Supplier<CompletableFuture<?>> release) {
 		boolean repeated = failure instanceof UnavailableException || failure instanceof UnknownOutcomeException;
 		if (!repeated || this.releaseWarnings.isDue(name)) {
-		logger.warn("Release of lock '" + name + "' of ShedLock is not confirmed and "
-				+ (repeated ? "continues in the background: " : "the lock may stay until lockAtMostFor has passed: ")
-				+ failure);
+			logger.warn("Release of lock '" + name + "' of ShedLock is not confirmed and " + (repeated
+					? "continues in the background: " : "the lock may stay until lockAtMostFor has passed: ")
+					+ failure);
 		}
 		if (repeated) {
 			DelayedTasks.schedule(this.scheduler, RETRY_DELAY, () -> release(name, release));

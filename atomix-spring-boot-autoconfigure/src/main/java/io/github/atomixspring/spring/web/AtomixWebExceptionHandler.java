@@ -44,7 +44,8 @@ public final class AtomixWebExceptionHandler implements WebExceptionHandler, Ord
 
 	@Override
 	public Mono<Void> handle(ServerWebExchange exchange, Throwable failure) {
-		ErrorStatus error = (exchange.getResponse().isCommitted()) ? null : ErrorStatus.resolve(failure, this.outageWarnings);
+		ErrorStatus error = (exchange.getResponse().isCommitted()) ? null
+				: ErrorStatus.resolve(failure, this.outageWarnings);
 		if (error == null) {
 			return Mono.error(failure);
 		}

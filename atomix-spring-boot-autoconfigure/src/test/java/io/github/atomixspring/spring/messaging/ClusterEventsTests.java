@@ -17,11 +17,13 @@
 package io.github.atomixspring.spring.messaging;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.Atomix;
 import io.github.atomixspring.boot.autoconfigure.AtomixClientCustomizer;
 import io.github.atomixspring.codec.Codec;
+import io.github.atomixspring.messaging.AsyncDistributedTopic;
 import io.github.atomixspring.messaging.DistributedTopic;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.spring.annotation.Clustered;
@@ -61,6 +63,11 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.timeout;
 
 /**
  * Tests for application events with {@link Clustered @Clustered}, with a real cluster and
@@ -192,6 +199,24 @@ class ClusterEventsTests {
 			assertThat(there.committed).isEmpty();
 			await().until(() -> there.fallback.size() == 3);
 			assertThat(there.fallback).containsExactly("first", "second", "without");
+		});
+	}
+
+	@Test
+	void eventThatIsRefusedAfterTheCommitIsSentAgain() {
+		AsyncDistributedTopic<Object> async = mock();
+		given(async.publish(any())).willReturn(CompletableFuture.failedFuture(new UnavailableException("Paused", null)))
+			.willReturn(CompletableFuture.completedFuture(null));
+		DistributedTopic<Object> topic = mock();
+		given(topic.async()).willReturn(async);
+		Atomix node = mock(Atomix.class, (call) -> (call.getMethod().getName().equals("topic")) ? topic
+				: call.getMethod().invoke(cluster.replica(), call.getArguments()));
+		cluster.contextRunner().withUserConfiguration(Transactional.class).run((context) -> {
+			ClusterEvents events = new ClusterEvents(node, "refusing", context, mock());
+			context.getBean(TransactionTemplate.class)
+				.executeWithoutResult((status) -> events
+					.onApplicationEvent(new PayloadApplicationEvent<>(context, new Announcement("a"))));
+			then(async).should(timeout(10_000).times(2)).publish(any());
 		});
 	}
 

@@ -17,8 +17,13 @@
 package io.github.atomixspring.spring.schedule;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.github.atomixspring.boot.autoconfigure.schedule.AtomixJobsAutoConfiguration;
+import io.github.atomixspring.messaging.DistributedTaskQueue;
+import io.github.atomixspring.messaging.TaskOptions;
+import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.spring.testing.PersistentNode;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -27,12 +32,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests for jobs while the database is down.
+ * Tests for jobs, and for calls after a commit, while the database is down.
  */
 @Tag("slow")
 class JobOutageTests {
@@ -56,12 +65,39 @@ class JobOutageTests {
 				await().until(() -> jobs.scheduler()
 					.flatMap((scheduler) -> scheduler.runner("report"))
 					.map(JobRunner::localProblem)
+					.filter((problem) -> problem.contains("cannot be used"))
 					.isPresent());
 				this.node.recover();
 				jobs.runNow("report");
 				await().until(() -> jobs.job("report").last(), (last) -> last != null && last.number() == 2);
 				jobs.stop();
 				assertThat(meters.get("atomix.jobs.runs").tag("outcome", "succeeded").timer().count()).isEqualTo(2);
+			});
+	}
+
+	@Test
+	void callsFromMemoryOutlastAnOutageThatTheirCommitDoesNotWaitFor() {
+		this.node.contextRunner()
+			.withConfiguration(AutoConfigurations.of(AtomixJobsAutoConfiguration.class))
+			.run((context) -> {
+				ClusterJobs jobs = context.getBean(ClusterJobs.class);
+				DistributedTaskQueue<String> queue = this.node.atomix().taskQueue("mail", String.class);
+				queue.statistics();
+				this.node.failArchive();
+				new TransactionTemplate(new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:")))
+					.executeWithoutResult((status) -> {
+						queue.submit("first", TaskOptions.now().withKey("key").afterCommit());
+						queue.submit("second", TaskOptions.now().afterCommit());
+						jobs.scheduleAfterCommit("reminder", JobSchedule.fixedRate(Duration.ofDays(1)), "remind", "x");
+					});
+				// These wait for the first attempts.
+				assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> queue.cancel("key"));
+				assertThatExceptionOfType(UnavailableException.class).isThrownBy(() -> jobs.unschedule("reminder"));
+				this.node.recover();
+				List<String> received = new CopyOnWriteArrayList<>();
+				queue.consume((task) -> received.add(task.value()));
+				await().untilAsserted(() -> assertThat(received).containsExactly("first", "second"));
+				await().ignoreExceptionsInstanceOf(UnavailableException.class).until(() -> jobs.unschedule("reminder"));
 			});
 	}
 

@@ -27,8 +27,10 @@ import io.github.atomixspring.internal.runtime.OutboxCall;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.spring.AfterCommit;
 import io.github.atomixspring.internal.spring.NodeProblem;
+import io.github.atomixspring.internal.spring.Schedulers;
 import io.github.atomixspring.primitive.AtomixException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
+import io.github.atomixspring.session.Session;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -66,6 +68,8 @@ public final class AfterCommitCalls {
 	private final Map<String, OutboxDestination> destinations = new ConcurrentHashMap<>();
 
 	private final Set<CompletableFuture<?>> sending = ConcurrentHashMap.newKeySet();
+
+	private final RepeatedCalls repeated = new RepeatedCalls();
 
 	private final Set<String> warnings = ConcurrentHashMap.newKeySet();
 
@@ -109,6 +113,14 @@ public final class AfterCommitCalls {
 
 	void unregister(Scheduler node) {
 		nodes.remove(node, this);
+		this.repeated.giveUp();
+	}
+
+	/**
+	 * Returns what sends calls from memory.
+	 */
+	public RepeatedCalls repeated() {
+		return this.repeated;
 	}
 
 	/**
@@ -124,8 +136,14 @@ public final class AfterCommitCalls {
 		return this.destinations;
 	}
 
-	@Nullable CompletableFuture<?> defer(Scheduler node, OutboxCall call, boolean requested,
-			Supplier<CompletableFuture<?>> send) {
+	/**
+	 * Does what {@link SpringCallerTransaction#defer} does.
+	 */
+	public @Nullable CompletableFuture<?> defer(Session session, OutboxCall call, boolean requested,
+			Supplier<CompletableFuture<?>> attempt) {
+		Scheduler node = Schedulers.of(session);
+		Supplier<CompletableFuture<?>> send = () -> this.repeated.send(session, call.destination(), call.key(),
+				(call.content() != null) ? call.content().length : 0, attempt);
 		if (!TRANSACTIONS_PRESENT || !ThreadTransaction.isActive()) {
 			return REACTIVE_PRESENT ? deferReactive(node, call, requested, send) : null;
 		}
@@ -193,8 +211,8 @@ public final class AfterCommitCalls {
 
 	private static String describeRisk(String subject, String reason) {
 		return subject + " is sent from memory after the commit. Such a call is lost if the instance is killed, the "
-				+ "cluster is unavailable or the queue is full at that moment. It is not written to the outbox, because "
-				+ reason;
+				+ "queue is full, or the cluster stays unavailable for atomix.session.operation-timeout. It is not "
+				+ "written to the outbox, because " + reason;
 	}
 
 	private boolean isFirst(String warning) {

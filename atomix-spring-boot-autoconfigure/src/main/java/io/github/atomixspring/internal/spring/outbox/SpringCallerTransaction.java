@@ -22,6 +22,8 @@ import java.util.function.Supplier;
 import io.github.atomixspring.internal.runtime.CallerTransaction;
 import io.github.atomixspring.internal.runtime.OutboxCall;
 import io.github.atomixspring.internal.runtime.Scheduler;
+import io.github.atomixspring.internal.runtime.SchedulerProvider;
+import io.github.atomixspring.session.Session;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,9 +37,9 @@ public final class SpringCallerTransaction implements CallerTransaction {
 	}
 
 	@Override
-	public @Nullable CompletableFuture<?> defer(Scheduler node, OutboxCall call, boolean requested,
+	public @Nullable CompletableFuture<?> defer(SchedulerProvider session, OutboxCall call, boolean requested,
 			Supplier<CompletableFuture<?>> send) {
-		return AfterCommitCalls.of(node).defer(node, call, requested, send);
+		return AfterCommitCalls.of(session.scheduler()).defer((Session) session, call, requested, send);
 	}
 
 	@Override
@@ -48,6 +50,11 @@ public final class SpringCallerTransaction implements CallerTransaction {
 	@Override
 	public CompletableFuture<Void> flush(Scheduler node, String destination) {
 		return AfterCommitCalls.of(node).flush(destination);
+	}
+
+	@Override
+	public CompletableFuture<Void> afterEarlierCall(Scheduler node, String destination, String key) {
+		return AfterCommitCalls.of(node).repeated().lastAttempt(node, destination, key);
 	}
 
 	@Override

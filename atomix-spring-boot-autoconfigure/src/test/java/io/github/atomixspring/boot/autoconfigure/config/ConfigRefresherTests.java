@@ -36,12 +36,12 @@ import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.then;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
-import static org.mockito.Mockito.timeout;
 
 /**
  * Tests for {@link ConfigRefresher}.
@@ -64,7 +64,7 @@ class ConfigRefresherTests {
 		ContextRefresher refresher = mock();
 		new ConfigRefresher(context, node, refresher, () -> bootstrap, Duration.ZERO)
 			.onApplicationEvent(new ApplicationReadyEvent(new SpringApplication(), new String[0], context, null));
-		then(refresher).should(timeout(60_000)).refresh();
+		await().untilAsserted(() -> then(refresher).should().refresh());
 		assertThat(output).containsOnlyOnce(outage.getMessage());
 	}
 
