@@ -413,6 +413,36 @@
 					<artifactId>spring-boot-maven-plugin</artifactId>
 					<version>${spring-boot.version}</version>
 				</plugin>
+				<!-- For the profile 'mutation' of the modules. -->
+				<plugin>
+					<groupId>org.pitest</groupId>
+					<artifactId>pitest-maven</artifactId>
+					<version>1.30.2</version>
+					<dependencies>
+						<dependency>
+							<groupId>org.pitest</groupId>
+							<artifactId>pitest-junit5-plugin</artifactId>
+							<version>1.2.3</version>
+						</dependency>
+					</dependencies>
+					<executions>
+						<execution>
+							<goals>
+								<goal>mutationCoverage</goal>
+							</goals>
+							<phase>test</phase>
+						</execution>
+					</executions>
+					<configuration>
+						<parseSurefireArgLine>false</parseSurefireArgLine>
+						<jvmArgs>-Xmx1g,-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,-XX:MetaspaceSize=256m,-Dtest.iterations.percent=10</jvmArgs>
+						<excludedGroups>slow</excludedGroups>
+						<threads>2</threads>
+						<!-- A timeout counts as a kill, so a JVM that is slow to start Mockito must not cause one. -->
+						<timeoutConstant>8000</timeoutConstant>
+						<outputFormats>HTML,CSV</outputFormats>
+					</configuration>
+				</plugin>
 			</plugins>
 		</pluginManagement>
 		<plugins>

@@ -218,5 +218,71 @@
 				<skipTests>true</skipTests>
 			</properties>
 		</profile>
+		<!-- Mutation tests. Each survivor is explained in docs/internals/how-it-is-tested.md. -->
+		<profile>
+			<id>mutation</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.pitest</groupId>
+						<artifactId>pitest-maven</artifactId>
+						<configuration>
+							<maxSurviving>22</maxSurviving>
+							<targetClasses>
+								<param>io.github.atomixspring.internal.archive.DurabilityRules</param>
+								<param>io.github.atomixspring.internal.archive.OutageDetector</param>
+								<param>io.github.atomixspring.internal.elastic.ClusterLease</param>
+								<param>io.github.atomixspring.internal.elastic.Quorums</param>
+								<param>io.github.atomixspring.internal.elastic.RecordStore</param>
+								<param>io.github.atomixspring.internal.elastic.RegistryServingLease</param>
+								<param>io.github.atomixspring.internal.elastic.RegistryView</param>
+								<param>io.github.atomixspring.internal.elastic.TakeoverPolicy</param>
+								<param>io.github.atomixspring.internal.elastic.VoterChanges*</param>
+								<param>io.github.atomixspring.internal.elastic.VoterPlan</param>
+								<param>io.github.atomixspring.internal.gateway.ArchiveGate*</param>
+								<param>io.github.atomixspring.internal.gateway.ArchiveProgress</param>
+								<param>io.github.atomixspring.internal.gateway.ArchiveReports</param>
+								<param>io.github.atomixspring.internal.gateway.Durability</param>
+								<param>io.github.atomixspring.internal.gateway.HeldFrames</param>
+								<param>io.github.atomixspring.internal.gateway.LastChanges</param>
+								<param>io.github.atomixspring.internal.gateway.ReadRounds*</param>
+								<param>io.github.atomixspring.internal.raft.QuorumCheck*</param>
+								<param>io.github.atomixspring.internal.runtime.LeaseClock</param>
+								<param>io.github.atomixspring.internal.session.Deliveries</param>
+								<param>io.github.atomixspring.internal.session.HeldAnswers*</param>
+								<param>io.github.atomixspring.internal.session.LocalLease</param>
+								<param>io.github.atomixspring.internal.statemachine.LockService</param>
+								<param>io.github.atomixspring.lock.Acquisitions</param>
+								<param>io.github.atomixspring.lock.Grant</param>
+								<param>io.github.atomixspring.lock.Lease</param>
+							</targetClasses>
+							<targetTests>
+								<param>io.github.atomixspring.internal.archive.DurabilityRulesTests</param>
+								<param>io.github.atomixspring.internal.archive.OutageDetectorTests</param>
+								<param>io.github.atomixspring.internal.elastic.ClusterLeaseTests</param>
+								<param>io.github.atomixspring.internal.elastic.RecordStoreTests</param>
+								<param>io.github.atomixspring.internal.elastic.RegistryServingLeaseTests</param>
+								<param>io.github.atomixspring.internal.elastic.TakeoverPolicyTests</param>
+								<param>io.github.atomixspring.internal.elastic.VoterChangesTests</param>
+								<param>io.github.atomixspring.internal.elastic.VoterPlanTests</param>
+								<param>io.github.atomixspring.internal.elastic.WriteProblemTests</param>
+								<param>io.github.atomixspring.internal.gateway.ArchiveGateTests</param>
+								<param>io.github.atomixspring.internal.gateway.ArchiveProgressTests</param>
+								<param>io.github.atomixspring.internal.gateway.HeldFramesTests</param>
+								<param>io.github.atomixspring.internal.gateway.ReadRoundsTests</param>
+								<param>io.github.atomixspring.internal.raft.QuorumCheckTests</param>
+								<param>io.github.atomixspring.internal.runtime.LeaseClockTests</param>
+								<param>io.github.atomixspring.internal.session.DeliveriesTests</param>
+								<param>io.github.atomixspring.internal.session.HeldAnswersTests</param>
+								<param>io.github.atomixspring.internal.session.LocalLeaseTests</param>
+								<param>io.github.atomixspring.internal.statemachine.InspectionTests</param>
+								<param>io.github.atomixspring.internal.statemachine.LockServiceTests</param>
+								<param>io.github.atomixspring.lock.AcquisitionsTests</param>
+							</targetTests>
+						</configuration>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 	</profiles>
 </project>

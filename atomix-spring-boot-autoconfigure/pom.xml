@@ -333,5 +333,33 @@
 				<kotlin.compiler.daemon>false</kotlin.compiler.daemon>
 			</properties>
 		</profile>
+		<!-- Mutation tests. Each survivor is explained in docs/internals/how-it-is-tested.md. -->
+		<profile>
+			<id>mutation</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.pitest</groupId>
+						<artifactId>pitest-maven</artifactId>
+						<configuration>
+							<maxSurviving>0</maxSurviving>
+							<targetClasses>
+								<param>io.github.atomixspring.spring.schedule.ClaimedRun</param>
+								<param>io.github.atomixspring.spring.schedule.JobState</param>
+								<param>io.github.atomixspring.spring.schedule.JobStore</param>
+							</targetClasses>
+							<!-- All but these, which claim a run or end it. The others plan, store and describe jobs. -->
+							<excludedMethods>
+								<param>~(?!(lambda\$)?(claim|due|end|foundAbandoned|isOf|later|leaveOut|missAllButLast|nextClaim|nextManualRun|nextRun|owe|recordWithoutRun|release|take|takeRequest|update|withdraw)\b).*</param>
+							</excludedMethods>
+							<targetTests>
+								<param>io.github.atomixspring.spring.schedule.JobStateTests</param>
+								<param>io.github.atomixspring.spring.schedule.JobStoreTests</param>
+							</targetTests>
+						</configuration>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 	</profiles>
 </project>
