@@ -23,16 +23,27 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.github.atomixspring.Atomix;
 import io.github.atomixspring.docs.SingleMember;
 import io.github.atomixspring.lock.LockHandle;
+import io.github.atomixspring.primitive.UnknownOutcomeException;
 import io.github.atomixspring.transaction.TransactionNotCommittedException;
+import io.github.atomixspring.transaction.TransactionService;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.mockito.AdditionalAnswers;
+import org.mockito.stubbing.Answer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.ArgumentMatchers.anyInt;
+import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.BDDMockito.willReturn;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for the transaction in which {@link JobStore} claims a run.
@@ -47,11 +58,16 @@ class JobStoreTests {
 
 	private final List<JobExecution> recorded = new ArrayList<>();
 
-	private final JobStore store = new JobStore(SingleMember.atomix(), 10,
-			(job, handler, entry) -> this.recorded.add(entry));
+	private final TransactionService transactions = mock(TransactionService.class,
+			AdditionalAnswers.delegatesTo(SingleMember.atomix().transactions()));
+
+	private final Atomix node = mock(Atomix.class, AdditionalAnswers.delegatesTo(SingleMember.atomix()));
+
+	private final JobStore store = new JobStore(this.node, 10, (job, handler, entry) -> this.recorded.add(entry));
 
 	@BeforeEach
 	void createJob() {
+		willReturn(this.transactions).given(this.node).transactions();
 		this.store.states().put(JOB, JobState.create(this.settings, Instant.EPOCH));
 	}
 
@@ -76,17 +92,36 @@ class JobStoreTests {
 	}
 
 	@Test
-	void claimThatIsRepeatedAfterAConflictIsReportedOnce() {
+	void claimThatLosesAConflictIsNotReported() {
 		AtomicInteger attempts = new AtomicInteger();
 		try (LockHandle grant = lock()) {
 			update(grant, (state, step, transaction) -> {
 				if (attempts.incrementAndGet() == 1) {
-					CompletableFuture.runAsync(() -> this.store.operate(JOB, JobState::request)).join();
+					CompletableFuture.runAsync(() -> this.store.operate(JOB, JobState::pause)).join();
 				}
 				claim(grant).apply(state, step, transaction);
 			});
 		}
-		assertThat(this.recorded).extracting(JobExecution::manual).containsExactly(true);
+		assertThat(attempts).hasValue(2);
+		assertThat(this.recorded).isEmpty();
+	}
+
+	@Test
+	void claimWhoseAnswerWasLostIsReportedWithTheNextChangeThatIsConfirmed() {
+		UnknownOutcomeException lost = new UnknownOutcomeException("1/1", "The answer was lost", null);
+		Answer<?> commit = AdditionalAnswers.delegatesTo(SingleMember.atomix().transactions());
+		willAnswer((call) -> {
+			commit.answer(call);
+			throw lost;
+		}).willThrow(lost).will(commit).given(this.transactions).execute(anyInt(), any());
+		JobStore.Change pause = (state, step, transaction) -> state.pause();
+		try (LockHandle grant = lock()) {
+			assertThatThrownBy(() -> update(grant, claim(grant))).isSameAs(lost);
+			assertThatThrownBy(() -> update(grant, pause)).isSameAs(lost);
+			assertThat(this.recorded).isEmpty();
+			update(grant, pause);
+			assertThat(this.recorded).extracting(JobExecution::fencingToken).containsExactly(grant.fencingToken());
+		}
 	}
 
 	private LockHandle lock() {
