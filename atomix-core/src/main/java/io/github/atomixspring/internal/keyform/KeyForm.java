@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The bytes of a key, and which of its fields are unset: without them, its writer would
- * read the same key. Two spellings are of one key if one is the other without some of its
- * own unset fields.
+ * read the same key. Two forms are of one key if one is the other without some of its own
+ * unset fields.
  * <p>
  * The state machine runs this, so it takes any bytes and offsets, and what it finds must
  * only change with the feature level.
@@ -45,7 +45,7 @@ public record KeyForm(byte[] bytes, @Nullable List<Integer> unset) {
 	static final int MAX_UNSET = 256;
 
 	/**
-	 * Returns a key that has no other spellings.
+	 * Returns a key that has no other forms.
 	 */
 	public static KeyForm exact(byte[] bytes) {
 		return new KeyForm(bytes, null);
@@ -60,7 +60,7 @@ public record KeyForm(byte[] bytes, @Nullable List<Integer> unset) {
 	}
 
 	/**
-	 * Returns what all spellings of the key have in common.
+	 * Returns what all forms of the key have in common.
 	 * @return the bytes without the unset fields
 	 */
 	public byte[] shortest() {
@@ -86,7 +86,7 @@ public record KeyForm(byte[] bytes, @Nullable List<Integer> unset) {
 	/**
 	 * Leaves out unset fields.
 	 * @param shorter the bytes that are to remain
-	 * @return their spelling, or null if they are of another key
+	 * @return their form, or null if they are of another key
 	 */
 	public @Nullable KeyForm shortenTo(byte[] shorter) {
 		return findShorter((prefix) -> shorter);
@@ -132,7 +132,7 @@ public record KeyForm(byte[] bytes, @Nullable List<Integer> unset) {
 	/**
 	 * Looks for a stored key that only lacks unset fields of this one.
 	 * @param keys the stored keys
-	 * @return its spelling, or null
+	 * @return its form, or null
 	 */
 	@Nullable KeyForm findShorter(SortedKeys keys) {
 		return new Search(keys).from(new byte[0], 0, 0);

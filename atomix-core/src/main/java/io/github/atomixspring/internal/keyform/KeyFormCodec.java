@@ -26,7 +26,7 @@ public interface KeyFormCodec<T> {
 	/**
 	 * Finds the unset fields of a key.
 	 * @param bytes what this codec writes for it, or wrote before
-	 * @return the spelling
+	 * @return the form
 	 */
 	KeyForm spell(T key, byte[] bytes);
 

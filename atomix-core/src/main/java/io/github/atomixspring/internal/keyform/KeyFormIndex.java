@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyFormIndex {
 
 	private static final Comparator<Entry> ORDER = Comparator.comparing(Entry::shortest, Arrays::compareUnsigned)
-		.thenComparing((entry) -> entry.spelling().bytes(), Arrays::compareUnsigned);
+		.thenComparing((entry) -> entry.form().bytes(), Arrays::compareUnsigned);
 
 	/**
 	 * Null until it is needed: a multimap has an index for each key.
@@ -76,14 +76,14 @@ public final class KeyFormIndex {
 			if (!Arrays.equals(entry.shortest(), shortest)) {
 				break;
 			}
-			if (entry.spelling().shortenTo(key.bytes()) != null) {
-				return entry.spelling().bytes();
+			if (entry.form().shortenTo(key.bytes()) != null) {
+				return entry.form().bytes();
 			}
 		}
 		return null;
 	}
 
-	private record Entry(byte[] shortest, KeyForm spelling) {
+	private record Entry(byte[] shortest, KeyForm form) {
 	}
 
 }

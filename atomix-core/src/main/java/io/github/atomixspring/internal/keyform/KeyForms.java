@@ -54,14 +54,13 @@ public record KeyForms(List<List<Integer>> unset) {
 
 	/**
 	 * Returns a key of a message.
-	 * @param spellings those of the message, or null
+	 * @param forms those of the message, or null
 	 * @param index the place of the key in it
 	 * @param bytes the bytes of the key
-	 * @return its spelling, which is exact if the offsets do not fit
+	 * @return its form, which is exact if the offsets do not fit
 	 */
-	public static KeyForm at(@Nullable KeyForms spellings, int index, byte[] bytes) {
-		List<Integer> offsets = (spellings != null && index < spellings.unset.size()) ? spellings.unset.get(index)
-				: null;
+	public static KeyForm at(@Nullable KeyForms forms, int index, byte[] bytes) {
+		List<Integer> offsets = (forms != null && index < forms.unset.size()) ? forms.unset.get(index) : null;
 		return new KeyForm(bytes, (offsets != null && fit(offsets, bytes)) ? offsets : null);
 	}
 

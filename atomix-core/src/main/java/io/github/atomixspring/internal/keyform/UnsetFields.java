@@ -63,7 +63,7 @@ public final class UnsetFields {
 
 	/**
 	 * Finds the unset fields of a key.
-	 * @return the spelling, or null if these are the bytes of another writer
+	 * @return the form, or null if these are the bytes of another writer
 	 */
 	public @Nullable KeyForm find(Object key, byte[] bytes) {
 		Written written = write(() -> key);

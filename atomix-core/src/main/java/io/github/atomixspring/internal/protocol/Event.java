@@ -72,11 +72,11 @@ public sealed interface Event permits Event.Resync, Event.Destroyed, Event.Entry
 	 * @param key the key; empty for a value
 	 * @param old the value before, or null
 	 * @param value the value after, or null
-	 * @param spellings the unset fields of the key, or null
+	 * @param forms the unset fields of the key, or null
 	 */
 	@Kind(6)
 	record EntryChanged(PrimitiveId source, int kind, byte[] key, byte @Nullable [] old, byte @Nullable [] value,
-			long version, @OmitIfNull @Nullable KeyForms spellings) implements Event {
+			long version, @OmitIfNull @Nullable KeyForms forms) implements Event {
 
 		/**
 		 * Added or updated.

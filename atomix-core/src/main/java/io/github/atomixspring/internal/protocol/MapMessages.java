@@ -119,10 +119,10 @@ public final class MapMessages {
 	 * keys after the last entry were not looked at.
 	 *
 	 * @param target the map
-	 * @param spellings the unset fields of the keys, or null
+	 * @param forms the unset fields of the keys, or null
 	 */
 	@Kind(3)
-	public record Get(PrimitiveId target, List<byte[]> keys, @Nullable KeyForms spellings) implements Query {
+	public record Get(PrimitiveId target, List<byte[]> keys, @Nullable KeyForms forms) implements Query {
 		public Get {
 			RequiredFields.check(target);
 			keys = List.copyOf(keys);

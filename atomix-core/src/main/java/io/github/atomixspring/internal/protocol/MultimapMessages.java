@@ -116,10 +116,10 @@ public final class MultimapMessages {
 	 *
 	 * @param target the multimap
 	 * @param key the key, or null for all
-	 * @param spellings the unset fields of the key, or null
+	 * @param forms the unset fields of the key, or null
 	 */
 	@Kind(36)
-	public record Size(PrimitiveId target, byte @Nullable [] key, @Nullable KeyForms spellings) implements Query {
+	public record Size(PrimitiveId target, byte @Nullable [] key, @Nullable KeyForms forms) implements Query {
 		public Size {
 			RequiredFields.check(target);
 		}
@@ -136,11 +136,11 @@ public final class MultimapMessages {
 	 * @param target the multimap
 	 * @param key the key, or null for any
 	 * @param value the value, or null for any
-	 * @param spellings the unset fields of the key and the value, or null
+	 * @param forms the unset fields of the key and the value, or null
 	 */
 	@Kind(37)
 	public record Contains(PrimitiveId target, byte @Nullable [] key, byte @Nullable [] value,
-			@Nullable KeyForms spellings) implements Query {
+			@Nullable KeyForms forms) implements Query {
 		public Contains {
 			RequiredFields.check(target);
 		}
@@ -161,11 +161,11 @@ public final class MultimapMessages {
 	 * version zero the page begins with the first value of the key
 	 * @param within whether it ends with the key of that entry
 	 * @param limit the largest number of entries
-	 * @param spellings the unset fields of the key, or null
+	 * @param forms the unset fields of the key, or null
 	 */
 	@Kind(38)
 	public record Page(PrimitiveId target, @Nullable KeyValue after, boolean within, int limit,
-			@Nullable KeyForms spellings) implements Query {
+			@Nullable KeyForms forms) implements Query {
 		public Page {
 			RequiredFields.check(target);
 		}

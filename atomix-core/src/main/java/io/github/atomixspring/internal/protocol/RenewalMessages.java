@@ -39,12 +39,12 @@ public final class RenewalMessages {
 	 * @param keys the keys or elements whose bytes are others now
 	 * @param values the values of the one key of the command whose bytes are others now,
 	 * where it is a primitive that finds values by their bytes
-	 * @param spellings the unset fields of the keys and then the values of the command,
-	 * or null
+	 * @param forms the unset fields of the keys and then the values of the command, or
+	 * null
 	 */
 	@Kind(112)
 	public record Renew(PrimitiveId target, List<Renewal> keys, List<Renewal> values, Command command,
-			@Nullable KeyForms spellings) implements Command {
+			@Nullable KeyForms forms) implements Command {
 		public Renew {
 			RequiredFields.check(target, command);
 			keys = List.copyOf(keys);
@@ -83,9 +83,9 @@ public final class RenewalMessages {
 	 * @param present what is written from {@link FeatureLevel#RENEWAL} on
 	 * @param shared whether the former bytes are the present ones of another key: then
 	 * only what was stored below that level is what this key stands for
-	 * @param spellings the unset fields of the former and the present bytes, or null
+	 * @param forms the unset fields of the former and the present bytes, or null
 	 */
-	public record Renewal(byte[] former, byte[] present, boolean shared, @Nullable KeyForms spellings) {
+	public record Renewal(byte[] former, byte[] present, boolean shared, @Nullable KeyForms forms) {
 		public Renewal {
 			RequiredFields.check(former, present);
 		}
@@ -97,15 +97,15 @@ public final class RenewalMessages {
 		/**
 		 * Returns the former bytes with their unset fields.
 		 */
-		public KeyForm formerSpelling() {
-			return KeyForms.at(this.spellings, 0, this.former);
+		public KeyForm formerForm() {
+			return KeyForms.at(this.forms, 0, this.former);
 		}
 
 		/**
 		 * Returns the present bytes with their unset fields.
 		 */
-		public KeyForm presentSpelling() {
-			return KeyForms.at(this.spellings, 1, this.present);
+		public KeyForm presentForm() {
+			return KeyForms.at(this.forms, 1, this.present);
 		}
 
 		/**

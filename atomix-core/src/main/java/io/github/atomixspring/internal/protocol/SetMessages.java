@@ -90,10 +90,10 @@ public final class SetMessages {
 	 * {@link MapMessages.Get} does.
 	 *
 	 * @param target the set
-	 * @param spellings the unset fields of the elements, or null
+	 * @param forms the unset fields of the elements, or null
 	 */
 	@Kind(40)
-	public record Get(PrimitiveId target, List<byte[]> elements, @Nullable KeyForms spellings) implements Query {
+	public record Get(PrimitiveId target, List<byte[]> elements, @Nullable KeyForms forms) implements Query {
 		public Get {
 			RequiredFields.check(target);
 			elements = List.copyOf(elements);
@@ -109,10 +109,10 @@ public final class SetMessages {
 	 * Reads whether all of some elements are there. Answers {@link Result.Flag}.
 	 *
 	 * @param target the set
-	 * @param spellings the unset fields of the elements, or null
+	 * @param forms the unset fields of the elements, or null
 	 */
 	@Kind(30)
-	public record Contains(PrimitiveId target, List<byte[]> elements, @Nullable KeyForms spellings) implements Query {
+	public record Contains(PrimitiveId target, List<byte[]> elements, @Nullable KeyForms forms) implements Query {
 		public Contains {
 			RequiredFields.check(target);
 			elements = List.copyOf(elements);

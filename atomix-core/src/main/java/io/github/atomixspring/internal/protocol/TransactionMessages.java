@@ -81,9 +81,9 @@ public final class TransactionMessages {
 	 * @param key the key in it; empty where there is only one thing
 	 * @param number the version of what is stored there, zero for nothing; or the token
 	 * or term of a claim
-	 * @param spellings the unset fields of the key, or null
+	 * @param forms the unset fields of the key, or null
 	 */
-	public record Expectation(PrimitiveId primitive, byte[] key, long number, @Nullable KeyForms spellings) {
+	public record Expectation(PrimitiveId primitive, byte[] key, long number, @Nullable KeyForms forms) {
 		public Expectation {
 			RequiredFields.check(primitive, key);
 		}

@@ -70,7 +70,7 @@ public record EncodedKey(KeyForm present, @Nullable Renewal renewal, @Nullable E
 	 * @return the present form, and then the former one if there is one
 	 */
 	public List<KeyForm> forms() {
-		return (this.renewal != null) ? List.of(this.present, this.renewal.formerSpelling()) : List.of(this.present);
+		return (this.renewal != null) ? List.of(this.present, this.renewal.formerForm()) : List.of(this.present);
 	}
 
 	/**
@@ -84,7 +84,7 @@ public record EncodedKey(KeyForm present, @Nullable Renewal renewal, @Nullable E
 	 * Returns about how many bytes a command needs for this key.
 	 */
 	public int size() {
-		int own = size(this.present) + ((this.renewal != null) ? size(this.renewal.formerSpelling()) : 0);
+		int own = size(this.present) + ((this.renewal != null) ? size(this.renewal.formerForm()) : 0);
 		return (this.earlier != null) ? this.earlier.keys().stream().mapToInt(EncodedKey::size).reduce(own, Math::max)
 				: own;
 	}

@@ -44,7 +44,7 @@ public record KeyedListener<L>(L listener, @Nullable EncodedKey key, @Nullable E
 	 * Returns whether an event is for the listener.
 	 */
 	public boolean concerns(Event.EntryChanged changed) {
-		KeyForm stored = KeyForms.at(changed.spellings(), 0, changed.key());
+		KeyForm stored = KeyForms.at(changed.forms(), 0, changed.key());
 		EncodedKey.Earlier earlier = (this.key != null) ? this.key.earlier() : null;
 		return this.key == null || matches(this.key, stored) || matches(this.located, stored)
 				|| (earlier != null && matches(earlier.revealed(), stored));

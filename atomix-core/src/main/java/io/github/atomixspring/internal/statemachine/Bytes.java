@@ -64,8 +64,8 @@ sealed class Bytes implements Comparable<Bytes> {
 	/**
 	 * Returns a key that keeps its unset fields. They do not count in comparisons.
 	 */
-	static Bytes of(KeyForm spelling) {
-		return spelling.offsets().isEmpty() ? new Bytes(spelling.bytes()) : new Spelled(spelling);
+	static Bytes of(KeyForm form) {
+		return form.offsets().isEmpty() ? new Bytes(form.bytes()) : new WithForm(form);
 	}
 
 	/**
@@ -83,11 +83,11 @@ sealed class Bytes implements Comparable<Bytes> {
 		return (stored != null) ? keys.ceilingKey(new Bytes(stored)) : own;
 	}
 
-	KeyForm spelling() {
+	KeyForm form() {
 		return KeyForm.exact(this.content);
 	}
 
-	@Nullable KeyForms spellings() {
+	@Nullable KeyForms forms() {
 		return null;
 	}
 
@@ -122,23 +122,23 @@ sealed class Bytes implements Comparable<Bytes> {
 	/**
 	 * A key with unset fields. Other keys need no room for them.
 	 */
-	private static final class Spelled extends Bytes {
+	private static final class WithForm extends Bytes {
 
-		private final KeyForm spelling;
+		private final KeyForm form;
 
-		Spelled(KeyForm spelling) {
-			super(spelling.bytes());
-			this.spelling = spelling;
+		WithForm(KeyForm form) {
+			super(form.bytes());
+			this.form = form;
 		}
 
 		@Override
-		KeyForm spelling() {
-			return this.spelling;
+		KeyForm form() {
+			return this.form;
 		}
 
 		@Override
-		@Nullable KeyForms spellings() {
-			return KeyForms.of(List.of(this.spelling));
+		@Nullable KeyForms forms() {
+			return KeyForms.of(List.of(this.form));
 		}
 
 	}

@@ -59,25 +59,25 @@ abstract class CellService extends Service {
 	/**
 	 * Answers with the entries of keys, each under the bytes that were asked for, up to a
 	 * limit of bytes.
-	 * @param spellings their unset fields, or null
+	 * @param forms their unset fields, or null
 	 * @return the entries that exist
 	 */
-	final Result.Entries get(List<byte[]> keys, @Nullable KeyForms spellings, Context context) {
+	final Result.Entries get(List<byte[]> keys, @Nullable KeyForms forms, Context context) {
 		List<KeyValue> entries = new ArrayList<>();
 		List<byte[]> stored = new ArrayList<>();
-		boolean respelled = false;
+		boolean otherForm = false;
 		int bytes = 0;
 		for (int i = 0; i < keys.size() && bytes < MapMessages.MAX_ANSWER_BYTES; i++) {
-			Cells.Cell cell = this.cells.map().get(resolve(context.asked(spellings, i, keys.get(i))));
+			Cells.Cell cell = this.cells.map().get(resolve(context.asked(forms, i, keys.get(i))));
 			if (cell != null) {
 				KeyValue entry = new KeyValue(keys.get(i), cell.value(), cell.version());
 				entries.add(entry);
 				stored.add(cell.key().content());
-				respelled |= !Arrays.equals(entry.key(), cell.key().content());
+				otherForm |= !Arrays.equals(entry.key(), cell.key().content());
 				bytes += entry.size();
 			}
 		}
-		return new Result.Entries(entries, respelled ? stored : null);
+		return new Result.Entries(entries, otherForm ? stored : null);
 	}
 
 	@Override

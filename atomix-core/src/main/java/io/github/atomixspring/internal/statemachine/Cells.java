@@ -70,9 +70,9 @@ final class Cells {
 	private void store(Cell cell) {
 		Cell old = this.cells.put(cell.key, cell);
 		if (old == null) {
-			this.index.add(cell.key.spelling());
+			this.index.add(cell.key.form());
 		}
-		else if (!old.key.spelling().offsets().equals(cell.key.spelling().offsets())) {
+		else if (!old.key.form().offsets().equals(cell.key.form().offsets())) {
 			this.cells.put(old.key, new Cell(old.key, cell.value, cell.version, cell.deadline));
 		}
 	}
@@ -146,7 +146,7 @@ final class Cells {
 		}));
 		Cell old = replaced[0];
 		if (old == null) {
-			this.index.add(key.spelling());
+			this.index.add(key.form());
 		}
 		if (old != null && old.deadline != 0) {
 			context.stopTimer(this.service.id(), key, old.deadline);
@@ -155,19 +155,19 @@ final class Cells {
 			context.startTimer(this.service.id(), cell.key, cell.deadline);
 		}
 		this.service.publish(new EntryChanged(this.service.id(), EntryChanged.WRITTEN, key.content(),
-				(old != null) ? old.value : null, value, cell.version, cell.key.spellings()), context);
+				(old != null) ? old.value : null, value, cell.version, cell.key.forms()), context);
 		return cell.version;
 	}
 
 	void remove(Bytes key, int kind, Context context) {
 		Cell old = this.cells.remove(key);
 		if (old != null) {
-			this.index.remove(old.key.spelling());
+			this.index.remove(old.key.form());
 			if (old.deadline != 0) {
 				context.stopTimer(this.service.id(), key, old.deadline);
 			}
 			this.service.publish(new EntryChanged(this.service.id(), kind, key.content(), old.value, null, old.version,
-					old.key.spellings()), context);
+					old.key.forms()), context);
 		}
 	}
 
@@ -178,8 +178,8 @@ final class Cells {
 	 * @param context the rest of the state
 	 */
 	void renew(Renewal renewal, Context context) {
-		Bytes former = resolve(renewal.formerSpelling());
-		Bytes present = resolve(renewal.presentSpelling());
+		Bytes former = resolve(renewal.formerForm());
+		Bytes present = resolve(renewal.presentForm());
 		Cell old = this.cells.get(former);
 		if (old == null || former.equals(present) || !renewal.concerns(old.version, context.renewal())) {
 			return;
@@ -199,7 +199,7 @@ final class Cells {
 			return;
 		}
 		this.cells.remove(former);
-		this.index.remove(old.key.spelling());
+		this.index.remove(old.key.form());
 		forget(old, context);
 		// After the other: the key is there all the time.
 		moved(old, null, context);
@@ -261,7 +261,7 @@ final class Cells {
 				while (hasNext() && entries.size() < ENTRIES_PER_PART && bytes < BYTES_PER_PART) {
 					Cell cell = captured[this.position++];
 					entries.add(new Entry(cell.key.content(), cell.value, cell.version, cell.deadline));
-					keys.add(cell.key.spelling());
+					keys.add(cell.key.form());
 					bytes += cell.key.length() + cell.value.length;
 				}
 				return new Part(entries, KeyForms.of(keys));
@@ -273,7 +273,7 @@ final class Cells {
 	void restore(Part part, Context context) {
 		for (int i = 0; i < part.entries().size(); i++) {
 			Entry entry = part.entries().get(i);
-			Bytes key = Bytes.of(KeyForms.at(part.spellings(), i, entry.key()));
+			Bytes key = Bytes.of(KeyForms.at(part.forms(), i, entry.key()));
 			store(new Cell(key, entry.value(), entry.version(), entry.deadline()));
 			if (entry.deadline() != 0) {
 				context.startTimer(this.service.id(), key, entry.deadline());
@@ -294,10 +294,10 @@ final class Cells {
 	 * Entries of a map, or the one of a value.
 	 *
 	 * @param entries the entries, in the order of their keys
-	 * @param spellings the unset fields of their keys, or null
+	 * @param forms the unset fields of their keys, or null
 	 */
 	@Kind(6)
-	record Part(List<Entry> entries, @OmitIfNull @Nullable KeyForms spellings) implements SnapshotPart {
+	record Part(List<Entry> entries, @OmitIfNull @Nullable KeyForms forms) implements SnapshotPart {
 
 	}
 

@@ -80,8 +80,7 @@ final class CommitCheck {
 			Function<PrimitiveId, Service> services, Context context) {
 		for (Expectation expectation : expectations) {
 			Service service = services.apply(expectation.primitive());
-			Long version = service
-				.version(service.resolve(context.asked(expectation.spellings(), 0, expectation.key())));
+			Long version = service.version(service.resolve(context.asked(expectation.forms(), 0, expectation.key())));
 			if (version == null) {
 				return ErrorCode.ILLEGAL.failure("A transaction cannot depend on " + service.describe());
 			}

@@ -48,14 +48,14 @@ interface Context {
 	long renewal();
 
 	/**
-	 * Returns a key that is read. Below the level at which writes find other spellings,
-	 * reads must not find them either.
-	 * @param spellings those of the message, or null
+	 * Returns a key that is read. Below the level at which writes find other forms, reads
+	 * must not find them either.
+	 * @param forms those of the message, or null
 	 * @param index the place of the key in it
 	 * @param bytes the bytes of the key
 	 */
-	default KeyForm asked(@Nullable KeyForms spellings, int index, byte[] bytes) {
-		return KeyForms.at((level() >= FeatureLevel.RENEWAL) ? spellings : null, index, bytes);
+	default KeyForm asked(@Nullable KeyForms forms, int index, byte[] bytes) {
+		return KeyForms.at((level() >= FeatureLevel.RENEWAL) ? forms : null, index, bytes);
 	}
 
 	/**

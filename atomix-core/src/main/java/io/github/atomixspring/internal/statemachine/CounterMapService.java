@@ -38,15 +38,15 @@ final class CounterMapService extends MapService {
 	}
 
 	@Override
-	Result apply(Command command, @Nullable KeyForms spellings, long session, Context context) {
+	Result apply(Command command, @Nullable KeyForms forms, long session, Context context) {
 		if (command instanceof CounterMapMessages.Add add) {
-			Bytes key = resolve(KeyForms.at(spellings, 0, add.key()));
+			Bytes key = resolve(KeyForms.at(forms, 0, add.key()));
 			Cell cell = cells().map().get(key);
 			long old = number(cell);
 			return put(key, old, old + add.delta(), (cell != null) ? cell.deadline() : 0, context);
 		}
 		if (command instanceof CounterMapMessages.CompareAndSet compareAndSet) {
-			Bytes key = resolve(KeyForms.at(spellings, 0, compareAndSet.key()));
+			Bytes key = resolve(KeyForms.at(forms, 0, compareAndSet.key()));
 			long old = number(cells().map().get(key));
 			return (old != compareAndSet.expected()) ? new LongMessages.Updated(false, old, old)
 					: put(key, old, compareAndSet.value(), 0, context);
@@ -56,7 +56,7 @@ final class CounterMapService extends MapService {
 						&& !putAll.entries().stream().allMatch((entry) -> isNumber(entry.value())))) {
 			return ErrorCode.ILLEGAL.failure("A number must have " + Long.BYTES + " bytes");
 		}
-		return super.apply(command, spellings, session, context);
+		return super.apply(command, forms, session, context);
 	}
 
 	private static boolean isNumber(byte @Nullable [] value) {

@@ -48,9 +48,9 @@ class MapService extends CellService {
 	}
 
 	@Override
-	Result apply(Command command, @Nullable KeyForms spellings, long session, Context context) {
+	Result apply(Command command, @Nullable KeyForms forms, long session, Context context) {
 		if (command instanceof MapMessages.Update update) {
-			return cells().update(resolve(KeyForms.at(spellings, 0, update.key())), update.value(),
+			return cells().update(resolve(KeyForms.at(forms, 0, update.key())), update.value(),
 					timeToLive(update.timeToLive()), update.condition(), update.wantOld(), context);
 		}
 		if (command instanceof MapMessages.PutAll putAll) {
@@ -59,8 +59,8 @@ class MapService extends CellService {
 			}
 			for (int i = 0; i < putAll.entries().size(); i++) {
 				KeyValue entry = putAll.entries().get(i);
-				cells().put(resolve(KeyForms.at(spellings, i, entry.key())), entry.value(),
-						timeToLive(putAll.timeToLive()), context);
+				cells().put(resolve(KeyForms.at(forms, i, entry.key())), entry.value(), timeToLive(putAll.timeToLive()),
+						context);
 			}
 			return new Result.Done();
 		}
@@ -90,7 +90,7 @@ class MapService extends CellService {
 	Result read(Query query, Context context) {
 		NavigableMap<Bytes, Cell> map = cells().map();
 		if (query instanceof MapMessages.Get get) {
-			return get(get.keys(), get.spellings(), context);
+			return get(get.keys(), get.forms(), context);
 		}
 		if (query instanceof MapMessages.Size) {
 			return new Result.Number(map.size());

@@ -78,25 +78,25 @@ final class MultimapService extends Service {
 	}
 
 	@Override
-	Result apply(Command command, @Nullable KeyForms spellings, long session, Context context) {
+	Result apply(Command command, @Nullable KeyForms forms, long session, Context context) {
 		if (command instanceof MultimapMessages.Put put) {
 			if (put.timeToLive() < 0) {
 				return illegalTimeToLive();
 			}
 			createWith(put.natural());
-			return new Result.Flag(addAll(resolve(KeyForms.at(spellings, 0, put.key())), put.values(), spellings,
-					put.timeToLive(), context));
+			return new Result.Flag(
+					addAll(resolve(KeyForms.at(forms, 0, put.key())), put.values(), forms, put.timeToLive(), context));
 		}
 		if (command instanceof MultimapMessages.Remove remove) {
-			ValuesOfKey values = this.keys.get(resolve(KeyForms.at(spellings, 0, remove.key())));
-			Entry entry = (values != null) ? values.find(KeyForms.at(spellings, 1, remove.value())) : null;
+			ValuesOfKey values = this.keys.get(resolve(KeyForms.at(forms, 0, remove.key())));
+			Entry entry = (values != null) ? values.find(KeyForms.at(forms, 1, remove.value())) : null;
 			if (entry != null) {
 				remove(entry, EntryChanged.REMOVED, context);
 			}
 			return new Result.Flag(entry != null);
 		}
 		if (command instanceof MultimapMessages.Replace replace) {
-			return replace(replace, spellings, context);
+			return replace(replace, forms, context);
 		}
 		if (command instanceof MultimapMessages.Clear) {
 			for (Entry entry : inOrder(this.keys.values())) {
@@ -115,21 +115,20 @@ final class MultimapService extends Service {
 	@Override
 	void renew(RenewalMessages.Renew renew, Context context) {
 		for (Renewal renewal : renew.keys()) {
-			Bytes present = resolve(renewal.presentSpelling());
-			for (Entry entry : entriesOf(resolve(renewal.formerSpelling()))) {
+			Bytes present = resolve(renewal.presentForm());
+			for (Entry entry : entriesOf(resolve(renewal.formerForm()))) {
 				move(entry, new Entry(present, entry.value, entry.position, entry.deadline), renewal, context);
 			}
 		}
 		byte[] key = keyOf(renew.command());
-		ValuesOfKey values = (key != null) ? this.keys.get(resolve(KeyForms.at(renew.spellings(), 0, key))) : null;
+		ValuesOfKey values = (key != null) ? this.keys.get(resolve(KeyForms.at(renew.forms(), 0, key))) : null;
 		if (values == null) {
 			return;
 		}
 		for (Renewal renewal : renew.values()) {
-			Entry entry = values.find(renewal.formerSpelling());
+			Entry entry = values.find(renewal.formerForm());
 			if (entry != null) {
-				move(entry,
-						new Entry(entry.key, values.resolve(renewal.presentSpelling()), entry.position, entry.deadline),
+				move(entry, new Entry(entry.key, values.resolve(renewal.presentForm()), entry.position, entry.deadline),
 						renewal, context);
 			}
 		}
@@ -176,11 +175,10 @@ final class MultimapService extends Service {
 		}
 	}
 
-	private boolean addAll(Bytes key, List<byte[]> values, @Nullable KeyForms spellings, long timeToLive,
-			Context context) {
+	private boolean addAll(Bytes key, List<byte[]> values, @Nullable KeyForms forms, long timeToLive, Context context) {
 		boolean added = false;
 		for (int i = 0; i < values.size(); i++) {
-			added |= add(key, KeyForms.at(spellings, i + 1, values.get(i)), timeToLive, context);
+			added |= add(key, KeyForms.at(forms, i + 1, values.get(i)), timeToLive, context);
 		}
 		return added;
 	}
@@ -193,18 +191,18 @@ final class MultimapService extends Service {
 		Entry entry = insert(new Entry(key, Bytes.of(value), context.nextNumber(), deadline(timeToLive, context)),
 				context);
 		publish(new EntryChanged(id(), EntryChanged.WRITTEN, key.content(), null, value.bytes(), entry.position,
-				entry.key.spellings()), context);
+				entry.key.forms()), context);
 		return true;
 	}
 
 	private Entry insert(Entry added, Context context) {
 		ValuesOfKey values = this.keys.computeIfAbsent(added.key, ValuesOfKey::new);
 		if (values.byValue.isEmpty()) {
-			this.index.add(values.key.spelling());
+			this.index.add(values.key.form());
 		}
 		// A key keeps the unset fields that its first writer gave it.
 		Entry entry = new Entry(values.key, added.value, added.position, added.deadline);
-		values.index.add(entry.value.spelling());
+		values.index.add(entry.value.form());
 		values.byValue.put(entry.value, entry);
 		values.byPosition.put(entry.position, entry);
 		this.size++;
@@ -218,7 +216,7 @@ final class MultimapService extends Service {
 	private void remove(Entry entry, int kind, Context context) {
 		if (detach(entry, context)) {
 			publish(new EntryChanged(id(), kind, entry.key.content(), entry.value.content(), null, entry.position,
-					entry.key.spellings()), context);
+					entry.key.forms()), context);
 		}
 	}
 
@@ -228,11 +226,11 @@ final class MultimapService extends Service {
 			return false;
 		}
 		values.byValue.remove(entry.value);
-		values.index.remove(entry.value.spelling());
+		values.index.remove(entry.value.form());
 		values.byPosition.remove(entry.position);
 		if (values.byValue.isEmpty()) {
 			this.keys.remove(entry.key);
-			this.index.remove(entry.key.spelling());
+			this.index.remove(entry.key.form());
 		}
 		this.size--;
 		if (entry.deadline != 0) {
@@ -242,12 +240,12 @@ final class MultimapService extends Service {
 		return true;
 	}
 
-	private Result replace(MultimapMessages.Replace replace, @Nullable KeyForms spellings, Context context) {
+	private Result replace(MultimapMessages.Replace replace, @Nullable KeyForms forms, Context context) {
 		if (replace.timeToLive() < 0) {
 			return illegalTimeToLive();
 		}
 		createWith(replace.natural());
-		Bytes key = resolve(KeyForms.at(spellings, 0, replace.key()));
+		Bytes key = resolve(KeyForms.at(forms, 0, replace.key()));
 		ValuesOfKey present = this.keys.get(key);
 		List<byte[]> removed = new ArrayList<>();
 		int bytes = 0;
@@ -259,7 +257,7 @@ final class MultimapService extends Service {
 			removed.add(entry.value.content());
 			bytes += entry.value.length();
 		}
-		addAll(key, replace.values(), spellings, replace.timeToLive(), context);
+		addAll(key, replace.values(), forms, replace.timeToLive(), context);
 		return new Result.Values(removed, false);
 	}
 
@@ -286,8 +284,7 @@ final class MultimapService extends Service {
 	Result read(Query query, Context context) {
 		if (query instanceof MultimapMessages.Size sizeOf) {
 			byte[] key = sizeOf.key();
-			ValuesOfKey values = (key != null) ? this.keys.get(resolve(context.asked(sizeOf.spellings(), 0, key)))
-					: null;
+			ValuesOfKey values = (key != null) ? this.keys.get(resolve(context.asked(sizeOf.forms(), 0, key))) : null;
 			long ofKey = (values != null) ? values.byValue.size() : 0;
 			return new Result.Number((key != null) ? ofKey : this.size);
 		}
@@ -307,19 +304,19 @@ final class MultimapService extends Service {
 	private boolean contains(MultimapMessages.Contains contains, Context context) {
 		byte[] key = contains.key();
 		byte[] value = contains.value();
-		KeyForm wanted = (value != null) ? context.asked(contains.spellings(), 1, value) : null;
+		KeyForm wanted = (value != null) ? context.asked(contains.forms(), 1, value) : null;
 		if (key == null) {
 			return (wanted != null) ? this.keys.values().stream().anyMatch((values) -> values.find(wanted) != null)
 					: this.size > 0;
 		}
-		ValuesOfKey values = this.keys.get(resolve(context.asked(contains.spellings(), 0, key)));
+		ValuesOfKey values = this.keys.get(resolve(context.asked(contains.forms(), 0, key)));
 		return values != null && (wanted == null || values.find(wanted) != null);
 	}
 
 	private Result page(MultimapMessages.Page page, Context context) {
 		List<KeyValue> entries = new ArrayList<>();
 		KeyValue after = page.after();
-		Bytes first = (after != null) ? resolve(context.asked(page.spellings(), 0, after.key())) : Bytes.EMPTY;
+		Bytes first = (after != null) ? resolve(context.asked(page.forms(), 0, after.key())) : Bytes.EMPTY;
 		int bytes = 0;
 		for (Map.Entry<Bytes, ValuesOfKey> ofKey : this.keys.tailMap(first, true).entrySet()) {
 			boolean same = after != null && ofKey.getKey().equals(first);
@@ -385,16 +382,16 @@ final class MultimapService extends Service {
 			@Override
 			public SnapshotPart next() {
 				List<Item> items = new ArrayList<>();
-				List<KeyForm> spellings = new ArrayList<>();
+				List<KeyForm> forms = new ArrayList<>();
 				int bytes = 0;
 				while (hasNext() && items.size() < ENTRIES_PER_PART && bytes < MAX_BYTES) {
 					Entry entry = captured.get(this.position++);
 					items.add(new Item(entry.key.content(), entry.value.content(), entry.position, entry.deadline));
-					spellings.add(entry.key.spelling());
-					spellings.add(entry.value.spelling());
+					forms.add(entry.key.form());
+					forms.add(entry.value.form());
 					bytes += entry.key.length() + entry.value.length();
 				}
-				return new Part(items, KeyForms.of(spellings));
+				return new Part(items, KeyForms.of(forms));
 			}
 
 		};
@@ -403,12 +400,11 @@ final class MultimapService extends Service {
 	@Override
 	void restore(SnapshotPart part, Context context) {
 		List<Item> items = ((Part) part).items();
-		KeyForms spellings = ((Part) part).spellings();
+		KeyForms forms = ((Part) part).forms();
 		for (int i = 0; i < items.size(); i++) {
 			Item item = items.get(i);
-			insert(new Entry(Bytes.of(KeyForms.at(spellings, 2 * i, item.key())),
-					Bytes.of(KeyForms.at(spellings, 2 * i + 1, item.value())), item.position(), item.deadline()),
-					context);
+			insert(new Entry(Bytes.of(KeyForms.at(forms, 2 * i, item.key())),
+					Bytes.of(KeyForms.at(forms, 2 * i + 1, item.value())), item.position(), item.deadline()), context);
 		}
 	}
 
@@ -454,10 +450,10 @@ final class MultimapService extends Service {
 	 * Entries of a multimap.
 	 *
 	 * @param items the entries, in the order of their keys
-	 * @param spellings the unset fields of the key and the value of each, or null
+	 * @param forms the unset fields of the key and the value of each, or null
 	 */
 	@Kind(31)
-	record Part(List<Item> items, @OmitIfNull @Nullable KeyForms spellings) implements SnapshotPart {
+	record Part(List<Item> items, @OmitIfNull @Nullable KeyForms forms) implements SnapshotPart {
 
 	}
 

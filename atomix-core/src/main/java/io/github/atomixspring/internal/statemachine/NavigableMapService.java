@@ -43,7 +43,7 @@ final class NavigableMapService extends MapService {
 	}
 
 	@Override
-	Result apply(Command command, @Nullable KeyForms spellings, long session, Context context) {
+	Result apply(Command command, @Nullable KeyForms forms, long session, Context context) {
 		if (command instanceof NavigableMapMessages.Poll poll) {
 			NavigableMap<Bytes, Cell> view = view(poll.range());
 			Map.Entry<Bytes, Cell> polled = poll.last() ? view.lastEntry() : view.firstEntry();
@@ -59,7 +59,7 @@ final class NavigableMapService extends MapService {
 			}
 			return new Result.Done();
 		}
-		return super.apply(command, spellings, session, context);
+		return super.apply(command, forms, session, context);
 	}
 
 	@Override

@@ -154,7 +154,7 @@ final class PrimitiveTable {
 		return perform(command, null, session);
 	}
 
-	private Result perform(Command command, @Nullable KeyForms spellings, SessionRecord session) {
+	private Result perform(Command command, @Nullable KeyForms forms, SessionRecord session) {
 		PrimitiveId target = command.target();
 		if (command instanceof MapMessages.MarkAsCache) {
 			return markAsCache(target, session);
@@ -183,7 +183,7 @@ final class PrimitiveTable {
 			service = Services.create(target);
 			this.services.put(target, service);
 		}
-		Result result = applyTo(service, command, spellings, session);
+		Result result = applyTo(service, command, forms, session);
 		if (this.marks.isBestEffort(target) && holdsLastingData(service)) {
 			this.marks.remove(target);
 		}
@@ -236,7 +236,7 @@ final class PrimitiveTable {
 		if (service != null) {
 			service.renew(renew, this.context);
 		}
-		return perform(renew.command(), renew.spellings(), session);
+		return perform(renew.command(), renew.forms(), session);
 	}
 
 	/**
@@ -256,7 +256,7 @@ final class PrimitiveTable {
 		}
 	}
 
-	private Result applyTo(Service service, Command command, @Nullable KeyForms spellings, SessionRecord session) {
+	private Result applyTo(Service service, Command command, @Nullable KeyForms forms, SessionRecord session) {
 		if (command instanceof Command.Create create) {
 			return create(service, create, session.id());
 		}
@@ -272,7 +272,7 @@ final class PrimitiveTable {
 			service.unlistened(session.id(), this.context);
 			return new Result.Done();
 		}
-		return service.isMissing() ? service.missing() : service.apply(command, spellings, session.id(), this.context);
+		return service.isMissing() ? service.missing() : service.apply(command, forms, session.id(), this.context);
 	}
 
 	private Result create(Service service, Command.Create create, long session) {

@@ -67,11 +67,11 @@ abstract class Service {
 	abstract Result apply(Command command, long session, Context context);
 
 	/**
-	 * Applies a command whose keys may be stored in another spelling.
-	 * @param spellings the unset fields of its keys, or null
+	 * Applies a command whose keys may be stored in another form.
+	 * @param forms the unset fields of its keys, or null
 	 * @param session the id of its session
 	 */
-	Result apply(Command command, @Nullable KeyForms spellings, long session, Context context) {
+	Result apply(Command command, @Nullable KeyForms forms, long session, Context context) {
 		return apply(command, session, context);
 	}
 

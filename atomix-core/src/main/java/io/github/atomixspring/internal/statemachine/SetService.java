@@ -49,16 +49,16 @@ final class SetService extends CellService {
 	}
 
 	@Override
-	Result apply(Command command, @Nullable KeyForms spellings, long session, Context context) {
+	Result apply(Command command, @Nullable KeyForms forms, long session, Context context) {
 		if (command instanceof SetMessages.Add add) {
-			return add(add.elements(), spellings, add.timeToLive(), context);
+			return add(add.elements(), forms, add.timeToLive(), context);
 		}
 		if (command instanceof SetMessages.Remove remove) {
-			return removed(resolve(remove.elements(), spellings, context), context);
+			return removed(resolve(remove.elements(), forms, context), context);
 		}
 		if (command instanceof SetMessages.Retain retain) {
 			TreeSet<Bytes> others = new TreeSet<>(cells().map().keySet());
-			resolve(retain.elements(), spellings, context).forEach(others::remove);
+			resolve(retain.elements(), forms, context).forEach(others::remove);
 			return removed(others, context);
 		}
 		return misfit(command);
@@ -72,13 +72,13 @@ final class SetService extends CellService {
 		return (write instanceof SetMessages.Remove) ? null : super.refusal(write);
 	}
 
-	private List<Bytes> resolve(List<byte[]> elements, @Nullable KeyForms spellings, Context context) {
+	private List<Bytes> resolve(List<byte[]> elements, @Nullable KeyForms forms, Context context) {
 		return IntStream.range(0, elements.size())
-			.mapToObj((i) -> resolve(context.asked(spellings, i, elements.get(i))))
+			.mapToObj((i) -> resolve(context.asked(forms, i, elements.get(i))))
 			.toList();
 	}
 
-	private Result add(List<byte[]> elements, @Nullable KeyForms spellings, long timeToLive, Context context) {
+	private Result add(List<byte[]> elements, @Nullable KeyForms forms, long timeToLive, Context context) {
 		Result.Failure refusal = Cells.refusal(timeToLive);
 		if (refusal != null) {
 			return refusal;
@@ -86,7 +86,7 @@ final class SetService extends CellService {
 		long effective = (timeToLive != 0) ? timeToLive : Math.max(0, setting(Setting.TIME_TO_LIVE, 0));
 		int before = cells().map().size();
 		for (int i = 0; i < elements.size(); i++) {
-			Bytes key = resolve(KeyForms.at(spellings, i, elements.get(i)));
+			Bytes key = resolve(KeyForms.at(forms, i, elements.get(i)));
 			if (!cells().map().containsKey(key)) {
 				cells().put(key, NOTHING, effective, context);
 			}
@@ -109,11 +109,10 @@ final class SetService extends CellService {
 	Result read(Query query, Context context) {
 		NavigableMap<Bytes, Cell> map = cells().map();
 		if (query instanceof SetMessages.Get get) {
-			return get(get.elements(), get.spellings(), context);
+			return get(get.elements(), get.forms(), context);
 		}
 		if (query instanceof SetMessages.Contains contains) {
-			return new Result.Flag(
-					map.keySet().containsAll(resolve(contains.elements(), contains.spellings(), context)));
+			return new Result.Flag(map.keySet().containsAll(resolve(contains.elements(), contains.forms(), context)));
 		}
 		if (query instanceof SetMessages.Size) {
 			return new Result.Number(map.size());

@@ -173,7 +173,7 @@ class GrownKeysTests {
 	}
 
 	@Test
-	void listenersOfAKeyHearOfItsSpellingsOnly() {
+	void listenersOfAKeyHearOfItsFormsOnly() {
 		DistributedMap<First, Integer> old = map(this.cluster, FIRSTS);
 		DistributedMap<Second, Integer> grown = map(this.cluster, Codecs.json(Second.class));
 		Second same = new Second(0, 0, new LongName("a", false), null);
@@ -188,7 +188,7 @@ class GrownKeysTests {
 	}
 
 	@Test
-	void nearCacheLearnsTheSpelling() {
+	void nearCacheLearnsTheForm() {
 		Release<First> old = new Release<>(First.class, First::grown, null);
 		Release<Third> grown = new Release<>(Third.class, null, null);
 		grown.map.get(FIRST.grown());
@@ -201,7 +201,7 @@ class GrownKeysTests {
 	}
 
 	@Test
-	void transactionConflictsWithAnotherSpelling() {
+	void transactionConflictsWithAnotherForm() {
 		Release<First> old = new Release<>(First.class, First::grown, null);
 		Release<Third> grown = new Release<>(Third.class, null, null);
 		List<Integer> read = new ArrayList<>();
@@ -216,7 +216,7 @@ class GrownKeysTests {
 	}
 
 	@Test
-	void retainAllInSeveralPartsKeepsOtherSpellings() {
+	void retainAllInSeveralPartsKeepsOtherForms() {
 		List<First> large = IntStream.range(0, 3).mapToObj((i) -> new First(i, new Name("x".repeat(300_000)))).toList();
 		Release<First> old = new Release<>(First.class, First::grown, null);
 		new Release<>(Third.class, null, null).set.addAll(large.stream().map(First::grown).toList());

@@ -102,8 +102,8 @@ class RenewalTests {
 			String key = random.ints(random.nextInt(6), 0, alphabet.length())
 				.mapToObj((at) -> alphabet.substring(at, at + 1))
 				.collect(Collectors.joining());
-			KeyForms spellings = new KeyForms(List.of(random.ints(random.nextInt(3), -1, 5).boxed().toList()));
-			assertThat(recorded.submit(writer, new Renew(MAP, List.of(), List.of(), put(key, i, 200), spellings)))
+			KeyForms forms = new KeyForms(List.of(random.ints(random.nextInt(3), -1, 5).boxed().toList()));
+			assertThat(recorded.submit(writer, new Renew(MAP, List.of(), List.of(), put(key, i, 200), forms)))
 				.isInstanceOf(Result.Updated.class);
 			recorded.elapse(1);
 			if (i % 100 == 0) {
