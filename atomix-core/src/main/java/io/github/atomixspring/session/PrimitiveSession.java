@@ -17,6 +17,7 @@
 package io.github.atomixspring.session;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
@@ -39,6 +40,14 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 public interface PrimitiveSession extends Session, SchedulerProvider {
+
+	/**
+	 * Returns why the cluster is paused in an outage of its registry.
+	 * @return the reason, or nothing unless the leader has said so lately
+	 */
+	default Optional<String> outage() {
+		return Optional.empty();
+	}
 
 	/**
 	 * Submits a command. Commands take effect in the order of the calls, each exactly

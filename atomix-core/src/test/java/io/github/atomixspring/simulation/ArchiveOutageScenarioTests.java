@@ -203,6 +203,25 @@ class ArchiveOutageScenarioTests extends AbstractScenarioTests {
 		this.nodes.forEach((node) -> join(number(node, "changed").incrementAndGet()));
 	}
 
+	@Test
+	void timedWaitForALockEndsWithTheLeaseAndAnUntimedOneGoesOn() {
+		formIdle(3);
+		// Another node could lose the lock a moment earlier, and so pass it on.
+		join(lock(this.nodes.get(1), "timed").lock());
+		LockHandle held = join(lock(this.nodes.get(1), "untimed").lock());
+		CompletableFuture<?> timed = lock(this.nodes.get(1), "timed").tryLock(Duration.ofMinutes(5));
+		CompletableFuture<LockHandle> untimed = lock(this.nodes.get(1), "untimed").lock();
+		this.cluster.registry.fail(RegistryModel.Mode.AWAY, this.nodes::contains, Duration.ofSeconds(60));
+		this.world.time.runFor(Duration.ofSeconds(20));
+		assertThat(timed).isNotDone();
+		this.world.time.runFor(Duration.ofSeconds(12));
+		assertFailed(timed, UnavailableException.class);
+		assertThat(held.isHeld()).isFalse();
+		assertThat(untimed).isNotDone();
+		assertThat(join(untimed).isHeld()).isTrue();
+		assertThat(join(lock(this.nodes.get(2), "timed").tryLock(Duration.ofSeconds(20)))).isPresent();
+	}
+
 	private void formIdle(int size) {
 		this.nodes = form(size, Settings.DEFAULTS.withArchive());
 		this.nodes.forEach((node) -> node.workload.counts = false);

@@ -27,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
@@ -106,6 +107,8 @@ public final class WaitList<T> {
 
 	private boolean suspended;
 
+	private boolean watchingForOutage;
+
 	private @Nullable PrimitiveClosedException closed;
 
 	/**
@@ -157,10 +160,11 @@ public final class WaitList<T> {
 	/**
 	 * Like {@link #limit}, for a wait whose empty outcome says that others have what it
 	 * asks for. Only the cluster can tell that, so without its word the wait ends with
-	 * {@link UnavailableException}.
+	 * {@link UnavailableException}, and early if the cluster pauses in an outage.
 	 * @param timeout the time, positive
 	 */
 	public void limitAcquisition(Wait<T> wait, Duration timeout) {
+		wait.markLimited();
 		after(timeout, wait, () -> {
 			wait.markOverdue();
 			if (wait.isQueued() || timeout.compareTo(ANSWER_TIME) >= 0) {
@@ -170,6 +174,28 @@ public final class WaitList<T> {
 				after(ANSWER_TIME.minus(timeout), wait, () -> timeOut(wait, ANSWER_TIME));
 			}
 		});
+	}
+
+	// The session is suspended before the leader has told it why.
+	private void watchForOutage() {
+		if (this.suspended && !isIdle() && !this.watchingForOutage) {
+			this.watchingForOutage = true;
+			this.session.schedule(PAUSE, () -> this.mailbox.execute(() -> {
+				this.watchingForOutage = false;
+				this.session.outage().ifPresent(this::endAcquisitions);
+				watchForOutage();
+			}));
+		}
+	}
+
+	private void endAcquisitions(String outage) {
+		List<Wait<T>> limited = Stream.concat(this.waiting.values().stream(), this.withoutSession.stream())
+			.filter(Wait::isLimited)
+			.toList();
+		for (Wait<T> wait : limited) {
+			withdraw(wait, new UnavailableException(
+					outage + ". The wait for '" + this.id.name() + "' has ended, and nothing was acquired", null));
+		}
 	}
 
 	private void after(Duration delay, Wait<T> wait, Runnable step) {
@@ -493,6 +519,7 @@ public final class WaitList<T> {
 			}
 			default -> throw new IllegalStateException("Unknown state " + state);
 		}
+		watchForOutage();
 	}
 
 	private void sessionLost(Wait<T> wait) {

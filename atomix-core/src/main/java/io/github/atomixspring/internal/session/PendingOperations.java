@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.session;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -503,6 +504,10 @@ final class PendingOperations {
 			failed.forEach((command) -> command.completeInOutage(current, reason));
 			failedQueries.forEach((query) -> query.future.completeExceptionally(Failures.inOutage(reason)));
 		});
+	}
+
+	Optional<String> outage() {
+		return this.pause.outage(this.section.now());
 	}
 
 	private static void timeOut(PendingCommand command, long session, String within) {

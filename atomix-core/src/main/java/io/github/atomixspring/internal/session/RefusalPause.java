@@ -17,6 +17,7 @@
 package io.github.atomixspring.internal.session;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import io.github.atomixspring.internal.protocol.Command;
@@ -66,9 +67,14 @@ final class RefusalPause {
 	 * @throws UnavailableException if it is
 	 */
 	void checkOutage(long now) {
-		if (this.outage != null && now - this.outageEnd < 0) {
-			throw Failures.inOutage(this.outage);
+		Optional<String> reason = outage(now);
+		if (reason.isPresent()) {
+			throw Failures.inOutage(reason.get());
 		}
+	}
+
+	Optional<String> outage(long now) {
+		return (now - this.outageEnd < 0) ? Optional.ofNullable(this.outage) : Optional.empty();
 	}
 
 	/**

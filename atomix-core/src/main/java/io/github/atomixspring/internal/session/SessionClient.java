@@ -18,6 +18,7 @@ package io.github.atomixspring.internal.session;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -281,6 +282,11 @@ public final class SessionClient implements PrimitiveSession, AutoCloseable {
 	@Override
 	public Duration operationTimeout() {
 		return this.config.operationTimeout();
+	}
+
+	@Override
+	public Optional<String> outage() {
+		return this.section.call(this.operations::outage);
 	}
 
 	@Override
