@@ -37,6 +37,8 @@ import io.github.atomixspring.messaging.TopicListener;
 import io.github.atomixspring.primitive.Registration;
 import io.github.atomixspring.primitive.UnavailableException;
 import io.github.atomixspring.primitive.UnknownOutcomeException;
+import io.github.atomixspring.session.Session;
+import io.github.atomixspring.session.SessionState;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,8 @@ final class Evictions {
 	private static final Duration START_TIMEOUT = Duration.ofSeconds(3);
 
 	private final Scheduler scheduler;
+
+	private final Session session;
 
 	private final UUID sender;
 
@@ -80,8 +84,11 @@ final class Evictions {
 
 	private volatile @Nullable LeasedSubscription subscription;
 
+	private volatile @Nullable Registration sessionListener;
+
 	Evictions(Atomix atomix, String topic, Duration timeout, Map<String, CoherentCache> caches) {
 		this.scheduler = Schedulers.of(atomix);
+		this.session = atomix.session();
 		this.sender = this.scheduler.randomUuid();
 		this.topic = atomix.topic(topic, Eviction.class);
 		this.timeout = timeout;
@@ -94,6 +101,7 @@ final class Evictions {
 				() -> this.topic.async().subscribeLeased(new Receiver()).thenApply(Registration.class::cast));
 		this.registration = standing;
 		standing.open();
+		this.sessionListener = this.session.addListener((id, state) -> warnIfBypassed(state));
 		List.copyOf(this.owed).forEach(this::clearEverywhere);
 		// So that the first calls are cached, unless the cluster is not there yet.
 		CompletableFuture<Void> subscribed = standing.registered()
@@ -104,7 +112,18 @@ final class Evictions {
 		}));
 	}
 
+	private void warnIfBypassed(SessionState state) {
+		if (state == SessionState.SUSPENDED && !this.caches.isEmpty()) {
+			logger.warn("Local caches are bypassed until the cluster is available, because this instance could miss "
+					+ "evictions. Each call of a @Cacheable method now runs that method");
+		}
+	}
+
 	void stop() {
+		Registration listener = this.sessionListener;
+		if (listener != null) {
+			listener.close();
+		}
 		RetryingRegistration<Registration> standing = this.registration;
 		this.registration = null;
 		if (standing != null) {
