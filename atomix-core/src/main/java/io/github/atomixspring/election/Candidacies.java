@@ -17,6 +17,7 @@
 package io.github.atomixspring.election;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -69,6 +70,11 @@ final class Candidacies {
 	private final Map<String, Candidacy> candidacies = new ConcurrentHashMap<>();
 
 	/**
+	 * The last resignation of each candidate, until the cluster has confirmed it.
+	 */
+	private final Map<String, CompletableFuture<Result>> resignations = new HashMap<>();
+
+	/**
 	 * Creates an empty instance.
 	 * @param session the session of the node
 	 * @param id the election
@@ -87,6 +93,15 @@ final class Candidacies {
 		return candidate != null && this.candidacies.containsKey(candidate);
 	}
 
+	/**
+	 * Returns whether a candidate leads if the last event has said so. It does not while
+	 * its resignation may have made another one the leader, unknown to this node.
+	 */
+	boolean mayLead(String candidate) {
+		Candidacy candidacy = this.candidacies.get(candidate);
+		return candidacy != null && !candidacy.followsResignation();
+	}
+
 	boolean isEmpty() {
 		return this.candidacies.isEmpty();
 	}
@@ -97,7 +112,8 @@ final class Candidacies {
 	 * @param caller is told the leadership
 	 */
 	void campaign(String candidate, CompletableFuture<Leadership> caller) {
-		Candidacy candidacy = this.candidacies.computeIfAbsent(candidate, Candidacy::new);
+		Candidacy candidacy = this.candidacies.computeIfAbsent(candidate,
+				(name) -> new Candidacy(name, this.resignations.remove(name) != null));
 		boolean first = !candidacy.hasCallers();
 		candidacy.addCaller(caller);
 		if (first) {
@@ -201,8 +217,11 @@ final class Candidacies {
 	}
 
 	private CompletableFuture<Result> leave(String candidate) {
-		return this.cleanup.submit(new ElectionMessages.Resign(this.id, candidate),
+		CompletableFuture<Result> resignation = this.cleanup.submit(new ElectionMessages.Resign(this.id, candidate),
 				() -> !this.candidacies.containsKey(candidate));
+		this.resignations.put(candidate, resignation);
+		resignation.thenRun(() -> this.mailbox.execute(() -> this.resignations.remove(candidate, resignation)));
+		return resignation;
 	}
 
 	/**
@@ -271,6 +290,7 @@ final class Candidacies {
 	 * Called in the mailbox when the session has ended.
 	 */
 	void sessionLost() {
+		this.resignations.clear();
 		this.candidacies.values().forEach((candidacy) -> {
 			candidacy.nextAttempt();
 			candidacy.entered(false);

@@ -36,11 +36,18 @@ final class Candidacy {
 	private boolean entered;
 
 	/**
+	 * Read by any thread.
+	 */
+	private volatile boolean followsResignation;
+
+	/**
 	 * Creates a candidacy that is not entered yet.
 	 * @param name the name of the candidate
+	 * @param followsResignation whether an earlier resignation is not confirmed
 	 */
-	Candidacy(String name) {
+	Candidacy(String name, boolean followsResignation) {
 		this.name = name;
+		this.followsResignation = followsResignation;
 	}
 
 	String name() {
@@ -69,6 +76,12 @@ final class Candidacy {
 
 	void entered(boolean newEntered) {
 		this.entered = newEntered;
+		// The answer to the campaign comes after the event of any earlier resignation.
+		this.followsResignation &= !newEntered;
+	}
+
+	boolean followsResignation() {
+		return this.followsResignation;
 	}
 
 	boolean hasCallers() {

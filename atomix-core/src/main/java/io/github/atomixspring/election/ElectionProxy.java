@@ -133,9 +133,12 @@ final class ElectionProxy extends AbstractPrimitive implements DistributedLeader
 	public boolean isLeader(String candidate) {
 		check(candidate);
 		checkOpen();
+		// Asked first, since the leadership is up to date once that is true.
+		boolean mayLead = this.candidacies.mayLead(candidate);
 		ElectionMessages.Leadership leadership = this.known;
-		return leadership != null && candidate.equals(leadership.leader()) && this.candidacies.contains(candidate)
-				&& session().isLive() && leadership.leaderSession() == session().id();
+		return mayLead && leadership != null && candidate.equals(leadership.leader())
+				&& this.candidacies.contains(candidate) && session().isLive()
+				&& leadership.leaderSession() == session().id();
 	}
 
 	@Override

@@ -98,6 +98,35 @@ class ElectionProxyTests {
 	}
 
 	@Test
+	void leaderThatResignsAndCampaignsAtOnceDoesNotLeadBesideItsSuccessor() {
+		Deque<Runnable> inTransit = new ArrayDeque<>();
+		this.election.observe(this.events::add);
+		this.election.campaign("a");
+		this.other.campaign("b");
+		this.session.withTransport(inTransit::add);
+		this.election.async().resign("a");
+		this.election.async().campaign("a");
+		assertThat(this.other.isLeader("b")).isTrue();
+		while (!inTransit.isEmpty()) {
+			assertThat(this.election.isLeader("a")).isFalse();
+			inTransit.remove().run();
+		}
+		this.session.withTransport(Runnable::run);
+		this.other.resign("b");
+		assertThat(this.election.isLeader("a")).isTrue();
+	}
+
+	@Test
+	void leaderWhoseResignationIsRefusedLeadsAgainAfterItsNextCampaign() {
+		this.election.campaign("a");
+		this.session.refuse(ElectionMessages.Resign.class);
+		assertThat(this.election.async().resign("a")).isCompletedExceptionally();
+		this.election.campaign("a");
+		this.cluster.advance(Duration.ofSeconds(2));
+		assertThat(this.election.isLeader("a")).isTrue();
+	}
+
+	@Test
 	void campaigningTwiceDoesNothing() {
 		Leadership first = this.election.campaign("a");
 		assertThat(this.election.campaign("a")).isEqualTo(first);
