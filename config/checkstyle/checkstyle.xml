@@ -10,7 +10,7 @@
 	<!-- The checks of the Spring projects; the license header is theirs, with a single year. -->
 	<module name="io.spring.javaformat.checkstyle.SpringChecks">
 		<property name="headerCopyrightPattern" value="20\d\d" />
-		<!-- Both checks are repeated below: without the author tag, and with required tags on the API only. -->
+		<!-- Both checks are repeated below: without the author tag, and without required tags. -->
 		<property name="excludes" value="com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocTypeCheck,com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocMethodCheck" />
 		<!-- AssertJ, Awaitility, BDDMockito, Mockito and Spring's test DSLs are allowed by SpringChecks itself. -->
 		<property name="avoidStaticImportExcludes"
@@ -33,10 +33,6 @@
 		<module name="com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocMethodCheck">
 			<property name="allowMissingParamTags" value="true" />
 			<property name="allowMissingReturnTag" value="true" />
-		</module>
-		<module name="com.puppycrawl.tools.checkstyle.checks.javadoc.JavadocMethodCheck">
-			<property name="id" value="api" />
-			<property name="accessModifiers" value="public, protected" />
 		</module>
 		<module name="com.puppycrawl.tools.checkstyle.checks.javadoc.MissingJavadocTypeCheck">
 			<property name="scope" value="package" />

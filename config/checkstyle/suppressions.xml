@@ -4,7 +4,7 @@
 		"https://checkstyle.org/dtds/suppressions_1_2.dtd">
 <suppressions>
 	<suppress files="[\\/]src[\\/]test[\\/]java[\\/]" checks="Javadoc" />
-	<!-- Only the API needs @since, @param and @return: not tests, what is not published, or what is internal. -->
+	<!-- Only the API needs @since: not tests, what is not published, or what is internal. -->
 	<suppress files="[\\/]src[\\/]test[\\/]java[\\/]" id="api" />
 	<suppress files="[\\/]atomix-(benchmarks|faults|spring-sample)[\\/]" id="api" />
 	<suppress files="[\\/]io[\\/]github[\\/]atomixspring[\\/]internal[\\/]" id="api" />

@@ -115,20 +115,17 @@ public interface Atomix extends AutoCloseable {
 
 	/**
 	 * Returns the session of the node.
-	 * @return the session
 	 */
 	Session session();
 
 	/**
 	 * Returns a lock.
-	 * @param name the name
 	 * @return the lock
 	 */
 	DistributedLock lock(String name);
 
 	/**
 	 * Returns a semaphore.
-	 * @param name the name
 	 * @param permits the number of permits, zero or more. If the running nodes ask for
 	 * different numbers, the smallest one holds for all
 	 * @return the semaphore
@@ -137,7 +134,6 @@ public interface Atomix extends AutoCloseable {
 
 	/**
 	 * Returns a count-down latch.
-	 * @param name the name
 	 * @param count the initial count, zero or more. The first caller that creates the
 	 * primitive fixes this value for the whole cluster
 	 * @return the latch
@@ -146,7 +142,6 @@ public interface Atomix extends AutoCloseable {
 
 	/**
 	 * Returns a cyclic barrier.
-	 * @param name the name
 	 * @param parties the number of parties that must arrive, one or more. The first
 	 * caller that creates the primitive fixes this value for the whole cluster
 	 * @return the barrier
@@ -155,7 +150,6 @@ public interface Atomix extends AutoCloseable {
 
 	/**
 	 * Returns a leader election.
-	 * @param name the name
 	 * @return the election
 	 */
 	DistributedLeaderElection election(String name);
@@ -163,15 +157,12 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a group in which members that have failed stay listed until they are
 	 * removed.
-	 * @param name the name
 	 * @return the group
 	 */
 	DistributedGroup group(String name);
 
 	/**
 	 * Returns a group with options.
-	 * @param name the name
-	 * @param options the options
 	 * @return the group
 	 */
 	DistributedGroup group(String name, GroupOptions options);
@@ -180,7 +171,6 @@ public interface Atomix extends AutoCloseable {
 	 * Returns a map whose keys and values are encoded as their declared types.
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
-	 * @param name the name
 	 * @param keyType the type of the keys
 	 * @param valueType the type of the values
 	 * @return the map
@@ -191,8 +181,6 @@ public interface Atomix extends AutoCloseable {
 	 * Returns a map with options.
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
-	 * @param name the name
-	 * @param options the options
 	 * @return the map
 	 */
 	<K, V> DistributedMap<K, V> map(String name, MapOptions<K, V> options);
@@ -202,7 +190,6 @@ public interface Atomix extends AutoCloseable {
 	 * their declared types.
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
-	 * @param name the name
 	 * @param keyType the type of the keys, which
 	 * {@link io.github.atomixspring.codec.OrderedCodecs#forType(Class)} must support
 	 * @param valueType the type of the values
@@ -214,7 +201,6 @@ public interface Atomix extends AutoCloseable {
 	 * Returns a map that is sorted by its keys, with options.
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
-	 * @param name the name
 	 * @param options the options; the codec of the keys must be an
 	 * {@link io.github.atomixspring.codec.OrderedCodec}
 	 * @return the map
@@ -224,7 +210,6 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a map of counters whose keys are encoded as their declared type.
 	 * @param <K> the type of the keys
-	 * @param name the name
 	 * @param keyType the type of the keys
 	 * @return the map
 	 */
@@ -233,8 +218,6 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a map of counters with options.
 	 * @param <K> the type of the keys
-	 * @param name the name
-	 * @param options the options
 	 * @return the map
 	 */
 	<K> DistributedCounterMap<K> counterMap(String name, CounterMapOptions<K> options);
@@ -242,7 +225,6 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a tree whose values are encoded as their declared type.
 	 * @param <V> the type of the values
-	 * @param name the name
 	 * @param valueType the type of the values
 	 * @return the tree
 	 */
@@ -251,8 +233,6 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a tree with options.
 	 * @param <V> the type of the values
-	 * @param name the name
-	 * @param options the options
 	 * @return the tree
 	 */
 	<V> DistributedTree<V> tree(String name, TreeOptions<V> options);
@@ -262,7 +242,6 @@ public interface Atomix extends AutoCloseable {
 	 * values in insertion order.
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
-	 * @param name the name
 	 * @param keyType the type of the keys
 	 * @param valueType the type of the values
 	 * @return the multimap
@@ -273,8 +252,6 @@ public interface Atomix extends AutoCloseable {
 	 * Returns a multimap with options.
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
-	 * @param name the name
-	 * @param options the options
 	 * @return the multimap
 	 */
 	<K, V> DistributedMultimap<K, V> multimap(String name, MultimapOptions<K, V> options);
@@ -282,7 +259,6 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a set whose elements are encoded as their declared type.
 	 * @param <E> the type of the elements
-	 * @param name the name
 	 * @param type the type of the elements
 	 * @return the set
 	 */
@@ -291,8 +267,6 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a set with options.
 	 * @param <E> the type of the elements
-	 * @param name the name
-	 * @param options the options
 	 * @return the set
 	 */
 	<E> DistributedSet<E> set(String name, SetOptions<E> options);
@@ -300,7 +274,6 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns an unbounded queue whose elements are encoded as their declared type.
 	 * @param <E> the type of the elements
-	 * @param name the name
 	 * @param type the type of the elements
 	 * @return the queue
 	 */
@@ -309,8 +282,6 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a queue with options.
 	 * @param <E> the type of the elements
-	 * @param name the name
-	 * @param options the options
 	 * @return the queue
 	 */
 	<E> DistributedQueue<E> queue(String name, QueueOptions<E> options);
@@ -318,7 +289,6 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a value that is encoded as its declared type.
 	 * @param <V> the type of the value
-	 * @param name the name
 	 * @param type the type of the value
 	 * @return the value
 	 */
@@ -327,38 +297,30 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a value with options.
 	 * @param <V> the type of the value
-	 * @param name the name
-	 * @param options the options
 	 * @return the value
 	 */
 	<V> DistributedValue<V> value(String name, ValueOptions<V> options);
 
 	/**
 	 * Returns an atomic long.
-	 * @param name the name
 	 * @return the number
 	 */
 	DistributedLong atomicLong(String name);
 
 	/**
 	 * Returns an atomic long with options.
-	 * @param name the name
-	 * @param options the options
 	 * @return the number
 	 */
 	DistributedLong atomicLong(String name, LongOptions options);
 
 	/**
 	 * Returns a generator of unique ids, which fetches 1,000 ids at a time.
-	 * @param name the name
 	 * @return the generator
 	 */
 	DistributedIdGenerator idGenerator(String name);
 
 	/**
 	 * Returns a generator of unique ids with options.
-	 * @param name the name
-	 * @param options the options
 	 * @return the generator
 	 */
 	DistributedIdGenerator idGenerator(String name, IdGeneratorOptions options);
@@ -366,7 +328,6 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a topic whose messages are encoded as their declared type.
 	 * @param <T> the type of the messages
-	 * @param name the name
 	 * @param type the type of the messages
 	 * @return the topic
 	 */
@@ -375,8 +336,6 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a topic with a codec.
 	 * @param <T> the type of the messages
-	 * @param name the name
-	 * @param codec the codec
 	 * @return the topic
 	 */
 	<T> DistributedTopic<T> topic(String name, Codec<T> codec);
@@ -385,7 +344,6 @@ public interface Atomix extends AutoCloseable {
 	 * Returns a task queue with a capacity of 100,000 tasks, which are encoded as their
 	 * declared type.
 	 * @param <T> the type of the tasks
-	 * @param name the name
 	 * @param type the type of the tasks
 	 * @return the task queue
 	 */
@@ -394,8 +352,6 @@ public interface Atomix extends AutoCloseable {
 	/**
 	 * Returns a task queue with options.
 	 * @param <T> the type of the tasks
-	 * @param name the name
-	 * @param options the options
 	 * @return the task queue
 	 */
 	<T> DistributedTaskQueue<T> taskQueue(String name, TaskQueueOptions<T> options);
@@ -410,7 +366,6 @@ public interface Atomix extends AutoCloseable {
 
 	/**
 	 * Returns a message bus.
-	 * @param name the name
 	 * @return the message bus
 	 */
 	DistributedMessageBus messageBus(String name);

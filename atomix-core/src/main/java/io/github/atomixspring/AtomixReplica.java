@@ -238,7 +238,6 @@ public final class AtomixReplica extends AbstractNode {
 	/**
 	 * Returns the metrics of the Raft server of this member. They only exist while the
 	 * server is running.
-	 * @return the metrics
 	 */
 	public RaftMetrics raftMetrics() {
 		return this.member.metrics();
@@ -296,7 +295,6 @@ public final class AtomixReplica extends AbstractNode {
 	 * {@linkplain Member#listener() listener}. Add it to the configuration of the other
 	 * members before their next start; until then they know it from the cluster. Adding
 	 * an existing member with the same address changes nothing.
-	 * @param member the member
 	 * @param timeout how long to try
 	 * @return a future that completes when the member has joined. It fails with
 	 * {@link io.github.atomixspring.cluster.MembershipException} if the member cannot be
@@ -597,8 +595,6 @@ public final class AtomixReplica extends AbstractNode {
 		/**
 		 * Sets the {@linkplain #archive(ClusterArchive) archive} and the
 		 * {@linkplain #persistence options} for it.
-		 * @param archive the archive
-		 * @param options the options
 		 * @return this builder
 		 */
 		public Builder archive(ClusterArchive archive, PersistenceOptions options) {
@@ -608,7 +604,6 @@ public final class AtomixReplica extends AbstractNode {
 		/**
 		 * Sets whether and how a cluster with a registry uses its archive. A replica that
 		 * turns persistence off needs no archive.
-		 * @param options the options
 		 * @return this builder
 		 */
 		public Builder persistence(PersistenceOptions options) {

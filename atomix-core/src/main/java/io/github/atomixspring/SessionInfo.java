@@ -21,7 +21,6 @@ import java.time.Duration;
 /**
  * An open session of the cluster. A node has one session with each partition.
  *
- * @param id the id
  * @param node the id of its node
  * @param timeout the time without contact after which the cluster ends the session
  * @param remaining the time until the session ends unless its node contacts the cluster,

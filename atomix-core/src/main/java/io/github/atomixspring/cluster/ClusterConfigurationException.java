@@ -37,7 +37,6 @@ public class ClusterConfigurationException extends AtomixException {
 	/**
 	 * Creates an exception with a cause.
 	 * @param message what is wrong and what to do
-	 * @param cause the cause
 	 */
 	public ClusterConfigurationException(String message, @Nullable Throwable cause) {
 		super(message, cause);

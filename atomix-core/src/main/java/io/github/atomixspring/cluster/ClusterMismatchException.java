@@ -33,7 +33,6 @@ public class ClusterMismatchException extends AtomixException {
 
 	/**
 	 * Creates an exception.
-	 * @param directory the directory
 	 * @param message to whom it belongs and what to do
 	 */
 	public ClusterMismatchException(Path directory, String message) {
@@ -43,7 +42,6 @@ public class ClusterMismatchException extends AtomixException {
 
 	/**
 	 * Returns the directory.
-	 * @return the directory
 	 */
 	public Path directory() {
 		return this.directory;

@@ -66,7 +66,6 @@ public record Member(String id, String host, int port, boolean listener) {
 	/**
 	 * Parses {@code id=host:port} or {@code host:port}, in which case the address is the
 	 * id. IPv6 addresses are written in brackets.
-	 * @param text the text
 	 * @return the voting member
 	 * @throws IllegalArgumentException if the text is malformed; the message names the
 	 * part and the rule

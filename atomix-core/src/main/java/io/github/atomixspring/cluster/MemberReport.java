@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The status that a configured member reported about itself.
  *
- * @param member the member
  * @param status its status, or null if it did not answer in time
  * @param error why there is no status, or null if there is one
  * @since 0.1.0

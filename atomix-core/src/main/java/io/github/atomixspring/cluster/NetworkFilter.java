@@ -48,7 +48,6 @@ public interface NetworkFilter {
 	 * <p>
 	 * A delayed message is overtaken by later ones. A delayed request still arrives if
 	 * its connection has closed in the meantime; only its reply is lost.
-	 * @param message the message
 	 * @param delivery hands the message to its receiver each time it is run, on any
 	 * thread, and may block while the receiver handles it
 	 */

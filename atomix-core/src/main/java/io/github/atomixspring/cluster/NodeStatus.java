@@ -30,7 +30,6 @@ import org.jspecify.annotations.Nullable;
  * @param problem what is wrong and what to do, or null
  * @param role its Raft role
  * @param leader the node id of the Raft leader, or null if none is known
- * @param term the term
  * @param lastIndex the index of the last log entry
  * @param commitIndex the index of the last committed entry
  * @param appliedIndex the index of the last applied entry
@@ -63,13 +62,11 @@ public record NodeStatus(String cluster, @Nullable String clusterId, String node
 	 * @param problem what is wrong and what to do, or null
 	 * @param role its Raft role
 	 * @param leader the node id of the leader, or null
-	 * @param term the term
 	 * @param lastIndex the index of the last log entry
 	 * @param commitIndex the index of the last committed entry
 	 * @param appliedIndex the index of the last applied entry
 	 * @param snapshotIndex the index of the last snapshot, or -1
 	 * @param digest the last computed digest of the state, or null
-	 * @param members the members
 	 */
 	public NodeStatus(String cluster, @Nullable String clusterId, String node, NodeState state,
 			@Nullable String problem, Role role, @Nullable String leader, long term, long lastIndex, long commitIndex,
@@ -85,7 +82,6 @@ public record NodeStatus(String cluster, @Nullable String clusterId, String node
 	 * @param node the id of the node
 	 * @param state the state of its Raft server
 	 * @param problem what is wrong and what to do, or null
-	 * @param members the members
 	 * @param partitions the status of each partition, at least one
 	 * @param storage its free disk space, or null
 	 * @param memory the use of its heap, or null

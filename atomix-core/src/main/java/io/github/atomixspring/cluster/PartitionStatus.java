@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * @param partition the number of the partition, from 0
  * @param role the Raft role of the node in this partition
  * @param leader the node id of its leader, or null if none is known
- * @param term the term
  * @param lastIndex the index of the last log entry
  * @param commitIndex the index of the last committed entry
  * @param appliedIndex the index of the last applied entry

@@ -33,8 +33,6 @@ public class PortInUseException extends AtomixException {
 	/**
 	 * Creates an exception.
 	 * @param host the host to which the server binds
-	 * @param port the port
-	 * @param cause the cause
 	 */
 	public PortInUseException(String host, int port, @Nullable Throwable cause) {
 		super("The port " + port + " of " + host + " is already in use: stop the process that listens there,"
@@ -45,7 +43,6 @@ public class PortInUseException extends AtomixException {
 
 	/**
 	 * Returns the host.
-	 * @return the host
 	 */
 	public String host() {
 		return this.host;
@@ -53,7 +50,6 @@ public class PortInUseException extends AtomixException {
 
 	/**
 	 * Returns the port.
-	 * @return the port
 	 */
 	public int port() {
 		return this.port;

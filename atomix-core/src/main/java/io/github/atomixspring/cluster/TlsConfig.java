@@ -147,7 +147,6 @@ public final class TlsConfig {
 
 	/**
 	 * Returns the credentials that are used now.
-	 * @return the credentials
 	 */
 	public TlsCredentials credentials() {
 		return Objects.requireNonNull(this.credentials.get());

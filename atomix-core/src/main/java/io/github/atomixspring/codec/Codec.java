@@ -30,7 +30,6 @@ public interface Codec<T> {
 
 	/**
 	 * Encodes a value.
-	 * @param value the value
 	 * @return its bytes
 	 * @throws CodecException if it cannot be encoded
 	 */
@@ -38,7 +37,6 @@ public interface Codec<T> {
 
 	/**
 	 * Decodes a value.
-	 * @param bytes the bytes
 	 * @return the value
 	 * @throws CodecException if the bytes are not a valid value of this type
 	 */

@@ -29,7 +29,6 @@ public class CodecException extends AtomixException {
 	/**
 	 * Creates an exception.
 	 * @param message the type and the reason
-	 * @param cause the cause
 	 */
 	public CodecException(String message, @Nullable Throwable cause) {
 		super(message, cause);

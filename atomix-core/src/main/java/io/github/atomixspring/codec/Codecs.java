@@ -58,7 +58,6 @@ public final class Codecs {
 	 * Returns the default codec of a type: UTF-8 for strings, the bytes themselves for
 	 * byte arrays, a compact form for integral numbers, and JSON for everything else.
 	 * @param <T> the type of the values
-	 * @param type the type
 	 * @return the codec
 	 */
 	public static <T> Codec<T> forType(Class<T> type) {
@@ -69,7 +68,6 @@ public final class Codecs {
 	 * Returns the default codec of a type, which may be generic, such as
 	 * {@code List<Price>}.
 	 * @param <T> the type of the values; the caller answers for it being the given one
-	 * @param type the type
 	 * @return the codec
 	 */
 	public static <T> Codec<T> forType(Type type) {
@@ -91,7 +89,6 @@ public final class Codecs {
 	 * class hides from Jackson is left out, unless it is {@link Stored}. A value that
 	 * would not be read back unchanged is refused, or written with a warning.
 	 * @param <T> the type of the values
-	 * @param type the type
 	 * @return the codec
 	 */
 	public static <T> Codec<T> json(Class<T> type) {
@@ -101,7 +98,6 @@ public final class Codecs {
 	/**
 	 * Returns a codec that writes JSON, for a type that may be generic.
 	 * @param <T> the type of the values; the caller answers for it being the given one
-	 * @param type the type
 	 * @return the codec
 	 */
 	public static <T> Codec<T> json(Type type) {
@@ -131,7 +127,6 @@ public final class Codecs {
 	 * ignores, such as the order of a {@code LinkedHashMap}. Primitives apply this to
 	 * their key codecs automatically.
 	 * @param <T> the type of the keys
-	 * @param codec the codec
 	 * @return the variant, which is the codec itself unless it writes JSON
 	 */
 	public static <T> Codec<T> forKeys(Codec<T> codec) {
@@ -144,7 +139,6 @@ public final class Codecs {
 	 * would lose more than its class leaves out on purpose, because a cache can simply
 	 * skip it.
 	 * @param <T> the type of the values
-	 * @param codec the codec
 	 * @return the variant, which is the codec itself unless it writes JSON
 	 */
 	public static <T> Codec<T> forCaches(Codec<T> codec) {
@@ -155,7 +149,6 @@ public final class Codecs {
 	 * Checks the type of a JSON codec before any value is written. Logs a warning if a
 	 * property can only be stored while it is null or empty. Other codecs always pass the
 	 * check.
-	 * @param codec the codec
 	 * @throws CodecException if no value of its type can be stored
 	 */
 	public static void checkType(Codec<?> codec) {
@@ -168,7 +161,6 @@ public final class Codecs {
 	 * Returns whether the values of a codec are immutable, are equal exactly when their
 	 * bytes are equal, and are decoded without calling application code. This is true for
 	 * strings and numbers.
-	 * @param codec the codec
 	 * @return whether values are interchangeable with their bytes
 	 */
 	public static boolean isExact(Codec<?> codec) {
@@ -178,7 +170,6 @@ public final class Codecs {
 
 	/**
 	 * Returns the codec of strings as UTF-8.
-	 * @return the codec
 	 */
 	public static Codec<String> strings() {
 		return StringCodec.INSTANCE;
@@ -186,7 +177,6 @@ public final class Codecs {
 
 	/**
 	 * Returns the codec of byte arrays as they are.
-	 * @return the codec
 	 */
 	public static Codec<byte[]> bytes() {
 		return BytesCodec.INSTANCE;
@@ -195,7 +185,6 @@ public final class Codecs {
 	/**
 	 * Returns the codec of {@code long} values, which writes the fewest bytes that hold
 	 * the number, most significant first.
-	 * @return the codec
 	 */
 	public static Codec<Long> longs() {
 		return new NumberCodec<>(Long.class, Long.MIN_VALUE, Long.MAX_VALUE, (number) -> number);
@@ -203,7 +192,6 @@ public final class Codecs {
 
 	/**
 	 * Returns the codec of integers, in the form of {@link #longs()}.
-	 * @return the codec
 	 */
 	public static Codec<Integer> ints() {
 		return new NumberCodec<>(Integer.class, Integer.MIN_VALUE, Integer.MAX_VALUE, Long::intValue);

@@ -27,7 +27,6 @@ public interface EvolvedCodec<T> extends Codec<T> {
 
 	/**
 	 * Encodes a value as the earlier release did.
-	 * @param value the value
 	 * @return its bytes in the earlier format, which for most values are the same as
 	 * those of {@link #encode}
 	 * @throws CodecException if it cannot be encoded

@@ -49,7 +49,6 @@ public final class JsonCodecs {
 
 	/**
 	 * Returns the instance without additional modules, which {@link Codecs} uses.
-	 * @return the instance
 	 */
 	public static JsonCodecs defaults() {
 		return DEFAULTS;
@@ -68,8 +67,6 @@ public final class JsonCodecs {
 	 * Returns the codec of {@link Codecs#forType(Class)}, with the modules if it writes
 	 * JSON.
 	 * @param <T> the type of the values
-	 * @param type the type
-	 * @return the codec
 	 */
 	public <T> Codec<T> forType(Class<T> type) {
 		return forType((Type) type);
@@ -80,7 +77,6 @@ public final class JsonCodecs {
 	 * JSON.
 	 * @param <T> the type of the values, which must be the given one
 	 * @param type the type, which may be generic
-	 * @return the codec
 	 */
 	public <T> Codec<T> forType(Type type) {
 		Codec<T> natural = Codecs.findNatural(Objects.requireNonNull(type, "'type' must not be null"));
@@ -91,7 +87,6 @@ public final class JsonCodecs {
 	 * Returns the codec of {@link Codecs#json(Type)} with the modules.
 	 * @param <T> the type of the values, which must be the given one
 	 * @param type the type, which may be generic
-	 * @return the codec
 	 */
 	public <T> Codec<T> json(Type type) {
 		return create(Objects.requireNonNull(type, "'type' must not be null"), JsonCodec.Use.VALUES);

@@ -48,7 +48,6 @@ public final class OrderedCodecs {
 	 * {@code Short}, {@code Integer}, {@code Long}, {@code Double}, {@code Instant} or
 	 * {@code LocalDate}.
 	 * @param <T> the type of the values
-	 * @param type the type
 	 * @return the codec
 	 * @throws IllegalArgumentException if there is none: see
 	 * {@link OrderedCodec#mapped(java.util.function.Function, java.util.function.Function)}
@@ -68,7 +67,6 @@ public final class OrderedCodecs {
 	 * Returns the codec of strings as UTF-8, which sorts by code point. That is the order
 	 * of {@link String#compareTo}, except for characters outside the Basic Multilingual
 	 * Plane, which come last here.
-	 * @return the codec
 	 */
 	public static OrderedCodec<String> strings() {
 		return StringCodec.INSTANCE;
@@ -76,7 +74,6 @@ public final class OrderedCodecs {
 
 	/**
 	 * Returns the codec of byte arrays as they are, in the order of unsigned bytes.
-	 * @return the codec
 	 */
 	public static OrderedCodec<byte[]> bytes() {
 		return BytesCodec.INSTANCE;
@@ -85,7 +82,6 @@ public final class OrderedCodecs {
 	/**
 	 * Returns the codec of {@code long} values: eight bytes, most significant first, with
 	 * the sign bit inverted so that negative numbers come first.
-	 * @return the codec
 	 */
 	public static OrderedCodec<Long> longs() {
 		return new OrderedNumberCodec<>(Long.class, Long.BYTES, Long::longValue, (number) -> number);
@@ -93,7 +89,6 @@ public final class OrderedCodecs {
 
 	/**
 	 * Returns the codec of integers: four bytes in the form of {@link #longs()}.
-	 * @return the codec
 	 */
 	public static OrderedCodec<Integer> ints() {
 		return new OrderedNumberCodec<>(Integer.class, Integer.BYTES, Integer::longValue, Long::intValue);
@@ -102,7 +97,6 @@ public final class OrderedCodecs {
 	/**
 	 * Returns the codec of floating-point numbers, eight bytes in the order of
 	 * {@link Double#compare}.
-	 * @return the codec
 	 */
 	public static OrderedCodec<Double> doubles() {
 		return new OrderedNumberCodec<>(Double.class, Double.BYTES,
@@ -117,7 +111,6 @@ public final class OrderedCodecs {
 	/**
 	 * Returns the codec of dates as their days since 1970, in the form of
 	 * {@link #longs()}.
-	 * @return the codec
 	 */
 	public static OrderedCodec<LocalDate> dates() {
 		return new OrderedNumberCodec<>(LocalDate.class, Long.BYTES, LocalDate::toEpochDay, LocalDate::ofEpochDay);
@@ -126,7 +119,6 @@ public final class OrderedCodecs {
 	/**
 	 * Returns the codec of instants as their seconds since 1970, in the form of
 	 * {@link #longs()}, and their nanoseconds in four bytes.
-	 * @return the codec
 	 */
 	public static OrderedCodec<Instant> instants() {
 		return InstantCodec.INSTANCE;

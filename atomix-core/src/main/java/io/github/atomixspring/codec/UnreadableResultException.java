@@ -37,7 +37,6 @@ public class UnreadableResultException extends CodecException {
 	 * Creates an exception.
 	 * @param message what was done, and why the result cannot be decoded
 	 * @param contents what the operation would have returned, encoded
-	 * @param cause the cause
 	 */
 	public UnreadableResultException(String message, List<byte[]> contents, @Nullable Throwable cause) {
 		super(message, cause);

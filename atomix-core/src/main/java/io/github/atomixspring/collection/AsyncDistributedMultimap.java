@@ -36,48 +36,36 @@ public interface AsyncDistributedMultimap<K, V> {
 
 	/**
 	 * See {@link DistributedMultimap#put(Object, Object)}.
-	 * @param key the key
-	 * @param value the value
 	 * @return whether it was added
 	 */
 	CompletableFuture<Boolean> put(K key, V value);
 
 	/**
 	 * See {@link DistributedMultimap#put(Object, Object, Duration)}.
-	 * @param key the key
-	 * @param value the value
-	 * @param timeToLive the time to live
 	 * @return whether it was added
 	 */
 	CompletableFuture<Boolean> put(K key, V value, Duration timeToLive);
 
 	/**
 	 * See {@link DistributedMultimap#putAll(Object, Collection)}.
-	 * @param key the key
-	 * @param values the values
 	 * @return whether any was added
 	 */
 	CompletableFuture<Boolean> putAll(K key, Collection<? extends V> values);
 
 	/**
 	 * See {@link DistributedMultimap#putAll(Object, Collection, Duration)}.
-	 * @param key the key
-	 * @param values the values
-	 * @param timeToLive the time to live
 	 * @return whether any was added
 	 */
 	CompletableFuture<Boolean> putAll(K key, Collection<? extends V> values, Duration timeToLive);
 
 	/**
 	 * See {@link DistributedMultimap#get(Object)}.
-	 * @param key the key
 	 * @return the values
 	 */
 	CompletableFuture<List<V>> get(K key);
 
 	/**
 	 * See {@link DistributedMultimap#get(Object, ReadConsistency)}.
-	 * @param key the key
 	 * @param consistency the consistency of the read
 	 * @return the values
 	 */
@@ -85,22 +73,18 @@ public interface AsyncDistributedMultimap<K, V> {
 
 	/**
 	 * See {@link DistributedMultimap#remove(Object)}.
-	 * @param key the key
 	 * @return the values that were removed
 	 */
 	CompletableFuture<List<V>> remove(K key);
 
 	/**
 	 * See {@link DistributedMultimap#remove(Object, Object)}.
-	 * @param key the key
-	 * @param value the value
 	 * @return whether it was removed
 	 */
 	CompletableFuture<Boolean> remove(K key, V value);
 
 	/**
 	 * See {@link DistributedMultimap#replaceValues(Object, Collection)}.
-	 * @param key the key
 	 * @param values the new values
 	 * @return the values that were removed
 	 */
@@ -108,9 +92,7 @@ public interface AsyncDistributedMultimap<K, V> {
 
 	/**
 	 * See {@link DistributedMultimap#replaceValues(Object, Collection, Duration)}.
-	 * @param key the key
 	 * @param values the new values
-	 * @param timeToLive the time to live
 	 * @return the values that were removed
 	 */
 	CompletableFuture<List<V>> replaceValues(K key, Collection<? extends V> values, Duration timeToLive);
@@ -135,44 +117,36 @@ public interface AsyncDistributedMultimap<K, V> {
 
 	/**
 	 * See {@link DistributedMultimap#size(Object)}.
-	 * @param key the key
 	 * @return the number of values of the key
 	 */
 	CompletableFuture<Integer> size(K key);
 
 	/**
 	 * See {@link DistributedMultimap#containsKey(Object)}.
-	 * @param key the key
 	 * @return whether it has a value
 	 */
 	CompletableFuture<Boolean> containsKey(K key);
 
 	/**
 	 * See {@link DistributedMultimap#containsValue(Object)}.
-	 * @param value the value
 	 * @return whether a key has it
 	 */
 	CompletableFuture<Boolean> containsValue(V value);
 
 	/**
 	 * See {@link DistributedMultimap#containsEntry(Object, Object)}.
-	 * @param key the key
-	 * @param value the value
 	 * @return whether the key has it
 	 */
 	CompletableFuture<Boolean> containsEntry(K key, V value);
 
 	/**
 	 * See {@link DistributedMultimap#addListener(MultimapListener)}.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(MultimapListener<K, V> listener);
 
 	/**
 	 * See {@link DistributedMultimap#addListener(Object, MultimapListener)}.
-	 * @param key the key
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(K key, MultimapListener<K, V> listener);

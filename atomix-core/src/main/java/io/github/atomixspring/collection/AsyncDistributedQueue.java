@@ -39,14 +39,12 @@ public interface AsyncDistributedQueue<E> {
 
 	/**
 	 * See {@link DistributedQueue#offer(Object)}.
-	 * @param element the element
 	 * @return whether it was added
 	 */
 	CompletableFuture<Boolean> offer(E element);
 
 	/**
 	 * See {@link DistributedQueue#offer(Object, Duration)}.
-	 * @param element the element
 	 * @param timeout the maximum time to wait; zero or less does not wait
 	 * @return whether it was added; false if the timeout elapsed
 	 */
@@ -54,7 +52,6 @@ public interface AsyncDistributedQueue<E> {
 
 	/**
 	 * See {@link DistributedQueue#put(Object)}.
-	 * @param element the element
 	 * @return a future that completes when the element has been added
 	 */
 	CompletableFuture<Void> put(E element);
@@ -62,7 +59,6 @@ public interface AsyncDistributedQueue<E> {
 	/**
 	 * See {@link DistributedQueue#addAll(Collection)}, which throws where this completes
 	 * with false.
-	 * @param elements the elements
 	 * @return whether all were added; false if there is not enough space for all of them
 	 */
 	CompletableFuture<Boolean> addAll(Collection<? extends E> elements);
@@ -101,14 +97,12 @@ public interface AsyncDistributedQueue<E> {
 
 	/**
 	 * See {@link DistributedQueue#contains(Object)}.
-	 * @param element the element
 	 * @return whether the element is present
 	 */
 	CompletableFuture<Boolean> contains(E element);
 
 	/**
 	 * See {@link DistributedQueue#remove(Object)}.
-	 * @param element the element
 	 * @return whether one was removed
 	 */
 	CompletableFuture<Boolean> remove(E element);
@@ -133,7 +127,6 @@ public interface AsyncDistributedQueue<E> {
 
 	/**
 	 * See {@link DistributedQueue#addListener(QueueListener)}.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(QueueListener<E> listener);

@@ -34,44 +34,36 @@ public interface AsyncDistributedSet<E> {
 
 	/**
 	 * See {@link DistributedSet#add(Object)}.
-	 * @param element the element
 	 * @return whether it was added
 	 */
 	CompletableFuture<Boolean> add(E element);
 
 	/**
 	 * See {@link DistributedSet#add(Object, Duration)}.
-	 * @param element the element
-	 * @param timeToLive the time to live
 	 * @return whether it was added
 	 */
 	CompletableFuture<Boolean> add(E element, Duration timeToLive);
 
 	/**
 	 * See {@link DistributedSet#addAll(Collection)}.
-	 * @param elements the elements
 	 * @return whether any was added
 	 */
 	CompletableFuture<Boolean> addAll(Collection<? extends E> elements);
 
 	/**
 	 * See {@link DistributedSet#addAll(Collection, Duration)}.
-	 * @param elements the elements
-	 * @param timeToLive the time to live
 	 * @return whether any was added
 	 */
 	CompletableFuture<Boolean> addAll(Collection<? extends E> elements, Duration timeToLive);
 
 	/**
 	 * See {@link DistributedSet#remove(Object)}.
-	 * @param element the element
 	 * @return whether it was removed
 	 */
 	CompletableFuture<Boolean> remove(E element);
 
 	/**
 	 * See {@link DistributedSet#removeAll(Collection)}.
-	 * @param elements the elements
 	 * @return whether any was removed
 	 */
 	CompletableFuture<Boolean> removeAll(Collection<? extends E> elements);
@@ -91,14 +83,12 @@ public interface AsyncDistributedSet<E> {
 
 	/**
 	 * See {@link DistributedSet#contains(Object)}.
-	 * @param element the element
 	 * @return whether the element is present
 	 */
 	CompletableFuture<Boolean> contains(E element);
 
 	/**
 	 * See {@link DistributedSet#contains(Object, ReadConsistency)}.
-	 * @param element the element
 	 * @param consistency the consistency of the read
 	 * @return whether the element is present
 	 */
@@ -106,7 +96,6 @@ public interface AsyncDistributedSet<E> {
 
 	/**
 	 * See {@link DistributedSet#containsAll(Collection)}.
-	 * @param elements the elements
 	 * @return whether all are present
 	 */
 	CompletableFuture<Boolean> containsAll(Collection<? extends E> elements);
@@ -125,7 +114,6 @@ public interface AsyncDistributedSet<E> {
 
 	/**
 	 * See {@link DistributedSet#addListener(SetListener)}.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(SetListener<E> listener);

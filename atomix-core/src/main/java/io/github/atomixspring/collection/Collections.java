@@ -38,8 +38,6 @@ public final class Collections {
 	 * Creates the instance of a set.
 	 * @param <E> the type of the elements
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called once, when the instance is closed
 	 * @return the set
 	 */
@@ -52,8 +50,6 @@ public final class Collections {
 	 * Creates the instance of a queue.
 	 * @param <E> the type of the elements
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called once, when the instance is closed
 	 * @return the queue
 	 */
@@ -67,8 +63,6 @@ public final class Collections {
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called once, when the instance is closed
 	 * @return the multimap
 	 */
@@ -80,7 +74,6 @@ public final class Collections {
 	/**
 	 * Returns the elements of a set for transactions.
 	 * @param <E> the type of the elements
-	 * @param set the set
 	 * @return the elements, as cells that only are there
 	 * @throws IllegalArgumentException if it is another implementation
 	 */

@@ -43,8 +43,6 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	/**
 	 * Adds a value to a key, without a time to live. If the key already has the value,
 	 * nothing changes.
-	 * @param key the key
-	 * @param value the value
 	 * @return whether it was added
 	 */
 	boolean put(K key, V value);
@@ -52,8 +50,6 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	/**
 	 * Adds a value to a key; the value is removed after the given time. If the key
 	 * already has the value, it keeps its remaining time to live.
-	 * @param key the key
-	 * @param value the value
 	 * @param timeToLive the time to live, which must be positive; the entry lives at
 	 * least this long
 	 * @return whether it was added
@@ -62,16 +58,12 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 
 	/**
 	 * Adds several values to a key, without a time to live.
-	 * @param key the key
-	 * @param values the values
 	 * @return whether any was added
 	 */
 	boolean putAll(K key, Collection<? extends V> values);
 
 	/**
 	 * Adds several values to a key; they are removed after the given time.
-	 * @param key the key
-	 * @param values the values
 	 * @param timeToLive the time to live, which must be positive
 	 * @return whether any was added
 	 */
@@ -79,14 +71,12 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 
 	/**
 	 * Returns the values of a key.
-	 * @param key the key
 	 * @return a copy, in the order of the multimap; empty if there are none
 	 */
 	List<V> get(K key);
 
 	/**
 	 * Returns the values of a key with an explicit consistency.
-	 * @param key the key
 	 * @param consistency the consistency of the read
 	 * @return a copy, in the order of the multimap; empty if there are none
 	 */
@@ -94,15 +84,12 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 
 	/**
 	 * Removes a key with all its values.
-	 * @param key the key
 	 * @return the values that were removed, in the order of the multimap
 	 */
 	List<V> remove(K key);
 
 	/**
 	 * Removes one value of a key.
-	 * @param key the key
-	 * @param value the value
 	 * @return whether it was removed
 	 */
 	boolean remove(K key, V value);
@@ -110,7 +97,6 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	/**
 	 * Replaces all values of a key with others that have no time to live. All old values
 	 * are removed and all new ones are added, including those that occur in both.
-	 * @param key the key
 	 * @param values the new values; if there are none the key is removed
 	 * @return the values that were removed, in the order of the multimap
 	 */
@@ -118,7 +104,6 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 
 	/**
 	 * Replaces all values of a key with others that are removed after the given time.
-	 * @param key the key
 	 * @param values the new values
 	 * @param timeToLive the time to live, which must be positive
 	 * @return the values that were removed, in the order of the multimap
@@ -132,14 +117,11 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 
 	/**
 	 * Returns the number of entries: pairs of a key and a value.
-	 * @return the number
 	 */
 	int size();
 
 	/**
 	 * Returns the number of values of a key.
-	 * @param key the key
-	 * @return the number
 	 */
 	int size(K key);
 
@@ -151,22 +133,18 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 
 	/**
 	 * Returns whether a key has any value.
-	 * @param key the key
 	 * @return whether it has one
 	 */
 	boolean containsKey(K key);
 
 	/**
 	 * Returns whether any key has the given value. This scans all keys.
-	 * @param value the value
 	 * @return whether one has it
 	 */
 	boolean containsValue(V value);
 
 	/**
 	 * Returns whether a key has the given value.
-	 * @param key the key
-	 * @param value the value
 	 * @return whether the key has the value
 	 */
 	boolean containsEntry(K key, V value);
@@ -174,14 +152,12 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	/**
 	 * Returns the keys, in the order of their encoded bytes. Iterators fetch pages and
 	 * are weakly consistent. {@code Iterator.remove()} removes a key with all its values.
-	 * @return the keys
 	 */
 	Iterable<K> keys();
 
 	/**
 	 * Returns the entries, in the order of the encoded keys and then of the values.
 	 * Iterators fetch pages, are weakly consistent, and support {@code remove()}.
-	 * @return the entries
 	 */
 	Iterable<Map.Entry<K, V>> entries();
 
@@ -191,7 +167,6 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	 * events may have been missed: in a new session, after too many events were queued,
 	 * and when the multimap was destroyed. An event that cannot be decoded is logged and
 	 * skipped.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(MultimapListener<K, V> listener);
@@ -199,8 +174,6 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 	/**
 	 * Adds a listener for the events of one key, and for
 	 * {@link MultimapEvent.Type#RESYNC}.
-	 * @param key the key
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 * @see #addListener(MultimapListener)
 	 */
@@ -208,7 +181,6 @@ public interface DistributedMultimap<K, V> extends DistributedPrimitive {
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedMultimap<K, V> async();
 

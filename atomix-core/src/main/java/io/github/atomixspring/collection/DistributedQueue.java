@@ -54,7 +54,6 @@ public interface DistributedQueue<E> extends BlockingQueue<E>, DistributedPrimit
 	 * Appends an element, waiting for space if the queue is full. If the thread is
 	 * interrupted, there are two outcomes: either the element was not added and the
 	 * exception is thrown, or it was added and the thread keeps its interrupt flag.
-	 * @param element the element
 	 * @throws InterruptedException if the thread was interrupted and the element was not
 	 * added
 	 */
@@ -64,7 +63,6 @@ public interface DistributedQueue<E> extends BlockingQueue<E>, DistributedPrimit
 	/**
 	 * Appends an element, waiting for space at most the given time. After a timeout, one
 	 * more round trip determines whether the element was added just before.
-	 * @param element the element
 	 * @param timeout the maximum time to wait; zero or less does not wait
 	 * @return whether it was added; false if the timeout elapsed
 	 * @throws InterruptedException if the thread was interrupted and the element was not
@@ -84,7 +82,6 @@ public interface DistributedQueue<E> extends BlockingQueue<E>, DistributedPrimit
 
 	/**
 	 * Appends elements in one step, without waiting for space.
-	 * @param elements the elements
 	 * @return whether the queue changed
 	 * @throws IllegalStateException if there is not enough space for all elements. Then
 	 * none was added or, if they exceed about 512 KiB, possibly only the first parts
@@ -98,14 +95,12 @@ public interface DistributedQueue<E> extends BlockingQueue<E>, DistributedPrimit
 	 * events may have been missed: in a new session, after too many events were queued,
 	 * and when the queue was destroyed. An event that cannot be decoded is logged and
 	 * skipped.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(QueueListener<E> listener);
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedQueue<E> async();
 

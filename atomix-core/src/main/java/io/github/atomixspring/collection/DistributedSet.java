@@ -47,7 +47,6 @@ public interface DistributedSet<E> extends Set<E>, DistributedPrimitive {
 	/**
 	 * Adds an element if it is not present, with the default time to live of the set. An
 	 * element that is already present keeps its remaining time to live.
-	 * @param element the element
 	 * @return whether it was added
 	 */
 	@Override
@@ -56,7 +55,6 @@ public interface DistributedSet<E> extends Set<E>, DistributedPrimitive {
 	/**
 	 * Adds an element if it is not present; it is removed after the given time. An
 	 * element that is already present keeps its remaining time to live.
-	 * @param element the element
 	 * @param timeToLive the time to live, which must be positive; the entry lives at
 	 * least this long
 	 * @return whether it was added
@@ -66,7 +64,6 @@ public interface DistributedSet<E> extends Set<E>, DistributedPrimitive {
 	/**
 	 * Adds elements that are removed after the given time. Those that are already present
 	 * keep their remaining time to live.
-	 * @param elements the elements
 	 * @param timeToLive the time to live, which must be positive
 	 * @return whether any was added
 	 */
@@ -74,7 +71,6 @@ public interface DistributedSet<E> extends Set<E>, DistributedPrimitive {
 
 	/**
 	 * Returns whether an element is present, with an explicit consistency.
-	 * @param element the element
 	 * @param consistency the consistency of the read
 	 * @return whether the element is present
 	 */
@@ -85,14 +81,12 @@ public interface DistributedSet<E> extends Set<E>, DistributedPrimitive {
 	 * a new session. It receives a {@link SetEvent.Type#RESYNC} event whenever events may
 	 * have been missed: in a new session, after too many events were queued, and when the
 	 * set was destroyed. An event that cannot be decoded is logged and skipped.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(SetListener<E> listener);
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedSet<E> async();
 

@@ -71,7 +71,6 @@ public interface AsyncDistributedLeaderElection {
 
 	/**
 	 * See {@link DistributedLeaderElection#observe(LeadershipObserver)}.
-	 * @param observer the observer
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> observe(LeadershipObserver observer);

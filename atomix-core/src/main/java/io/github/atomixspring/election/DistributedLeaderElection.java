@@ -104,14 +104,12 @@ public interface DistributedLeaderElection extends DistributedPrimitive {
 	 * {@link LeadershipEvent.Type#SUSPENDED} event reports at once that its own
 	 * leadership has ended. A leadership that a candidate of this instance won in an
 	 * earlier session is reported as having no leader.
-	 * @param observer the observer
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration observe(LeadershipObserver observer);
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedLeaderElection async();
 

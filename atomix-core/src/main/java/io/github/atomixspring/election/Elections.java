@@ -36,7 +36,6 @@ public final class Elections {
 	/**
 	 * Creates the instance of an election.
 	 * @param session the session of the node
-	 * @param name the name
 	 * @param onClose called once, when the instance is closed
 	 * @return the election
 	 */

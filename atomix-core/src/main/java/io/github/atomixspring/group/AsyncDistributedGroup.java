@@ -47,14 +47,12 @@ public interface AsyncDistributedGroup {
 
 	/**
 	 * See {@link DistributedGroup#join(String)}.
-	 * @param id the id
 	 * @return the member
 	 */
 	CompletableFuture<LocalGroupMember> join(String id);
 
 	/**
 	 * See {@link DistributedGroup#join(String, Map)}.
-	 * @param id the id
 	 * @param metadata the new metadata of the member
 	 * @return the member
 	 */
@@ -75,14 +73,12 @@ public interface AsyncDistributedGroup {
 
 	/**
 	 * See {@link DistributedGroup#member(String)}.
-	 * @param id the id
 	 * @return the member, or empty
 	 */
 	CompletableFuture<Optional<GroupMember>> member(String id);
 
 	/**
 	 * See {@link DistributedGroup#remove(String)}.
-	 * @param id the id
 	 * @return whether it was a member
 	 */
 	CompletableFuture<Boolean> remove(String id);
@@ -107,14 +103,12 @@ public interface AsyncDistributedGroup {
 
 	/**
 	 * See {@link DistributedGroup#addListener(GroupListener)}.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(GroupListener listener);
 
 	/**
 	 * See {@link DistributedGroup#addLeaderListener(GroupLeaderListener)}.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addLeaderListener(GroupLeaderListener listener);

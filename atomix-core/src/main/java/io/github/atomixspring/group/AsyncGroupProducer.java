@@ -30,7 +30,6 @@ public interface AsyncGroupProducer<T, R> {
 
 	/**
 	 * See {@link GroupProducer#send(Object)}.
-	 * @param message the message
 	 * @return the members that acknowledged or replied. Ending the future early only ends
 	 * the wait
 	 */

@@ -31,7 +31,6 @@ public interface AsyncLocalGroupMember {
 	 * See {@link LocalGroupMember#consume(GroupChannel, GroupMessageHandler)}.
 	 * @param <T> the type of the messages
 	 * @param <R> the type of the replies
-	 * @param channel the channel
 	 * @param handler handles the messages
 	 * @return the registration, once the cluster has recorded it, or immediately if the
 	 * node has no session

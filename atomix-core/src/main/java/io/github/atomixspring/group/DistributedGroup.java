@@ -93,7 +93,6 @@ public interface DistributedGroup extends DistributedPrimitive {
 
 	/**
 	 * Returns a member with the consistency of the options.
-	 * @param id the id
 	 * @return the member, or empty if there is none of this id
 	 */
 	Optional<GroupMember> member(String id);
@@ -101,7 +100,6 @@ public interface DistributedGroup extends DistributedPrimitive {
 	/**
 	 * Removes a member of any instance, alive or dead. That instance is notified, and the
 	 * member does not rejoin automatically.
-	 * @param id the id
 	 * @return whether it was a member
 	 */
 	boolean remove(String id);
@@ -131,7 +129,6 @@ public interface DistributedGroup extends DistributedPrimitive {
 	 * {@link GroupEvent.Type#RESYNC} with the current view, and another one follows
 	 * whenever events may have been missed. The listener is registered again
 	 * automatically in a new session. All instances see the events in the same order.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(GroupListener listener);
@@ -139,7 +136,6 @@ public interface DistributedGroup extends DistributedPrimitive {
 	/**
 	 * Adds a listener that is notified of the current leadership and of each change. It
 	 * is registered again automatically in a new session.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addLeaderListener(GroupLeaderListener listener);
@@ -150,7 +146,6 @@ public interface DistributedGroup extends DistributedPrimitive {
 	 * of this object keep their order.
 	 * @param <T> the type of the messages
 	 * @param <R> the type of the replies
-	 * @param channel the channel
 	 * @param options how the producer sends messages
 	 * @return the producer
 	 */
@@ -168,7 +163,6 @@ public interface DistributedGroup extends DistributedPrimitive {
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedGroup async();
 

@@ -44,7 +44,6 @@ public record GroupChannel<T, R>(String name, Codec<T> messageCodec, Codec<R> re
 	/**
 	 * Returns a channel whose replies have the type of its messages.
 	 * @param <T> the type of the messages and replies
-	 * @param name the name
 	 * @param type the type of the messages and replies
 	 * @return the channel
 	 */
@@ -56,7 +55,6 @@ public record GroupChannel<T, R>(String name, Codec<T> messageCodec, Codec<R> re
 	 * Returns a channel.
 	 * @param <T> the type of the messages
 	 * @param <R> the type of the replies
-	 * @param name the name
 	 * @param messageType the type of the messages
 	 * @param replyType the type of the replies
 	 * @return the channel

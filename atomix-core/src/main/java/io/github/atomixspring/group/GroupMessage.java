@@ -30,7 +30,6 @@ public interface GroupMessage<T, R> {
 
 	/**
 	 * Returns the content.
-	 * @return the content
 	 */
 	T content();
 
@@ -49,7 +48,6 @@ public interface GroupMessage<T, R> {
 	/**
 	 * Returns the number of the message, the same each time it is delivered. Messages
 	 * sent later have greater ones.
-	 * @return the number
 	 */
 	long id();
 

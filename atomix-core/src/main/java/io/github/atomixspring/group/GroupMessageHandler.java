@@ -30,7 +30,6 @@ public interface GroupMessageHandler<T, R> {
 	 * Handles a message. Called on the callback executor, in order and never by two
 	 * threads at once; may block. It must settle the message, now or later, by
 	 * acknowledging, replying to or failing it.
-	 * @param message the message
 	 * @throws Exception if the consumer fails: the message then fails too, unless it was
 	 * settled
 	 */

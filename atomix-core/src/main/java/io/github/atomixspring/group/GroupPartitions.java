@@ -36,7 +36,6 @@ public interface GroupPartitions extends AutoCloseable {
 	/**
 	 * Adds a listener that is notified of each partition whose assigned members change.
 	 * If events of the group were missed, it is notified of the net changes.
-	 * @param listener the listener
 	 * @return the registration
 	 */
 	Registration addListener(PartitionListener listener);

@@ -29,7 +29,6 @@ public interface GroupProducer<T, R> {
 	 * Sends a message. Messages that one node sends to one consumer arrive in the order
 	 * of the calls. A message is delivered at least once: again if the consumer is lost
 	 * before it has settled it.
-	 * @param message the message
 	 * @return the members that acknowledged or replied; none for {@link Execution#ASYNC}
 	 * @throws MessageFailedException if the member does not exist, or a consumer failed
 	 * or left. A {@link Delivery#BROADCAST} with {@link Execution#REQUEST_REPLY} returns
@@ -43,7 +42,6 @@ public interface GroupProducer<T, R> {
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncGroupProducer<T, R> async();
 

@@ -37,7 +37,6 @@ public record GroupView(long version, List<GroupMember> members, GroupLeadership
 
 	/**
 	 * Returns a member.
-	 * @param id the id
 	 * @return the member, or empty if there is none of this id
 	 */
 	public Optional<GroupMember> member(String id) {

@@ -36,8 +36,6 @@ public final class Groups {
 	/**
 	 * Creates the instance of a group.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called once, when the instance is closed
 	 * @return the group
 	 */

@@ -88,7 +88,6 @@ public final class HashRing {
 
 	/**
 	 * Returns the member that owns a key.
-	 * @param key the key
 	 * @return the id of a member, or empty if there is none
 	 */
 	public Optional<String> owner(String key) {
@@ -98,7 +97,6 @@ public final class HashRing {
 	/**
 	 * Returns the member that owns a key, followed by the members that would own it if
 	 * those before them left.
-	 * @param key the key
 	 * @param count how many to return at most
 	 * @return the ids of different members
 	 */

@@ -32,13 +32,11 @@ public interface LocalGroupMember {
 
 	/**
 	 * Returns the id.
-	 * @return the id
 	 */
 	String id();
 
 	/**
 	 * Returns the metadata with which it joined.
-	 * @return the metadata
 	 */
 	Map<String, String> metadata();
 
@@ -78,7 +76,6 @@ public interface LocalGroupMember {
 	 * again.
 	 * @param <T> the type of the messages
 	 * @param <R> the type of the replies
-	 * @param channel the channel
 	 * @param handler handles the messages
 	 * @return the registration, once the cluster has recorded it, or immediately if the
 	 * node has no session
@@ -95,7 +92,6 @@ public interface LocalGroupMember {
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncLocalGroupMember async();
 

@@ -28,7 +28,6 @@ public interface PartitionListener {
 	 * Called for each partition that changed, in order, on the callback executor and
 	 * never by two threads at once. It may block. An exception is logged and does not
 	 * stop later calls.
-	 * @param event the event
 	 */
 	void onEvent(PartitionEvent event);
 

@@ -102,7 +102,6 @@ public final class PartitionTable {
 
 	/**
 	 * Returns a partition.
-	 * @param number its number
 	 * @return the partition
 	 */
 	public Partition partition(int number) {
@@ -111,8 +110,6 @@ public final class PartitionTable {
 
 	/**
 	 * Returns the partition of a key, which depends on the number of partitions only.
-	 * @param key the key
-	 * @return the partition
 	 */
 	public Partition partitionOf(String key) {
 		Objects.requireNonNull(key, "'key' must not be null");
@@ -122,7 +119,6 @@ public final class PartitionTable {
 	/**
 	 * Returns the number of members that are assigned to each partition, provided that
 	 * the group has enough.
-	 * @return the number
 	 */
 	public int replicas() {
 		return this.replicas;

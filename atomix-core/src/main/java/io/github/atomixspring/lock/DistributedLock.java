@@ -138,7 +138,6 @@ public interface DistributedLock extends Lock, DistributedPrimitive {
 	 * Adds a listener that is called when a held lock is lost: because the session was
 	 * suspended or expired, the lease expired, or the lock was destroyed or released by
 	 * force.
-	 * @param listener the listener
 	 * @return the registration
 	 */
 	Registration addLostListener(LockLostListener listener);
@@ -147,7 +146,6 @@ public interface DistributedLock extends Lock, DistributedPrimitive {
 	 * Returns the async API of this lock. Both APIs use the same lock, but not the same
 	 * owner: a lock that is acquired through the async API is not reentrant and belongs
 	 * to its handle.
-	 * @return the async API
 	 */
 	AsyncDistributedLock async();
 

@@ -38,7 +38,6 @@ public final class Locks {
 	/**
 	 * Creates the instance of a lock.
 	 * @param session the session of the node
-	 * @param name the name
 	 * @param onClose called once, when the instance is closed
 	 * @return the lock
 	 */
@@ -59,7 +58,6 @@ public final class Locks {
 	/**
 	 * Closes the instance of a lock unless somebody on this node holds the lock, waits
 	 * for it or listens to it.
-	 * @param lock the lock
 	 * @return whether this call has closed it
 	 */
 	public static boolean closeIfUnused(DistributedLock lock) {

@@ -33,14 +33,12 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#get(Object)}.
-	 * @param key the key
 	 * @return the counter, or zero if the key has none
 	 */
 	CompletableFuture<Long> get(K key);
 
 	/**
 	 * See {@link DistributedCounterMap#get(Object, ReadConsistency)}.
-	 * @param key the key
 	 * @param consistency the consistency of the read
 	 * @return the counter, or zero if the key has none
 	 */
@@ -48,7 +46,6 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#put(Object, long)}.
-	 * @param key the key
 	 * @param value the number
 	 * @return the previous counter, or zero if the key had none
 	 */
@@ -56,7 +53,6 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#put(Object, long, Duration)}.
-	 * @param key the key
 	 * @param value the number
 	 * @param timeToLive the time to live, which must be positive
 	 * @return the previous counter, or zero if the key had none
@@ -65,7 +61,6 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#putIfAbsent(Object, long)}.
-	 * @param key the key
 	 * @param value the number
 	 * @return the existing counter, or zero if there was none or it is zero
 	 */
@@ -73,7 +68,6 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#putIfAbsent(Object, long, Duration)}.
-	 * @param key the key
 	 * @param value the number
 	 * @param timeToLive the time to live, which must be positive
 	 * @return the existing counter, or zero if there was none or it is zero
@@ -82,16 +76,13 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#replace(Object, long, long)}.
-	 * @param key the key
 	 * @param oldValue the expected value
-	 * @param newValue the new value
 	 * @return whether it was replaced
 	 */
 	CompletableFuture<Boolean> replace(K key, long oldValue, long newValue);
 
 	/**
 	 * See {@link DistributedCounterMap#addAndGet(Object, long)}.
-	 * @param key the key
 	 * @param delta the amount to add
 	 * @return the new value
 	 */
@@ -99,7 +90,6 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#getAndAdd(Object, long)}.
-	 * @param key the key
 	 * @param delta the amount to add
 	 * @return the previous value
 	 */
@@ -107,14 +97,12 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#remove(Object)}.
-	 * @param key the key
 	 * @return the previous counter, or zero if the key had none
 	 */
 	CompletableFuture<Long> remove(K key);
 
 	/**
 	 * See {@link DistributedCounterMap#remove(Object, long)}.
-	 * @param key the key
 	 * @param value the number
 	 * @return whether it was removed
 	 */
@@ -140,7 +128,6 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#incrementAndGet(Object)}.
-	 * @param key the key
 	 * @return the new value
 	 */
 	default CompletableFuture<Long> incrementAndGet(K key) {
@@ -149,7 +136,6 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#getAndIncrement(Object)}.
-	 * @param key the key
 	 * @return the previous value
 	 */
 	default CompletableFuture<Long> getAndIncrement(K key) {
@@ -158,7 +144,6 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#decrementAndGet(Object)}.
-	 * @param key the key
 	 * @return the new value
 	 */
 	default CompletableFuture<Long> decrementAndGet(K key) {
@@ -167,7 +152,6 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#getAndDecrement(Object)}.
-	 * @param key the key
 	 * @return the previous value
 	 */
 	default CompletableFuture<Long> getAndDecrement(K key) {
@@ -176,7 +160,6 @@ public interface AsyncDistributedCounterMap<K> {
 
 	/**
 	 * See {@link DistributedCounterMap#addListener(CounterMapListener)}.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(CounterMapListener<K> listener);

@@ -41,14 +41,12 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#get(Object)}.
-	 * @param key the key
 	 * @return the value, or null
 	 */
 	CompletableFuture<@Nullable V> get(K key);
 
 	/**
 	 * See {@link DistributedMap#get(Object, ReadConsistency)}.
-	 * @param key the key
 	 * @param consistency the consistency of the read
 	 * @return the value, or null
 	 */
@@ -56,14 +54,12 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#getVersioned(Object)}.
-	 * @param key the key
 	 * @return the value and its version, or empty
 	 */
 	CompletableFuture<Optional<Versioned<V>>> getVersioned(K key);
 
 	/**
 	 * See {@link DistributedMap#getVersioned(Object, ReadConsistency)}.
-	 * @param key the key
 	 * @param consistency the consistency of the read
 	 * @return the value and its version, or empty
 	 */
@@ -71,14 +67,12 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#getAll(Collection)}.
-	 * @param keys the keys
 	 * @return the entries that exist
 	 */
 	CompletableFuture<Map<K, V>> getAll(Collection<? extends K> keys);
 
 	/**
 	 * See {@link DistributedMap#getAll(Collection, ReadConsistency)}.
-	 * @param keys the keys
 	 * @param consistency the consistency of the read
 	 * @return the entries that exist
 	 */
@@ -86,14 +80,12 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#containsKey(Object)}.
-	 * @param key the key
 	 * @return whether the key has a value
 	 */
 	CompletableFuture<Boolean> containsKey(K key);
 
 	/**
 	 * See {@link DistributedMap#containsValue(Object)}.
-	 * @param value the value
 	 * @return whether a key has this value
 	 */
 	CompletableFuture<Boolean> containsValue(V value);
@@ -112,63 +104,48 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#put(Object, Object)}.
-	 * @param key the key
-	 * @param value the value
 	 * @return the old value, or null
 	 */
 	CompletableFuture<@Nullable V> put(K key, V value);
 
 	/**
 	 * See {@link DistributedMap#put(Object, Object, Duration)}.
-	 * @param key the key
-	 * @param value the value
-	 * @param timeToLive the time to live
 	 * @return the old value, or null
 	 */
 	CompletableFuture<@Nullable V> put(K key, V value, Duration timeToLive);
 
 	/**
 	 * See {@link DistributedMap#putIfAbsent(Object, Object)}.
-	 * @param key the key
-	 * @param value the value
 	 * @return the existing value, or null if the value was put
 	 */
 	CompletableFuture<@Nullable V> putIfAbsent(K key, V value);
 
 	/**
 	 * See {@link DistributedMap#putIfAbsent(Object, Object, Duration)}.
-	 * @param key the key
-	 * @param value the value
-	 * @param timeToLive the time to live
 	 * @return the existing value, or null if the value was put
 	 */
 	CompletableFuture<@Nullable V> putIfAbsent(K key, V value, Duration timeToLive);
 
 	/**
 	 * See {@link DistributedMap#putAll(Map)}.
-	 * @param entries the entries
 	 * @return a future that completes when all are put
 	 */
 	CompletableFuture<Void> putAll(Map<? extends K, ? extends V> entries);
 
 	/**
 	 * See {@link DistributedMap#putAll(Map, Duration)}.
-	 * @param entries the entries
-	 * @param timeToLive the time to live
 	 * @return a future that completes when all are put
 	 */
 	CompletableFuture<Void> putAll(Map<? extends K, ? extends V> entries, Duration timeToLive);
 
 	/**
 	 * See {@link DistributedMap#remove(Object)}.
-	 * @param key the key
 	 * @return the old value, or null
 	 */
 	CompletableFuture<@Nullable V> remove(K key);
 
 	/**
 	 * See {@link DistributedMap#remove(Object, Object)}.
-	 * @param key the key
 	 * @param value the expected value
 	 * @return whether it was removed
 	 */
@@ -176,7 +153,6 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#removeIfVersion(Object, long)}.
-	 * @param key the key
 	 * @param version the expected version, which must be positive
 	 * @return whether it was removed
 	 */
@@ -184,7 +160,6 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#replace(Object, Object)}.
-	 * @param key the key
 	 * @param value the new value
 	 * @return the old value, or null if nothing was replaced
 	 */
@@ -192,54 +167,41 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#replace(Object, Object, Duration)}.
-	 * @param key the key
 	 * @param value the new value
-	 * @param timeToLive the time to live
 	 * @return the old value, or null if nothing was replaced
 	 */
 	CompletableFuture<@Nullable V> replace(K key, V value, Duration timeToLive);
 
 	/**
 	 * See {@link DistributedMap#replace(Object, Object, Object)}.
-	 * @param key the key
 	 * @param oldValue the expected value
-	 * @param newValue the new value
 	 * @return whether it was replaced
 	 */
 	CompletableFuture<Boolean> replace(K key, V oldValue, V newValue);
 
 	/**
 	 * See {@link DistributedMap#replace(Object, Object, Object, Duration)}.
-	 * @param key the key
 	 * @param oldValue the expected value
-	 * @param newValue the new value
-	 * @param timeToLive the time to live
 	 * @return whether it was replaced
 	 */
 	CompletableFuture<Boolean> replace(K key, V oldValue, V newValue, Duration timeToLive);
 
 	/**
 	 * See {@link DistributedMap#replaceIfVersion(Object, long, Object)}.
-	 * @param key the key
 	 * @param version the expected version, which must be positive
-	 * @param newValue the new value
 	 * @return whether it was replaced
 	 */
 	CompletableFuture<Boolean> replaceIfVersion(K key, long version, V newValue);
 
 	/**
 	 * See {@link DistributedMap#replaceIfVersion(Object, long, Object, Duration)}.
-	 * @param key the key
 	 * @param version the expected version, which must be positive
-	 * @param newValue the new value
-	 * @param timeToLive the time to live
 	 * @return whether it was replaced
 	 */
 	CompletableFuture<Boolean> replaceIfVersion(K key, long version, V newValue, Duration timeToLive);
 
 	/**
 	 * See {@link DistributedMap#compute(Object, BiFunction)}.
-	 * @param key the key
 	 * @param function computes the new value from the key and the old value, which may be
 	 * null; a null result removes the entry. Runs on the callback executor, possibly
 	 * several times
@@ -250,7 +212,6 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#computeIfAbsent(Object, Function)}.
-	 * @param key the key
 	 * @param function computes the value, or returns null to store none. Runs on the
 	 * callback executor
 	 * @return the present or computed value, or null
@@ -259,7 +220,6 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#computeIfPresent(Object, BiFunction)}.
-	 * @param key the key
 	 * @param function computes the new value; a null result removes the entry. Runs on
 	 * the callback executor, possibly several times
 	 * @return the new value, or null
@@ -269,7 +229,6 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#merge(Object, Object, BiFunction)}.
-	 * @param key the key
 	 * @param value the value to put or merge
 	 * @param function merges the old and the given value; a null result removes the
 	 * entry. Runs on the callback executor, possibly several times
@@ -286,15 +245,12 @@ public interface AsyncDistributedMap<K, V> {
 
 	/**
 	 * See {@link DistributedMap#addListener(MapListener)}.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(MapListener<K, V> listener);
 
 	/**
 	 * See {@link DistributedMap#addListener(Object, MapListener)}.
-	 * @param key the key
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(K key, MapListener<K, V> listener);

@@ -45,28 +45,24 @@ public interface AsyncDistributedNavigableMap<K, V> extends AsyncDistributedMap<
 
 	/**
 	 * See {@link DistributedNavigableMap#lowerEntry(Object)}.
-	 * @param key the key
 	 * @return the last entry before the key, or null if there is none
 	 */
 	CompletableFuture<Map.@Nullable Entry<K, V>> lowerEntry(K key);
 
 	/**
 	 * See {@link DistributedNavigableMap#floorEntry(Object)}.
-	 * @param key the key
 	 * @return the last entry at or before the key, or null if there is none
 	 */
 	CompletableFuture<Map.@Nullable Entry<K, V>> floorEntry(K key);
 
 	/**
 	 * See {@link DistributedNavigableMap#ceilingEntry(Object)}.
-	 * @param key the key
 	 * @return the first entry at or after the key, or null if there is none
 	 */
 	CompletableFuture<Map.@Nullable Entry<K, V>> ceilingEntry(K key);
 
 	/**
 	 * See {@link DistributedNavigableMap#higherEntry(Object)}.
-	 * @param key the key
 	 * @return the first entry after the key, or null if there is none
 	 */
 	CompletableFuture<Map.@Nullable Entry<K, V>> higherEntry(K key);

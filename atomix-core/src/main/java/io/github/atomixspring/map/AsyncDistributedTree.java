@@ -170,7 +170,6 @@ public interface AsyncDistributedTree<V> {
 
 	/**
 	 * See {@link DistributedTree#addListener(TreeListener)}.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(TreeListener<V> listener);
@@ -178,7 +177,6 @@ public interface AsyncDistributedTree<V> {
 	/**
 	 * See {@link DistributedTree#addListener(String, TreeListener)}.
 	 * @param path the path of the node, or of the root
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(String path, TreeListener<V> listener);

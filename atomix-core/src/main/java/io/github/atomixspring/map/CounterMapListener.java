@@ -28,7 +28,6 @@ public interface CounterMapListener<K> {
 	/**
 	 * Called for each event, in order, on the callback executor and never by two threads
 	 * at once. It may block. An exception is logged and does not stop later events.
-	 * @param event the event
 	 */
 	void onEvent(CounterMapEvent<K> event);
 

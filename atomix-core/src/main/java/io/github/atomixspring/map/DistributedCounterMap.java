@@ -43,14 +43,12 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 
 	/**
 	 * Returns the counter of a key.
-	 * @param key the key
 	 * @return the counter, or zero if the key has none
 	 */
 	long get(K key);
 
 	/**
 	 * Returns the counter of a key with an explicit consistency.
-	 * @param key the key
 	 * @param consistency the consistency of the read
 	 * @return the counter, or zero if the key has none
 	 */
@@ -58,7 +56,6 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 
 	/**
 	 * Sets the counter of a key.
-	 * @param key the key
 	 * @param value the number
 	 * @return the previous counter, or zero if the key had none
 	 */
@@ -66,7 +63,6 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 
 	/**
 	 * Sets the counter of a key; the key is removed after the given time.
-	 * @param key the key
 	 * @param value the number
 	 * @param timeToLive the time to live, which must be positive; the entry lives at
 	 * least this long
@@ -77,7 +73,6 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 	/**
 	 * Sets the counter of a key if it has none. An existing counter with the value zero
 	 * counts as present.
-	 * @param key the key
 	 * @param value the number
 	 * @return the existing counter, or zero if there was none or it is zero
 	 */
@@ -85,7 +80,6 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 
 	/**
 	 * Sets the counter of a key if it has none; the key is removed after the given time.
-	 * @param key the key
 	 * @param value the number
 	 * @param timeToLive the time to live, which must be positive; the entry lives at
 	 * least this long
@@ -96,16 +90,13 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 	/**
 	 * Replaces the counter of a key if it has the expected value. An expected value of
 	 * zero also matches a missing key.
-	 * @param key the key
 	 * @param oldValue the expected value
-	 * @param newValue the new value
 	 * @return whether it was replaced
 	 */
 	boolean replace(K key, long oldValue, long newValue);
 
 	/**
 	 * Adds to the counter of a key.
-	 * @param key the key
 	 * @param delta the amount to add
 	 * @return the new value
 	 */
@@ -113,7 +104,6 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 
 	/**
 	 * Adds to the counter of a key.
-	 * @param key the key
 	 * @param delta the amount to add
 	 * @return the previous value
 	 */
@@ -121,14 +111,12 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 
 	/**
 	 * Removes a key.
-	 * @param key the key
 	 * @return the previous counter, or zero if the key had none
 	 */
 	long remove(K key);
 
 	/**
 	 * Removes a key if its counter has the given value.
-	 * @param key the key
 	 * @param value the number
 	 * @return whether it was removed
 	 */
@@ -136,7 +124,6 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 
 	/**
 	 * Returns the number of keys, including those whose counter is zero.
-	 * @return the number of keys
 	 */
 	int size();
 
@@ -147,7 +134,6 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 
 	/**
 	 * Adds one to the counter of a key.
-	 * @param key the key
 	 * @return the new value
 	 */
 	default long incrementAndGet(K key) {
@@ -156,7 +142,6 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 
 	/**
 	 * Adds one to the counter of a key.
-	 * @param key the key
 	 * @return the previous value
 	 */
 	default long getAndIncrement(K key) {
@@ -165,7 +150,6 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 
 	/**
 	 * Subtracts one from the counter of a key.
-	 * @param key the key
 	 * @return the new value
 	 */
 	default long decrementAndGet(K key) {
@@ -174,7 +158,6 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 
 	/**
 	 * Subtracts one from the counter of a key.
-	 * @param key the key
 	 * @return the previous value
 	 */
 	default long getAndDecrement(K key) {
@@ -192,7 +175,6 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 	/**
 	 * Calls an action with each key and its counter, in the order of the encoded keys.
 	 * The entries are fetched in pages, so the iteration is weakly consistent.
-	 * @param action the action
 	 */
 	void forEach(ObjLongConsumer<? super K> action);
 
@@ -202,14 +184,12 @@ public interface DistributedCounterMap<K> extends DistributedPrimitive {
 	 * events may have been missed: in a new session, after too many events were queued,
 	 * and when the map was destroyed. An event that cannot be decoded is logged and
 	 * skipped.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(CounterMapListener<K> listener);
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedCounterMap<K> async();
 

@@ -56,7 +56,6 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 
 	/**
 	 * Returns the value of a key with an explicit consistency.
-	 * @param key the key
 	 * @param consistency the consistency of the read
 	 * @return the value, or null if there is none
 	 */
@@ -64,14 +63,12 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 
 	/**
 	 * Returns the value of a key and its version.
-	 * @param key the key
 	 * @return the value and its version, or empty
 	 */
 	Optional<Versioned<V>> getVersioned(K key);
 
 	/**
 	 * Returns the value of a key and its version with an explicit consistency.
-	 * @param key the key
 	 * @param consistency the consistency of the read
 	 * @return the value and its version, or empty
 	 */
@@ -81,14 +78,12 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 	 * Returns the values of several keys. Up to about 512 KiB of keys and 1 MiB of
 	 * entries, this is one atomic read in one round trip; larger reads are split into
 	 * parts.
-	 * @param keys the keys
 	 * @return the entries that exist
 	 */
 	Map<K, V> getAll(Collection<? extends K> keys);
 
 	/**
 	 * Returns the values of several keys with an explicit consistency.
-	 * @param keys the keys
 	 * @param consistency the consistency of the read
 	 * @return the entries that exist
 	 */
@@ -96,8 +91,6 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 
 	/**
 	 * Puts a value that is removed after the given time.
-	 * @param key the key
-	 * @param value the value
 	 * @param timeToLive the time to live, which must be positive; the entry lives at
 	 * least this long
 	 * @return the old value, or null if there was none
@@ -106,8 +99,6 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 
 	/**
 	 * Puts a value if the key has none; the entry is removed after the given time.
-	 * @param key the key
-	 * @param value the value
 	 * @param timeToLive the time to live, which must be positive
 	 * @return the existing value, or null if the value was put
 	 */
@@ -115,15 +106,12 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 
 	/**
 	 * Puts several entries that are removed after the given time.
-	 * @param entries the entries
 	 * @param timeToLive the time to live, which must be positive
 	 */
 	void putAll(Map<? extends K, ? extends V> entries, Duration timeToLive);
 
 	/**
 	 * Replaces the value of a key if it has one, with a time to live.
-	 * @param key the key
-	 * @param value the value
 	 * @param timeToLive the time to live, which must be positive
 	 * @return the old value, or null if there was none and nothing was replaced
 	 */
@@ -131,9 +119,7 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 
 	/**
 	 * Replaces the value of a key if it is the expected one, with a time to live.
-	 * @param key the key
 	 * @param oldValue the expected value
-	 * @param newValue the new value
 	 * @param timeToLive the time to live, which must be positive
 	 * @return whether it was replaced
 	 */
@@ -141,18 +127,14 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 
 	/**
 	 * Replaces the value of a key if it has the given version.
-	 * @param key the key
 	 * @param version the expected version, which must be positive
-	 * @param newValue the new value
 	 * @return whether it was replaced
 	 */
 	boolean replaceIfVersion(K key, long version, V newValue);
 
 	/**
 	 * Replaces the value of a key if it has the given version, with a time to live.
-	 * @param key the key
 	 * @param version the expected version, which must be positive
-	 * @param newValue the new value
 	 * @param timeToLive the time to live, which must be positive
 	 * @return whether it was replaced
 	 */
@@ -160,7 +142,6 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 
 	/**
 	 * Removes a key if it has the given version.
-	 * @param key the key
 	 * @param version the expected version, which must be positive
 	 * @return whether it was removed
 	 */
@@ -171,15 +152,12 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 	 * a new session. It receives a {@link MapEvent.Type#RESYNC} event whenever events may
 	 * have been missed: in a new session, after too many events were queued, and when the
 	 * map was destroyed. An event that cannot be decoded is logged and skipped.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(MapListener<K, V> listener);
 
 	/**
 	 * Adds a listener for the events of one key, and for {@link MapEvent.Type#RESYNC}.
-	 * @param key the key
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 * @see #addListener(MapListener)
 	 */
@@ -187,7 +165,6 @@ public interface DistributedMap<K, V> extends ConcurrentMap<K, V>, DistributedPr
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedMap<K, V> async();
 

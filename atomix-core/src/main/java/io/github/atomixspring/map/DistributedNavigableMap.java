@@ -44,14 +44,12 @@ public interface DistributedNavigableMap<K, V> extends DistributedMap<K, V>, Con
 
 	/**
 	 * Returns the keys in their order, as a live view.
-	 * @return the keys
 	 */
 	@Override
 	NavigableSet<K> keySet();
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	@Override
 	AsyncDistributedNavigableMap<K, V> async();

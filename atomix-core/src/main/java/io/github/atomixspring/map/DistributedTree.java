@@ -65,7 +65,6 @@ public interface DistributedTree<V> extends DistributedPrimitive {
 	 * Returns the children of a node by their names, sorted by the bytes of the names.
 	 * More than about 1 MiB is read in parts, which may reflect different points in time.
 	 * @param path the path of the node, or of the root
-	 * @return the children
 	 * @throws NoSuchPathException if there is no such node
 	 */
 	Map<String, TreeNode<V>> getChildren(String path);
@@ -74,7 +73,6 @@ public interface DistributedTree<V> extends DistributedPrimitive {
 	 * Returns the children of a node with an explicit consistency.
 	 * @param path the path of the node, or of the root
 	 * @param consistency the consistency of the read
-	 * @return the children
 	 * @throws NoSuchPathException if there is no such node
 	 */
 	Map<String, TreeNode<V>> getChildren(String path, ReadConsistency consistency);
@@ -203,7 +201,6 @@ public interface DistributedTree<V> extends DistributedPrimitive {
 	 * in a new session. It receives a {@link TreeEvent.Type#RESYNC} event whenever events
 	 * may have been missed: in a new session, after too many events were queued, and when
 	 * the tree was destroyed. An event that cannot be decoded is logged and skipped.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(TreeListener<V> listener);
@@ -212,7 +209,6 @@ public interface DistributedTree<V> extends DistributedPrimitive {
 	 * Adds a listener for the events of a node and all its descendants, and for
 	 * {@link TreeEvent.Type#RESYNC}. The node does not have to exist.
 	 * @param path the path of the node, or of the root
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 * @see #addListener(TreeListener)
 	 */
@@ -220,7 +216,6 @@ public interface DistributedTree<V> extends DistributedPrimitive {
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedTree<V> async();
 

@@ -41,8 +41,6 @@ public final class Maps {
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called once, when the instance is closed
 	 * @return the map
 	 */
@@ -55,8 +53,6 @@ public final class Maps {
 	 * Returns the cells of a map for transactions.
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
-	 * @param map the map
-	 * @return the cells
 	 * @throws IllegalArgumentException if it is another implementation
 	 */
 	public static <K, V> TransactionalCells<K, V> cells(DistributedMap<K, V> map) {
@@ -71,8 +67,6 @@ public final class Maps {
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called once, when the instance is closed
 	 * @return the map
 	 * @throws IllegalArgumentException if the codec of the keys keeps no order
@@ -90,8 +84,6 @@ public final class Maps {
 	 * Creates the instance of a counter map.
 	 * @param <K> the type of the keys
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called once, when the instance is closed
 	 * @return the map
 	 */
@@ -104,8 +96,6 @@ public final class Maps {
 	 * Creates the instance of a tree.
 	 * @param <V> the type of the values
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called once, when the instance is closed
 	 * @return the tree
 	 */

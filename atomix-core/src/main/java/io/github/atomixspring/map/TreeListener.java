@@ -28,7 +28,6 @@ public interface TreeListener<V> {
 	/**
 	 * Called for each event, in order, on the callback executor and never by two threads
 	 * at once. It may block. An exception is logged and does not stop later events.
-	 * @param event the event
 	 */
 	void onEvent(TreeEvent<V> event);
 

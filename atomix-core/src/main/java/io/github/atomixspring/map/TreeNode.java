@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * A snapshot of a node of a tree.
  *
  * @param <V> the type of the values
- * @param path the path
  * @param value the value, or null if it has none
  * @param version the version, which only increases, also across removal, and may skip
  * numbers
@@ -32,7 +31,6 @@ public record TreeNode<V>(String path, @Nullable V value, long version) {
 
 	/**
 	 * Returns the name, which is the last part of the path.
-	 * @return the name
 	 */
 	public String name() {
 		return this.path.substring(this.path.lastIndexOf('/') + 1);

@@ -60,7 +60,6 @@ public interface AsyncDistributedMessageBus {
 	 * early only ends the wait.
 	 * @param <R> the type of the reply
 	 * @param consumer the name of the consumer
-	 * @param message the message
 	 * @param replyType the type of the reply
 	 * @return the reply, or null if it is empty
 	 */
@@ -72,7 +71,6 @@ public interface AsyncDistributedMessageBus {
 	 * @param <M> the type of the message
 	 * @param <R> the type of the reply
 	 * @param consumer the name of the consumer
-	 * @param message the message
 	 * @param messageCodec the codec of the message
 	 * @param replyCodec the codec of the reply
 	 * @return the reply, or null if it is empty

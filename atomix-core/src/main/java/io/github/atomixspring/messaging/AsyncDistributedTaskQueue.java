@@ -32,14 +32,12 @@ public interface AsyncDistributedTaskQueue<T> {
 
 	/**
 	 * See {@link DistributedTaskQueue#submit(Object)}.
-	 * @param task the task
 	 * @return a future that completes when the task is committed
 	 */
 	CompletableFuture<Void> submit(T task);
 
 	/**
 	 * See {@link DistributedTaskQueue#submit(Object, TaskOptions)}.
-	 * @param task the task
 	 * @param options when and how to submit it
 	 * @return a future that completes when the cluster has stored the task. With
 	 * {@link TaskOptions#afterCommit()}, do not wait for it inside the transaction. After
@@ -71,7 +69,6 @@ public interface AsyncDistributedTaskQueue<T> {
 	/**
 	 * See {@link DistributedTaskQueue#submitAndAwait(Object)}. Ending the future early
 	 * only ends the wait.
-	 * @param task the task
 	 * @return a future that completes when the task is done
 	 */
 	CompletableFuture<Void> submitAndAwait(T task);
@@ -79,7 +76,6 @@ public interface AsyncDistributedTaskQueue<T> {
 	/**
 	 * See {@link DistributedTaskQueue#submitAndAwait(Object, Duration)}. Ending the
 	 * future early only ends the wait.
-	 * @param task the task
 	 * @param timeout the maximum time to wait, which must be positive
 	 * @return whether the task is done; after false, it is unknown whether it was
 	 * submitted

@@ -32,7 +32,6 @@ public interface AsyncDistributedTopic<T> {
 
 	/**
 	 * See {@link DistributedTopic#publish(Object)}.
-	 * @param message the message
 	 * @return a future that completes when the message is committed
 	 */
 	CompletableFuture<Void> publish(T message);
@@ -40,7 +39,6 @@ public interface AsyncDistributedTopic<T> {
 	/**
 	 * See {@link DistributedTopic#publishAndAwait(Object)}. Ending the future early only
 	 * ends the wait.
-	 * @param message the message
 	 * @return a future that completes when all nodes with subscribers have received the
 	 * message
 	 */
@@ -49,7 +47,6 @@ public interface AsyncDistributedTopic<T> {
 	/**
 	 * See {@link DistributedTopic#publishAndAwait(Object, Duration)}. Ending the future
 	 * early only ends the wait.
-	 * @param message the message
 	 * @param timeout the maximum time to wait, which must be positive
 	 * @return whether all have received the message; after false, it is unknown whether
 	 * it was published
@@ -58,7 +55,6 @@ public interface AsyncDistributedTopic<T> {
 
 	/**
 	 * See {@link DistributedTopic#subscribe(TopicListener)}.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> subscribe(TopicListener<T> listener);

@@ -68,7 +68,6 @@ public interface DistributedMessageBus extends DistributedPrimitive {
 	 * reply.
 	 * @param <R> the type of the reply
 	 * @param consumer the name of the consumer
-	 * @param message the message
 	 * @param replyType the type of the reply
 	 * @return the reply, or null if it is empty
 	 * @throws InterruptedException if the thread is interrupted. If that happens during
@@ -88,7 +87,6 @@ public interface DistributedMessageBus extends DistributedPrimitive {
 	 * @param <M> the type of the message
 	 * @param <R> the type of the reply
 	 * @param consumer the name of the consumer
-	 * @param message the message
 	 * @param messageCodec the codec of the message
 	 * @param replyCodec the codec of the reply
 	 * @return the reply, or null if it is empty
@@ -100,7 +98,6 @@ public interface DistributedMessageBus extends DistributedPrimitive {
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedMessageBus async();
 

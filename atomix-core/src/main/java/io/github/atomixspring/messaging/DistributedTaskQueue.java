@@ -41,7 +41,6 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 	 * Submits a task and waits until the cluster has stored it. It is processed as soon
 	 * as a consumer is available. With {@code atomix.outbox.submit-after-commit=true}, it
 	 * behaves as with {@link TaskOptions#afterCommit()}.
-	 * @param task the task
 	 * @throws io.github.atomixspring.primitive.LimitExceededException if the queue is at
 	 * its capacity; the task was not submitted
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the response
@@ -51,7 +50,6 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 
 	/**
 	 * Submits a task for later, with a key, or after the commit of a transaction.
-	 * @param task the task
 	 * @param options when and how to submit it
 	 * @throws io.github.atomixspring.primitive.LimitExceededException if the queue is at
 	 * its capacity; the task was not submitted
@@ -93,7 +91,6 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 
 	/**
 	 * Submits a task and waits indefinitely until it is done.
-	 * @param task the task
 	 * @throws InterruptedException if the thread is interrupted. If that happens during
 	 * the wait, the task is still submitted
 	 * @throws io.github.atomixspring.primitive.LimitExceededException as for
@@ -107,7 +104,6 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 
 	/**
 	 * Submits a task and waits, at most the given time, until it is done.
-	 * @param task the task
 	 * @param timeout the maximum time to wait, which must be positive
 	 * @return whether the task is done; after false, it is unknown whether it was
 	 * submitted
@@ -144,7 +140,6 @@ public interface DistributedTaskQueue<T> extends DistributedPrimitive {
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedTaskQueue<T> async();
 

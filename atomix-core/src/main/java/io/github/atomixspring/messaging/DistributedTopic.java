@@ -38,7 +38,6 @@ public interface DistributedTopic<T> extends DistributedPrimitive {
 	/**
 	 * Publishes a message and waits until the cluster has committed it. Everyone who had
 	 * subscribed by then will receive it.
-	 * @param message the message
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the response
 	 * was lost: the message may have been published
 	 */
@@ -49,7 +48,6 @@ public interface DistributedTopic<T> extends DistributedPrimitive {
 	 * at the time of the commit have received it. The wait for an instance ends when the
 	 * message has arrived there and is queued for its listeners, when the instance
 	 * unsubscribes, or when its session ends.
-	 * @param message the message
 	 * @throws InterruptedException if the thread is interrupted. If that happens during
 	 * the wait, the message is still published
 	 * @throws io.github.atomixspring.primitive.UnknownOutcomeException if the session of
@@ -63,7 +61,6 @@ public interface DistributedTopic<T> extends DistributedPrimitive {
 	/**
 	 * Publishes a message and waits, at most the given time, until all nodes with
 	 * subscribers have received it.
-	 * @param message the message
 	 * @param timeout the maximum time to wait, which must be positive
 	 * @return whether all have received the message; after false, it is unknown whether
 	 * it was published
@@ -74,7 +71,6 @@ public interface DistributedTopic<T> extends DistributedPrimitive {
 	/**
 	 * Subscribes a listener. It is subscribed again automatically in a new session, and
 	 * {@link TopicListener#onResync()} then reports that messages may have been missed.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it: messages published from
 	 * then on are received
 	 */
@@ -93,7 +89,6 @@ public interface DistributedTopic<T> extends DistributedPrimitive {
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedTopic<T> async();
 

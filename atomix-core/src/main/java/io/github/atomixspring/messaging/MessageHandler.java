@@ -31,7 +31,6 @@ public interface MessageHandler<M, R> {
 	/**
 	 * Handles a message. Called on the callback executor, in order and never by two
 	 * threads at once; may block, and may send messages itself.
-	 * @param message the message
 	 * @return the reply, or null for an empty one
 	 * @throws Exception if the consumer fails: the sender gets a
 	 * {@link ConsumerFailedException} with the text of the exception

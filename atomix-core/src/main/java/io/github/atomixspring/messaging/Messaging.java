@@ -39,8 +39,6 @@ public final class Messaging {
 	 * Creates the instance of a topic.
 	 * @param <T> the type of the messages
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param codec the codec
 	 * @param onClose called once, when the instance is closed
 	 * @return the topic
 	 */
@@ -53,8 +51,6 @@ public final class Messaging {
 	 * Creates the instance of a task queue.
 	 * @param <T> the type of the tasks
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called once, when the instance is closed
 	 * @return the task queue
 	 */
@@ -66,7 +62,6 @@ public final class Messaging {
 	/**
 	 * Creates the instance of a message bus.
 	 * @param session the session of the node
-	 * @param name the name
 	 * @param onClose called once, when the instance is closed
 	 * @return the message bus
 	 */

@@ -30,7 +30,6 @@ public interface Task<T> {
 	/**
 	 * Returns the number of the task in its queue, the same each time it is delivered.
 	 * Tasks submitted later have greater ones.
-	 * @return the number
 	 */
 	long id();
 

@@ -39,7 +39,6 @@ public interface TaskHandler<T> {
 	 * element type of the queue. By default the task fails, and is delivered again until
 	 * a consumer can decode it or handles it in this method. To remove the task from the
 	 * queue, return normally, as for any task that is done.
-	 * @param task the task
 	 * @throws Exception if the task has failed: it is delivered again after a second or
 	 * more
 	 */

@@ -22,7 +22,6 @@ package io.github.atomixspring.messaging;
  * @param pending the tasks that wait for a consumer
  * @param running the tasks that consumers are processing
  * @param completed the tasks that are done, since the queue was created
- * @param consumers the consumers
  * @since 0.1.0
  */
 public record TaskQueueStatistics(long pending, long running, long completed, int consumers) {

@@ -25,7 +25,6 @@ package io.github.atomixspring.messaging;
  * @param running the tasks that consumers are processing
  * @param dead the tasks in the dead-letter queue
  * @param completed the tasks that are done, since the queue was created
- * @param consumers the consumers
  * @since 0.1.0
  */
 public record TaskQueueSummary(String name, long pending, long delayed, long running, long dead, long completed,

@@ -29,7 +29,6 @@ public interface TopicListener<T> {
 	 * Called for each message, in order, on the callback executor and never by two
 	 * threads at once. It may block. An exception is logged and does not stop later
 	 * calls. A message that cannot be decoded is logged and skipped.
-	 * @param message the message
 	 */
 	void onMessage(T message);
 

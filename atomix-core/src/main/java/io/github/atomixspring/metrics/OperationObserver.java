@@ -32,7 +32,6 @@ public interface OperationObserver {
 
 	/**
 	 * Called when an operation begins, on the thread that began it.
-	 * @param kind the kind
 	 * @param type the type of the primitive, or null if the operation concerns several
 	 * primitives or none, as with transactions and queries about the whole cluster
 	 * @param name the name of the primitive, or null if there is no type
@@ -54,7 +53,6 @@ public interface OperationObserver {
 
 	/**
 	 * Called when an operation has ended, before its caller is notified.
-	 * @param kind the kind
 	 * @param type the type of the primitive, or null
 	 * @param outcome how it ended
 	 * @param nanos how long it took in nanoseconds

@@ -46,7 +46,6 @@ public abstract sealed class RaftMetric permits RaftMetric.Counter, RaftMetric.T
 	/**
 	 * Returns the component of the server that the metric belongs to, such as
 	 * {@code log_worker}.
-	 * @return the component
 	 */
 	public String component() {
 		return this.component;
@@ -55,7 +54,6 @@ public abstract sealed class RaftMetric permits RaftMetric.Counter, RaftMetric.T
 	/**
 	 * Returns the name of the metric, such as {@code flushTime}, without the name of a
 	 * member.
-	 * @return the name
 	 */
 	public String name() {
 		return this.name;
@@ -100,7 +98,6 @@ public abstract sealed class RaftMetric permits RaftMetric.Counter, RaftMetric.T
 
 		/**
 		 * Returns the number of events so far.
-		 * @return the number
 		 */
 		public long count() {
 			return this.count.sum();

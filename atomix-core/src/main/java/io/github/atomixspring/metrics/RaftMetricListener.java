@@ -26,14 +26,12 @@ public interface RaftMetricListener {
 
 	/**
 	 * Called for each existing metric, and for each one that is added later.
-	 * @param metric the metric
 	 */
 	void onAdded(RaftMetric metric);
 
 	/**
 	 * Called for each metric that is removed, because its follower is gone, or its server
 	 * was closed or is being restarted.
-	 * @param metric the metric
 	 */
 	void onRemoved(RaftMetric metric);
 

@@ -46,7 +46,6 @@ public final class RaftMetrics {
 
 	/**
 	 * Adds a listener, and notifies it of the existing metrics.
-	 * @param listener the listener
 	 * @return a handle that removes the listener when it is closed; the listener is not
 	 * called after that
 	 */
@@ -77,8 +76,6 @@ public final class RaftMetrics {
 
 	/**
 	 * Adds a counter. Internal, as are all methods below.
-	 * @param component the component
-	 * @param name the name
 	 * @param member the node it is about, or null
 	 * @param partition the partition it is about, or null
 	 * @return the counter
@@ -90,8 +87,6 @@ public final class RaftMetrics {
 
 	/**
 	 * Adds a timer.
-	 * @param component the component
-	 * @param name the name
 	 * @param member the node it is about, or null
 	 * @param partition the partition it is about, or null
 	 * @return the timer
@@ -103,8 +98,6 @@ public final class RaftMetrics {
 
 	/**
 	 * Adds a gauge.
-	 * @param component the component
-	 * @param name the name
 	 * @param member the node it is about, or null
 	 * @param partition the partition it is about, or null
 	 * @param value supplies the value
@@ -138,7 +131,6 @@ public final class RaftMetrics {
 
 	/**
 	 * Removes a metric.
-	 * @param metric the metric
 	 */
 	public void remove(RaftMetric metric) {
 		synchronized (this.metrics) {
@@ -150,7 +142,6 @@ public final class RaftMetrics {
 
 	/**
 	 * Increments a counter if there is a listener.
-	 * @param counter the counter
 	 * @param n what is added
 	 */
 	public void count(RaftMetric.Counter counter, long n) {
@@ -161,7 +152,6 @@ public final class RaftMetrics {
 
 	/**
 	 * Adds a measured time.
-	 * @param timer the timer
 	 * @param nanos the time in nanoseconds
 	 */
 	public void record(RaftMetric.Timer timer, long nanos) {

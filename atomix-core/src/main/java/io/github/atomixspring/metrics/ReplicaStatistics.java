@@ -21,7 +21,6 @@ package io.github.atomixspring.metrics;
  *
  * @param gateway the statistics of the gateway, which turns the commands of sessions into
  * log entries
- * @param snapshots the snapshots
  * @param sessions the open sessions of the cluster, as of the last applied entry: one for
  * each node and partition
  * @since 0.1.0

@@ -41,7 +41,6 @@ public class AtomixException extends RuntimeException {
 	/**
 	 * Creates an exception with a cause.
 	 * @param message what happened and what to do
-	 * @param cause the cause
 	 */
 	public AtomixException(String message, @Nullable Throwable cause) {
 		super(message, cause);

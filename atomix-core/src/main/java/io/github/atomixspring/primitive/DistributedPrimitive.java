@@ -69,7 +69,6 @@ public interface DistributedPrimitive extends AutoCloseable {
 
 	/**
 	 * Returns the type of this primitive. Each type has its own namespace.
-	 * @return the type
 	 */
 	PrimitiveType type();
 

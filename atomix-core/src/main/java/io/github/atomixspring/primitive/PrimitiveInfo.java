@@ -19,8 +19,6 @@ package io.github.atomixspring.primitive;
 /**
  * A primitive that exists on the cluster.
  *
- * @param type the type
- * @param name the name
  * @since 0.1.0
  */
 public record PrimitiveInfo(PrimitiveType type, String name) {

@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A summary of a primitive for operators. It contains no keys and no values.
  *
- * @param type its type
- * @param name its name
  * @param holder the node that holds the lock or is the leader of the election, or null
  * @param token the fencing token or term of the holder, or zero
  * @param waiting the number of waiters for the lock, leadership, semaphore or queue

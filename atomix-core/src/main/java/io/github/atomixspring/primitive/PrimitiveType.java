@@ -137,8 +137,6 @@ public enum PrimitiveType {
 
 	/**
 	 * Returns the type with the given code.
-	 * @param code the code
-	 * @return the type
 	 * @throws IllegalArgumentException if there is none
 	 */
 	public static PrimitiveType ofCode(int code) {

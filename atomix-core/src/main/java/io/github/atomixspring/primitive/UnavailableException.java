@@ -30,7 +30,6 @@ public class UnavailableException extends AtomixException {
 	/**
 	 * Creates an exception.
 	 * @param message what could not be reached, and for how long
-	 * @param cause the cause
 	 */
 	public UnavailableException(String message, @Nullable Throwable cause) {
 		super(message, cause);

@@ -33,7 +33,6 @@ public class UnknownOutcomeException extends AtomixException {
 	 * Creates an exception.
 	 * @param operation the session and sequence number of the command
 	 * @param message what happened
-	 * @param cause the cause
 	 */
 	public UnknownOutcomeException(String operation, String message, @Nullable Throwable cause) {
 		super(message, cause);

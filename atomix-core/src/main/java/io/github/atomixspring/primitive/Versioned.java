@@ -24,7 +24,6 @@ import java.util.function.Function;
  * Versions only increase, across removal and re-creation, and may skip numbers.
  *
  * @param <V> the type of the value
- * @param value the value
  * @param version the version, which must be positive
  * @since 0.1.0
  */
@@ -34,7 +33,6 @@ public record Versioned<V>(V value, long version) {
 	 * Returns the mapped value with the same version.
 	 * @param <R> the type of the mapped value
 	 * @param mapper the mapping function
-	 * @return the mapped value
 	 */
 	public <R> Versioned<R> map(Function<? super V, ? extends R> mapper) {
 		return new Versioned<>(mapper.apply(this.value), this.version);

@@ -50,7 +50,6 @@ public record TransactionalCells<K, V>(Participant participant, Encoding<K> keys
 
 		/**
 		 * Makes the command.
-		 * @param key the key
 		 * @param value the value, or null to remove the cell
 		 * @param timeToLive the time to live in milliseconds; zero for the default
 		 * @return the command

@@ -93,7 +93,6 @@ public interface ClusterArchive {
 	/**
 	 * What a listing says about a piece.
 	 *
-	 * @param key the key
 	 * @param size the size of the content in bytes
 	 * @param age how long ago the piece was written at least, by the clock of the store;
 	 * zero if the store has no clock. A restored cluster counts this time toward the

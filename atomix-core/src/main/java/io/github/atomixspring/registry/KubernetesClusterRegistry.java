@@ -195,7 +195,6 @@ public final class KubernetesClusterRegistry implements ClusterRegistry {
 
 		/**
 		 * Sets the namespace of the Lease, instead of that of the pod.
-		 * @param namespace the namespace
 		 * @return this builder
 		 * @throws IllegalArgumentException if that is not a valid namespace name
 		 */

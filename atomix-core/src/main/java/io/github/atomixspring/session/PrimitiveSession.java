@@ -52,7 +52,6 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	/**
 	 * Submits a command. Commands take effect in the order of the calls, each exactly
 	 * once.
-	 * @param command the command
 	 * @return the result, never a {@link Result.Failure}. Fails with
 	 * {@link io.github.atomixspring.primitive.UnknownOutcomeException} if the response
 	 * was lost, and with another {@link io.github.atomixspring.primitive.AtomixException}
@@ -75,7 +74,6 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	/**
 	 * Submits a command whose caller blocks, also if it is interrupted, until the future
 	 * completes. Queries of other threads do not wait for it.
-	 * @param command the command
 	 * @param renewed as for {@link #submit(Command, Command)}
 	 * @return the result
 	 */
@@ -104,7 +102,6 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	/**
 	 * Asks a query. A linearizable query sees all commands submitted before by this
 	 * session.
-	 * @param query the query
 	 * @param consistency how fresh the answer must be
 	 * @return the result, as for {@link #submit(Command)}; a lost answer is a
 	 * {@link io.github.atomixspring.primitive.UnavailableException}
@@ -115,7 +112,6 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	 * Hands the events of a primitive, and the states of the session, to a handler. This
 	 * is local: {@link Command.Listen} makes the cluster send events.
 	 * @param source the primitive
-	 * @param handler the handler
 	 * @return the registration
 	 */
 	Registration subscribe(PrimitiveId source, EventHandler handler);
@@ -167,7 +163,6 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 
 	/**
 	 * Returns the executor of callbacks.
-	 * @return the executor
 	 */
 	Executor callbackExecutor();
 
@@ -181,7 +176,6 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 	/**
 	 * Runs a short task after a delay on an internal thread. A stop of the session drops
 	 * it.
-	 * @param delay the delay
 	 * @param task the task; must not block
 	 * @return closes to cancel
 	 */
@@ -208,7 +202,6 @@ public interface PrimitiveSession extends Session, SchedulerProvider {
 
 	/**
 	 * Returns the scheduler of the node.
-	 * @return the scheduler
 	 */
 	@Override
 	Scheduler scheduler();

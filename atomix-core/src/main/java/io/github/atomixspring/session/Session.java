@@ -43,7 +43,6 @@ public interface Session {
 
 	/**
 	 * Returns the id of the node.
-	 * @return the id
 	 */
 	String node();
 
@@ -61,7 +60,6 @@ public interface Session {
 
 	/**
 	 * Adds a listener for changes of the state.
-	 * @param listener the listener
 	 * @return the registration
 	 */
 	Registration addListener(SessionListener listener);
@@ -69,7 +67,6 @@ public interface Session {
 	/**
 	 * Adds an observer of the operations of this node. Operations are only measured while
 	 * there is an observer.
-	 * @param observer the observer
 	 * @return the registration
 	 */
 	Registration addObserver(OperationObserver observer);

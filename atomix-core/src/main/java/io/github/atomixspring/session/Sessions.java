@@ -42,7 +42,6 @@ public interface Sessions {
 	/**
 	 * Returns the session with the partition in which a primitive lives.
 	 * @param name the name of the primitive
-	 * @return the session
 	 */
 	default PrimitiveSession of(String name) {
 		return of(Placement.partitionOf(name, partitions()));
@@ -50,7 +49,6 @@ public interface Sessions {
 
 	/**
 	 * Returns the only session with a cluster that has one partition.
-	 * @param session the session
 	 * @return the sessions
 	 */
 	static Sessions single(PrimitiveSession session) {

@@ -66,7 +66,6 @@ public interface DistributedCountDownLatch extends DistributedPrimitive {
 
 	/**
 	 * Returns the async API of this latch.
-	 * @return the async API
 	 */
 	AsyncDistributedCountDownLatch async();
 

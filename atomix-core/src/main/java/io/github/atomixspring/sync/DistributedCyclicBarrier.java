@@ -95,7 +95,6 @@ public interface DistributedCyclicBarrier extends DistributedPrimitive {
 
 	/**
 	 * Returns the async API of this barrier.
-	 * @return the async API
 	 */
 	AsyncDistributedCyclicBarrier async();
 

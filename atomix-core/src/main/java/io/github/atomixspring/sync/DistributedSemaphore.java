@@ -185,7 +185,6 @@ public interface DistributedSemaphore extends DistributedPrimitive {
 	/**
 	 * Adds a listener that is called when held permits are lost, because the session was
 	 * suspended or expired, or the semaphore was destroyed.
-	 * @param listener the listener
 	 * @return the registration
 	 */
 	Registration addLostListener(PermitsLostListener listener);
@@ -193,7 +192,6 @@ public interface DistributedSemaphore extends DistributedPrimitive {
 	/**
 	 * Returns the async API of this semaphore. Both APIs use the same semaphore, but
 	 * permits that are acquired through the async API belong to their handle.
-	 * @return the async API
 	 */
 	AsyncDistributedSemaphore async();
 

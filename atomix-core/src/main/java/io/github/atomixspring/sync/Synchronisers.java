@@ -36,7 +36,6 @@ public final class Synchronisers {
 	/**
 	 * Creates the instance of a semaphore.
 	 * @param session the session of the node
-	 * @param name the name
 	 * @param permits how many permits there are at first
 	 * @param onClose called once, when the instance is closed
 	 * @return the semaphore
@@ -49,7 +48,6 @@ public final class Synchronisers {
 	/**
 	 * Creates the instance of a count-down latch.
 	 * @param session the session of the node
-	 * @param name the name
 	 * @param count from where it is counted down
 	 * @param onClose called once, when the instance is closed
 	 * @return the latch
@@ -62,7 +60,6 @@ public final class Synchronisers {
 	/**
 	 * Creates the instance of a cyclic barrier.
 	 * @param session the session of the node
-	 * @param name the name
 	 * @param parties how many parties must arrive
 	 * @param onClose called once, when the instance is closed
 	 * @return the barrier

@@ -32,7 +32,6 @@ public interface AsyncTransactionService {
 	/**
 	 * See {@link TransactionService#execute(Function)}.
 	 * @param <T> the type of what the function returns
-	 * @param function the function
 	 * @return the outcome; a conflict is reported as an outcome, not as an exception
 	 */
 	<T> CompletableFuture<TransactionResult<T>> execute(Function<? super Transaction, ? extends @Nullable T> function);
@@ -42,7 +41,6 @@ public interface AsyncTransactionService {
 	 * @param <T> the type of what the function returns
 	 * @param attempts the maximum number of times to run the function, which must be
 	 * positive
-	 * @param function the function
 	 * @return the outcome of the last attempt: a conflict only if all attempts ended with
 	 * one
 	 */

@@ -80,7 +80,6 @@ public interface Transaction {
 
 	/**
 	 * Makes the commit depend on a grant of a lock.
-	 * @param lock the lock
 	 * @param fencingToken the token of the grant, for example that of a
 	 * {@link io.github.atomixspring.lock.LockHandle}, on whatever node it was granted
 	 */
@@ -89,8 +88,6 @@ public interface Transaction {
 	/**
 	 * Makes the commit depend on a leadership. The cluster rejects the commit unless the
 	 * election still has a leader in this term.
-	 * @param election the election
-	 * @param term the term
 	 */
 	void requireLeadership(DistributedLeaderElection election, long term);
 

@@ -82,7 +82,6 @@ public interface TransactionService {
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncTransactionService async();
 

@@ -28,7 +28,6 @@ public interface TransactionalLong {
 	/**
 	 * Returns the number, including the changes of this transaction. The commit depends
 	 * on it.
-	 * @return the number
 	 */
 	long get();
 

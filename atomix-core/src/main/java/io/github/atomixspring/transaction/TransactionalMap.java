@@ -34,21 +34,18 @@ public interface TransactionalMap<K, V> {
 	/**
 	 * Returns the value of a key: the one that this transaction has written, or else the
 	 * one in the cluster. Repeated reads return the same value. The commit depends on it.
-	 * @param key the key
 	 * @return the value, or null if there is none
 	 */
 	@Nullable V get(K key);
 
 	/**
 	 * Returns the values of several keys, in one round trip. The commit depends on them.
-	 * @param keys the keys
 	 * @return the entries that exist
 	 */
 	Map<K, V> getAll(Collection<? extends K> keys);
 
 	/**
 	 * Returns whether a key has a value. The commit depends on it.
-	 * @param key the key
 	 * @return whether it has one
 	 */
 	boolean containsKey(K key);
@@ -56,15 +53,11 @@ public interface TransactionalMap<K, V> {
 	/**
 	 * Puts a value, with the default time to live of the map. The commit does not depend
 	 * on the previous value.
-	 * @param key the key
-	 * @param value the value
 	 */
 	void put(K key, V value);
 
 	/**
 	 * Puts a value that is removed after the given time, counted from the commit.
-	 * @param key the key
-	 * @param value the value
 	 * @param timeToLive the time to live, which must be positive; the entry lives at
 	 * least this long
 	 */
@@ -72,7 +65,6 @@ public interface TransactionalMap<K, V> {
 
 	/**
 	 * Removes a key. The commit does not depend on the previous value.
-	 * @param key the key
 	 */
 	void remove(K key);
 

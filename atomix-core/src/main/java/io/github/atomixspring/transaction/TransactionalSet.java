@@ -29,7 +29,6 @@ public interface TransactionalSet<E> {
 	/**
 	 * Returns whether an element is present, including the changes of this transaction.
 	 * Repeated reads return the same result. The commit depends on it.
-	 * @param element the element
 	 * @return whether the element is present
 	 */
 	boolean contains(E element);
@@ -37,14 +36,12 @@ public interface TransactionalSet<E> {
 	/**
 	 * Adds an element, with the default time to live of the set. An element that is
 	 * already present is unchanged. The commit does not depend on whether it was present.
-	 * @param element the element
 	 */
 	void add(E element);
 
 	/**
 	 * Adds an element that is removed after the given time, counted from the commit. An
 	 * element that is already present is unchanged.
-	 * @param element the element
 	 * @param timeToLive the time to live, which must be positive; the entry lives at
 	 * least this long
 	 */
@@ -52,7 +49,6 @@ public interface TransactionalSet<E> {
 
 	/**
 	 * Removes an element. The commit does not depend on whether it was present.
-	 * @param element the element
 	 */
 	void remove(E element);
 

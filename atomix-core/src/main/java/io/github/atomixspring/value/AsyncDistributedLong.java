@@ -55,7 +55,6 @@ public interface AsyncDistributedLong {
 	/**
 	 * See {@link DistributedLong#set(long, Duration)}.
 	 * @param value the new number
-	 * @param timeToLive the time to live
 	 * @return a future that completes when the number is set
 	 */
 	CompletableFuture<Void> set(long value, Duration timeToLive);
@@ -153,7 +152,6 @@ public interface AsyncDistributedLong {
 
 	/**
 	 * See {@link DistributedLong#addListener(LongListener)}.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(LongListener listener);

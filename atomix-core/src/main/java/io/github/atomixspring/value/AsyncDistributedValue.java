@@ -72,7 +72,6 @@ public interface AsyncDistributedValue<V> {
 	/**
 	 * See {@link DistributedValue#set(Object, Duration)}.
 	 * @param value the new value
-	 * @param timeToLive the time to live
 	 * @return a future that completes when the value is set
 	 */
 	CompletableFuture<Void> set(V value, Duration timeToLive);
@@ -96,7 +95,6 @@ public interface AsyncDistributedValue<V> {
 	 * See {@link DistributedValue#compareAndSet(Object, Object, Duration)}.
 	 * @param expected the expected value; null expects none
 	 * @param value the new value
-	 * @param timeToLive the time to live
 	 * @return whether it was set
 	 */
 	CompletableFuture<Boolean> compareAndSet(@Nullable V expected, V value, Duration timeToLive);
@@ -141,7 +139,6 @@ public interface AsyncDistributedValue<V> {
 
 	/**
 	 * See {@link DistributedValue#addListener(ValueListener)}.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	CompletableFuture<Registration> addListener(ValueListener<V> listener);

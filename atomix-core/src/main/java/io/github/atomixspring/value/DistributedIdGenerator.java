@@ -48,7 +48,6 @@ public interface DistributedIdGenerator extends DistributedPrimitive {
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedIdGenerator async();
 

@@ -38,14 +38,12 @@ public interface DistributedLong extends DistributedPrimitive {
 
 	/**
 	 * Returns the number.
-	 * @return the number
 	 */
 	long get();
 
 	/**
 	 * Returns the number with an explicit consistency.
 	 * @param consistency the consistency of the read
-	 * @return the number
 	 */
 	long get(ReadConsistency consistency);
 
@@ -126,14 +124,12 @@ public interface DistributedLong extends DistributedPrimitive {
 
 	/**
 	 * Applies a function to the number atomically.
-	 * @param function the function
 	 * @return the new value
 	 */
 	long updateAndGet(LongUnaryOperator function);
 
 	/**
 	 * Applies a function to the number atomically.
-	 * @param function the function
 	 * @return the previous value
 	 */
 	long getAndUpdate(LongUnaryOperator function);
@@ -141,7 +137,6 @@ public interface DistributedLong extends DistributedPrimitive {
 	/**
 	 * Combines the number with another atomically.
 	 * @param value the second argument of the function
-	 * @param function the function
 	 * @return the new value
 	 */
 	long accumulateAndGet(long value, LongBinaryOperator function);
@@ -149,7 +144,6 @@ public interface DistributedLong extends DistributedPrimitive {
 	/**
 	 * Combines the number with another atomically.
 	 * @param value the second argument of the function
-	 * @param function the function
 	 * @return the previous value
 	 */
 	long getAndAccumulate(long value, LongBinaryOperator function);
@@ -159,14 +153,12 @@ public interface DistributedLong extends DistributedPrimitive {
 	 * a new session. It receives a {@link LongEvent.Type#RESYNC} event whenever events
 	 * may have been missed: in a new session, after too many events were queued, and when
 	 * the number was destroyed.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(LongListener listener);
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedLong async();
 

@@ -114,14 +114,12 @@ public interface DistributedValue<V> extends DistributedPrimitive {
 
 	/**
 	 * Applies a function to the value atomically.
-	 * @param function the function
 	 * @return the new value
 	 */
 	@Nullable V updateAndGet(UnaryOperator<@Nullable V> function);
 
 	/**
 	 * Applies a function to the value atomically.
-	 * @param function the function
 	 * @return the old value
 	 */
 	@Nullable V getAndUpdate(UnaryOperator<@Nullable V> function);
@@ -129,7 +127,6 @@ public interface DistributedValue<V> extends DistributedPrimitive {
 	/**
 	 * Combines the value with another atomically.
 	 * @param value the second argument of the function
-	 * @param function the function
 	 * @return the new value
 	 */
 	@Nullable V accumulateAndGet(V value, BinaryOperator<@Nullable V> function);
@@ -137,7 +134,6 @@ public interface DistributedValue<V> extends DistributedPrimitive {
 	/**
 	 * Combines the value with another atomically.
 	 * @param value the second argument of the function
-	 * @param function the function
 	 * @return the old value
 	 */
 	@Nullable V getAndAccumulate(V value, BinaryOperator<@Nullable V> function);
@@ -147,14 +143,12 @@ public interface DistributedValue<V> extends DistributedPrimitive {
 	 * new session. It receives a {@link ValueEvent.Type#RESYNC} event whenever events may
 	 * have been missed: in a new session, after too many events were queued, and when the
 	 * value was destroyed. An event that cannot be decoded is logged and skipped.
-	 * @param listener the listener
 	 * @return the registration, once the cluster has recorded it
 	 */
 	Registration addListener(ValueListener<V> listener);
 
 	/**
 	 * Returns the async API.
-	 * @return the async API
 	 */
 	AsyncDistributedValue<V> async();
 

@@ -38,8 +38,6 @@ public final class Values {
 	/**
 	 * Creates the instance of a number.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called once, when the instance is closed
 	 * @return the number
 	 */
@@ -51,8 +49,6 @@ public final class Values {
 	/**
 	 * Creates the instance of a generator of ids.
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called once, when the instance is closed
 	 * @return the generator
 	 */
@@ -65,8 +61,6 @@ public final class Values {
 	 * Creates the instance of a value.
 	 * @param <V> the type of the value
 	 * @param session the session of the node
-	 * @param name the name
-	 * @param options the options
 	 * @param onClose called once, when the instance is closed
 	 * @return the value
 	 */
@@ -77,7 +71,6 @@ public final class Values {
 
 	/**
 	 * Returns a number for transactions.
-	 * @param number the number
 	 * @return the participant
 	 * @throws IllegalArgumentException if it is another implementation
 	 */
@@ -91,7 +84,6 @@ public final class Values {
 	/**
 	 * Returns the one cell of a value for transactions.
 	 * @param <V> the type of the value
-	 * @param value the value
 	 * @return the cell, whose key does not matter
 	 * @throws IllegalArgumentException if it is another implementation
 	 */

@@ -28,7 +28,6 @@ public interface AtomixClientCustomizer {
 
 	/**
 	 * Customizes the client.
-	 * @param builder the builder
 	 */
 	void customize(AtomixClient.Builder builder);
 

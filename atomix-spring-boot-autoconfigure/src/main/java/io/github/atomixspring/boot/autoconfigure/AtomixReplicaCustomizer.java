@@ -28,7 +28,6 @@ public interface AtomixReplicaCustomizer {
 
 	/**
 	 * Customizes the replica.
-	 * @param builder the builder
 	 */
 	void customize(AtomixReplica.Builder builder);
 

@@ -46,7 +46,6 @@ public final class ClientSettings {
 	/**
 	 * Returns a builder for a temporary client that is only used during startup, whatever
 	 * kind of node the application itself will have.
-	 * @param properties the properties
 	 * @param purpose what the client is for, which becomes part of its name
 	 * @param application the name of the application, or null
 	 * @param timeout how long the client waits for a response
@@ -62,7 +61,6 @@ public final class ClientSettings {
 	/**
 	 * Returns a builder for such a temporary client, for an application that may have a
 	 * registry before it has beans.
-	 * @param properties the properties
 	 * @param purpose what the client is for, which becomes part of its name
 	 * @param application the name of the application, or null
 	 * @param timeout how long the client waits for a response

@@ -67,7 +67,6 @@ public final class SingleNode implements SmartLifecycle, ApplicationListener<Lea
 
 	/**
 	 * Creates an instance.
-	 * @param replica the replica
 	 * @param meant whether the configuration says that the node is alone, or how it finds
 	 * others
 	 * @param platform the platform on which the application runs, or null

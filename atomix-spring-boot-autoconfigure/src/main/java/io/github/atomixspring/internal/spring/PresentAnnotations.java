@@ -51,8 +51,6 @@ public final class PresentAnnotations {
 	/**
 	 * Returns whether an annotation is on a type, a supertype or one of their methods,
 	 * directly, repeated or as a meta-annotation.
-	 * @param type the type
-	 * @param annotation the annotation
 	 * @return whether it is
 	 */
 	public static boolean contains(Class<?> type, Class<? extends Annotation> annotation) {

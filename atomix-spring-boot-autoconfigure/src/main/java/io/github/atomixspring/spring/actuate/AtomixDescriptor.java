@@ -75,8 +75,6 @@ public record AtomixDescriptor(String node, SessionDescriptor session, @Nullable
 	 * Description of the session of the node that answers.
 	 *
 	 * @param id the id, or 0 if none is open
-	 * @param state the state
-	 * @param timeout the timeout
 	 */
 	public record SessionDescriptor(long id, SessionState state, Duration timeout) {
 
@@ -86,7 +84,6 @@ public record AtomixDescriptor(String node, SessionDescriptor session, @Nullable
 	 * Description of a member.
 	 *
 	 * @param id the node id
-	 * @param address the address
 	 * @param listener whether it is a non-voting member
 	 * @param status its status, or null if it did not answer
 	 * @param error why there is no status, or null
@@ -106,9 +103,7 @@ public record AtomixDescriptor(String node, SessionDescriptor session, @Nullable
 	 * Description of the status that a member reported.
 	 *
 	 * @param state the state of its Raft server
-	 * @param role the role
 	 * @param leader the node id of the leader it knows, or null
-	 * @param term the term
 	 * @param lastIndex the index of the last log entry
 	 * @param commitIndex the index of the last committed entry
 	 * @param appliedIndex the index of the last applied entry
@@ -137,9 +132,7 @@ public record AtomixDescriptor(String node, SessionDescriptor session, @Nullable
 	/**
 	 * Description of an open session of the cluster.
 	 *
-	 * @param id the id
 	 * @param node the name of its node
-	 * @param timeout the timeout
 	 * @param remaining the time until the session expires unless its node contacts the
 	 * cluster
 	 * @param partition the number of its partition
@@ -155,9 +148,6 @@ public record AtomixDescriptor(String node, SessionDescriptor session, @Nullable
 
 	/**
 	 * Description of a primitive.
-	 *
-	 * @param type the type
-	 * @param name the name
 	 */
 	public record PrimitiveDescriptor(PrimitiveType type, String name) {
 

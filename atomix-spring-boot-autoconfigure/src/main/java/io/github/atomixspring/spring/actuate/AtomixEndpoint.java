@@ -95,7 +95,6 @@ public class AtomixEndpoint {
 
 	/**
 	 * Returns the cluster as seen from this node.
-	 * @return the cluster
 	 */
 	@ReadOperation
 	public AtomixDescriptor cluster() {
@@ -152,7 +151,6 @@ public class AtomixEndpoint {
 
 	/**
 	 * Performs an operation. Waits for ten seconds at most.
-	 * @param operation the operation
 	 * @param name the name of a lock, an election or a backup, or null
 	 * @param token the fencing token of the holder of the lock, or null
 	 * @param member the node id of a member, or {@code id=host:port} of one to add, or

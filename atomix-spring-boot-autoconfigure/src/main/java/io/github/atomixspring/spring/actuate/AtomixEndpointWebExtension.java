@@ -39,7 +39,6 @@ public class AtomixEndpointWebExtension {
 
 	/**
 	 * Creates an extension.
-	 * @param endpoint the endpoint
 	 */
 	public AtomixEndpointWebExtension(AtomixEndpoint endpoint) {
 		this.endpoint = endpoint;
@@ -58,7 +57,6 @@ public class AtomixEndpointWebExtension {
 
 	/**
 	 * Performs an operation.
-	 * @param operation the operation
 	 * @param name the name of a lock, an election or a backup, or null
 	 * @param token the fencing token of the holder of the lock, or null
 	 * @param member the node id of a member, or {@code id=host:port} of one to add, or

@@ -26,7 +26,6 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 /**
  * Description of the result of an operation.
  *
- * @param operation the operation
  * @param outcome how it ended
  * @param message what was done, or why not and what to do
  * @param digests the digests of the members by node, or null for operations without

@@ -162,8 +162,6 @@ public class TasksEndpoint {
 
 	/**
 	 * A page of tasks.
-	 *
-	 * @param tasks the tasks
 	 */
 	public record TasksDescriptor(List<TaskInfo> tasks) implements OperationResponseBody {
 

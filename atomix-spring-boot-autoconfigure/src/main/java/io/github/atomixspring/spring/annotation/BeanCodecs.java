@@ -68,7 +68,6 @@ public final class BeanCodecs {
 	 * Returns the codec of a type.
 	 * @param <T> the type of the values; the caller answers for it being the given one
 	 * @param type the type, without unresolved type parameters
-	 * @return the codec
 	 * @throws InvalidAnnotationException if several beans match
 	 */
 	public <T> Codec<T> forType(Type type) {
@@ -82,7 +81,6 @@ public final class BeanCodecs {
 	 * @param <T> the type of the values, which must be the given one
 	 * @param types the types of the primitive
 	 * @param index the position of the type parameter
-	 * @return the codec
 	 */
 	public <T> Codec<T> forElements(ElementTypes types, int index) {
 		Codec<T> codec = forType(types.get(index));

@@ -35,7 +35,6 @@ public interface InjectablePrimitive {
 	/**
 	 * Gets a primitive of this type.
 	 * @param atomix the node
-	 * @param name the name
 	 * @param elementTypes the element types of the primitive
 	 * @return the primitive
 	 */

@@ -172,7 +172,6 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		 * Sets the prefix of the names of the maps that store the caches. Give
 		 * applications different prefixes if they share a cluster but must not share
 		 * caches.
-		 * @param prefix the prefix
 		 * @return this builder
 		 */
 		public Builder prefix(String prefix) {
@@ -195,7 +194,6 @@ public class AtomixCacheManager extends AbstractTransactionSupportingCacheManage
 		/**
 		 * Adds a cache with options of its own.
 		 * @param name the name of the cache
-		 * @param options the options
 		 * @return this builder
 		 */
 		public Builder cache(String name, AtomixCacheOptions options) {

@@ -36,7 +36,6 @@ public class AtomixCacheMetrics extends CacheMeterBinder<AtomixCache> {
 
 	/**
 	 * Creates a binder.
-	 * @param cache the cache
 	 * @param tags additional tags
 	 */
 	public AtomixCacheMetrics(AtomixCache cache, Iterable<Tag> tags) {

@@ -91,7 +91,6 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 
 	/**
 	 * Returns these options with another codec of keys.
-	 * @param codec the codec
 	 * @return the options
 	 */
 	public AtomixCacheOptions withKeyCodec(Codec<?> codec) {
@@ -102,7 +101,6 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 	/**
 	 * Returns these options for values of one type, which may be generic, with its
 	 * {@linkplain Codecs#forType(Type) default codec}.
-	 * @param type the type
 	 * @return the options
 	 */
 	public AtomixCacheOptions withValueType(Type type) {
@@ -111,7 +109,6 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 
 	/**
 	 * Returns these options with another codec of values.
-	 * @param codec the codec
 	 * @return the options
 	 */
 	public AtomixCacheOptions withValueCodec(Codec<?> codec) {
@@ -143,7 +140,6 @@ public record AtomixCacheOptions(@Nullable Codec<?> keyCodec, @Nullable Codec<?>
 
 	/**
 	 * Returns these options with another consistency of lookups.
-	 * @param consistency the consistency
 	 * @return the options
 	 */
 	public AtomixCacheOptions withReadConsistency(ReadConsistency consistency) {

@@ -80,7 +80,6 @@ public final class CacheCodecs {
 	/**
 	 * Returns the codec bean of a type, or its default codec if there is none.
 	 * @param type the type, without unresolved type parameters
-	 * @return the codec
 	 */
 	public Codec<Object> forType(Type type) {
 		Codec<Object> bean = findBean(type);

@@ -70,7 +70,6 @@ public final class CoherentCacheRouting {
 	/**
 	 * Creates an instance.
 	 * @param beanFactory the factory of the beans that annotations name
-	 * @param managers the managers
 	 * @param warnOfOtherCaches whether all caches are expected to belong to these
 	 * managers
 	 */

@@ -49,7 +49,6 @@ public class AtomixRegistration implements Registration {
 
 	/**
 	 * Creates a registration from a builder.
-	 * @param builder the builder
 	 */
 	protected AtomixRegistration(Builder builder) {
 		this.serviceId = builder.serviceId;
@@ -101,7 +100,6 @@ public class AtomixRegistration implements Registration {
 
 	/**
 	 * Sets the port. This does not change a registration that has already been made.
-	 * @param port the port
 	 */
 	public void setPort(int port) {
 		this.port = port;
@@ -129,7 +127,6 @@ public class AtomixRegistration implements Registration {
 
 	/**
 	 * Returns the status with which it is registered.
-	 * @return the status
 	 */
 	public InstanceStatus getInitialStatus() {
 		return this.initialStatus;

@@ -88,7 +88,6 @@ public class AtomixServiceCatalog implements SmartLifecycle {
 
 	/**
 	 * Returns the names of the services that have an instance that is up.
-	 * @return the names
 	 */
 	public List<String> services() {
 		return List.copyOf(this.instances.up.keySet());
@@ -97,7 +96,6 @@ public class AtomixServiceCatalog implements SmartLifecycle {
 	/**
 	 * Returns the instances of a service that are up, in the order of their registration.
 	 * @param serviceId the name of the service
-	 * @return the instances
 	 */
 	public List<ServiceInstance> instances(String serviceId) {
 		return this.instances.up.getOrDefault(serviceId, List.of());

@@ -50,9 +50,7 @@ public final class AtomixServiceInstance implements ServiceInstance {
 	 * @param instanceId the id, unique among all instances
 	 * @param serviceId the name of the service
 	 * @param host the name or address of the host
-	 * @param port the port
 	 * @param secure whether it uses HTTPS
-	 * @param metadata the metadata
 	 */
 	public AtomixServiceInstance(String instanceId, String serviceId, String host, int port, boolean secure,
 			Map<String, String> metadata) {

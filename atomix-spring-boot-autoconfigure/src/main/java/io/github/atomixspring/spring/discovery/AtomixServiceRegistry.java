@@ -84,7 +84,6 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	 * Registers an instance with its initial status, or updates one that is already
 	 * registered. Does not wait for the cluster: the registration is made as soon as
 	 * possible.
-	 * @param registration the registration
 	 */
 	@Override
 	public void register(@Nullable AtomixRegistration registration) {
@@ -106,7 +105,6 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 	 * Removes a registration of this registry, and waits up to five seconds for the
 	 * cluster to confirm it. Does not wait while the cluster is unreachable. Has no
 	 * effect if there is no such registration.
-	 * @param registration the registration
 	 */
 	@Override
 	public void deregister(@Nullable AtomixRegistration registration) {
@@ -151,7 +149,6 @@ public class AtomixServiceRegistry implements ServiceRegistry<AtomixRegistration
 
 	/**
 	 * Sets the status of a registration of this registry. Does not wait for the cluster.
-	 * @param registration the registration
 	 * @param status the name of an {@link InstanceStatus}, ignoring case
 	 * @throws IllegalArgumentException if there is no such status
 	 * @throws IllegalStateException if it is not registered here

@@ -179,7 +179,6 @@ public class LeaderElections implements SmartLifecycle {
 
 	/**
 	 * Returns the names of the elections in which this instance is a candidate.
-	 * @return the names
 	 */
 	public Collection<String> elections() {
 		return List.copyOf(this.candidacies.keySet());

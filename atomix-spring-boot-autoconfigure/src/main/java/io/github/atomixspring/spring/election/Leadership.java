@@ -60,7 +60,6 @@ public final class Leadership {
 
 	/**
 	 * Returns the name of the election.
-	 * @return the name
 	 */
 	public String election() {
 		return this.candidacy.election();
@@ -68,7 +67,6 @@ public final class Leadership {
 
 	/**
 	 * Returns the name of the candidate that was elected.
-	 * @return the name
 	 */
 	public String candidate() {
 		return this.candidacy.candidate();
@@ -77,7 +75,6 @@ public final class Leadership {
 	/**
 	 * Returns the term, a number that only increases. A resource that must never see two
 	 * leaders should reject a term that is smaller than the greatest it has seen.
-	 * @return the term
 	 */
 	public long term() {
 		return this.term;
@@ -129,7 +126,6 @@ public final class Leadership {
 	 * Adds a listener for the end of this leadership. It is called once, when this
 	 * instance notices the end, or immediately if it already has. It runs on a shared
 	 * thread, so it must return quickly.
-	 * @param listener the listener
 	 * @return the registration; the listener may still be running after it has been
 	 * closed
 	 */

@@ -45,7 +45,6 @@ public abstract class AbstractLeadershipEvent extends ApplicationEvent {
 
 	/**
 	 * Returns the name of the election.
-	 * @return the name
 	 */
 	public String getElection() {
 		return this.election;
@@ -62,7 +61,6 @@ public abstract class AbstractLeadershipEvent extends ApplicationEvent {
 	/**
 	 * Returns the term of the leadership, which only increases and serves as a fencing
 	 * token.
-	 * @return the term
 	 */
 	public long getTerm() {
 		return this.term;

@@ -82,7 +82,6 @@ public final class FenceTable {
 
 	/**
 	 * Creates an instance, without connecting.
-	 * @param dataSource the data source
 	 * @param table the name of the table, with its schema if necessary
 	 * @param cluster the name of the cluster, because tokens of different clusters cannot
 	 * be compared

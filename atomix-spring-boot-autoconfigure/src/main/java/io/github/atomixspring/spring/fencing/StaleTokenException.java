@@ -28,7 +28,6 @@ public class StaleTokenException extends AtomixException {
 
 	/**
 	 * Creates an exception.
-	 * @param message the message
 	 */
 	public StaleTokenException(String message) {
 		super(message);

@@ -76,7 +76,6 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 	/**
 	 * Creates an initiator with the default prefix.
 	 * @param atomix the node
-	 * @param candidate the candidate
 	 */
 	public AtomixLeaderInitiator(Atomix atomix, Candidate candidate) {
 		this(atomix, candidate, DEFAULT_PREFIX);
@@ -85,7 +84,6 @@ public class AtomixLeaderInitiator implements SmartLifecycle, ApplicationEventPu
 	/**
 	 * Creates an initiator.
 	 * @param atomix the node
-	 * @param candidate the candidate
 	 * @param prefix the prefix of the name of the election. With an empty prefix the
 	 * election has the name of the role, and {@code @LeaderOnly} methods with that name
 	 * are separate candidates in it

@@ -110,7 +110,6 @@ public class AtomixLockRegistry
 	 * Returns the lock of a key. Locks of the same key are equal and interchangeable: a
 	 * thread that holds one of them holds all.
 	 * @param lockKey the key, a string
-	 * @return the lock
 	 */
 	@Override
 	public AtomixLock obtain(Object lockKey) {

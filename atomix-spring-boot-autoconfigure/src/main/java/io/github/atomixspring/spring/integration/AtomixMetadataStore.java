@@ -117,7 +117,6 @@ public class AtomixMetadataStore implements ListenableMetadataStore {
 
 	/**
 	 * Adds a listener. Adding it twice has no effect.
-	 * @param listener the listener
 	 */
 	@Override
 	public void addListener(MetadataStoreListener listener) {

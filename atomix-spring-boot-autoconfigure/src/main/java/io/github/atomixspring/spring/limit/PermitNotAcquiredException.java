@@ -33,7 +33,6 @@ public class PermitNotAcquiredException extends AtomixException {
 
 	/**
 	 * Creates an exception.
-	 * @param message the message
 	 * @param cause the interrupt that ended the wait, or null
 	 */
 	public PermitNotAcquiredException(String message, @Nullable Throwable cause) {
@@ -42,7 +41,6 @@ public class PermitNotAcquiredException extends AtomixException {
 
 	/**
 	 * Creates an exception that tells when to try again.
-	 * @param message the message
 	 * @param cause the interrupt that ended the wait, or null
 	 * @param retryAfter the estimated time until a permit is available, or null
 	 */

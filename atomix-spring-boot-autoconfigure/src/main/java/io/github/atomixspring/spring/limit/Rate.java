@@ -48,7 +48,6 @@ public record Rate(int limit, Duration period, int blockSize) {
 	 * Returns a rate with the default block size: 5% of the permits per second (or per
 	 * period, if that is shorter), and at least 1.
 	 * @param limit the number of permits per period
-	 * @param period the period
 	 * @return the rate
 	 */
 	public static Rate of(int limit, Duration period) {

@@ -70,7 +70,6 @@ public final class HeldLock {
 	/**
 	 * Returns the acquisition that a handle represents.
 	 * @param name the name of the lock
-	 * @param handle the handle
 	 * @return the held lock
 	 * @throws LockLostException if it was lost in the meantime
 	 */
@@ -91,7 +90,6 @@ public final class HeldLock {
 
 	/**
 	 * Returns the name of the lock.
-	 * @return the name
 	 */
 	public String name() {
 		return this.name;

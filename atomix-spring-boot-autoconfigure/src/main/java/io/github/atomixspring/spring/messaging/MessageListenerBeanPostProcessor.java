@@ -157,7 +157,6 @@ public class MessageListenerBeanPostProcessor
 
 	/**
 	 * Returns whether beans of a type have listener methods.
-	 * @param type the type
 	 * @return whether the type has listener methods
 	 */
 	public static boolean hasListeners(Class<?> type) {

@@ -97,7 +97,6 @@ public class MessageListeners implements SmartLifecycle {
 	 * they have already started.
 	 * @param <T> the type of the messages
 	 * @param id the id, unique in the application
-	 * @param topic the topic
 	 * @param listener the listener. Unlike a listener that is added to the topic
 	 * directly, it is also notified of missed messages after it was stopped and restarted
 	 * @return its container

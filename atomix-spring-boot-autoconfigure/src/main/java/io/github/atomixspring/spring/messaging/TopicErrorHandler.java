@@ -29,7 +29,6 @@ public interface TopicErrorHandler {
 	/**
 	 * Called on the thread of the listener, instead of logging the failure. An exception
 	 * from this method is logged.
-	 * @param message the message
 	 * @param failure what the method has thrown
 	 */
 	void handle(Object message, Throwable failure);

@@ -43,7 +43,6 @@ public class ElectionMetrics implements MeterBinder, ApplicationListener<Abstrac
 
 	/**
 	 * Creates a binder.
-	 * @param elections the elections
 	 */
 	public ElectionMetrics(LeaderElections elections) {
 		this.elections = elections;

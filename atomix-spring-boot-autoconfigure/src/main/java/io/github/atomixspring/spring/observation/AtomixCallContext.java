@@ -52,7 +52,6 @@ public class AtomixCallContext extends Observation.Context {
 
 	/**
 	 * Returns the kind of the operation.
-	 * @return the kind
 	 */
 	public OperationKind getKind() {
 		return this.kind;

@@ -46,7 +46,6 @@ public class AtomixObservations implements OperationObserver {
 
 	/**
 	 * Creates an observer.
-	 * @param registry the registry
 	 * @param convention the convention, or null for the global or the default one
 	 */
 	public AtomixObservations(ObservationRegistry registry, @Nullable AtomixCallConvention convention) {

@@ -361,7 +361,6 @@ public class ClusterJobs
 
 	/**
 	 * Returns a job.
-	 * @param name its name
 	 * @return the job
 	 */
 	public JobInfo job(String name) {
@@ -371,7 +370,6 @@ public class ClusterJobs
 	/**
 	 * Returns the latest runs of a job, and the scheduled runs that were missed or
 	 * skipped between them.
-	 * @param name its name
 	 * @return the entries, the newest first
 	 */
 	public List<JobExecution> history(String name) {
@@ -381,7 +379,6 @@ public class ClusterJobs
 	/**
 	 * Returns the stack traces of the last ten failed runs of a job, or of the last one
 	 * of a stored schedule. Each is cut to 4,000 characters.
-	 * @param name its name
 	 * @return the traces by {@link JobExecution#fencingToken()}; empty for an unknown job
 	 */
 	public Map<Long, String> stackTraces(String name) {
@@ -395,7 +392,6 @@ public class ClusterJobs
 	/**
 	 * Pauses a job. Once this method has returned, no instance starts a new run. A run
 	 * that an instance has already claimed continues.
-	 * @param name its name
 	 */
 	public void pause(String name) {
 		this.store.operate(name, JobState::pause);
@@ -405,7 +401,6 @@ public class ClusterJobs
 	/**
 	 * Resumes a paused job with its next scheduled run. Runs that were due during the
 	 * pause are skipped.
-	 * @param name its name
 	 */
 	public void resume(String name) {
 		this.store.operate(name, JobState::resume);
@@ -431,7 +426,6 @@ public class ClusterJobs
 	 * Deletes everything that the cluster has stored about a job, including its history
 	 * and paused state. Instances that still declare the job register it again as a new
 	 * job. A stored schedule is gone.
-	 * @param name its name
 	 */
 	public void forget(String name) {
 		if (!this.store.delete(name, false)) {

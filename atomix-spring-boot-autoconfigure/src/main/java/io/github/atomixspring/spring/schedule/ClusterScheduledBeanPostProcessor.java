@@ -108,7 +108,6 @@ public class ClusterScheduledBeanPostProcessor implements MergedBeanDefinitionPo
 
 	/**
 	 * Returns whether beans of a type have jobs.
-	 * @param type the type
 	 * @return whether a method has the annotation
 	 */
 	public static boolean hasJobs(Class<?> type) {

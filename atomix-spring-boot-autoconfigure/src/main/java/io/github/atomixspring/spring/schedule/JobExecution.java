@@ -37,7 +37,6 @@ import org.springframework.util.StringUtils;
  * @param ended when the run ended, or was found to be abandoned
  * @param node the node that ran it, or that recorded the runs as missed or skipped
  * @param fencingToken the fencing token of the run, or 0 if nothing ran
- * @param outcome the outcome
  * @param message why it did not succeed
  * @since 0.1.0
  */

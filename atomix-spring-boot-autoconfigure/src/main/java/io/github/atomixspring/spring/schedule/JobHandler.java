@@ -31,7 +31,6 @@ public interface JobHandler<T> {
 	/**
 	 * Does the work of one run.
 	 * @param argument the argument that the schedule had when the run was claimed
-	 * @param run the run
 	 * @throws Exception to record the run as failed
 	 */
 	void run(T argument, JobRun run) throws Exception;

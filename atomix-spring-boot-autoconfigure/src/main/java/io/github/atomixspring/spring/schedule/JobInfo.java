@@ -23,7 +23,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of the state of a job in the cluster.
  *
- * @param name the name
  * @param schedule the current schedule, in human-readable form
  * @param paused whether it is paused
  * @param requested whether a run was triggered manually and has not started yet

@@ -48,7 +48,6 @@ public class JobMetrics implements MeterBinder {
 
 	/**
 	 * Creates a binder.
-	 * @param jobs the jobs
 	 */
 	public JobMetrics(ClusterJobs jobs) {
 		this.jobs = jobs;

@@ -33,7 +33,6 @@ public interface JobRun {
 
 	/**
 	 * Returns the name of the job.
-	 * @return the name
 	 */
 	String job();
 

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A {@link JobInfo}, and an assessment of how the job is doing.
  *
- * @param name the name
  * @param schedule the current schedule, in human-readable form
  * @param paused whether it is paused
  * @param requested whether a run was triggered manually and has not started yet

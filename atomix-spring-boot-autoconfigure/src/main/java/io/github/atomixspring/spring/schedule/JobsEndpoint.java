@@ -46,7 +46,6 @@ public class JobsEndpoint {
 
 	/**
 	 * Creates an endpoint.
-	 * @param jobs the jobs
 	 */
 	public JobsEndpoint(ClusterJobs jobs) {
 		this.jobs = jobs;
@@ -83,7 +82,6 @@ public class JobsEndpoint {
 
 	/**
 	 * Returns a job with its history.
-	 * @param name its name
 	 * @return the job
 	 */
 	@ReadOperation
@@ -93,7 +91,6 @@ public class JobsEndpoint {
 
 	/**
 	 * Performs an operation on a job.
-	 * @param name its name
 	 * @param operation what to do
 	 * @return what was done
 	 */
@@ -162,7 +159,6 @@ public class JobsEndpoint {
 	/**
 	 * One job.
 	 *
-	 * @param job the job
 	 * @param history its history, the newest first
 	 */
 	public record JobDescriptor(JobInfo job, List<JobExecution> history) implements OperationResponseBody {

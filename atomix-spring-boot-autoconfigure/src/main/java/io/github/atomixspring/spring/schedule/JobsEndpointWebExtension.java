@@ -43,7 +43,6 @@ public class JobsEndpointWebExtension {
 
 	/**
 	 * Creates an extension.
-	 * @param endpoint the endpoint
 	 */
 	public JobsEndpointWebExtension(JobsEndpoint endpoint) {
 		this.endpoint = endpoint;
@@ -72,7 +71,6 @@ public class JobsEndpointWebExtension {
 
 	/**
 	 * Returns a job with its history.
-	 * @param name its name
 	 * @return the response
 	 */
 	@ReadOperation
@@ -82,7 +80,6 @@ public class JobsEndpointWebExtension {
 
 	/**
 	 * Performs an operation on a job.
-	 * @param name its name
 	 * @param operation what to do
 	 * @return the response
 	 */

@@ -46,7 +46,6 @@ public class JobsHealthIndicator implements HealthIndicator {
 
 	/**
 	 * Creates an indicator.
-	 * @param jobs the jobs
 	 */
 	public JobsHealthIndicator(ClusterJobs jobs) {
 		this.jobs = jobs;

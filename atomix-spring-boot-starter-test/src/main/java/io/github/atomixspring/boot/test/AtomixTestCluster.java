@@ -135,7 +135,6 @@ public final class AtomixTestCluster
 
 	/**
 	 * Returns the ids of all members, including stopped ones.
-	 * @return the ids
 	 */
 	public List<String> ids() {
 		return members().stream().map(Member::id).toList();
@@ -152,7 +151,6 @@ public final class AtomixTestCluster
 	/**
 	 * Returns a member. The same object is returned every time; after a restart it
 	 * continues with a new session.
-	 * @param id its id
 	 * @return the member
 	 */
 	public AtomixReplica member(String id) {
@@ -184,7 +182,6 @@ public final class AtomixTestCluster
 
 	/**
 	 * Starts a member. Has no effect if it is already running.
-	 * @param id its id
 	 */
 	public void start(String id) {
 		member(id).start();
@@ -193,7 +190,6 @@ public final class AtomixTestCluster
 	/**
 	 * Stops a member gracefully, like an application that shuts down: it releases its
 	 * locks and hands over its leadership.
-	 * @param id its id
 	 */
 	public void stop(String id) {
 		member(id).stop();
@@ -202,7 +198,6 @@ public final class AtomixTestCluster
 	/**
 	 * Stops a member abruptly, like {@code kill -9}. Its locks and leaderships are
 	 * released when its session times out. Its data is kept.
-	 * @param id its id
 	 */
 	public void kill(String id) {
 		member(id).terminate();
@@ -210,7 +205,6 @@ public final class AtomixTestCluster
 
 	/**
 	 * Stops a member gracefully and starts it again.
-	 * @param id its id
 	 */
 	public void restart(String id) {
 		stop(id);
@@ -403,7 +397,6 @@ public final class AtomixTestCluster
 
 		/**
 		 * Sets a customizer for the builder of each member.
-		 * @param customizer the customizer
 		 * @return this builder
 		 */
 		public Builder replica(AtomixReplicaCustomizer customizer) {
@@ -414,7 +407,6 @@ public final class AtomixTestCluster
 
 		/**
 		 * Sets a customizer for the builder of each client.
-		 * @param customizer the customizer
 		 * @return this builder
 		 */
 		public Builder client(AtomixClientCustomizer customizer) {
@@ -445,7 +437,6 @@ public final class AtomixTestCluster
 
 		/**
 		 * Returns the cluster, not started.
-		 * @return the cluster
 		 */
 		public AtomixTestCluster build() {
 			return new AtomixTestCluster(this);

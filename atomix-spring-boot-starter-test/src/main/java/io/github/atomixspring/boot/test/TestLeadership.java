@@ -79,7 +79,6 @@ public final class TestLeadership implements AutoCloseable {
 
 	/**
 	 * Returns the elections as the application sees them.
-	 * @return the elections
 	 */
 	public LeaderElections elections() {
 		return this.elections;

@@ -28,7 +28,6 @@ public interface AtomixCacheManagerBuilderCustomizer {
 
 	/**
 	 * Customizes the cache manager.
-	 * @param builder the builder
 	 */
 	void customize(AtomixCacheManager.Builder builder);
 

@@ -40,7 +40,6 @@ public final class RevocationInterrupt {
 
 	/**
 	 * Begins to interrupt the calling thread.
-	 * @param leadership the leadership
 	 * @return to be ended by the same thread
 	 */
 	public static RevocationInterrupt of(Leadership leadership) {

@@ -91,7 +91,6 @@ public class Customers {
 	/**
 	 * Waits for a transaction that reaches a moment. Unless it is forwarding, it stays
 	 * there until the process is killed.
-	 * @param moment the moment
 	 * @return the number that its customer has drawn
 	 */
 	public CompletableFuture<Long> reach(Moment moment) {

@@ -235,7 +235,6 @@ public enum Workload {
 	 * Returns the verdict on operations in which some mistakes were found, or none.
 	 * @param operations how many were judged
 	 * @param mistakes what was wrong
-	 * @return the verdict
 	 */
 	public static Verdict verdict(int operations, List<String> mistakes) {
 		String evidence = mistakes.stream().limit(SHOWN).collect(Collectors.joining("\n"));
