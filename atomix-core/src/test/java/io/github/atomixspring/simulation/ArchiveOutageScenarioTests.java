@@ -219,6 +219,7 @@ class ArchiveOutageScenarioTests extends AbstractScenarioTests {
 		assertThat(held.isHeld()).isFalse();
 		assertThat(untimed).isNotDone();
 		assertThat(join(untimed).isHeld()).isTrue();
+		await(() -> this.nodes.stream().allMatch((node) -> node.session.isLive()));
 		assertThat(join(lock(this.nodes.get(2), "timed").tryLock(Duration.ofSeconds(20)))).isPresent();
 	}
 
