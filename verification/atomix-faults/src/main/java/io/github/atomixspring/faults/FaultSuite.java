@@ -54,9 +54,9 @@ import picocli.CommandLine.Spec;
 				+ "played here.")
 public final class FaultSuite implements Callable<Integer> {
 
-	private static final List<String> SHORT = List.of("kill-leader+isolate-leader+pause-leader",
-			"kill-all+bridge+deaf-leader", "lagging-follower+replace-member", "rolling-restart+pause-followers",
-			"persistent-short");
+	private static final List<String> SHORT = List.of(
+			"kill-leader+isolate-leader+pause-leader+kill-all+bridge+deaf-leader+rolling-restart+pause-followers",
+			"lagging-follower+replace-member", "persistent-short");
 
 	/**
 	 * The faults that share a row, since each row takes its time.
