@@ -69,7 +69,7 @@ public record BackupReply(int outcome, String text, long index, int restored, in
 	 * Validates the fields, which come from the network.
 	 */
 	public BackupReply {
-		DescribeRequest.checkText(text);
+		PeerText.check(text);
 	}
 
 	public static BackupReply at(long index) {

@@ -37,8 +37,8 @@ public record BackupRequest(int version, String cluster, String clusterId, int p
 	 * Validates the fields, which come from the network.
 	 */
 	public BackupRequest {
-		DescribeRequest.checkText(cluster);
-		DescribeRequest.checkText(clusterId);
+		PeerText.check(cluster);
+		PeerText.check(clusterId);
 	}
 
 }

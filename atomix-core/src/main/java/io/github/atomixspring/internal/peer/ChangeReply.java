@@ -51,7 +51,7 @@ public record ChangeReply(int outcome, String text) {
 	 * Validates the fields, which come from the network.
 	 */
 	public ChangeReply {
-		DescribeRequest.checkText(text);
+		PeerText.check(text);
 	}
 
 	public static ChangeReply again(String text) {
@@ -75,7 +75,7 @@ public record ChangeReply(int outcome, String text) {
 	 */
 	public static String printable(String text) {
 		String line = text.replaceAll("\\p{Cntrl}+", " ");
-		return Texts.truncate(line, DescribeRequest.MAX_TEXT);
+		return Texts.truncate(line, PeerText.MAX_LENGTH);
 	}
 
 }

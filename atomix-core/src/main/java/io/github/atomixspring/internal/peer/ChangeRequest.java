@@ -55,11 +55,11 @@ public record ChangeRequest(int version, String cluster, String clusterId, Strin
 	 * Validates the fields, which come from the network.
 	 */
 	public ChangeRequest {
-		DescribeRequest.checkText(cluster);
-		DescribeRequest.checkText(clusterId);
-		DescribeRequest.checkText(node);
+		PeerText.check(cluster);
+		PeerText.check(clusterId);
+		PeerText.check(node);
 		if (address != null) {
-			DescribeRequest.checkText(address);
+			PeerText.check(address);
 		}
 		if (kind < BY_ADDRESS || kind > DEMOTE || (address == null && kind != BY_ADDRESS)) {
 			throw new IllegalArgumentException("unknown kind of change: " + kind);

@@ -34,26 +34,14 @@ import org.jspecify.annotations.Nullable;
 public record DescribeRequest(int version, String cluster, @Nullable String clusterId, String node,
 		List<String> members) {
 
-	static final int MAX_TEXT = 1024;
-
 	/**
 	 * Validates the fields, which come from the network.
 	 */
 	public DescribeRequest {
-		checkText(cluster);
-		checkText(node);
+		PeerText.check(cluster);
+		PeerText.check(node);
 		members = List.copyOf(members);
-		members.forEach(DescribeRequest::checkText);
-	}
-
-	/**
-	 * Validates a text from the network, which may end up in log messages.
-	 * @throws IllegalArgumentException if it is missing, too long or not printable
-	 */
-	static void checkText(@Nullable String text) {
-		if (text == null || text.length() > MAX_TEXT || text.chars().anyMatch(Character::isISOControl)) {
-			throw new IllegalArgumentException("not a printable text of up to " + MAX_TEXT + " characters");
-		}
+		members.forEach(PeerText::check);
 	}
 
 }

@@ -45,7 +45,7 @@ public record Gossip(String cluster, PeerInfo peer, long revision, int level, bo
 		@Nullable Position superseded, @Nullable Archive archive) {
 
 	public Gossip {
-		DescribeRequest.checkText(cluster);
+		PeerText.check(cluster);
 		Objects.requireNonNull(peer, "peer");
 		Objects.requireNonNull(log, "log");
 	}

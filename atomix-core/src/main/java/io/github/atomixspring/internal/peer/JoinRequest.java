@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the version of the protocol
  * @param peer the peer id of the new incarnation
- * @param role {@link #AS_BEFORE}, or {@link #VOTER} or {@link #LISTENER} from a member
+ * @param role {@link JoinRole#AS_BEFORE}, or {@link JoinRole#VOTER} or {@link JoinRole#LISTENER} from a member
  * that was told to rejoin in that role
  * @param address the address of the node as {@code host:port}; null from an earlier
  * release
@@ -33,38 +33,17 @@ public record JoinRequest(int version, String cluster, String clusterId, String 
 		int role, @Nullable String address) {
 
 	/**
-	 * The role of the previous incarnation, or the configured role if there was none.
-	 */
-	public static final int AS_BEFORE = 0;
-
-	/**
-	 * Joins as a voter.
-	 */
-	public static final int VOTER = 1;
-
-	/**
-	 * Joins as a listener.
-	 */
-	public static final int LISTENER = 2;
-
-	/**
 	 * Validates the fields, which come from the network.
 	 */
 	public JoinRequest {
-		DescribeRequest.checkText(cluster);
-		DescribeRequest.checkText(clusterId);
-		DescribeRequest.checkText(node);
-		DescribeRequest.checkText(peer);
+		PeerText.check(cluster);
+		PeerText.check(clusterId);
+		PeerText.check(node);
+		PeerText.check(peer);
 		if (address != null) {
-			DescribeRequest.checkText(address);
+			PeerText.check(address);
 		}
-		checkRole(role);
-	}
-
-	static void checkRole(int role) {
-		if (role < AS_BEFORE || role > LISTENER) {
-			throw new IllegalArgumentException("unknown role: " + role);
-		}
+		JoinRole.check(role);
 	}
 
 }

@@ -28,7 +28,7 @@ public record LevelReply(String peer, int level) {
 	 * Validates the fields, which come from the network.
 	 */
 	public LevelReply {
-		DescribeRequest.checkText(peer);
+		PeerText.check(peer);
 	}
 
 }

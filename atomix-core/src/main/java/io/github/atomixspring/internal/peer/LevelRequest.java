@@ -26,8 +26,8 @@ public record LevelRequest(String cluster, String clusterId, int level) {
 	 * Validates the fields, which come from the network.
 	 */
 	public LevelRequest {
-		DescribeRequest.checkText(cluster);
-		DescribeRequest.checkText(clusterId);
+		PeerText.check(cluster);
+		PeerText.check(clusterId);
 	}
 
 }

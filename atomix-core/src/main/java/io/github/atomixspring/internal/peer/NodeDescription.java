@@ -73,9 +73,9 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 	 * Validates the fields, which come from the network.
 	 */
 	public NodeDescription {
-		DescribeRequest.checkText(cluster);
-		DescribeRequest.checkText(node);
-		DescribeRequest.checkText(peer);
+		PeerText.check(cluster);
+		PeerText.check(node);
+		PeerText.check(peer);
 		Objects.requireNonNull(phase, "phase");
 		Objects.requireNonNull(state, "state");
 		Objects.requireNonNull(role, "role");
@@ -84,7 +84,7 @@ public record NodeDescription(int version, String cluster, @Nullable String clus
 		partitions = Math.max(1, partitions);
 		level = Math.max(FeatureLevel.BASE, level);
 		more = (more != null) ? List.copyOf(more) : List.of();
-		members.forEach(DescribeRequest::checkText);
+		members.forEach(PeerText::check);
 	}
 
 	/**

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param level the {@link FeatureLevel} for which the directory is marked, and which
  * software must support to use it; 0 stands for the base level
  * @param role the role in which a joining member asks to be added, as in
- * {@link JoinRequest}
+ * {@link JoinRole}
  */
 public record NodeMetadata(int format, String cluster, @Nullable String clusterId, String node, String peer,
 		Phase phase, boolean started, List<PeerInfo> peers, int partitions, int level, int role) {
@@ -66,7 +66,7 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 	 */
 	public static NodeMetadata create(String cluster, String node, String peer, int partitions) {
 		return new NodeMetadata(formatOf(partitions, FeatureLevel.BASE), cluster, null, node, peer, Phase.NEW, false,
-				List.of(), partitions, FeatureLevel.BASE, JoinRequest.AS_BEFORE);
+				List.of(), partitions, FeatureLevel.BASE, JoinRole.AS_BEFORE);
 	}
 
 	/**
@@ -104,7 +104,7 @@ public record NodeMetadata(int format, String cluster, @Nullable String clusterI
 	 */
 	public NodeMetadata with(String id, Phase newPhase, List<PeerInfo> newPeers) {
 		return new NodeMetadata(this.format, this.cluster, id, this.node, this.peer, newPhase, this.started, newPeers,
-				this.partitions, this.level, (newPhase == Phase.JOINING) ? this.role : JoinRequest.AS_BEFORE);
+				this.partitions, this.level, (newPhase == Phase.JOINING) ? this.role : JoinRole.AS_BEFORE);
 	}
 
 	/**

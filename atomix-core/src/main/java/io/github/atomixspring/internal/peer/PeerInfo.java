@@ -32,8 +32,8 @@ public record PeerInfo(String id, String address, boolean listener) {
 	 * Validates the fields, which come from the network.
 	 */
 	public PeerInfo {
-		DescribeRequest.checkText(id);
-		DescribeRequest.checkText(address);
+		PeerText.check(id);
+		PeerText.check(address);
 	}
 
 	public PeerInfo(String id, String address) {

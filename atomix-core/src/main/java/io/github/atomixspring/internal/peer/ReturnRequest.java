@@ -22,8 +22,8 @@ package io.github.atomixspring.internal.peer;
  *
  * @param version the version of the protocol
  * @param peer the peer id of the receiver
- * @param role {@link JoinRequest#VOTER} or {@link JoinRequest#LISTENER}, or
- * {@link JoinRequest#AS_BEFORE} to cancel a rejoin
+ * @param role {@link JoinRole#VOTER} or {@link JoinRole#LISTENER}, or
+ * {@link JoinRole#AS_BEFORE} to cancel a rejoin
  */
 public record ReturnRequest(int version, String cluster, String clusterId, String peer, int role) {
 
@@ -31,10 +31,10 @@ public record ReturnRequest(int version, String cluster, String clusterId, Strin
 	 * Validates the fields, which come from the network.
 	 */
 	public ReturnRequest {
-		DescribeRequest.checkText(cluster);
-		DescribeRequest.checkText(clusterId);
-		DescribeRequest.checkText(peer);
-		JoinRequest.checkRole(role);
+		PeerText.check(cluster);
+		PeerText.check(clusterId);
+		PeerText.check(peer);
+		JoinRole.check(role);
 	}
 
 }

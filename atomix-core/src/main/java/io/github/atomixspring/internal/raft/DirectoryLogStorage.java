@@ -25,7 +25,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.StorageException;
-import io.github.atomixspring.internal.peer.JoinRequest;
+import io.github.atomixspring.internal.peer.JoinRole;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
@@ -159,7 +159,7 @@ public final class DirectoryLogStorage implements LogStorage, AutoCloseable {
 
 	@Override
 	public void replacePeerId() {
-		this.storage.newIncarnation(JoinRequest.AS_BEFORE);
+		this.storage.newIncarnation(JoinRole.AS_BEFORE);
 	}
 
 	@Override

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import io.github.atomixspring.internal.peer.JoinRequest;
+import io.github.atomixspring.internal.peer.JoinRole;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,7 +92,7 @@ public final class PendingRejoin {
 	 */
 	public int role() {
 		Request current = this.request;
-		return (current != null) ? current.role() : JoinRequest.AS_BEFORE;
+		return (current != null) ? current.role() : JoinRole.AS_BEFORE;
 	}
 
 	/**

@@ -29,6 +29,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.peer.ChangeReply;
 import io.github.atomixspring.internal.peer.ChangeRequest;
 import io.github.atomixspring.internal.peer.JoinRequest;
+import io.github.atomixspring.internal.peer.JoinRole;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
@@ -228,7 +229,7 @@ final class ConfigurationChanger {
 						.again("node '" + request.node() + "' is too far behind to become a " + "voter"));
 				}
 				logger.info("Node '{}' asks node '{}' to rejoin as a voter", this.config.self().id(), request.node());
-				return requestRejoin(peer, JoinRequest.VOTER)
+				return requestRejoin(peer, JoinRole.VOTER)
 					.thenApply((notified) -> (notified.outcome() == ChangeReply.DONE) ? rejoining(answer) : notified);
 			})
 			.thenCompose(Function.identity());
@@ -246,7 +247,7 @@ final class ConfigurationChanger {
 	}
 
 	private CompletableFuture<ChangeReply> demote(RaftNode leader, PeerInfo peer, ChangeRequest request) {
-		return requestRejoin(peer, JoinRequest.LISTENER)
+		return requestRejoin(peer, JoinRole.LISTENER)
 			.thenCompose((notified) -> (notified.outcome() == ChangeReply.DONE)
 					? commit("takes the vote of node '" + request.node() + "' in partition " + request.partition(),
 							() -> leader.removePeer(request.partition(), request.node()))
@@ -312,7 +313,7 @@ final class ConfigurationChanger {
 					: reply(noMember(peers, request));
 		}
 		// The member may still expect to rejoin, after a demotion that was abandoned.
-		Supplier<CompletableFuture<ChangeReply>> removal = () -> requestRejoin(peer, JoinRequest.AS_BEFORE).thenCompose(
+		Supplier<CompletableFuture<ChangeReply>> removal = () -> requestRejoin(peer, JoinRole.AS_BEFORE).thenCompose(
 				(notified) -> commit("removes node '" + request.node() + "' from partition " + request.partition(),
 						() -> leader.removePeer(request.partition(), request.node())));
 		return (peer.listener()) ? removal.get()

@@ -34,6 +34,7 @@ import io.github.atomixspring.internal.peer.DescribeRequest;
 import io.github.atomixspring.internal.peer.Gossip;
 import io.github.atomixspring.internal.peer.JoinReply;
 import io.github.atomixspring.internal.peer.JoinRequest;
+import io.github.atomixspring.internal.peer.JoinRole;
 import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.peer.PeerInfo;
@@ -141,7 +142,7 @@ final class FixedMembership implements Membership {
 	private RaftGroups groups(NodeMetadata metadata) {
 		Member self = this.context.config().self();
 		List<PeerInfo> initial = metadata.peers().stream().map(this.context.memberList()::current).toList();
-		if (metadata.phase() == NodeMetadata.Phase.JOINING && self.listener() && metadata.role() != JoinRequest.VOTER) {
+		if (metadata.phase() == NodeMetadata.Phase.JOINING && self.listener() && metadata.role() != JoinRole.VOTER) {
 			initial = RaftNode.peersOfNewListener(metadata.peer(), self.address());
 		}
 		return new RaftGroups(Objects.requireNonNull(metadata.clusterId()), metadata.partitions(), initial);
@@ -183,7 +184,7 @@ final class FixedMembership implements Membership {
 	@Override
 	public @Nullable String reasonToRestart(RaftNode server) {
 		if (this.rejoin.isDue()) {
-			return (this.rejoin.role() == JoinRequest.VOTER) ? "gets a vote" : "is a listener now";
+			return (this.rejoin.role() == JoinRole.VOTER) ? "gets a vote" : "is a listener now";
 		}
 		return RestartPolicy.reason(server, this.context.engines());
 	}

@@ -26,6 +26,7 @@ import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.internal.peer.ChangeReply;
 import io.github.atomixspring.internal.peer.JoinReply;
 import io.github.atomixspring.internal.peer.JoinRequest;
+import io.github.atomixspring.internal.peer.JoinRole;
 import io.github.atomixspring.internal.peer.NodeClient;
 import io.github.atomixspring.internal.peer.NodeDescription;
 import io.github.atomixspring.internal.peer.NodeMetadata;
@@ -115,8 +116,8 @@ final class JoinHandler {
 					+ "it"));
 		}
 		boolean listener = switch (request.role()) {
-			case JoinRequest.VOTER -> false;
-			case JoinRequest.LISTENER -> true;
+			case JoinRole.VOTER -> false;
+			case JoinRole.LISTENER -> true;
 			default -> (former != null) ? former.listener() : member.listener();
 		};
 		return verifyAndAdmit(server, member, request, listener);
@@ -138,7 +139,7 @@ final class JoinHandler {
 			return configured;
 		}
 		String address = (former != null) ? former.address()
-				: (request.role() != JoinRequest.AS_BEFORE) ? request.address() : null;
+				: (request.role() != JoinRole.AS_BEFORE) ? request.address() : null;
 		return (address != null) ? Member.parse(request.node() + "=" + address) : null;
 	}
 
@@ -188,7 +189,7 @@ final class JoinHandler {
 			return ChangeReply.again("node '" + metadata.node() + "' is another incarnation now");
 		}
 		switch (request.role()) {
-			case JoinRequest.VOTER -> {
+			case JoinRole.VOTER -> {
 				RaftNode server = this.view.server();
 				if (server == null) {
 					return ChangeReply.again("node '" + metadata.node() + "' is starting its server");
@@ -197,9 +198,9 @@ final class JoinHandler {
 					return ChangeReply.refused("node '" + metadata.node()
 							+ "' has a vote in some partitions and none in others: demote it, then promote it");
 				}
-				this.rejoin.begin(JoinRequest.VOTER);
+				this.rejoin.begin(JoinRole.VOTER);
 			}
-			case JoinRequest.LISTENER -> this.rejoin.expect(JoinRequest.LISTENER);
+			case JoinRole.LISTENER -> this.rejoin.expect(JoinRole.LISTENER);
 			default -> this.rejoin.end();
 		}
 		return ChangeReply.done();
