@@ -231,14 +231,14 @@
 							<targetClasses>
 								<param>io.github.atomixspring.internal.archive.DurabilityRules</param>
 								<param>io.github.atomixspring.internal.archive.OutageDetector</param>
-								<param>io.github.atomixspring.internal.elastic.ClusterLease</param>
-								<param>io.github.atomixspring.internal.elastic.Quorums</param>
-								<param>io.github.atomixspring.internal.elastic.RecordStore</param>
-								<param>io.github.atomixspring.internal.elastic.RegistryServingLease</param>
-								<param>io.github.atomixspring.internal.elastic.RegistryView</param>
-								<param>io.github.atomixspring.internal.elastic.TakeoverPolicy</param>
-								<param>io.github.atomixspring.internal.elastic.VoterChanges*</param>
-								<param>io.github.atomixspring.internal.elastic.VoterPlan</param>
+								<param>io.github.atomixspring.internal.registry.ClusterLease</param>
+								<param>io.github.atomixspring.internal.registry.Quorums</param>
+								<param>io.github.atomixspring.internal.registry.RecordStore</param>
+								<param>io.github.atomixspring.internal.registry.RegistryServingLease</param>
+								<param>io.github.atomixspring.internal.registry.RegistryView</param>
+								<param>io.github.atomixspring.internal.registry.TakeoverPolicy</param>
+								<param>io.github.atomixspring.internal.registry.VoterChanges*</param>
+								<param>io.github.atomixspring.internal.registry.VoterPlan</param>
 								<param>io.github.atomixspring.internal.gateway.ArchiveGate*</param>
 								<param>io.github.atomixspring.internal.gateway.ArchiveProgress</param>
 								<param>io.github.atomixspring.internal.gateway.ArchiveReports</param>
@@ -246,7 +246,7 @@
 								<param>io.github.atomixspring.internal.gateway.HeldFrames</param>
 								<param>io.github.atomixspring.internal.gateway.LastChanges</param>
 								<param>io.github.atomixspring.internal.gateway.ReadRounds*</param>
-								<param>io.github.atomixspring.internal.raft.QuorumCheck*</param>
+								<param>io.github.atomixspring.internal.ratis.QuorumCheck*</param>
 								<param>io.github.atomixspring.internal.runtime.LeaseClock</param>
 								<param>io.github.atomixspring.internal.session.Deliveries</param>
 								<param>io.github.atomixspring.internal.session.HeldAnswers*</param>
@@ -259,18 +259,18 @@
 							<targetTests>
 								<param>io.github.atomixspring.internal.archive.DurabilityRulesTests</param>
 								<param>io.github.atomixspring.internal.archive.OutageDetectorTests</param>
-								<param>io.github.atomixspring.internal.elastic.ClusterLeaseTests</param>
-								<param>io.github.atomixspring.internal.elastic.RecordStoreTests</param>
-								<param>io.github.atomixspring.internal.elastic.RegistryServingLeaseTests</param>
-								<param>io.github.atomixspring.internal.elastic.TakeoverPolicyTests</param>
-								<param>io.github.atomixspring.internal.elastic.VoterChangesTests</param>
-								<param>io.github.atomixspring.internal.elastic.VoterPlanTests</param>
-								<param>io.github.atomixspring.internal.elastic.WriteProblemTests</param>
+								<param>io.github.atomixspring.internal.registry.ClusterLeaseTests</param>
+								<param>io.github.atomixspring.internal.registry.RecordStoreTests</param>
+								<param>io.github.atomixspring.internal.registry.RegistryServingLeaseTests</param>
+								<param>io.github.atomixspring.internal.registry.TakeoverPolicyTests</param>
+								<param>io.github.atomixspring.internal.registry.VoterChangesTests</param>
+								<param>io.github.atomixspring.internal.registry.VoterPlanTests</param>
+								<param>io.github.atomixspring.internal.registry.WriteProblemTests</param>
 								<param>io.github.atomixspring.internal.gateway.ArchiveGateTests</param>
 								<param>io.github.atomixspring.internal.gateway.ArchiveProgressTests</param>
 								<param>io.github.atomixspring.internal.gateway.HeldFramesTests</param>
 								<param>io.github.atomixspring.internal.gateway.ReadRoundsTests</param>
-								<param>io.github.atomixspring.internal.raft.QuorumCheckTests</param>
+								<param>io.github.atomixspring.internal.ratis.QuorumCheckTests</param>
 								<param>io.github.atomixspring.internal.runtime.LeaseClockTests</param>
 								<param>io.github.atomixspring.internal.session.DeliveriesTests</param>
 								<param>io.github.atomixspring.internal.session.HeldAnswersTests</param>

@@ -8,7 +8,7 @@
 		</encoder>
 	</appender>
 	<!-- Few lines, which tell who took over, who joined, and when the registry was back. -->
-	<logger name="io.github.atomixspring.internal.elastic" level="INFO" />
+	<logger name="io.github.atomixspring.internal.registry" level="INFO" />
 	<root level="WARN">
 		<appender-ref ref="error" />
 	</root>

@@ -36,7 +36,7 @@ import io.github.atomixspring.collection.SetOptions;
 import io.github.atomixspring.election.DistributedLeaderElection;
 import io.github.atomixspring.group.DistributedGroup;
 import io.github.atomixspring.group.GroupOptions;
-import io.github.atomixspring.internal.link.LocalReader;
+import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import io.github.atomixspring.internal.runtime.ClassCaches;

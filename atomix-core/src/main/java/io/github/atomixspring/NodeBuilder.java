@@ -25,7 +25,7 @@ import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.UntestedRatisException;
-import io.github.atomixspring.internal.elastic.ElasticConfig;
+import io.github.atomixspring.internal.registry.ElasticConfig;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionConfig;
 import org.jspecify.annotations.Nullable;

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import io.github.atomixspring.cluster.ClusterReport;
-import io.github.atomixspring.internal.link.LocalReader;
+import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;

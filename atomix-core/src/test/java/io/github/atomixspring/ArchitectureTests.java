@@ -88,17 +88,17 @@ class ArchitectureTests {
 			.definedBy(BASE + ".primitive", BASE + ".cluster", BASE + ".metrics", BASE + ".registry",
 					INTERNAL + ".runtime")
 			.layer("messages")
-			.definedBy(BASE + ".codec", INTERNAL + ".protocol", INTERNAL + ".wire", INTERNAL + ".keyform")
+			.definedBy(BASE + ".codec", INTERNAL + ".protocol", INTERNAL + ".net", INTERNAL + ".keyform")
 			.layer("engine")
-			.definedBy(INTERNAL + ".statemachine", INTERNAL + ".link")
+			.definedBy(INTERNAL + ".statemachine", INTERNAL + ".net.tls", INTERNAL + ".net.session")
 			.layer("peers")
-			.definedBy(INTERNAL + ".peer")
+			.definedBy(INTERNAL + ".peer", INTERNAL + ".net.calls")
 			.layer("parts")
-			.definedBy(INTERNAL + ".gateway", INTERNAL + ".port", INTERNAL + ".replication", INTERNAL + ".storage")
+			.definedBy(INTERNAL + ".gateway", INTERNAL + ".net.server", INTERNAL + ".storage")
 			.layer("consensus")
-			.definedBy(INTERNAL + ".raft")
+			.definedBy(INTERNAL + ".consensus", INTERNAL + ".ratis..")
 			.layer("nodes")
-			.definedBy(INTERNAL + ".server", BASE + ".session", INTERNAL + ".session", INTERNAL + ".elastic",
+			.definedBy(INTERNAL + ".member", BASE + ".session", INTERNAL + ".session", INTERNAL + ".registry",
 					INTERNAL + ".archive")
 			.layer("proxies")
 			.definedBy(BASE + ".proxy", INTERNAL + ".proxy")
@@ -137,7 +137,7 @@ class ArchitectureTests {
 			@Override
 			public SliceIdentifier getIdentifierOf(JavaClass type) {
 				// The packages session and proxy each have an internal half.
-				String name = type.getPackageName().replace(INTERNAL, BASE);
+				String name = type.getPackageName().replaceFirst("\\.internal\\.(session|proxy)$", ".$1");
 				return name.startsWith(BASE + ".") ? SliceIdentifier.of(name) : SliceIdentifier.ignore();
 			}
 
@@ -151,13 +151,14 @@ class ArchitectureTests {
 
 	@Test
 	void onlyMembersUseWhatTheyAreMadeOf() {
-		String[] parts = Stream.of(".peer", ".gateway", ".port", ".replication", ".storage", ".raft")
+		String[] parts = Stream
+			.of(".peer", ".net.calls", ".gateway", ".net.server", ".storage", ".consensus", ".ratis..")
 			.map(INTERNAL::concat)
 			.toArray(String[]::new);
 		noClasses().that()
 			.resideOutsideOfPackages(parts)
 			.and()
-			.resideOutsideOfPackages(INTERNAL + ".server", INTERNAL + ".elastic", INTERNAL + ".archive")
+			.resideOutsideOfPackages(INTERNAL + ".member", INTERNAL + ".registry", INTERNAL + ".archive")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage(parts)
@@ -167,8 +168,8 @@ class ArchitectureTests {
 	@Test
 	void decisionsOfAMemberKnowNothingOfRatis() {
 		noClasses().that()
-			.resideInAnyPackage(INTERNAL + ".gateway", INTERNAL + ".server", INTERNAL + ".elastic",
-					INTERNAL + ".archive")
+			.resideInAnyPackage(INTERNAL + ".gateway", INTERNAL + ".member", INTERNAL + ".registry",
+					INTERNAL + ".archive", INTERNAL + ".consensus")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("org.apache.ratis..")
@@ -206,8 +207,7 @@ class ArchitectureTests {
 	@Test
 	void timeAndRandomnessComeFromTheScheduler() {
 		noClasses().that()
-			.resideOutsideOfPackages(INTERNAL + ".raft", INTERNAL + ".replication", INTERNAL + ".port",
-					INTERNAL + ".wire")
+			.resideOutsideOfPackages(INTERNAL + ".ratis..", INTERNAL + ".net", INTERNAL + ".net.server")
 			.and()
 			.haveNameNotMatching(".*\\.runtime\\.(SystemScheduler|ThreadEventLoop|LeaseClock)")
 			.should()

@@ -18,8 +18,8 @@ package io.github.atomixspring;
 
 import java.util.function.Function;
 
-import io.github.atomixspring.internal.server.RaftMember;
-import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.member.RaftMember;
+import io.github.atomixspring.internal.member.ServerConfig;
 
 /**
  * Access to the making of replicas for tests of other packages.

@@ -24,7 +24,7 @@ import io.github.atomixspring.codec.Codecs;
 import io.github.atomixspring.collection.Collections;
 import io.github.atomixspring.collection.DistributedQueue;
 import io.github.atomixspring.collection.QueueOptions;
-import io.github.atomixspring.internal.server.TestMembers;
+import io.github.atomixspring.internal.member.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.testing.TestCluster;
 import org.junit.jupiter.api.Tag;

@@ -24,14 +24,14 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
-import io.github.atomixspring.internal.link.LinkAcceptor;
+import io.github.atomixspring.internal.member.EngineSeams;
+import io.github.atomixspring.internal.member.TestMembers;
+import io.github.atomixspring.internal.net.session.LinkAcceptor;
 import io.github.atomixspring.internal.protocol.Event;
 import io.github.atomixspring.internal.protocol.LockMessages;
 import io.github.atomixspring.internal.protocol.PrimitiveId;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
-import io.github.atomixspring.internal.server.EngineSeams;
-import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.session.EventHandler;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.linearizability.LinearizabilityChecker;

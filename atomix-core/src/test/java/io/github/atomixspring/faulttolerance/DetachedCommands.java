@@ -20,9 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-import io.github.atomixspring.internal.link.Link;
-import io.github.atomixspring.internal.link.LinkAcceptor;
-import io.github.atomixspring.internal.link.LinkHandler;
+import io.github.atomixspring.internal.net.session.Link;
+import io.github.atomixspring.internal.net.session.LinkAcceptor;
+import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.NumberedResult;
 import io.github.atomixspring.internal.protocol.Sequenced;

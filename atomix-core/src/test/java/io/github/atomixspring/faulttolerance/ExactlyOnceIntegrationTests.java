@@ -18,8 +18,8 @@ package io.github.atomixspring.faulttolerance;
 
 import java.util.function.UnaryOperator;
 
-import io.github.atomixspring.internal.link.LinkAcceptor;
-import io.github.atomixspring.internal.server.EngineSeams;
+import io.github.atomixspring.internal.member.EngineSeams;
+import io.github.atomixspring.internal.net.session.LinkAcceptor;
 import io.github.atomixspring.linearizability.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -19,8 +19,8 @@ package io.github.atomixspring.faulttolerance;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
-import io.github.atomixspring.internal.server.EngineSeams;
-import io.github.atomixspring.internal.server.TestMembers;
+import io.github.atomixspring.internal.member.EngineSeams;
+import io.github.atomixspring.internal.member.TestMembers;
 import io.github.atomixspring.linearizability.HistoryFormat;
 import io.github.atomixspring.linearizability.LinearizabilityAssertions;
 import io.github.atomixspring.linearizability.LinearizabilityChecker;

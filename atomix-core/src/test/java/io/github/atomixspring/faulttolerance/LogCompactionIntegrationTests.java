@@ -24,11 +24,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.member.RaftMember;
+import io.github.atomixspring.internal.member.ServerConfig;
+import io.github.atomixspring.internal.member.TestConfig;
+import io.github.atomixspring.internal.member.TestMembers;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.server.RaftMember;
-import io.github.atomixspring.internal.server.ServerConfig;
-import io.github.atomixspring.internal.server.TestConfig;
-import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.InsufficientStorageException;

@@ -27,12 +27,12 @@ import java.util.function.UnaryOperator;
 
 import io.github.atomixspring.cluster.NodeState;
 import io.github.atomixspring.cluster.StateDigest;
+import io.github.atomixspring.internal.member.EngineSeams;
+import io.github.atomixspring.internal.member.RaftMember;
+import io.github.atomixspring.internal.member.ServerConfig;
+import io.github.atomixspring.internal.member.TestConfig;
+import io.github.atomixspring.internal.member.TestMembers;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.server.EngineSeams;
-import io.github.atomixspring.internal.server.RaftMember;
-import io.github.atomixspring.internal.server.ServerConfig;
-import io.github.atomixspring.internal.server.TestConfig;
-import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.primitive.Registration;

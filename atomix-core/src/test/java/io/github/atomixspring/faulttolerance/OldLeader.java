@@ -28,8 +28,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 import io.github.atomixspring.cluster.Role;
-import io.github.atomixspring.internal.server.ServerConfig;
-import io.github.atomixspring.internal.server.TestConfig;
+import io.github.atomixspring.internal.member.ServerConfig;
+import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.linearizability.History;
 import io.github.atomixspring.linearizability.Operation;

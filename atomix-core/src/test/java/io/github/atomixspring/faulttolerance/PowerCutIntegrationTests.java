@@ -25,9 +25,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.member.TestConfig;
+import io.github.atomixspring.internal.member.TestMembers;
 import io.github.atomixspring.internal.runtime.Scheduler;
-import io.github.atomixspring.internal.server.TestConfig;
-import io.github.atomixspring.internal.server.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.testing.Connectors;

@@ -20,11 +20,11 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-import io.github.atomixspring.internal.server.EngineSeams;
-import io.github.atomixspring.internal.server.RaftMember;
-import io.github.atomixspring.internal.server.ServerConfig;
-import io.github.atomixspring.internal.server.TestConfig;
-import io.github.atomixspring.internal.server.TestMembers;
+import io.github.atomixspring.internal.member.EngineSeams;
+import io.github.atomixspring.internal.member.RaftMember;
+import io.github.atomixspring.internal.member.ServerConfig;
+import io.github.atomixspring.internal.member.TestConfig;
+import io.github.atomixspring.internal.member.TestMembers;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.server.RaftServer;
 import org.awaitility.Awaitility;

@@ -24,8 +24,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 
 import io.github.atomixspring.cluster.NodeState;
-import io.github.atomixspring.internal.server.EngineSeams;
-import io.github.atomixspring.internal.server.TestMembers;
+import io.github.atomixspring.internal.member.EngineSeams;
+import io.github.atomixspring.internal.member.TestMembers;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.testing.TestCluster;
 import org.apache.ratis.server.RaftServer;

@@ -32,9 +32,9 @@ import java.util.function.IntFunction;
 
 import io.github.atomixspring.AtomixClient;
 import io.github.atomixspring.cluster.Member;
-import io.github.atomixspring.internal.link.ClientConnector;
-import io.github.atomixspring.internal.link.Link;
-import io.github.atomixspring.internal.link.LinkHandler;
+import io.github.atomixspring.internal.net.session.ClientConnector;
+import io.github.atomixspring.internal.net.session.Link;
+import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import io.github.atomixspring.lock.AsyncDistributedLock;

@@ -31,8 +31,8 @@ import javax.net.ssl.SSLHandshakeException;
 
 import com.sun.net.httpserver.HttpHandler;
 import io.github.atomixspring.cluster.TlsCredentials;
-import io.github.atomixspring.internal.elastic.AutomaticTls;
-import io.github.atomixspring.internal.link.KeyRole;
+import io.github.atomixspring.internal.net.tls.KeyRole;
+import io.github.atomixspring.internal.registry.AutomaticTls;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.testing.TestAuthority;
 import org.awaitility.Awaitility;

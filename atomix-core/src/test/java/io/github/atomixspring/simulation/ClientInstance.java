@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.simulation;
 
-import io.github.atomixspring.internal.elastic.RegistryConnector;
+import io.github.atomixspring.internal.registry.RegistryConnector;
 
 /**
  * An instance in client mode, which finds the voters with the production connector.

@@ -25,12 +25,12 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import io.github.atomixspring.internal.consensus.AppliedState;
+import io.github.atomixspring.internal.consensus.Leftovers;
+import io.github.atomixspring.internal.consensus.LogPosition;
+import io.github.atomixspring.internal.consensus.LogStorage;
+import io.github.atomixspring.internal.consensus.RaftGroups;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.raft.AppliedState;
-import io.github.atomixspring.internal.raft.Leftovers;
-import io.github.atomixspring.internal.raft.LogPosition;
-import io.github.atomixspring.internal.raft.LogStorage;
-import io.github.atomixspring.internal.raft.RaftGroups;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.internal.storage.InheritanceNote;
 import org.jspecify.annotations.Nullable;

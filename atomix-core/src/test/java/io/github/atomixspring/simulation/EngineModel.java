@@ -19,13 +19,13 @@ package io.github.atomixspring.simulation;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
+import io.github.atomixspring.internal.consensus.AbstractEngine;
 import io.github.atomixspring.internal.gateway.DivisionListener;
 import io.github.atomixspring.internal.gateway.RaftLogAccess;
-import io.github.atomixspring.internal.link.LocalReader;
+import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.raft.AbstractEngine;
 import io.github.atomixspring.internal.storage.SnapshotCounts;
 import io.github.atomixspring.metrics.ReplicaStatistics;
 import io.github.atomixspring.primitive.UnavailableException;

@@ -21,11 +21,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-import io.github.atomixspring.internal.link.Connector;
-import io.github.atomixspring.internal.link.Dialer;
-import io.github.atomixspring.internal.link.Link;
-import io.github.atomixspring.internal.link.LinkHandler;
-import io.github.atomixspring.internal.link.LocalReader;
+import io.github.atomixspring.internal.net.session.Connector;
+import io.github.atomixspring.internal.net.session.Dialer;
+import io.github.atomixspring.internal.net.session.Link;
+import io.github.atomixspring.internal.net.session.LinkHandler;
+import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.session.SessionClient;
 import io.github.atomixspring.internal.session.SessionConfig;
 import io.github.atomixspring.testing.VirtualProcess;

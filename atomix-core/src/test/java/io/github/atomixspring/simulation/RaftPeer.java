@@ -23,8 +23,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import io.github.atomixspring.cluster.Role;
+import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.raft.RaftStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import io.github.atomixspring.internal.elastic.AsyncRegistry;
+import io.github.atomixspring.internal.registry.AsyncRegistry;
 import io.github.atomixspring.registry.RegistryEntry;
 import io.github.atomixspring.registry.RegistryException;
 import org.jspecify.annotations.Nullable;

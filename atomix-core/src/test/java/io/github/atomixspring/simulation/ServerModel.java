@@ -20,11 +20,11 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
+import io.github.atomixspring.internal.consensus.AppliedState;
+import io.github.atomixspring.internal.consensus.Consensus;
+import io.github.atomixspring.internal.consensus.RaftGroups;
+import io.github.atomixspring.internal.consensus.RaftStatus;
 import io.github.atomixspring.internal.peer.PeerInfo;
-import io.github.atomixspring.internal.raft.AppliedState;
-import io.github.atomixspring.internal.raft.Consensus;
-import io.github.atomixspring.internal.raft.RaftGroups;
-import io.github.atomixspring.internal.raft.RaftStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

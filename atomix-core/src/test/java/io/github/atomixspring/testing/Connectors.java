@@ -21,9 +21,9 @@ import java.util.Random;
 
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
-import io.github.atomixspring.internal.link.ClientConnector;
-import io.github.atomixspring.internal.link.KnownClusterId;
-import io.github.atomixspring.internal.link.Links;
+import io.github.atomixspring.internal.net.session.ClientConnector;
+import io.github.atomixspring.internal.net.session.KnownClusterId;
+import io.github.atomixspring.internal.net.session.Links;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,8 +16,8 @@
 
 package io.github.atomixspring.internal.gateway;
 
+import io.github.atomixspring.internal.net.BufferBudget;
 import io.github.atomixspring.internal.protocol.ServerFrame;
-import io.github.atomixspring.internal.wire.BufferBudget;
 
 /**
  * Backpressure for the commands of a link. Commands that do not fit into the queue of the

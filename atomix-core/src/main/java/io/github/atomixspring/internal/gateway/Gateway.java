@@ -22,9 +22,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-import io.github.atomixspring.internal.link.Link;
-import io.github.atomixspring.internal.link.LinkAcceptor;
-import io.github.atomixspring.internal.link.LinkHandler;
+import io.github.atomixspring.internal.net.session.Link;
+import io.github.atomixspring.internal.net.session.LinkAcceptor;
+import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.runtime.EventLoop;
 import io.github.atomixspring.internal.runtime.Scheduler;

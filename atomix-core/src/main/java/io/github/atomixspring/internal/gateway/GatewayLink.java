@@ -20,8 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.github.atomixspring.internal.link.Link;
-import io.github.atomixspring.internal.link.LinkHandler;
+import io.github.atomixspring.internal.net.session.Link;
+import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.ClusterNames;
 import io.github.atomixspring.internal.protocol.ClientFrame;

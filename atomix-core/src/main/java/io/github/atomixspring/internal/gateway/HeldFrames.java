@@ -19,7 +19,7 @@ package io.github.atomixspring.internal.gateway;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-import io.github.atomixspring.internal.link.Frames;
+import io.github.atomixspring.internal.net.session.Frames;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;

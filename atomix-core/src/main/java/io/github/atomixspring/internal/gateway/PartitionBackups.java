@@ -20,10 +20,10 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.cluster.NotLeadingException;
+import io.github.atomixspring.internal.net.calls.BackupRequest;
+import io.github.atomixspring.internal.net.calls.RestoreProgress;
 import io.github.atomixspring.internal.peer.Admission;
-import io.github.atomixspring.internal.peer.BackupRequest;
 import io.github.atomixspring.internal.peer.CapturedState;
-import io.github.atomixspring.internal.peer.RestoreProgress;
 import io.github.atomixspring.internal.protocol.LogEntry;
 import io.github.atomixspring.internal.statemachine.ReplicatedState;
 import io.github.atomixspring.primitive.UnavailableException;

@@ -34,8 +34,7 @@ import org.jspecify.annotations.Nullable;
  * 0 in the file of an earlier release stands for 1
  * @param level the {@link FeatureLevel} for which the directory is marked, and which
  * software must support to use it; 0 stands for the base level
- * @param role the role in which a joining member asks to be added, as in
- * {@link JoinRole}
+ * @param role the role in which a joining member asks to be added, as in {@link JoinRole}
  */
 public record NodeMetadata(int format, String cluster, @Nullable String clusterId, String node, String peer,
 		Phase phase, boolean started, List<PeerInfo> peers, int partitions, int level, int role) {

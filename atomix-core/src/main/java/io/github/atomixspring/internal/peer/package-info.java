@@ -15,8 +15,8 @@
  */
 
 /**
- * The identity and the configuration of a member, and the requests between members that
- * are not part of Raft. Internal: public only for the other packages of this library.
+ * What describes a member even before it runs: its configuration, its IDs and the
+ * metadata of its directory. All parts of a member share these types.
  */
 @NullMarked
 package io.github.atomixspring.internal.peer;

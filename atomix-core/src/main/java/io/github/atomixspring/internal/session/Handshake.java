@@ -16,8 +16,8 @@
 
 package io.github.atomixspring.internal.session;
 
-import io.github.atomixspring.internal.link.Connector;
-import io.github.atomixspring.internal.link.KnownClusterId;
+import io.github.atomixspring.internal.net.session.Connector;
+import io.github.atomixspring.internal.net.session.KnownClusterId;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.Revision;
 import io.github.atomixspring.internal.protocol.ServerFrame;

@@ -19,7 +19,7 @@ package io.github.atomixspring.internal.session;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.github.atomixspring.internal.link.LocalReader;
+import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.protocol.Query;
 import io.github.atomixspring.internal.protocol.Result;
 import org.jspecify.annotations.Nullable;

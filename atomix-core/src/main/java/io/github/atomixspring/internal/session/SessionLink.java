@@ -16,9 +16,9 @@
 
 package io.github.atomixspring.internal.session;
 
-import io.github.atomixspring.internal.link.Connector;
-import io.github.atomixspring.internal.link.Link;
-import io.github.atomixspring.internal.link.LinkHandler;
+import io.github.atomixspring.internal.net.session.Connector;
+import io.github.atomixspring.internal.net.session.Link;
+import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.ServerFrame;
 import org.jspecify.annotations.Nullable;

@@ -26,7 +26,7 @@ import io.github.atomixspring.cluster.StateDigest;
 import io.github.atomixspring.faulttolerance.Load;
 import io.github.atomixspring.faulttolerance.Nodes;
 import io.github.atomixspring.faulttolerance.SmallLogs;
-import io.github.atomixspring.internal.server.TestMembers;
+import io.github.atomixspring.internal.member.TestMembers;
 import io.github.atomixspring.linearizability.Verdict;
 import io.github.atomixspring.testing.TestCluster;
 

@@ -18,7 +18,7 @@ package io.github.atomixspring.internal.protocol;
 
 import java.util.List;
 
-import io.github.atomixspring.internal.peer.ChangeReply;
+import io.github.atomixspring.internal.net.calls.ChangeReply;
 import io.github.atomixspring.primitive.PrimitiveType;
 import org.junit.jupiter.api.Test;
 import tools.jackson.dataformat.cbor.CBORMapper;

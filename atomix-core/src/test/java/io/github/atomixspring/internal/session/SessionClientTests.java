@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.github.atomixspring.internal.gateway.TestLink;
 import io.github.atomixspring.internal.gateway.VirtualMember;
-import io.github.atomixspring.internal.link.LocalReader;
+import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.ElectionMessages;

@@ -20,8 +20,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.peer.Admission;
-import io.github.atomixspring.internal.server.TestConfig;
 import io.github.atomixspring.primitive.InsufficientMemoryException;
 import io.github.atomixspring.primitive.InsufficientStorageException;
 import org.junit.jupiter.api.Test;

@@ -22,9 +22,9 @@ import java.util.List;
 
 import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
+import io.github.atomixspring.internal.member.ServerConfig;
+import io.github.atomixspring.internal.member.TestConfig;
 import io.github.atomixspring.internal.peer.Admission;
-import io.github.atomixspring.internal.server.ServerConfig;
-import io.github.atomixspring.internal.server.TestConfig;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -16,6 +16,7 @@
 
 package io.github.atomixspring.boot.autoconfigure;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -36,8 +37,19 @@ final class MovedLoggers implements BeanFactoryPostProcessor, PriorityOrdered {
 
 	private static final String ROOT = "io.github.atomixspring.";
 
-	private static final Set<String> MOVED_BELOW_INTERNAL = Set.of("elastic", "gateway", "link", "peer", "port",
-			"proxy", "raft", "replication", "server", "session", "statemachine", "storage", "wire");
+	private static final String INTERNAL = "internal.";
+
+	/**
+	 * The packages of the core in earlier releases, which were below {@code internal} or
+	 * not, with the packages below {@code internal} that have their classes now.
+	 */
+	private static final Map<String, List<String>> MOVED = Map.of("server", List.of("member"), "elastic",
+			List.of("registry"), "raft", List.of("consensus", "ratis", "ratis.log", "ratis.patch"), "replication",
+			List.of("ratis.replication"), "wire", List.of("net"), "link", List.of("net.session", "net.tls"), "peer",
+			List.of("peer", "net.calls"), "port", List.of("net.server"));
+
+	private static final Set<String> MOVED_BELOW_INTERNAL = Set.of("gateway", "proxy", "session", "statemachine",
+			"storage");
 
 	private static final Map<String, String> RENAMED = Map.of("spring.annotation", "internal.spring.guard",
 			"spring.guard", "internal.spring.guard", "spring.registration", "internal.spring.RetryingRegistration");
@@ -54,15 +66,21 @@ final class MovedLoggers implements BeanFactoryPostProcessor, PriorityOrdered {
 			logging.getLoggerConfigurations()
 				.stream()
 				.filter((logger) -> logger.getName().startsWith(ROOT) && logger.getConfiguredLevel() != null)
-				.forEach((logger) -> presentName(logger.getName().substring(ROOT.length()))
+				.forEach((logger) -> presentNames(logger.getName().substring(ROOT.length()))
 					.filter((name) -> !hasLevel(logging, name))
 					.forEach((name) -> logging.setLogLevel(name, logger.getConfiguredLevel())));
 		}
 	}
 
-	private static Stream<String> presentName(String former) {
-		boolean moved = MOVED_BELOW_INTERNAL.contains(former.split("\\.", 2)[0]);
-		return Stream.ofNullable((moved) ? "internal." + former : RENAMED.get(former)).map(ROOT::concat);
+	private static Stream<String> presentNames(String former) {
+		if (RENAMED.containsKey(former)) {
+			return Stream.of(ROOT + RENAMED.get(former));
+		}
+		String name = (former.startsWith(INTERNAL)) ? former.substring(INTERNAL.length()) : former;
+		String first = name.split("\\.", 2)[0];
+		List<String> packages = (MOVED_BELOW_INTERNAL.contains(first)) ? List.of(first)
+				: MOVED.getOrDefault(first, List.of());
+		return packages.stream().map((present) -> ROOT + INTERNAL + present + name.substring(first.length()));
 	}
 
 	private static boolean hasLevel(LoggingSystem logging, String name) {

@@ -20,7 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
-import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.member.ServerConfig;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;

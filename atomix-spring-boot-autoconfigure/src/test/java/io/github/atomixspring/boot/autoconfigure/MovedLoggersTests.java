@@ -48,6 +48,7 @@ class MovedLoggersTests {
 	@Test
 	void levelOfAFormerNameAppliesUnlessThePresentNameHasOne() {
 		this.logging.setLogLevel(ROOT + "elastic", LogLevel.OFF);
+		this.logging.setLogLevel(ROOT + "internal.link.TlsEngines", LogLevel.OFF);
 		this.logging.setLogLevel(ROOT + "session.SessionClient", LogLevel.OFF);
 		this.logging.setLogLevel(ROOT + "spring.annotation", LogLevel.OFF);
 		this.logging.setLogLevel(ROOT + "storage", LogLevel.OFF);
@@ -57,7 +58,8 @@ class MovedLoggersTests {
 			.withInitializer((context) -> context.getBeanFactory()
 				.registerSingleton(LoggingApplicationListener.LOGGING_SYSTEM_BEAN_NAME, this.logging))
 			.run((context) -> {
-				assertThat(level("internal.elastic")).isEqualTo(LogLevel.OFF);
+				assertThat(level("internal.registry")).isEqualTo(LogLevel.OFF);
+				assertThat(level("internal.net.tls.TlsEngines")).isEqualTo(LogLevel.OFF);
 				assertThat(level("internal.session.SessionClient")).isEqualTo(LogLevel.OFF);
 				assertThat(level("internal.session")).isNotEqualTo(LogLevel.OFF);
 				assertThat(level("internal.spring.guard")).isEqualTo(LogLevel.OFF);

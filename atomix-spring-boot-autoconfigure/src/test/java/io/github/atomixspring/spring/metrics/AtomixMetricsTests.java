@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 import io.github.atomixspring.AtomixReplica;
-import io.github.atomixspring.internal.server.ServerConfig;
+import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.lock.LockHandle;
 import io.github.atomixspring.map.DistributedMap;
 import io.github.atomixspring.primitive.ReadConsistency;

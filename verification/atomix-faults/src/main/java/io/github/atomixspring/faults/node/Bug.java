@@ -25,9 +25,9 @@ import java.util.stream.Collectors;
 
 import io.github.atomixspring.faulttolerance.DetachedCommands;
 import io.github.atomixspring.faulttolerance.FaultyLinks;
+import io.github.atomixspring.internal.member.EngineSeams;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.MapMessages;
-import io.github.atomixspring.internal.server.EngineSeams;
 import io.github.atomixspring.testing.TestCluster;
 
 /**

@@ -19,9 +19,9 @@ package io.github.atomixspring.faults.node;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-import io.github.atomixspring.internal.link.Link;
-import io.github.atomixspring.internal.link.LinkAcceptor;
-import io.github.atomixspring.internal.link.LinkHandler;
+import io.github.atomixspring.internal.net.session.Link;
+import io.github.atomixspring.internal.net.session.LinkAcceptor;
+import io.github.atomixspring.internal.net.session.LinkHandler;
 import io.github.atomixspring.internal.protocol.ClientFrame;
 import io.github.atomixspring.internal.protocol.Command;
 import io.github.atomixspring.internal.protocol.MessageCodec;
