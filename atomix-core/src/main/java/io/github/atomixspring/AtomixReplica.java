@@ -39,8 +39,8 @@ import io.github.atomixspring.internal.member.ServerConfig;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.net.tls.KeyRole;
 import io.github.atomixspring.internal.registry.AutomaticTls;
-import io.github.atomixspring.internal.registry.ElasticConfig;
 import io.github.atomixspring.internal.registry.OwnAddress;
+import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.registry.Startup;
 import io.github.atomixspring.internal.registry.Subnet;
 import io.github.atomixspring.internal.runtime.Scheduler;
@@ -803,13 +803,13 @@ public final class AtomixReplica extends AbstractNode {
 		 */
 		AtomixReplica build(Function<ServerConfig, RaftMember> factory) {
 			checkRatisVersion();
-			ElasticConfig elastic = (this.registry != null) ? new ElasticConfig(this.registry, this.options,
+			RegistryNodeConfig elastic = (this.registry != null) ? new RegistryNodeConfig(this.registry, this.options,
 					this.leaveTimeout, this.backupDirectory, this.archive, this.persistence) : null;
 			List<Member> all = knownMembers();
 			Member self = thisMember(all);
 			Scheduler scheduler = Scheduler.system(self.id());
 			Path directory = (elastic != null)
-					? ElasticConfig.directoryIn(this.storageDirectory, scheduler.randomUuid())
+					? RegistryNodeConfig.directoryIn(this.storageDirectory, scheduler.randomUuid())
 					: Objects.requireNonNullElse(this.storageDirectory, Path.of("data", "atomix"));
 			String bind = (this.bindHost != null) ? this.bindHost : self.host();
 			clusterName(ServerConfig.storedName(clusterName(), directory));

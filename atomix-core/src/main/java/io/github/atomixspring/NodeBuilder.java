@@ -25,7 +25,7 @@ import io.github.atomixspring.cluster.ClusterConfigurationException;
 import io.github.atomixspring.cluster.Member;
 import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.cluster.UntestedRatisException;
-import io.github.atomixspring.internal.registry.ElasticConfig;
+import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.session.SessionConfig;
 import org.jspecify.annotations.Nullable;
@@ -173,7 +173,7 @@ public abstract sealed class NodeBuilder<S extends NodeBuilder<S>> permits Atomi
 							+ "remove either the settings for fixed members (atomix.cluster.members, "
 							+ "atomix.cluster.single, atomix.client.preferred-members) or the registry");
 		}
-		ElasticConfig.checkPartitions(this.partitions);
+		RegistryNodeConfig.checkPartitions(this.partitions);
 	}
 
 	int partitions() {

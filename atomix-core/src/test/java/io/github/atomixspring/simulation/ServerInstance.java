@@ -40,15 +40,15 @@ import io.github.atomixspring.internal.net.calls.Gossip;
 import io.github.atomixspring.internal.net.calls.GossipClient;
 import io.github.atomixspring.internal.peer.PeerInfo;
 import io.github.atomixspring.internal.protocol.MessageCodec;
-import io.github.atomixspring.internal.registry.ElasticConfig;
-import io.github.atomixspring.internal.registry.ElasticNode;
-import io.github.atomixspring.internal.registry.ElasticStatus;
+import io.github.atomixspring.internal.registry.RegistryNode;
+import io.github.atomixspring.internal.registry.RegistryNodeConfig;
+import io.github.atomixspring.internal.registry.RegistryNodeStatus;
 import io.github.atomixspring.internal.runtime.Poller;
 import io.github.atomixspring.testing.VirtualEventLoop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An instance that can become a voter. It assembles the production {@link ElasticNode},
+ * An instance that can become a voter. It assembles the production {@link RegistryNode},
  * supervisor, gateway and connector with the models, and starts and stops them in the
  * order in which a real member does.
  */
@@ -73,7 +73,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 
 	final EngineModel engine = new EngineModel(this);
 
-	final ElasticNode node;
+	final RegistryNode node;
 
 	final boolean enablesPersistence;
 
@@ -82,7 +82,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 	 */
 	final Map<ServerInstance, Contact> contacts = new LinkedHashMap<>();
 
-	@Nullable ElasticStatus status;
+	@Nullable RegistryNodeStatus status;
 
 	long gossipCalls;
 
@@ -103,13 +103,13 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 		Member self = Member.parse(name + "=" + address);
 		// The node uses neither the directory nor the blocking stores of its
 		// configuration.
-		ElasticConfig elastic = new ElasticConfig(null, cluster.settings.registry(), cluster.leaveTimeout, null, null,
-				cluster.persistence);
+		RegistryNodeConfig elastic = new RegistryNodeConfig(null, cluster.settings.registry(), cluster.leaveTimeout,
+				null, null, cluster.persistence);
 		this.enablesPersistence = Boolean.TRUE.equals(cluster.persistence.enabled());
 		ServerConfig config = new ServerConfig(Settings.CLUSTER, self, List.of(self), Path.of(name), self.host(),
 				cluster.settings.sessionTimeout(), Settings.ELECTION_TIMEOUT, 100_000, Map.of(), true, null, 1, 0, 90,
 				false, elastic, this.process);
-		this.node = new ElasticNode(config, elastic, this.engine, this.disk, cluster.registry.connect(this),
+		this.node = new RegistryNode(config, elastic, this.engine, this.disk, cluster.registry.connect(this),
 				cluster.archive.connect(this), this, Supplier::get);
 		this.supervisor = new Supervisor<>(config, this);
 		then(this.node.start(), () -> {
@@ -166,7 +166,7 @@ final class ServerInstance extends Instance implements Supervised<ServerModel>, 
 
 	@Override
 	public void report(NodeState state, String problem) {
-		this.status = new ElasticStatus(state, problem, false, null);
+		this.status = new RegistryNodeStatus(state, problem, false, null);
 	}
 
 	@Override

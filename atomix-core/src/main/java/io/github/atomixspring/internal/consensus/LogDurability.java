@@ -16,7 +16,7 @@
 
 package io.github.atomixspring.internal.consensus;
 
-import io.github.atomixspring.internal.ratis.log.Carryover;
+import io.github.atomixspring.internal.ratis.log.StateHandoff;
 
 /**
  * What the Raft log of a member has to survive.
@@ -32,7 +32,7 @@ public enum LogDurability {
 	/**
 	 * The log of a member with a registry is only read until the machine restarts, so its
 	 * entries are not synced. The member protects its directory from cleaners of
-	 * temporary files, and keeps a {@link Carryover} to write the log again.
+	 * temporary files, and keeps a {@link StateHandoff} to write the log again.
 	 */
 	TEMPORARY
 

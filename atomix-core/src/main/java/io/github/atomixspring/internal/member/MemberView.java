@@ -40,7 +40,7 @@ import io.github.atomixspring.internal.net.tls.PeerProblemException;
 import io.github.atomixspring.internal.peer.NodeMetadata;
 import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.ratis.ReplicaEngine;
-import io.github.atomixspring.internal.registry.ElasticStatus;
+import io.github.atomixspring.internal.registry.RegistryNodeStatus;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
@@ -89,7 +89,7 @@ final class MemberView {
 	/**
 	 * Sets the state of a node with a registry.
 	 */
-	void set(ElasticStatus elastic) {
+	void set(RegistryNodeStatus elastic) {
 		this.condition = new Condition(elastic.state(), elastic.problem(), (elastic.voter()) ? null
 				: new PartitionStatus(0, Role.NONE, elastic.leader(), 0, NO_INDEX, NO_INDEX, NO_INDEX, NO_INDEX, null),
 				elastic.awaitsLeader());

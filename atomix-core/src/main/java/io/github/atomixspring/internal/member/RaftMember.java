@@ -42,7 +42,7 @@ import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.ratis.Engine;
 import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.ratis.ReplicaEngine;
-import io.github.atomixspring.internal.registry.ElasticConfig;
+import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.HeapProbe;
 import io.github.atomixspring.internal.storage.OldGenerationProbe;
@@ -367,7 +367,7 @@ public final class RaftMember implements AutoCloseable {
 	public Optional<RegistryStatus> registryStatus() {
 		return membership().flatMap(MembershipRequests::registryStatus)
 			.or(() -> Optional.ofNullable(this.config.elastic())
-				.map((elastic) -> ElasticConfig.stopped(elastic.registry().toString())));
+				.map((elastic) -> RegistryNodeConfig.stopped(elastic.registry().toString())));
 	}
 
 	/**
@@ -376,7 +376,7 @@ public final class RaftMember implements AutoCloseable {
 	 */
 	public Optional<PersistenceStatus> persistenceStatus() {
 		return membership().flatMap(MembershipRequests::persistenceStatus)
-			.or(() -> Optional.ofNullable(this.config.elastic()).map(ElasticConfig::persistenceWhileStopped));
+			.or(() -> Optional.ofNullable(this.config.elastic()).map(RegistryNodeConfig::persistenceWhileStopped));
 	}
 
 	/**

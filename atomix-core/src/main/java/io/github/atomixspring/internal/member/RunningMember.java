@@ -32,7 +32,7 @@ import io.github.atomixspring.internal.net.server.OwnCertificate;
 import io.github.atomixspring.internal.ratis.RaftNode;
 import io.github.atomixspring.internal.ratis.RaftNodeFactory;
 import io.github.atomixspring.internal.ratis.ReplicaEngine;
-import io.github.atomixspring.internal.registry.ElasticConfig;
+import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.storage.Headroom;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import io.github.atomixspring.metrics.RaftMetrics;
@@ -75,8 +75,8 @@ final class RunningMember {
 			engines.get(partition).foundedBy(() -> this.levels.prepare(number));
 		}
 		PeerMonitor peers = new PeerMonitor(memberList, view, client::describe, config.scheduler());
-		ElasticConfig elastic = config.elastic();
-		this.membership = (elastic != null) ? new ElasticMembership(this.context, elastic, this.levels)
+		RegistryNodeConfig elastic = config.elastic();
+		this.membership = (elastic != null) ? new RegistryMembership(this.context, elastic, this.levels)
 				: new FixedMembership(this.context, this.levels, peers);
 		PartitionLeaderClient backupCalls = new PartitionLeaderClient(this.context, this.levels);
 		this.backups = new Backups(config, engines, backupCalls);

@@ -36,7 +36,7 @@ import io.github.atomixspring.cluster.TlsConfig;
 import io.github.atomixspring.internal.consensus.LogDurability;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.peer.StartFailures;
-import io.github.atomixspring.internal.registry.ElasticConfig;
+import io.github.atomixspring.internal.registry.RegistryNodeConfig;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.StorageDirectory;
 import org.jspecify.annotations.Nullable;
@@ -68,7 +68,7 @@ import org.slf4j.LoggerFactory;
 public record ServerConfig(String cluster, Member self, List<Member> members, Path directory, String bindHost,
 		Duration sessionTimeout, @Nullable Duration electionTimeout, long snapshotThreshold,
 		Map<String, String> raftProperties, boolean insecure, @Nullable TlsConfig tls, int partitions,
-		long minFreeSpace, int maxHeapUse, boolean single, @Nullable ElasticConfig elastic,
+		long minFreeSpace, int maxHeapUse, boolean single, @Nullable RegistryNodeConfig elastic,
 		Scheduler scheduler) implements MemberConfig {
 
 	/**

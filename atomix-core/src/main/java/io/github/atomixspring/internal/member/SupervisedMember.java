@@ -63,7 +63,7 @@ final class SupervisedMember implements Supervised<RaftNode> {
 		this.peers = peers;
 		this.space = new SpaceMonitor(context, headroom, peers, levels);
 		this.files = new FileMonitor(context.storage(), context.config().logDurability(),
-				context.engines().get(0).carryover(), context.scheduler());
+				context.engines().get(0).handoff(), context.scheduler());
 	}
 
 	@Override

@@ -34,8 +34,8 @@ import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.peer.Admission;
 import io.github.atomixspring.internal.peer.MemberConfig;
 import io.github.atomixspring.internal.protocol.FeatureLevel;
-import io.github.atomixspring.internal.ratis.log.Carryover;
 import io.github.atomixspring.internal.ratis.log.SnapshotStore;
+import io.github.atomixspring.internal.ratis.log.StateHandoff;
 import io.github.atomixspring.internal.ratis.patch.ApplyThread;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.Headroom;
@@ -59,7 +59,7 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 
 	private final SnapshotCounts snapshotCounts = new SnapshotCounts();
 
-	private final Carryover carryover = new Carryover();
+	private final StateHandoff handoff = new StateHandoff();
 
 	private volatile @Nullable RatisStateMachine stateMachine;
 
@@ -95,7 +95,7 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	public StateMachine newStateMachine(FailureListener failures, Headroom headroom) {
 		RatisStateMachine created = create(new SnapshotStore(node(), headroom, this.snapshotCounts), gateway(),
 				failures, knownLevel());
-		created.use(this.carryover);
+		created.use(this.handoff);
 		created.reportTo(events());
 		this.headroom = headroom;
 		this.stateMachine = created;
@@ -120,8 +120,8 @@ public class Engine extends AbstractEngine implements ReplicaEngine {
 	}
 
 	@Override
-	public Carryover carryover() {
-		return this.carryover;
+	public StateHandoff handoff() {
+		return this.handoff;
 	}
 
 	@Override

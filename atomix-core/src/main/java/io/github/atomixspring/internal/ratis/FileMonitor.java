@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 
 import io.github.atomixspring.cluster.StorageException;
 import io.github.atomixspring.internal.consensus.LogDurability;
-import io.github.atomixspring.internal.ratis.log.Carryover;
 import io.github.atomixspring.internal.ratis.log.DivisionFiles;
+import io.github.atomixspring.internal.ratis.log.StateHandoff;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.Scheduler;
 import io.github.atomixspring.internal.storage.StorageDirectory;
@@ -61,23 +61,23 @@ public final class FileMonitor {
 
 	private final boolean temporary;
 
-	private final Carryover carryover;
+	private final StateHandoff handoff;
 
 	private final Scheduler scheduler;
 
 	/**
 	 * Creates an instance.
 	 * @param storage the directory of the member
-	 * @param carryover that of its first partition
+	 * @param handoff that of its first partition
 	 */
-	public FileMonitor(StorageDirectory storage, LogDurability durability, Carryover carryover, Scheduler scheduler) {
+	public FileMonitor(StorageDirectory storage, LogDurability durability, StateHandoff handoff, Scheduler scheduler) {
 		this.scheduler = scheduler;
 		this.checkTimer = new Interval(TimeUnit.SECONDS.toNanos(1), scheduler::nanoTime);
 		this.touchTimer = new Interval(TimeUnit.MINUTES.toNanos(10), scheduler::nanoTime);
 		this.failureLog = new Interval(TimeUnit.MINUTES.toNanos(1), scheduler::nanoTime);
 		this.storage = storage;
 		this.temporary = durability == LogDurability.TEMPORARY;
-		this.carryover = carryover;
+		this.handoff = handoff;
 	}
 
 	/**
@@ -110,7 +110,7 @@ public final class FileMonitor {
 		}
 		for (RaftServer.Division division : node.divisions()) {
 			if (division.getStateMachine() instanceof RatisStateMachine machine && hasLostSegment(machine)) {
-				this.carryover.request();
+				this.handoff.request();
 				return "writes its deleted log again from memory";
 			}
 		}

@@ -36,12 +36,12 @@ import io.github.atomixspring.internal.gateway.StateTask;
 import io.github.atomixspring.internal.net.session.LocalReader;
 import io.github.atomixspring.internal.peer.StartFailures;
 import io.github.atomixspring.internal.protocol.Query;
-import io.github.atomixspring.internal.ratis.log.Carryover;
 import io.github.atomixspring.internal.ratis.log.DivisionFiles;
 import io.github.atomixspring.internal.ratis.log.LogCompaction;
 import io.github.atomixspring.internal.ratis.log.LogLimits;
 import io.github.atomixspring.internal.ratis.log.RetainedLog;
 import io.github.atomixspring.internal.ratis.log.SnapshotStore;
+import io.github.atomixspring.internal.ratis.log.StateHandoff;
 import io.github.atomixspring.internal.ratis.log.TermWatermark;
 import io.github.atomixspring.internal.ratis.patch.ApplyThread;
 import io.github.atomixspring.internal.ratis.replication.FeatureLevelSource;
@@ -105,7 +105,7 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 
 	private volatile @Nullable DivisionFiles files;
 
-	private volatile Carryover carryover = new Carryover();
+	private volatile StateHandoff handoff = new StateHandoff();
 
 	private volatile DivisionEvents events = new DivisionEvents(System::nanoTime);
 
@@ -149,11 +149,11 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 	}
 
 	/**
-	 * Sets the carryover of the partition, which may provide the initial state, and may
+	 * Sets the handoff of the partition, which may provide the initial state, and may
 	 * receive the state when the division closes.
 	 */
-	void use(Carryover newCarryover) {
-		this.carryover = newCarryover;
+	void use(StateHandoff newHandoff) {
+		this.handoff = newHandoff;
 	}
 
 	void reportTo(DivisionEvents newEvents) {
@@ -171,7 +171,7 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 				storage.getStorageDir().getCurrentDir().toPath(), this.snapshots, division, this::beginSnapshot);
 		this.snapshots.afterEach(created::snapshotWritten);
 		this.compaction = created;
-		RetainedLog retained = this.carryover.retained();
+		RetainedLog retained = this.handoff.retained();
 		if (retained == null) {
 			load();
 		}
@@ -252,7 +252,7 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 	private void continueWith(ReplicatedState next, TermIndex termIndex) {
 		this.lock.lock();
 		try {
-			this.carryover.applying(termIndex.getIndex());
+			this.handoff.applying(termIndex.getIndex());
 			this.state = next;
 			publish();
 			setLastAppliedTermIndex(termIndex);
@@ -309,7 +309,7 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 		RaftClientRequest request = transaction.getClientRequest();
 		this.lock.lock();
 		try {
-			this.carryover.applying(termIndex.getIndex());
+			this.handoff.applying(termIndex.getIndex());
 			ApplyResult applied = this.state.apply(bytes);
 			publish();
 			updateLastAppliedTermIndex(termIndex.getTerm(), termIndex.getIndex());
@@ -476,14 +476,14 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 	}
 
 	/**
-	 * Called when the division has started. Drops the carryover that it started from,
-	 * which is outdated from now on.
+	 * Called when the division has started. Drops the handoff that it started from, which
+	 * is outdated from now on.
 	 */
 	void started() {
 		this.lock.lock();
 		try {
 			if (!this.closed) {
-				this.carryover.drop();
+				this.handoff.drop();
 			}
 		}
 		finally {
@@ -644,12 +644,12 @@ public class RatisStateMachine extends BaseStateMachine implements AppliedState,
 	private void retain(@Nullable ReplicatedState intact) {
 		DivisionFiles current = files();
 		boolean complete = current.areComplete();
-		RetainedLog retained = (intact != null && (!complete || this.carryover.isRequested()))
+		RetainedLog retained = (intact != null && (!complete || this.handoff.isRequested()))
 				? current.retain(intact, getLastAppliedTermIndex(), this::releaseState) : null;
 		if (retained != null) {
 			this.snapshots.abandon();
 		}
-		this.carryover.closed(current.directory(), retained,
+		this.handoff.closed(current.directory(), retained,
 				(complete) ? RaftLog.INVALID_LOG_INDEX : current.writtenIndex());
 	}
 

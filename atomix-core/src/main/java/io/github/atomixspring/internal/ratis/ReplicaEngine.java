@@ -23,7 +23,7 @@ import io.github.atomixspring.internal.consensus.EngineStatus;
 import io.github.atomixspring.internal.consensus.PartitionLevels;
 import io.github.atomixspring.internal.consensus.ServingEngine;
 import io.github.atomixspring.internal.gateway.PartitionBackups;
-import io.github.atomixspring.internal.ratis.log.Carryover;
+import io.github.atomixspring.internal.ratis.log.StateHandoff;
 
 /**
  * The state machine and the gateway of one partition, with the operations that the member
@@ -40,10 +40,10 @@ public interface ReplicaEngine extends ServingEngine, DivisionHost {
 
 	/**
 	 * Returns what keeps the state in memory from one division to the next.
-	 * @return the carryover; by default one that never has a state
+	 * @return the handoff; by default one that never has a state
 	 */
-	default Carryover carryover() {
-		return new Carryover();
+	default StateHandoff handoff() {
+		return new StateHandoff();
 	}
 
 	PartitionLevels levels();

@@ -68,7 +68,7 @@ final class FastReturn {
 	 */
 	private static final Duration FOREIGN_RETENTION = Duration.ofHours(1);
 
-	private final ElasticContext context;
+	private final RegistryNodeContext context;
 
 	private final Leftovers leftovers;
 
@@ -86,7 +86,7 @@ final class FastReturn {
 
 	private @Nullable ArchiveEnd archiveEnd;
 
-	FastReturn(ElasticContext context, Leftovers leftovers) {
+	FastReturn(RegistryNodeContext context, Leftovers leftovers) {
 		this.context = context;
 		this.leftovers = leftovers;
 		this.searches = new Interval(context.electionTimeouts(1), context.scheduler()::nanoTime);

@@ -56,7 +56,7 @@ final class Founding implements AutoCloseable {
 
 	private static final Plan WITHOUT_ARCHIVE = new Plan(0, Source.OWN_LOG, (history) -> null);
 
-	private final ElasticContext context;
+	private final RegistryNodeContext context;
 
 	private final LogStorage storage;
 
@@ -68,7 +68,7 @@ final class Founding implements AutoCloseable {
 
 	private @Nullable Long retryAt;
 
-	Founding(ElasticContext context, LogStorage storage) {
+	Founding(RegistryNodeContext context, LogStorage storage) {
 		this.context = context;
 		this.storage = storage;
 		this.persistenceSwitch = new PersistenceSwitch(context);

@@ -44,7 +44,7 @@ final class GracefulShutdown {
 
 	private static final long POLL_INTERVAL = TimeUnit.MILLISECONDS.toNanos(100);
 
-	private final ElasticContext context;
+	private final RegistryNodeContext context;
 
 	private final ShutdownOutage outage;
 
@@ -68,7 +68,7 @@ final class GracefulShutdown {
 	 */
 	private volatile List<String> leftWithoutData = List.of();
 
-	GracefulShutdown(ElasticContext context, ShutdownOutage outage) {
+	GracefulShutdown(RegistryNodeContext context, ShutdownOutage outage) {
 		this.context = context;
 		this.outage = outage;
 	}
@@ -223,7 +223,7 @@ final class GracefulShutdown {
 		return this.context.peers()
 			.answers()
 			.stream()
-			.filter((node) -> ElasticStatusReporter.isVoter(record, node) && record.group().equals(node.log().group()))
+			.filter((node) -> RegistryNodeReporter.isVoter(record, node) && record.group().equals(node.log().group()))
 			.toList();
 	}
 

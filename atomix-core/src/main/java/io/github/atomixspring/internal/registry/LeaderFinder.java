@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaderFinder {
 
-	private final ElasticContext context;
+	private final RegistryNodeContext context;
 
 	private final AtomicReference<@Nullable Watched> watched = new AtomicReference<>();
 
-	LeaderFinder(ElasticContext context) {
+	LeaderFinder(RegistryNodeContext context) {
 		this.context = context;
 	}
 

@@ -41,11 +41,11 @@ final class LeaderHandover {
 	 */
 	private static final int MAX_SILENCE_TIMEOUTS = 4;
 
-	private final ElasticContext context;
+	private final RegistryNodeContext context;
 
 	private @Nullable Long disconnectedSince;
 
-	LeaderHandover(ElasticContext context) {
+	LeaderHandover(RegistryNodeContext context) {
 		this.context = context;
 	}
 
@@ -58,7 +58,7 @@ final class LeaderHandover {
 		GossipPeers peers = this.context.peers();
 		List<Gossip> voters = peers.answers()
 			.stream()
-			.filter((other) -> ElasticStatusReporter.isVoter(record, other))
+			.filter((other) -> RegistryNodeReporter.isVoter(record, other))
 			.toList();
 		List<String> unheard = voters.stream()
 			.map((other) -> other.peer().id())

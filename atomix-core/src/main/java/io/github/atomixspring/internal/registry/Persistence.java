@@ -80,8 +80,8 @@ final class Persistence implements ArchivePolicy, AutoCloseable {
 
 	private volatile @Nullable String restoreProblem;
 
-	Persistence(MemberConfig member, ElasticConfig config, ServingEngine engine, RecordStore store, RegistryCalls calls,
-			@Nullable AsyncArchive archive) {
+	Persistence(MemberConfig member, RegistryNodeConfig config, ServingEngine engine, RecordStore store,
+			RegistryCalls calls, @Nullable AsyncArchive archive) {
 		this.member = member;
 		this.options = config.persistence();
 		this.maxLag = config.options().lease().toNanos();

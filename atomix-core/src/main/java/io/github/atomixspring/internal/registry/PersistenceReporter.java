@@ -32,13 +32,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class PersistenceReporter {
 
-	private final ElasticContext context;
+	private final RegistryNodeContext context;
 
 	private final Founding founding;
 
 	private final PersistenceSwitch persistenceSwitch;
 
-	PersistenceReporter(ElasticContext context, Founding founding) {
+	PersistenceReporter(RegistryNodeContext context, Founding founding) {
 		this.context = context;
 		this.founding = founding;
 		this.persistenceSwitch = new PersistenceSwitch(context);

@@ -35,9 +35,9 @@ final class PersistenceSwitch {
 
 	private static final Logger logger = LoggerFactory.getLogger(PersistenceSwitch.class);
 
-	private final ElasticContext context;
+	private final RegistryNodeContext context;
 
-	PersistenceSwitch(ElasticContext context) {
+	PersistenceSwitch(RegistryNodeContext context) {
 		this.context = context;
 	}
 

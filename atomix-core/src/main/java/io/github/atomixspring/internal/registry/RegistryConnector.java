@@ -191,7 +191,7 @@ public final class RegistryConnector implements Connector {
 	public RegistryStatus status() {
 		Source current = this.source;
 		if (current == null) {
-			return ElasticConfig.stopped(this.registryName);
+			return RegistryNodeConfig.stopped(this.registryName);
 		}
 		// Nothing else would end an old problem while the link lasts.
 		current.store().refresh(TimeUnit.SECONDS.toNanos(10));

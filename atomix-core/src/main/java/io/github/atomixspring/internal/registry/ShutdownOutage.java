@@ -46,13 +46,13 @@ final class ShutdownOutage {
 
 	private static final long READ_INTERVAL = TimeUnit.MILLISECONDS.toNanos(250);
 
-	private final ElasticContext context;
+	private final RegistryNodeContext context;
 
 	private boolean watching;
 
 	private boolean wasSilent;
 
-	ShutdownOutage(ElasticContext context) {
+	ShutdownOutage(RegistryNodeContext context) {
 		this.context = context;
 	}
 

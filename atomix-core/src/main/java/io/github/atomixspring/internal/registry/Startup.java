@@ -31,7 +31,7 @@ public final class Startup {
 	}
 
 	/**
-	 * Waits for the result of {@link ElasticNode#start()} or
+	 * Waits for the result of {@link RegistryNode#start()} or
 	 * {@link RegistryConnector#start()}.
 	 * @throws RegistrySetupException if the registry cannot work
 	 */

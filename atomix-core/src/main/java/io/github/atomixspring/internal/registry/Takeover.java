@@ -68,7 +68,7 @@ final class Takeover {
 
 	private static final long MIN_VIEW_MAX_AGE = TimeUnit.SECONDS.toNanos(3);
 
-	private final ElasticContext context;
+	private final RegistryNodeContext context;
 
 	private final Founding founding;
 
@@ -85,7 +85,7 @@ final class Takeover {
 	 */
 	private @Nullable RegistryView replaced;
 
-	Takeover(ElasticContext context, Founding founding) {
+	Takeover(RegistryNodeContext context, Founding founding) {
 		this.founding = founding;
 		this.context = context;
 	}
@@ -199,7 +199,7 @@ final class Takeover {
 			return hasEnded(view, (empty && !released) ? this.context.electionTimeouts(TAKEOVER_DELAY_TIMEOUTS) : 0)
 					&& (!empty || hasTriedAll(record, self, (released) ? 1 : MIN_FAILED_CALLS));
 		}
-		boolean voter = ElasticStatusReporter.isVoter(record, self);
+		boolean voter = RegistryNodeReporter.isVoter(record, self);
 		if (!voter && !hasTriedAll(record, self, (empty) ? MIN_FAILED_CALLS : 1)) {
 			return false;
 		}

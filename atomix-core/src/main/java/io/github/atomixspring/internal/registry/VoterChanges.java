@@ -58,7 +58,7 @@ final class VoterChanges {
 	 */
 	static final int DISSOLVE_DELAY_TIMEOUTS = 15;
 
-	private final ElasticContext context;
+	private final RegistryNodeContext context;
 
 	private final Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion;
 
@@ -77,7 +77,7 @@ final class VoterChanges {
 	 */
 	private volatile @Nullable String failed;
 
-	VoterChanges(ElasticContext context,
+	VoterChanges(RegistryNodeContext context,
 			Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
 		this.context = context;
 		this.warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(10), context.scheduler()::nanoTime);

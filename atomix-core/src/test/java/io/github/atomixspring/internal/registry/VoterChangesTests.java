@@ -72,7 +72,7 @@ class VoterChangesTests {
 
 	private final VirtualTime time = new VirtualTime(1);
 
-	private final ElasticContext context = mock(ElasticContext.class, RETURNS_DEEP_STUBS);
+	private final RegistryNodeContext context = mock(RegistryNodeContext.class, RETURNS_DEEP_STUBS);
 
 	private final Consensus node = mock(Consensus.class);
 

@@ -56,7 +56,7 @@ public final class DirectoryLogStorage implements LogStorage, AutoCloseable {
 
 	private final StorageDirectory storage;
 
-	private final Carryover carryover;
+	private final StateHandoff handoff;
 
 	private final AutomaticBackups backups;
 
@@ -69,7 +69,7 @@ public final class DirectoryLogStorage implements LogStorage, AutoCloseable {
 	 * @param backupDirectory where automatic backups are written, or null for a directory
 	 * beside that of the member
 	 */
-	public DirectoryLogStorage(MemberConfig member, StorageDirectory storage, Carryover carryover,
+	public DirectoryLogStorage(MemberConfig member, StorageDirectory storage, StateHandoff handoff,
 			@Nullable Path backupDirectory) {
 		this.member = member;
 		this.storage = storage;
@@ -77,10 +77,10 @@ public final class DirectoryLogStorage implements LogStorage, AutoCloseable {
 		this.inheritance = new InheritanceFile(storage);
 		this.leftovers = new DirectoryLeftovers(storage.path(), this.inheritance, (log) -> new LogDirectory(log, null),
 				member.scheduler());
-		this.carryover = carryover;
+		this.handoff = handoff;
 		// The engine outlives a stop of the member, and the directory does not.
-		this.carryover.drop();
-		this.carryover.onApply(this.inheritance::raise);
+		this.handoff.drop();
+		this.handoff.onApply(this.inheritance::raise);
 	}
 
 	@Override
@@ -96,7 +96,7 @@ public final class DirectoryLogStorage implements LogStorage, AutoCloseable {
 			this.storage.update(
 					(group != null) ? empty.with(group.clusterId(), NodeMetadata.Phase.FORMED, group.peers()) : empty);
 		}
-		this.carryover.prepare(this.storage);
+		this.handoff.prepare(this.storage);
 	}
 
 	@Override
@@ -106,12 +106,12 @@ public final class DirectoryLogStorage implements LogStorage, AutoCloseable {
 
 	@Override
 	public void prepareSeal() {
-		this.carryover.request();
+		this.handoff.request();
 	}
 
 	@Override
 	public LogPosition seal(String group) throws IOException {
-		LogPosition end = this.carryover.seal(this.storage.groupDirectory(group), sealedDirectory());
+		LogPosition end = this.handoff.seal(this.storage.groupDirectory(group), sealedDirectory());
 		// Another leader may have answered the entries that this node has not applied.
 		this.inheritance.raise(end.index());
 		return end;
@@ -119,12 +119,12 @@ public final class DirectoryLogStorage implements LogStorage, AutoCloseable {
 
 	@Override
 	public void inheritSealed(String group, PeerInfo founder) throws IOException {
-		this.carryover.inherit(sealedDirectory(), this.storage.groupDirectory(group), founder);
+		this.handoff.inherit(sealedDirectory(), this.storage.groupDirectory(group), founder);
 	}
 
 	@Override
 	public void releaseState() {
-		this.carryover.writeBack();
+		this.handoff.writeBack();
 	}
 
 	@Override
@@ -149,14 +149,14 @@ public final class DirectoryLogStorage implements LogStorage, AutoCloseable {
 
 	@Override
 	public @Nullable ClosedLog closedLog(String group, boolean sealed, @Nullable AppliedState state) {
-		this.carryover.writeBack();
+		this.handoff.writeBack();
 		Path directory = (sealed) ? sealedDirectory() : this.storage.groupDirectory(group);
 		return (Files.exists(directory)) ? new LogDirectory(directory, state) : null;
 	}
 
 	@Override
 	public void delete() {
-		this.carryover.drop();
+		this.handoff.drop();
 		TemporaryDirectories.delete(sealedDirectory());
 		TemporaryDirectories.delete(this.storage.path().resolve(StorageDirectory.RAFT_DIRECTORY));
 		this.inheritance.reset();

@@ -558,7 +558,7 @@ public class SnapshotStore {
 			return this.latest;
 		}
 
-		public synchronized void assume(SingleFileSnapshotInfo info) {
+		synchronized void assume(SingleFileSnapshotInfo info) {
 			this.latest = info;
 			this.latestAtLastCleanup = info;
 		}

@@ -53,7 +53,7 @@ final class FollowerService implements LogService {
 
 	@Override
 	public FrameHandler accept(Greeting greeting, FrameSink sink) {
-		return new RequestHandler(ElectionRpc.of(this.servers.get()).guardedServer(), sink);
+		return new RequestHandler(RatisTransport.of(this.servers.get()).guardedServer(), sink);
 	}
 
 	@Override

@@ -60,7 +60,7 @@ public final class Replication {
 	 * Returns the instance that belongs to the server of a division.
 	 */
 	public static Replication of(RaftServer.Division division) {
-		return ElectionRpc.of(division.getRaftServer()).replication();
+		return RatisTransport.of(division.getRaftServer()).replication();
 	}
 
 	/**

@@ -32,7 +32,7 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 
 /**
- * Plugs {@link Appender} and {@link ElectionRpc} into Ratis, which instantiates this
+ * Plugs {@link Appender} and {@link RatisTransport} into Ratis, which instantiates this
  * class by name.
  */
 public final class ReplicationRpcType implements RpcType {
@@ -56,7 +56,7 @@ public final class ReplicationRpcType implements RpcType {
 	 * opens
 	 */
 	public static RaftServices services(Supplier<RaftServer> servers) {
-		Supplier<GuardedServer> guarded = () -> ElectionRpc.of(servers.get()).guardedServer();
+		Supplier<GuardedServer> guarded = () -> RatisTransport.of(servers.get()).guardedServer();
 		return new RaftServices(new FollowerService(servers), new ElectionService(guarded),
 				() -> guarded.get().forGrpc());
 	}
@@ -81,7 +81,7 @@ public final class ReplicationRpcType implements RpcType {
 
 		@Override
 		public RaftServerRpc newRaftServerRpc(RaftServer server) {
-			return new ElectionRpc(new GuardedServer(server, this.votes), this.replication, this.port, this.client,
+			return new RatisTransport(new GuardedServer(server, this.votes), this.replication, this.port, this.client,
 					server.getProperties());
 		}
 

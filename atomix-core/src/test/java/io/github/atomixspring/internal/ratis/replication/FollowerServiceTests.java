@@ -89,7 +89,7 @@ class FollowerServiceTests {
 		given(division.getRaftLog()).willReturn(this.log);
 		given(division.getInfo()).willReturn(this.info);
 		given(this.server.getServerRpc())
-			.willReturn(new ElectionRpc(new GuardedServer(this.server, mock(VoteRecorder.class)),
+			.willReturn(new RatisTransport(new GuardedServer(this.server, mock(VoteRecorder.class)),
 					mock(Replication.class), mock(Port.class), mock(NodeClient.class), new RaftProperties()));
 		given(this.info.getCurrentTerm()).willReturn(TERM);
 		given(this.log.loadMetadata()).willReturn(RaftStorageMetadata.valueOf(TERM, null));

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * @param events the recent events, newest first
  */
 record ClusterView(Instant time, @Nullable String application, String node, boolean client, boolean operations,
-		Consensus consensus, List<MemberReport> members, @Nullable RegistryStatus registry,
+		ClusterVerdict consensus, List<MemberReport> members, @Nullable RegistryStatus registry,
 		@Nullable PersistenceStatus persistence, Part<Inventory> inventory, Part<JobPage> jobs,
 		List<RecentEvents.Entry> events) {
 

@@ -127,7 +127,7 @@ final class ClusterWatch implements SmartLifecycle {
 		PersistenceStatus persistence = NodePersistence.statusOf(this.atomix).orElse(null);
 		List<String> warnings = ApplicationWarnings.of(allJobs.join(), wholeInventory.join(),
 				NodeProblem.describeAll(this.atomix));
-		Consensus consensus = Consensus.of(own, report, session.state(), registry, persistence, warnings);
+		ClusterVerdict consensus = ClusterVerdict.of(own, report, session.state(), registry, persistence, warnings);
 		if (own == null) {
 			this.events.observe("leader", began, Facts.ofLeader(consensus.leader(), consensus.term()));
 		}

@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests of nodes with a registry that share a certificate, which is for none of their
  * hosts.
  */
-class ElasticTlsIntegrationTests {
+class RegistryTlsIntegrationTests {
 
 	private static final String NAME = "members.shop";
 
@@ -48,7 +48,7 @@ class ElasticTlsIntegrationTests {
 	@AutoClose
 	private final Fleet fleet;
 
-	ElasticTlsIntegrationTests(@TempDir Path directory) {
+	RegistryTlsIntegrationTests(@TempDir Path directory) {
 		this.fleet = new Fleet(directory);
 	}
 

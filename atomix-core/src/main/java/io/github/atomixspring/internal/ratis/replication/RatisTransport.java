@@ -63,9 +63,9 @@ import org.slf4j.LoggerFactory;
  * This is the object that {@link RaftServer#getServerRpc()} returns, so it is also how
  * other classes find the {@link GuardedServer} and the {@link Replication} of a server.
  */
-final class ElectionRpc implements RaftServerRpc {
+final class RatisTransport implements RaftServerRpc {
 
-	private static final Logger logger = LoggerFactory.getLogger(ElectionRpc.class);
+	private static final Logger logger = LoggerFactory.getLogger(RatisTransport.class);
 
 	private final GuardedServer server;
 
@@ -77,7 +77,7 @@ final class ElectionRpc implements RaftServerRpc {
 
 	private final RaftProperties properties;
 
-	ElectionRpc(GuardedServer server, Replication replication, Port port, NodeClient client,
+	RatisTransport(GuardedServer server, Replication replication, Port port, NodeClient client,
 			RaftProperties properties) {
 		this.port = port;
 		this.client = client;
@@ -86,8 +86,8 @@ final class ElectionRpc implements RaftServerRpc {
 		this.replication = replication;
 	}
 
-	static ElectionRpc of(RaftServer server) {
-		return (ElectionRpc) server.getServerRpc();
+	static RatisTransport of(RaftServer server) {
+		return (RatisTransport) server.getServerRpc();
 	}
 
 	GuardedServer guardedServer() {

@@ -35,9 +35,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link ElectionRpc}, with calls to a member that was stopped.
+ * Tests for {@link RatisTransport}, with calls to a member that was stopped.
  */
-class ElectionRpcIntegrationTests {
+class RatisTransportIntegrationTests {
 
 	private final TestCluster cluster = TestCluster.of(3);
 

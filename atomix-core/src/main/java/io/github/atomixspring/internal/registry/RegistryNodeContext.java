@@ -27,18 +27,18 @@ import io.github.atomixspring.internal.runtime.Signal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The components that the parts of an {@link ElasticNode} share.
+ * The components that the parts of an {@link RegistryNode} share.
  *
  * @param changes fires when a part has news, and wakes the gossip loop and the supervisor
  * @param electionTimeout the election timeout in nanoseconds
  */
-record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine engine, RegistryCalls calls,
+record RegistryNodeContext(MemberConfig member, RegistryNodeConfig config, ServingEngine engine, RegistryCalls calls,
 		RecordStore store, ClusterLease lease, GossipPeers peers, LocalLog log, SupersededLog superseded,
 		RegistryServingLease servingLease, RegistryProof proof, RegistryAdmission admission, Persistence persistence,
 		LeaveDeadline leaveDeadline, Signal changes, long electionTimeout) {
 
-	static ElasticContext of(MemberConfig member, ElasticConfig config, ServingEngine engine, LogStorage storage,
-			AsyncRegistry registry, @Nullable AsyncArchive archive, GossipClient client) {
+	static RegistryNodeContext of(MemberConfig member, RegistryNodeConfig config, ServingEngine engine,
+			LogStorage storage, AsyncRegistry registry, @Nullable AsyncArchive archive, GossipClient client) {
 		Scheduler scheduler = member.scheduler();
 		RegistryCalls calls = new RegistryCalls(registry, member.self().id(), scheduler);
 		RecordStore store = new RecordStore(calls, member.cluster().strip(), scheduler);
@@ -52,7 +52,7 @@ record ElasticContext(MemberConfig member, ElasticConfig config, ServingEngine e
 		RegistryAdmission admission = new RegistryAdmission(member, calls.registryName(), log::epoch);
 		Signal changes = new Signal();
 		long electionTimeout = member.effectiveElectionTimeout().toNanos();
-		return new ElasticContext(member, config, engine, calls, store, lease,
+		return new RegistryNodeContext(member, config, engine, calls, store, lease,
 				new GossipPeers(client, lease, proof, electionTimeout, scheduler, changes), log, superseded,
 				new RegistryServingLease(store, calls, lease, log, admission, config.pauses()), proof, admission,
 				persistence, new LeaveDeadline(config.leaveTimeout(), scheduler::nanoTime), changes, electionTimeout);

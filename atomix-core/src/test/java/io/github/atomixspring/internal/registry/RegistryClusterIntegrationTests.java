@@ -52,7 +52,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests of clusters whose members come and go. The lease is too long to end, unless a
  * test shortens it.
  */
-class ElasticClusterIntegrationTests {
+class RegistryClusterIntegrationTests {
 
 	private static final Duration SHORT_LEASE = Duration.ofSeconds(3);
 
@@ -60,7 +60,7 @@ class ElasticClusterIntegrationTests {
 
 	private final Fleet fleet;
 
-	ElasticClusterIntegrationTests(@TempDir Path directory) {
+	RegistryClusterIntegrationTests(@TempDir Path directory) {
 		this.directory = directory;
 		this.fleet = new Fleet(directory);
 	}

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * @param verdict all of that in a few words
  * @param problems everything that keeps the verdict from being good
  */
-record Consensus(@Nullable String cluster, @Nullable String leader, long term, int voters, int answering,
+record ClusterVerdict(@Nullable String cluster, @Nullable String leader, long term, int voters, int answering,
 		boolean connected, Verdict verdict, List<String> problems) {
 
 	/**
@@ -60,11 +60,11 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 	 * @param warnings what goes wrong in the application, such as a job that keeps
 	 * failing
 	 */
-	static Consensus of(@Nullable NodeStatus own, ClusterReport report, SessionState session,
+	static ClusterVerdict of(@Nullable NodeStatus own, ClusterReport report, SessionState session,
 			@Nullable RegistryStatus registry, @Nullable PersistenceStatus persistence, List<String> warnings) {
 		NodeStatus witness = (own != null && own.role() != Role.NONE) ? own : latest(report).orElse(own);
 		List<MemberReport> voters = report.members().stream().filter((member) -> !member.member().listener()).toList();
-		int answering = (int) voters.stream().filter(Consensus::runs).count();
+		int answering = (int) voters.stream().filter(ClusterVerdict::runs).count();
 		int reserve = answering - (voters.size() / 2 + 1);
 		// The first question of a client also has to open its connections.
 		Verdict outage = (witness == null && session == SessionState.CONNECTED)
@@ -90,9 +90,9 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 			verdict = withoutDatabase(database, outage, persistence);
 			problems = problems.stream().filter((problem) -> !problem.equals(database.error())).toList();
 		}
-		return new Consensus((witness != null) ? witness.cluster() : null, (witness != null) ? witness.leader() : null,
-				(witness != null) ? witness.term() : 0, voters.size(), answering,
-				outage == null && session == SessionState.CONNECTED, verdict, problems);
+		return new ClusterVerdict((witness != null) ? witness.cluster() : null,
+				(witness != null) ? witness.leader() : null, (witness != null) ? witness.term() : 0, voters.size(),
+				answering, outage == null && session == SessionState.CONNECTED, verdict, problems);
 	}
 
 	private static @Nullable DatabaseProblem databaseProblem(@Nullable RegistryStatus registry,
@@ -176,7 +176,7 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 		if (report.members()
 			.stream()
 			.flatMap((member) -> Stream.ofNullable(member.status()))
-			.anyMatch(Consensus::isFull)) {
+			.anyMatch(ClusterVerdict::isFull)) {
 			return "An instance is low on disk space or heap: writes may be rejected.";
 		}
 		if (reserve > 0) {
@@ -192,7 +192,7 @@ record Consensus(@Nullable String cluster, @Nullable String leader, long term, i
 
 	private static @Nullable String describeOnlyCopy(ClusterReport report, @Nullable RegistryStatus registry,
 			@Nullable PersistenceStatus persistence) {
-		List<MemberReport> copies = report.members().stream().filter(Consensus::runs).toList();
+		List<MemberReport> copies = report.members().stream().filter(ClusterVerdict::runs).toList();
 		if (copies.size() != 1 || (persistence != null && persistence.state() == State.ON)) {
 			return null;
 		}

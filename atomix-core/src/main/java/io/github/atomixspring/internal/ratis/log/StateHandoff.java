@@ -47,9 +47,9 @@ import org.slf4j.LoggerFactory;
  * The retained state belongs to the directory of its log, also when that is moved. Used
  * by the thread that opens and closes divisions, and by their state machines in between.
  */
-public final class Carryover {
+public final class StateHandoff {
 
-	private static final Logger logger = LoggerFactory.getLogger(Carryover.class);
+	private static final Logger logger = LoggerFactory.getLogger(StateHandoff.class);
 
 	private volatile boolean requested;
 

@@ -43,10 +43,10 @@ import io.github.atomixspring.internal.ratis.RestartPolicy;
 import io.github.atomixspring.internal.ratis.SilentFollowers;
 import io.github.atomixspring.internal.ratis.log.DirectoryLogStorage;
 import io.github.atomixspring.internal.registry.AsyncRegistry;
-import io.github.atomixspring.internal.registry.ElasticConfig;
-import io.github.atomixspring.internal.registry.ElasticNode;
-import io.github.atomixspring.internal.registry.ElasticStatus;
 import io.github.atomixspring.internal.registry.LeaderFinder;
+import io.github.atomixspring.internal.registry.RegistryNode;
+import io.github.atomixspring.internal.registry.RegistryNodeConfig;
+import io.github.atomixspring.internal.registry.RegistryNodeStatus;
 import io.github.atomixspring.internal.registry.Startup;
 import io.github.atomixspring.internal.runtime.Interval;
 import io.github.atomixspring.internal.runtime.Signal;
@@ -60,9 +60,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The membership of a server that finds its cluster by a registry. It connects the
- * {@link ElasticNode} to the Ratis server.
+ * {@link RegistryNode} to the Ratis server.
  */
-final class ElasticMembership implements Membership {
+final class RegistryMembership implements Membership {
 
 	/**
 	 * The reason for refusing all manual changes of the members.
@@ -70,7 +70,7 @@ final class ElasticMembership implements Membership {
 	private static final String AUTOMATIC = "the members of a cluster with a registry (atomix.cluster.registry) "
 			+ "cannot be changed manually: start or stop instances that use the registry";
 
-	private static final Logger logger = LoggerFactory.getLogger(ElasticMembership.class);
+	private static final Logger logger = LoggerFactory.getLogger(RegistryMembership.class);
 
 	/**
 	 * How many entries after the last snapshot can be replayed without a noticeable
@@ -84,7 +84,7 @@ final class ElasticMembership implements Membership {
 
 	private final DirectoryLogStorage logStorage;
 
-	private final ElasticNode elasticNode;
+	private final RegistryNode registryNode;
 
 	private final SilentFollowers silentFollowers;
 
@@ -94,60 +94,60 @@ final class ElasticMembership implements Membership {
 
 	private final Interval snapshotTimer;
 
-	ElasticMembership(MemberContext context, ElasticConfig elastic, FeatureLevelUpgrader levels) {
+	RegistryMembership(MemberContext context, RegistryNodeConfig elastic, FeatureLevelUpgrader levels) {
 		this.context = context;
 		this.self = context.config().self().id();
 		this.logStorage = new DirectoryLogStorage(context.config(), context.storage(),
-				context.engines().get(0).carryover(), elastic.backupDirectory());
+				context.engines().get(0).handoff(), elastic.backupDirectory());
 		ClusterArchive archive = elastic.archive();
-		this.elasticNode = new ElasticNode(context.config(), elastic, context.engines().get(0), this.logStorage,
+		this.registryNode = new RegistryNode(context.config(), elastic, context.engines().get(0), this.logStorage,
 				AsyncRegistry.of(elastic.registry(), this.self, context.scheduler()), (archive != null)
 						? AsyncArchive.of(archive, context.config().cluster(), this.self, context.scheduler()) : null,
 				context.client(), levels::exclusively);
 		this.silentFollowers = new SilentFollowers(this.self, context.scheduler());
 		this.digests = new DigestChecks(context);
-		context.memberList().follow(this.elasticNode::voters);
+		context.memberList().follow(this.registryNode::voters);
 		this.watchTimer = context.interval(TimeUnit.SECONDS.toNanos(1));
 		this.snapshotTimer = context.interval(TimeUnit.MINUTES.toNanos(1));
 	}
 
 	@Override
 	public void start() {
-		Startup.await(this.elasticNode.start());
+		Startup.await(this.registryNode.start());
 	}
 
 	@Override
 	public @Nullable RaftGroups prepare() {
-		return this.elasticNode.prepare();
+		return this.registryNode.prepare();
 	}
 
 	@Override
 	public void started(RaftNode server) {
-		this.elasticNode.started(server);
+		this.registryNode.started(server);
 		this.context.view().set(NodeState.FORMING, null);
 	}
 
 	@Override
 	public @Nullable String reasonToRestart(RaftNode server) {
-		return (this.elasticNode.mustStartAgain()) ? "has to rejoin, because the cluster has continued without it,"
+		return (this.registryNode.mustStartAgain()) ? "has to rejoin, because the cluster has continued without it,"
 				: RestartPolicy.reason(server, this.context.engines());
 	}
 
 	@Override
 	public boolean advance(RaftNode server) throws IOException {
-		ElasticStatus status = this.elasticNode.advance(server);
+		RegistryNodeStatus status = this.registryNode.advance(server);
 		this.context.view().set(status);
 		if (this.watchTimer.isDue()) {
 			this.silentFollowers.advance(server);
 			this.digests.advance(server);
 			keepLogShort(server);
 		}
-		return this.elasticNode.isSteady();
+		return this.registryNode.isSteady();
 	}
 
 	@Override
 	public Signal changes() {
-		return this.elasticNode.changes();
+		return this.registryNode.changes();
 	}
 
 	// Each new voter replays the log while the rollout waits for it.
@@ -163,17 +163,17 @@ final class ElasticMembership implements Membership {
 
 	@Override
 	public void expectStop(Consumer<@Nullable String> obstacles) {
-		this.elasticNode.expectStop(obstacles);
+		this.registryNode.expectStop(obstacles);
 	}
 
 	@Override
 	public void leave() {
 		long start = this.context.scheduler().nanoTime();
-		CompletableFuture<Boolean> left = this.elasticNode.leave();
+		CompletableFuture<Boolean> left = this.registryNode.leave();
 		try {
 			if (!left.get()) {
-				String problem = Optional.ofNullable(this.elasticNode.status().problem())
-					.orElseGet(() -> this.elasticNode.persistenceStatus().problem());
+				String problem = Optional.ofNullable(this.registryNode.status().problem())
+					.orElseGet(() -> this.registryNode.persistenceStatus().problem());
 				logger.warn(
 						"Node '{}' could not leave the voters within {} s (atomix.registry.leave-timeout), and "
 								+ "counts as lost: {}",
@@ -193,14 +193,14 @@ final class ElasticMembership implements Membership {
 
 	@Override
 	public void stopped() {
-		this.elasticNode.close();
+		this.registryNode.close();
 	}
 
 	@Override
 	public void closed() {
 		this.logStorage.close();
 		try {
-			this.elasticNode.saveLastCopy();
+			this.registryNode.saveLastCopy();
 			TemporaryDirectories.delete(this.context.storage().path());
 		}
 		catch (StorageException ex) {
@@ -225,7 +225,7 @@ final class ElasticMembership implements Membership {
 
 	@Override
 	public Gossip gossip(Gossip caller) {
-		return this.elasticNode.answer(caller);
+		return this.registryNode.answer(caller);
 	}
 
 	@Override
@@ -235,27 +235,27 @@ final class ElasticMembership implements Membership {
 
 	@Override
 	public CompletableFuture<Void> forceTakeover() {
-		return this.elasticNode.forceTakeover();
+		return this.registryNode.forceTakeover();
 	}
 
 	@Override
 	public Optional<LeaderFinder> leaderFinder() {
-		return Optional.of(this.elasticNode.finder());
+		return Optional.of(this.registryNode.finder());
 	}
 
 	@Override
 	public Optional<RegistryStatus> registryStatus() {
-		return Optional.of(this.elasticNode.status());
+		return Optional.of(this.registryNode.status());
 	}
 
 	@Override
 	public Optional<PersistenceStatus> persistenceStatus() {
-		return Optional.of(this.elasticNode.persistenceStatus());
+		return Optional.of(this.registryNode.persistenceStatus());
 	}
 
 	@Override
 	public Optional<Path> lastAutomaticBackup() {
-		return Optional.ofNullable(this.elasticNode.lastBackup());
+		return Optional.ofNullable(this.registryNode.lastBackup());
 	}
 
 }

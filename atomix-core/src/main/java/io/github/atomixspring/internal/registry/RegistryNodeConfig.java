@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * beside the temporary one of the node
  * @param archive where the data is kept, or null if this node has no archive
  */
-public record ElasticConfig(ClusterRegistry registry, RegistryOptions options, @Nullable Duration leaveTimeout,
+public record RegistryNodeConfig(ClusterRegistry registry, RegistryOptions options, @Nullable Duration leaveTimeout,
 		@Nullable Path backupDirectory, @Nullable ClusterArchive archive, PersistenceOptions persistence) {
 
 	/**

@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * time is lost, so that each answer must be one more than the one before.
  */
 @Tag("long")
-class ElasticChurnIntegrationTests {
+class RegistryChurnIntegrationTests {
 
 	private static final int STEPS = 60;
 

@@ -36,9 +36,9 @@ import org.slf4j.LoggerFactory;
  * Derives the status of a node, and logs a warning when it waits for one thing for long.
  * Used by one thread.
  */
-final class ElasticStatusReporter {
+final class RegistryNodeReporter {
 
-	private static final Logger logger = LoggerFactory.getLogger(ElasticStatusReporter.class);
+	private static final Logger logger = LoggerFactory.getLogger(RegistryNodeReporter.class);
 
 	/**
 	 * After how many election timeouts an unchanged problem is logged.
@@ -57,7 +57,7 @@ final class ElasticStatusReporter {
 	 */
 	private static final long UNREACHABLE_TIMEOUT = TimeUnit.SECONDS.toNanos(15);
 
-	private final ElasticContext context;
+	private final RegistryNodeContext context;
 
 	private final PersistenceReporter persistence;
 
@@ -77,7 +77,7 @@ final class ElasticStatusReporter {
 
 	private @Nullable Silence silence;
 
-	ElasticStatusReporter(ElasticContext context, PersistenceReporter persistence) {
+	RegistryNodeReporter(RegistryNodeContext context, PersistenceReporter persistence) {
 		this.persistence = persistence;
 		this.context = context;
 		this.warnings = new LogThrottle(TimeUnit.SECONDS.toNanos(30), context.scheduler()::nanoTime);
@@ -88,7 +88,7 @@ final class ElasticStatusReporter {
 	 * @param self what this node says
 	 * @param leader what the leader says
 	 */
-	ElasticStatus withLeader(ClusterRecord record, Gossip self, Gossip leader) {
+	RegistryNodeStatus withLeader(ClusterRecord record, Gossip self, Gossip leader) {
 		this.silence = null;
 		Gossip.Lead lead = Objects.requireNonNull(leader.lead());
 		String peer = self.peer().id();
@@ -171,7 +171,7 @@ final class ElasticStatusReporter {
 	 * @param self what this node says
 	 * @param decision what it does about it, if anything yet
 	 */
-	ElasticStatus withoutLeader(@Nullable ClusterRecord record, Gossip self,
+	RegistryNodeStatus withoutLeader(@Nullable ClusterRecord record, Gossip self,
 			TakeoverPolicy.@Nullable Decision decision) {
 		boolean running = self.peer().equals(this.accepted);
 		String problem = (running) ? null : "Looking for cluster '" + self.cluster() + "'";
@@ -286,7 +286,7 @@ final class ElasticStatusReporter {
 	 * @param countdown is appended to the problem; its changes make no new problem
 	 * @param starting whether the problem is only a step of each start
 	 */
-	private ElasticStatus report(NodeState state, @Nullable String problem, String countdown, boolean voter,
+	private RegistryNodeStatus report(NodeState state, @Nullable String problem, String countdown, boolean voter,
 			@Nullable String leader, boolean starting) {
 		if (!Objects.equals(problem, this.lastProblem)) {
 			this.lastProblem = problem;
@@ -298,7 +298,7 @@ final class ElasticStatusReporter {
 				logger.info("Instance '{}' has stopped waiting: instance '{}' leads the cluster", this.context.node(),
 						leader);
 			}
-			return new ElasticStatus(state, null, voter, leader);
+			return new RegistryNodeStatus(state, null, voter, leader);
 		}
 		String registry = this.context.calls().problem();
 		String text = problem + countdown + ((registry != null) ? ". The registry cannot be used: " + registry : "");
@@ -308,7 +308,7 @@ final class ElasticStatusReporter {
 			this.warned = true;
 			logger.warn("Node '{}': {}", this.context.node(), text);
 		}
-		return new ElasticStatus(state, text, voter, leader);
+		return new RegistryNodeStatus(state, text, voter, leader);
 	}
 
 	/**

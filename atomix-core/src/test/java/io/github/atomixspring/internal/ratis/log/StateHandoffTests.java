@@ -47,13 +47,13 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests for {@link Carryover}.
+ * Tests for {@link StateHandoff}.
  */
-class CarryoverTests {
+class StateHandoffTests {
 
 	private static final String GROUP = "3f1c2b1e-0000-4000-8000-000000000001";
 
-	private final Carryover carryover = new Carryover();
+	private final StateHandoff handoff = new StateHandoff();
 
 	@TempDir
 	private Path directory;
@@ -85,7 +85,7 @@ class CarryoverTests {
 						StateMachineLogEntryProto.newBuilder().setLogData(ByteString.copyFrom(new byte[100_000])))
 				.build())
 			.toList();
-		this.carryover.closed(this.group,
+		this.handoff.closed(this.group,
 				new RetainedLog(new ReplicatedState(), TermIndex.valueOf(3, applied), tail, metadata, null, () -> {
 				}), end);
 	}
@@ -94,7 +94,7 @@ class CarryoverTests {
 	void deletedDirectoryGetsTheEntriesAndTheVoteBack() throws IOException {
 		retain(-1, 4);
 		Path sealed = this.directory.resolve("sealed");
-		assertThat(this.carryover.seal(this.group, sealed)).isEqualTo(new LogPosition(3, 4));
+		assertThat(this.handoff.seal(this.group, sealed)).isEqualTo(new LogPosition(3, 4));
 		assertThat(new GroupDirectory(sealed).end()).isEqualTo(new LogPosition(3, 4));
 		assertThat(sealed.resolve("current/raft-meta")).content().contains("term=7", "votedFor=n2");
 	}
@@ -102,12 +102,12 @@ class CarryoverTests {
 	@Test
 	void coveredSegmentsAreHiddenFromTheServerUntilTheStateHasToBeLoaded() throws IOException {
 		retain(-1, 4);
-		this.carryover.prepare(this.storage);
+		this.handoff.prepare(this.storage);
 		retain(4, 6);
-		this.carryover.prepare(this.storage);
+		this.handoff.prepare(this.storage);
 		assertThat(this.group.resolve("current").toFile().list()).containsExactlyInAnyOrder("raft-meta", "log_5-6");
-		this.carryover.closed(this.group, null, 6);
-		this.carryover.prepare(this.storage);
+		this.handoff.closed(this.group, null, 6);
+		this.handoff.prepare(this.storage);
 		assertThat(this.group.resolve("current").toFile().list()).containsExactlyInAnyOrder("raft-meta", "log_0-4",
 				"log_5-6");
 	}
@@ -115,19 +115,19 @@ class CarryoverTests {
 	@Test
 	void logThatHasLostItsEndIsRefusedIfNothingWasRetained() throws IOException {
 		retain(-1, 4);
-		this.carryover.prepare(this.storage);
-		this.carryover.closed(this.group, null, 6);
-		assertThatExceptionOfType(StorageException.class).isThrownBy(() -> this.carryover.prepare(this.storage))
+		this.handoff.prepare(this.storage);
+		this.handoff.closed(this.group, null, 6);
+		assertThatExceptionOfType(StorageException.class).isThrownBy(() -> this.handoff.prepare(this.storage))
 			.withMessageContaining("ends at 4, although entry 6 was written");
 	}
 
 	@Test
 	void stateIsNotUsedIfALaterSnapshotHasArrived() throws IOException {
 		retain(-1, 4);
-		this.carryover.prepare(this.storage);
+		this.handoff.prepare(this.storage);
 		SnapshotFile.write(this.group.resolve("sm/snapshot.3_9"), 1, new ReplicatedState().capture(), FreeSpace.ENOUGH);
-		assertThat(this.carryover.seal(this.group, this.directory.resolve("sealed"))).isEqualTo(new LogPosition(3, 9));
-		assertThat(this.carryover.retained()).isNull();
+		assertThat(this.handoff.seal(this.group, this.directory.resolve("sealed"))).isEqualTo(new LogPosition(3, 9));
+		assertThat(this.handoff.retained()).isNull();
 	}
 
 }

@@ -44,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A voter needs none of its files for a takeover, and repairs those that are deleted.
  */
-class CarryoverIntegrationTests {
+class StateHandoffIntegrationTests {
 
 	private static final int ENTRIES = 30;
 

@@ -54,18 +54,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the elastic membership protocol for one node, from its start to its stop. Each
- * step is derived from the current record and gossip, so a step that fails is simply
- * repeated.
+ * Runs the membership protocol for one node, from its start to its stop. Each step is
+ * derived from the current record and gossip, so a step that fails is simply repeated.
  * <p>
  * The supervisor thread takes the steps. A separate event loop gossips, reads the
  * registry and renews the lease, so that these go on while the supervisor waits for the
  * disk. Both wake up for news. They poll while the cluster changes, and sleep until
  * something is due while it is steady.
  */
-public final class ElasticNode implements AutoCloseable {
+public final class RegistryNode implements AutoCloseable {
 
-	private static final Logger logger = LoggerFactory.getLogger(ElasticNode.class);
+	private static final Logger logger = LoggerFactory.getLogger(RegistryNode.class);
 
 	private static final long BUSY_INTERVAL = TimeUnit.MILLISECONDS.toNanos(50);
 
@@ -76,7 +75,7 @@ public final class ElasticNode implements AutoCloseable {
 
 	private static final int READS_PER_LEASE = 3;
 
-	private final ElasticContext context;
+	private final RegistryNodeContext context;
 
 	private final RecordStore store;
 
@@ -94,7 +93,7 @@ public final class ElasticNode implements AutoCloseable {
 
 	private final FastReturn fastReturn;
 
-	private final ElasticStatusReporter statusReporter;
+	private final RegistryNodeReporter statusReporter;
 
 	private final ShutdownOutage outage;
 
@@ -136,10 +135,10 @@ public final class ElasticNode implements AutoCloseable {
 	 * @param exclusion runs a configuration change, unless the feature level is being
 	 * raised
 	 */
-	public ElasticNode(MemberConfig member, ElasticConfig config, ServingEngine engine, LogStorage storage,
+	public RegistryNode(MemberConfig member, RegistryNodeConfig config, ServingEngine engine, LogStorage storage,
 			AsyncRegistry registry, @Nullable AsyncArchive archive, GossipClient client,
 			Function<Supplier<CompletableFuture<Void>>, CompletableFuture<Void>> exclusion) {
-		this.context = ElasticContext.of(member, config, engine, storage, registry, archive, client);
+		this.context = RegistryNodeContext.of(member, config, engine, storage, registry, archive, client);
 		this.store = this.context.store();
 		this.peers = this.context.peers();
 		this.log = this.context.log();
@@ -147,7 +146,7 @@ public final class ElasticNode implements AutoCloseable {
 		this.founding = new Founding(this.context, storage);
 		this.takeover = new Takeover(this.context, this.founding);
 		this.persistenceReporter = new PersistenceReporter(this.context, this.founding);
-		this.statusReporter = new ElasticStatusReporter(this.context, this.persistenceReporter);
+		this.statusReporter = new RegistryNodeReporter(this.context, this.persistenceReporter);
 		this.fastReturn = new FastReturn(this.context, storage.leftovers());
 		this.outage = new ShutdownOutage(this.context);
 		this.shutdown = new GracefulShutdown(this.context, this.outage);
@@ -240,7 +239,7 @@ public final class ElasticNode implements AutoCloseable {
 	 * registry.
 	 */
 	private boolean isSteady(ClusterRecord record, Gossip self, Gossip leader) {
-		if (record.joining() != null || record.leaving() != null || ElasticStatusReporter.isPaused(leader)
+		if (record.joining() != null || record.leaving() != null || RegistryNodeReporter.isPaused(leader)
 				|| this.leaderOutage.problem() != null
 				|| (self.lead() != null && this.context.admission().isWriteRequested())) {
 			return false;
@@ -357,7 +356,7 @@ public final class ElasticNode implements AutoCloseable {
 	 * @return the status of this node
 	 * @throws IOException if the server can no longer take part
 	 */
-	public ElasticStatus advance(Consensus node) throws IOException {
+	public RegistryNodeStatus advance(Consensus node) throws IOException {
 		this.finished = false;
 		RegistryView view = this.store.view();
 		ClusterRecord record = (view != null) ? view.record() : null;
@@ -386,7 +385,8 @@ public final class ElasticNode implements AutoCloseable {
 		else if (view != null && !isRemoved(view)) {
 			decision = step(node, view, self, leader);
 		}
-		ElasticStatus status = (record != null && leader != null) ? this.statusReporter.withLeader(record, self, leader)
+		RegistryNodeStatus status = (record != null && leader != null)
+				? this.statusReporter.withLeader(record, self, leader)
 				: this.statusReporter.withoutLeader(record, self, decision);
 		if (record != null) {
 			this.context.superseded()
@@ -462,7 +462,7 @@ public final class ElasticNode implements AutoCloseable {
 		// The only node tries for a moment longer, so that the next need not wait.
 		boolean cutOff = this.peers.answers().isEmpty() && this.context.calls().problem() != null
 				&& !this.outage.isOnlyNode();
-		if (cutOff || (self.log().stage() == Gossip.Log.CLOSED && !ElasticStatusReporter.isVoter(record, self))) {
+		if (cutOff || (self.log().stage() == Gossip.Log.CLOSED && !RegistryNodeReporter.isVoter(record, self))) {
 			this.shutdown.end();
 		}
 		return this.shutdown.await();
@@ -522,11 +522,11 @@ public final class ElasticNode implements AutoCloseable {
 		List<String> spares = (lead != null && record != null)
 				? lead.spares().stream().filter((peer) -> !record.names(peer)).map(PeerInfo::nodeOf).sorted().toList()
 				: List.of();
-		boolean voter = ElasticStatusReporter.isVoter(record, self);
+		boolean voter = RegistryNodeReporter.isVoter(record, self);
 		return this.context.calls()
 			.status(record, this.context.persistence().losses().mark(), spares, voter,
 					Duration.ofMillis((voter) ? self.lease() : 0),
-					leader != null && ElasticStatusReporter.isPaused(leader), this.leaderOutage.problem());
+					leader != null && RegistryNodeReporter.isPaused(leader), this.leaderOutage.problem());
 	}
 
 	public PersistenceStatus persistenceStatus() {

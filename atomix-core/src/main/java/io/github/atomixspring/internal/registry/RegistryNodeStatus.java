@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param voter whether it has a vote
  * @param leader the node that leads, if one is known
  */
-public record ElasticStatus(NodeState state, @Nullable String problem, boolean voter, @Nullable String leader) {
+public record RegistryNodeStatus(NodeState state, @Nullable String problem, boolean voter, @Nullable String leader) {
 
 	/**
 	 * Returns whether the node waits for a leader that serves. Ratis may still name one

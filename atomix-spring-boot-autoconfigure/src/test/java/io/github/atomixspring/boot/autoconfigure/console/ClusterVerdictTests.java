@@ -37,9 +37,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Consensus}.
+ * Tests for {@link ClusterVerdict}.
  */
-class ConsensusTests {
+class ClusterVerdictTests {
 
 	private static final RegistryStatus REGISTRY = new RegistryStatus("table", null, 1, 1, false, List.of(), List.of(),
 			true, Duration.ofSeconds(30), false, 1, 0);
@@ -48,15 +48,15 @@ class ConsensusTests {
 	void clientThatIsConnectedDoesNotTakeLateAnswersForALostMajority() {
 		ClusterReport late = new ClusterReport(
 				List.of(new MemberReport(new Member("a", "127.0.0.1", 1), null, "too late")));
-		assertThat(Consensus.of(null, late, SessionState.CONNECTED, null, null, List.of()).verdict().title())
+		assertThat(ClusterVerdict.of(null, late, SessionState.CONNECTED, null, null, List.of()).verdict().title())
 			.isEqualTo("Waiting for answers");
-		assertThat(Consensus.of(null, late, SessionState.SUSPENDED, null, null, List.of()).verdict().title())
+		assertThat(ClusterVerdict.of(null, late, SessionState.SUSPENDED, null, null, List.of()).verdict().title())
 			.isEqualTo("Too few instances");
 	}
 
 	@Test
 	void archiveIsAProblemOnlyForAClusterThatUsesIt() {
-		Consensus refused = withArchive(State.REFUSED);
+		ClusterVerdict refused = withArchive(State.REFUSED);
 		assertThat(refused.verdict().title()).isEqualTo("Archive refused");
 		assertThat(refused.problems()).contains("No table. Create it");
 		assertThat(withArchive(State.OFF).problems()).doesNotContain("No table. Create it");
@@ -83,7 +83,7 @@ class ConsensusTests {
 	void bannerBeginsWithTheDatabaseAndItsError(boolean paused) {
 		RegistryStatus away = new RegistryStatus("JDBC table A", "Connection refused", 1, 1, false, List.of(),
 				List.of(), true, Duration.ZERO, paused, 1, 1);
-		Consensus consensus = alone(away, archive(State.ON, 0));
+		ClusterVerdict consensus = alone(away, archive(State.ON, 0));
 		assertThat(consensus.verdict().title()).startsWith("The database");
 		assertThat(consensus.verdict().detail()).startsWith("Connection refused. ");
 		assertThat(consensus.verdict().severity()).isEqualTo(Severity.CRITICAL);
@@ -92,8 +92,8 @@ class ConsensusTests {
 
 	@Test
 	void bannerNamesTheDatabaseWhileOnlyItsArchiveFails() {
-		IntFunction<Consensus> withLag = (seconds) -> alone(REGISTRY, new PersistenceStatus("JDBC table A", State.ON,
-				"No space", null, Duration.ofSeconds(seconds), 0, 1, 1));
+		IntFunction<ClusterVerdict> withLag = (seconds) -> alone(REGISTRY, new PersistenceStatus("JDBC table A",
+				State.ON, "No space", null, Duration.ofSeconds(seconds), 0, 1, 1));
 		assertThat(withLag.apply(5).verdict().title()).startsWith("The database");
 		assertThat(withLag.apply(5).verdict().detail()).startsWith("No space. ");
 		assertWarning(withLag.apply(0), "No space");
@@ -103,17 +103,17 @@ class ConsensusTests {
 	void instanceThatDoesNotAnswerIsNamed() {
 		ClusterReport report = new ClusterReport(List.of(running("a"), running("b"),
 				new MemberReport(new Member("c", "127.0.0.1", 1), null, "UNAVAILABLE: io exception")));
-		assertWarning(Consensus.of(null, report, SessionState.CONNECTED, null, null, List.of()),
+		assertWarning(ClusterVerdict.of(null, report, SessionState.CONNECTED, null, null, List.of()),
 				"Instance 'c' does not answer");
 	}
 
-	private static void assertWarning(Consensus consensus, String problem) {
+	private static void assertWarning(ClusterVerdict consensus, String problem) {
 		assertThat(consensus.verdict().severity()).isEqualTo(Severity.WARNING);
 		assertThat(consensus.problems()).singleElement().asString().contains(problem);
 	}
 
-	private static Consensus alone(RegistryStatus registry, PersistenceStatus persistence) {
-		return Consensus.of(null, new ClusterReport(List.of(running("a"))), SessionState.CONNECTED, registry,
+	private static ClusterVerdict alone(RegistryStatus registry, PersistenceStatus persistence) {
+		return ClusterVerdict.of(null, new ClusterReport(List.of(running("a"))), SessionState.CONNECTED, registry,
 				persistence, List.of());
 	}
 
@@ -126,8 +126,8 @@ class ConsensusTests {
 				(id.equals("a")) ? Role.LEADER : Role.FOLLOWER, "a", 1, 9, 9, 9, -1, null, List.of()), null);
 	}
 
-	private static Consensus withArchive(State state) {
-		return Consensus.of(null, new ClusterReport(List.of()), SessionState.SUSPENDED, null,
+	private static ClusterVerdict withArchive(State state) {
+		return ClusterVerdict.of(null, new ClusterReport(List.of()), SessionState.SUSPENDED, null,
 				new PersistenceStatus("table", state, "No table", "Create it", Duration.ZERO, 0, 1, 1), List.of());
 	}
 
